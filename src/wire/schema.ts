@@ -2,9 +2,10 @@
  * One schema for each type of message. It accepts only a `Message`, and every `Message` within the bounds. Unknown
  * fields are of a later build, and are left out ([NET-5]). A change of any schema is a new protocol: see version.ts.
  */
-import * as v from 'valibot';
+
 import { limits } from '../core/limits.ts';
 import type { MessageType } from '../core/message.ts';
+import * as v from '../schema/schema.ts';
 import {
   branch,
   counter,
