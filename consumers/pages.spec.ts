@@ -2,7 +2,7 @@
  * Pages made by each bundler, and one without a bundler. Two tabs of a real browser each open a store, and are one
  * ring. Invariant: the pages have only the files of a release.
  */
-import { copyFile, mkdir, readFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
@@ -15,10 +15,15 @@ import { project, root } from './pack.ts';
 import { serveByVite, serveFolder } from './serve.ts';
 
 /**
- * The most that `openStore` may take, in KiB after gzip. A quarter of it is libraries; 4 KiB are the ciphers of rooms
- * with a secret (docs/decisions/admission.md).
+ * The most that `openStore` may take, in KiB after gzip. `first`: before the first put and get in a room without a
+ * secret. `whole`: with the code for rooms with a secret, which comes later.
  */
-const kibMax = 98;
+const kibMax = { first: 89, whole: 97 };
+
+declare global {
+  /** Of app/main.js. */
+  var openClosedRoom: () => Promise<Store<unknown>>;
+}
 
 /** Runs in the page. */
 const silent = (store: Store<unknown>): string[] =>
@@ -37,11 +42,21 @@ async function expectRing(ring: TabRing, url: string, hasWorker: boolean): Promi
   for (const { page } of ring.tabs) await expect.poll(() => page.workers().length).toBe(hasWorker ? 1 : 0);
 }
 
+/** The same for app/main.js. It then opens a room with a secret, though it gets no more files ([HOST-1]). */
+async function expectApp(ring: TabRing, url: string, hasWorker: boolean): Promise<void> {
+  await expectRing(ring, url, hasWorker);
+  const [one] = ring.tabs;
+  await one?.page.route('**/*', (route) => route.abort());
+  await one?.page.evaluate(async () => (await openClosedRoom()).close());
+}
+
 /** Without its clock, a node does not notice that a peer is silent. */
 async function expectClock(ring: TabRing): Promise<void> {
   await ring.cut(...ring.tabs.map((tab) => [tab]));
   for (const { store } of ring.tabs) await expect.poll(() => store.evaluate(silent)).toHaveLength(1);
 }
+
+const isLater = (path: string): boolean => path.includes('closed-rooms');
 
 /** A folder for a bundle of main.js, with its page. */
 async function newFolder(name: string): Promise<string> {
@@ -61,14 +76,14 @@ const bundleOptions = (outdir: string): BuildOptions => ({
 
 test('Vite, development server', async ({ ring }) => {
   await using served = await serveByVite(project(), join(project(), 'vite'));
-  await expectRing(ring, `${served.url}/#vite-dev`, true);
+  await expectApp(ring, `${served.url}/#vite-dev`, true);
 });
 
 test('Vite, build', async ({ ring }) => {
   const outDir = join(project(), 'bundles/vite');
   await buildByVite({ root: project(), logLevel: 'warn', build: { outDir } });
   await using served = await serveFolder(outDir);
-  await expectRing(ring, `${served.url}/#vite`, true);
+  await expectApp(ring, `${served.url}/#vite`, true);
 });
 
 test('webpack', async ({ ring }) => {
@@ -83,39 +98,51 @@ test('webpack', async ({ ring }) => {
   });
   expect(stats?.toJson({ errors: true }).errors).toEqual([]);
   await using served = await serveFolder(path);
-  await expectRing(ring, `${served.url}/#webpack`, true);
+  await expectApp(ring, `${served.url}/#webpack`, true);
 });
 
 test('[MEM-4] esbuild does not copy the worker: the page’s own timers are the clock', async ({ ring }) => {
   const folder = await newFolder('esbuild');
   await build(bundleOptions(folder));
   await using served = await serveFolder(folder);
-  await expectRing(ring, `${served.url}/#esbuild`, false);
+  await expectApp(ring, `${served.url}/#esbuild`, false);
   await expectClock(ring);
 });
 
 test('[MEM-4] esbuild, with the worker’s file copied beside the bundle', async ({ ring }) => {
   const folder = await newFolder('esbuild-worker');
-  await build(bundleOptions(folder));
+  await build({ ...bundleOptions(folder), splitting: true });
   const worker = join(project(), 'node_modules/tabring/lib/src/browser/clock-worker.js');
   await copyFile(worker, join(folder, 'clock-worker.js'));
   await using served = await serveFolder(folder);
-  await expectRing(ring, `${served.url}/#esbuild-worker`, true);
+  await expectApp(ring, `${served.url}/#esbuild-worker`, true);
   await expectClock(ring);
 });
 
-test(`a bundle is no larger than ${kibMax} KiB after gzip`, async () => {
-  const folder = await newFolder('size');
-  await build(bundleOptions(folder));
-  const bundle = await readFile(join(folder, 'main.js'));
-  const kib = gzipSync(bundle).length / 1024;
-  console.log(`  esbuild, minified: ${kib.toFixed(1)} KiB after gzip`);
-  expect(kib).toBeLessThan(kibMax);
+test(`a bundle has at most ${kibMax.whole} KiB after gzip, and a first put waits for ${kibMax.first}`, async () => {
+  const { outputFiles } = await build({ ...bundleOptions(project()), splitting: true, write: false });
+  const kibOf = (files: typeof outputFiles): number =>
+    files.reduce((sum, { contents }) => sum + gzipSync(contents).length / 1024, 0);
+  const whole = kibOf(outputFiles);
+  const first = kibOf(outputFiles.filter(({ path }) => !isLater(path)));
+  console.log(`  esbuild, minified, after gzip: ${first.toFixed(1)} KiB at first, ${whole.toFixed(1)} KiB in all`);
+  expect(first).toBeLessThan(kibMax.first);
+  expect(whole).toBeLessThan(kibMax.whole);
+});
+
+test('[HOST-1] without the later part, an open room works, and a closed one says what to do', async ({ ring }) => {
+  const folder = await newFolder('without-later');
+  await build({ ...bundleOptions(folder), splitting: true });
+  for (const name of (await readdir(folder)).filter(isLater)) await rm(join(folder, name));
+  await using served = await serveFolder(folder);
+  const [tab] = await ring.open(1, { url: `${served.url}/#without-later` });
+  expect(await tab?.store.evaluate((store) => store.put('key', 'value'))).toMatchObject({ acks: [expect.anything()] });
+  await expect(tab?.page.evaluate(() => openClosedRoom())).rejects.toThrow('reload this page when its server is back');
 });
 
 test('no bundler, an import map', async ({ ring }) => {
   await using served = await serveFolder(project());
-  await expectRing(ring, `${served.url}/import-map.html#import-map`, true);
+  await expectApp(ring, `${served.url}/import-map.html#import-map`, true);
 });
 
 test('the page of this repository, from Vite’s development server', async ({ ring }) => {

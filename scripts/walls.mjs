@@ -116,7 +116,7 @@ export const walls = {
   'src/node': {
     is: 'a node outside of a browser: ports that Node lacks',
     imports: [
-      ...['src/links', 'src/api', 'src/runtime', 'src/browser/{ports,webrtc-link}.ts', 'src/store/open-store.ts'],
+      ...['src/links', 'src/api', 'src/runtime', 'src/browser/{rooms,webrtc-link}.ts', 'src/store/open-store.ts'],
       ...[
         'src/browser/storage-version.ts',
         'src/core',

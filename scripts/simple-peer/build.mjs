@@ -12,23 +12,27 @@ export const simplePeer = 'simple-peer';
 const source = fileURLToPath(import.meta.resolve(simplePeer));
 /** Debug messages, which nobody reads: half a KiB after gzip. */
 const debugging = /^ *this\._debug\((.*|\n[\s\S]*?\n *)\)$/gm;
-/** Unused methods: for media, for Node's streams, and one that `webrtc-link.ts` replaces. Another half KiB. */
-const uncalled =
-  /^ {2}(addTransceiver|addStream|addTrack|replaceTrack|removeTrack|removeStream|address|get bufferSize|get connected|_write|getStats) \(.*\) {$[\s\S]*?^ {2}}$/gm;
-/** The search for the addresses of a link: `webrtc-link.ts` reports none. */
-const addresses = /^ {10}let local = [\s\S]*?(?=^ {8}}$)/gm;
+/** @param {string} names */
+const methods = (names) => new RegExp(`^ {2}(${names.replaceAll(' ', '|')}) \\(.*\\) {$[^]*?^ {2}}$`, 'gm');
+/** Methods that nothing calls: for media, for Node's streams, and those that `webrtc-link.ts` replaces. */
+const uncalled = methods(
+  'addTransceiver addStream addTrack replaceTrack removeTrack removeStream address get.bufferSize get.connected ' +
+    '_read _write _onFinish _onInterval _debug getStats _maybeReady',
+);
+/** Methods that are called, and have no effect on a link: it has no media and no stream, and sends each candidate at once. */
+const idle = methods('_onTrack _requestMissingTransceivers _onChannelBufferedAmountLow _startIceCompleteTimeout');
 /** The codes of errors, which nobody reads (simple-peer/error.cjs). */
 const codes = /, 'ERR_\w+'(?=\))/g;
 /** Private members get short names, except those that `webrtc-link.ts` uses. */
-const names = { mangleProps: /^_/, reserveProps: /^_(channel|pc)$/ };
+const names = { mangleProps: /^_/, reserveProps: /^_(channel|pc|maybeReady)$/ };
 
 /** @param {string} outfile */
 export function buildSimplePeer(outfile) {
   buildSync({
     stdin: {
-      contents: [debugging, uncalled, addresses, codes].reduce(
+      contents: [debugging, uncalled, codes].reduce(
         (text, unused) => text.replaceAll(unused, ''),
-        readFileSync(source, 'utf8'),
+        readFileSync(source, 'utf8').replaceAll(idle, '$1 () {}'),
       ),
       resolveDir: dirname(source),
       sourcefile: `${simplePeer}/index.js`,

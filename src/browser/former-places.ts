@@ -11,7 +11,7 @@
 import type { StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { within } from '../runtime/within.ts';
-import { browserEdges, type IdentityEdges, recall } from './identity.ts';
+import { type Notes, recall } from './notes.ts';
 import { type Place, placeOf } from './place.ts';
 import { changeRecords, type PlaceRecord, recordOf } from './storage-places.ts';
 
@@ -34,7 +34,7 @@ export interface RoomNow {
  * The place of the room's newest secret that this device knows, with the former ones. TypeError if the
  * secret was replaced, and the application has no `onSecret`, by which it could be told the new one.
  */
-export async function findPlace(given: StoreOptions<unknown>, local: Local = browserEdges.local): Promise<RoomNow> {
+export async function findPlace(given: StoreOptions<unknown>, local: Notes = () => localStorage): Promise<RoomNow> {
   const seen = new Set<string | undefined>();
   for (let options = given; ; ) {
     const place = placeOf(options);
@@ -81,13 +81,11 @@ export async function notePlace({ prefix, prefixes }: Place, secret: string): Pr
 
 const union = (one: readonly string[], other: readonly string[]): string[] => [...new Set([...one, ...other])];
 
-type Local = IdentityEdges['local'];
-
 /** Earlier builds have noted this in localStorage. */
-const isReplacedIn = (local: Local, { prefix }: Place): boolean =>
+const isReplacedIn = (local: Notes, { prefix }: Place): boolean =>
   recall(local, `tabring/replaced/${prefix}`, /./) !== undefined;
 
-function formerIn(local: Local, { prefix }: Place): string[] {
+function formerIn(local: Notes, { prefix }: Place): string[] {
   const former: unknown = JSON.parse(recall(local, `tabring/former/${prefix}`, /^\[.*\]$/) ?? '[]');
   return Array.isArray(former) ? former.map(String) : [];
 }

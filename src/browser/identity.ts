@@ -12,6 +12,7 @@ import type { NodeId } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { within } from '../runtime/within.ts';
+import { recall, remember } from './notes.ts';
 import type { Place } from './place.ts';
 import { type Contents, contentsOf, removeDatabase } from './storage-contents.ts';
 import { DatabaseLocks } from './storage-locks.ts';
@@ -125,7 +126,7 @@ async function claimFree(
   edges: IdentityEdges,
 ): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh'>> {
   const existing = await databasesOf(prefixes, edges);
-  const last = recall(edges.session, prefix);
+  const last = recall(edges.session, prefix, nodePattern);
   const isLast = (database: string): boolean => nodeOf(database) === last;
   const free = (await freeOf(existing, edges)).filter((database) => !isLast(database));
   /** The first one with a history, else the first one with any data. */
@@ -215,7 +216,7 @@ async function databasesOf(prefixes: readonly string[], edges: IdentityEdges): P
 /** If the browser gives no list of databases: those that this tab had, if they are there. */
 const lastOnes = (prefixes: readonly string[], edges: IdentityEdges): string[] =>
   prefixes.flatMap((prefix) => {
-    const node = recall(edges.session, prefix);
+    const node = recall(edges.session, prefix, nodePattern);
     return node === undefined ? [] : [prefix + node];
   });
 
@@ -259,7 +260,10 @@ const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
 
 /** `isOnDisk`: the disk has the profile. Otherwise it comes from localStorage, or is made up. */
 async function agreed(edges: IdentityEdges): Promise<{ readonly profile: Profile; readonly isOnDisk: boolean }> {
-  const noted = { zone: recall(edges.local, zoneName), secret: recall(edges.local, secretName, secretPattern) };
+  const noted = {
+    zone: recall(edges.local, zoneName, nodePattern),
+    secret: recall(edges.local, secretName, secretPattern),
+  };
   const made = { zone: noted.zone ?? randomId(), secret: noted.secret ?? randomId() + randomId() };
   const missing = (): undefined => undefined;
   const profile = await within<Profile | undefined>(profileMs, edges.profile(made, isSound), missing).catch(missing);
@@ -288,22 +292,3 @@ export async function profileOf(
 }
 
 const isSound = ({ zone, secret }: Profile): boolean => nodePattern.test(zone) && secretPattern.test(secret);
-
-/** Undefined if the text is missing, unreadable or something else. */
-export function recall(storage: IdentityEdges['local'], name: string, pattern = nodePattern): string | undefined {
-  try {
-    const text = storage().getItem(name);
-    return text !== null && pattern.test(text) ? text : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-export function remember(storage: IdentityEdges['local'], name: string, id: string): boolean {
-  try {
-    storage().setItem(name, id);
-    return true;
-  } catch {
-    return false;
-  }
-}

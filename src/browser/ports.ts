@@ -1,18 +1,14 @@
 /**
  * A store's host in a page: the browser's edges for all ports that are not given. The store reaches
- * the browser only through this module. It is loaded with the store, and does nothing until it is
- * called: a part that was loaded later could be missing when the server is away ([HOST-1]).
+ * the browser only through this module.
  */
 import type { StoreOptions } from '../api/api.ts';
-import type { Ports, TransportPort } from '../api/ports.ts';
+import type { Ports } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
 import { abortable } from '../runtime/abortable.ts';
 import { type Estates, type NodeClaim, randomSeed, type StoreHost } from '../runtime/host.ts';
-import { tell } from '../runtime/tell.ts';
-import { within } from '../runtime/within.ts';
 import { clockOfHost } from './clock.ts';
 import { abandoned, inherit } from './estates.ts';
-import { announcePlace, findPlace, notePlace, type RoomNow, withFormer } from './former-places.ts';
 import {
   browserEdges,
   type ClaimedNode,
@@ -21,56 +17,40 @@ import {
   holdAgain,
   isHistoryFree,
   profileOf,
-  remember,
 } from './identity.ts';
-import { type Place, placeOf } from './place.ts';
+import { remember } from './notes.ts';
+import { placeOf } from './place.ts';
+import type { Room } from './room.ts';
+import { roomsOf } from './rooms.ts';
 import { IdbStorage } from './storage.ts';
-import { type MakeSecretTransport, type SecretMoves, SuccessiveTransport } from './successive-transport.ts';
-import { type WebRtcOptions, WebRtcTransport } from './webrtc.ts';
-
-/** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
-const noteMs = 3000;
 
 /** TypeError if the browser lacks a feature that is needed. */
 export async function browserHost(options: StoreOptions<unknown>): Promise<StoreHost> {
   const { ports: given = {} } = options;
   // Until something is open, there is nothing to close: a caller that gives up may open it again at once.
   await abortable(shown(), options.signal);
+  const rooms = await abortable(roomsOf(options), options.signal);
   if (given.storage !== undefined) {
     // The storage itself names the node, which stays the same when the room's secret is replaced. So does the token.
     const { secret: _, ...open } = options;
     const { token } = await abortable(profileOf(placeOf(open).prefix, browserEdges), options.signal);
-    const ports = { ...edgesOf(given), transport: transportOf(options, () => token), storage: given.storage };
+    const ports = { ...edgesOf(given), transport: rooms.transportOf(options, () => token), storage: given.storage };
     return { ports, onHidden };
   }
-  const now: { -readonly [K in keyof RoomNow]: RoomNow[K] } = await abortable(findPlace(options), options.signal);
-  const { place } = now;
+  const room = await abortable(rooms.find(options), options.signal);
+  const { place } = room;
   let claimed: ClaimedNode | undefined;
-  let noted = Promise.resolve();
   /** For when the tab is loaded again. */
   const resumeHere = (): void => {
-    if (claimed) remember(browserEdges.session, now.place.prefix, claimed.node);
-  };
-  const placeWith = (secret: string): Place => withFormer(placeOf({ ...options, secret }), now.place.prefixes);
-  const moves: SecretMoves = {
-    announce: (secret) => announcePlace(placeWith(secret)),
-    moved: (secret) => {
-      now.place = placeWith(secret);
-      now.options = { ...options, secret };
-      resumeHere();
-      noted = noted.then(() => noteMove(placeWith(secret), secret)).then(() => tellSecret(options, secret));
-      return noted;
-    },
+    if (claimed) remember(browserEdges.session, room.place.prefix, claimed.node);
   };
   // The transport calls the introducer meanwhile.
-  const transport = given.transport ?? transportOf(now.options, () => claimed?.token, moves);
+  const transport = given.transport ?? room.transport(() => claimed?.token, resumeHere);
   claimed = await claimNode(place).catch((error: unknown) => {
     if (given.transport === undefined) transport.stop();
     throw error;
   });
-  // This device knew a newer secret.
-  if (now.options.secret !== undefined && now.options.secret !== options.secret)
-    tellSecret(options, now.options.secret);
+  room.entered?.();
   const { node, database, fresh, zone, lost } = claimed;
   closedHere.delete(node);
   const release = (): void => {
@@ -80,12 +60,12 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const ports = { ...edgesOf(given), transport, storage: new IdbStorage(database, holdAgain) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
-    given.transport === undefined ? { isHistoryFree: () => isHistoryFree(place, node), estates: estatesOf(now) } : {};
+    given.transport === undefined ? { isHistoryFree: () => isHistoryFree(place, node), estates: estatesOf(room) } : {};
   const claim = claimOf(lost);
   const again = (): void => {
     claimed.remember();
     resumeHere();
-    if (now.options.secret !== undefined) void noteMove(now.place, now.options.secret);
+    room.note?.();
   };
   // Missing if the page is not served securely.
   const bucket = globalThis.navigator?.storage;
@@ -109,42 +89,21 @@ function claimOf(lost: Promise<void>): NodeClaim {
   return { alarms: hasWebLocks() ? {} : { 'no-web-locks': withoutWebLocks }, lost };
 }
 
-/** If the disk refuses, an alarm says so. The room has moved all the same, and the application has to know. */
-const noteMove = (place: Place, secret: string): Promise<void> =>
-  within<void>(noteMs, notePlace(place, secret), () => undefined).catch(() => undefined);
-
-/** `moves`: for a room with a secret, which may be replaced. */
-export function transportOf(
-  options: StoreOptions<unknown> & Pick<WebRtcOptions, 'natives'>,
-  token?: () => string | undefined,
-  moves: SecretMoves = { moved: async (secret) => tellSecret(options, secret) },
-): TransportPort {
-  const { secret } = options;
-  if (secret === undefined) return new WebRtcTransport({ ...options, ...placeOf(options), token });
-  const make: MakeSecretTransport = (secret, replaced) =>
-    new WebRtcTransport({ ...options, ...placeOf({ ...options, secret }), token, replaced });
-  return new SuccessiveTransport(secret, make, moves);
-}
-
-/** The page's own handling of it may fail: the room has moved all the same ([SEC-3]). */
-const tellSecret = ({ onSecret }: StoreOptions<unknown>, secret: string): void => tell(onSecret, secret);
-
 /** Nodes that this page has closed, and has not opened again. */
 const closedHere = new Set<NodeId>();
 
-/** `now`: the present place of the room, and its options with the present secret ([SEC-3]). */
-function estatesOf(now: RoomNow): Estates {
+function estatesOf(room: Room): Estates {
   return {
-    free: () => abandoned(now.place),
+    free: () => abandoned(room.place),
     isClosedHere: (node) => closedHere.has(node),
     inherit: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
-      const inherited = await inherit(now.place, node);
+      const inherited = await inherit(room.place, node);
       if (inherited === undefined) return undefined;
       const { database, token, release, lost } = inherited;
       const ports = {
-        transport: transportOf(now.options, () => token),
+        transport: room.transport(() => token),
         storage: new IdbStorage(database, holdAgain),
         ...edgesOf({}),
       };

@@ -26,8 +26,9 @@ declare module 'simple-peer' {
     /** Throws when the channel is not open, and when 16 MiB are queued. */
     send(data: Uint8Array): void;
     destroy(): void;
-    /** Called when the channel is open: with a pair of candidates that is `selected` the peer is connected. */
-    getStats(told: (error: null, reports: readonly object[]) => void): void;
+    emit(event: 'connect'): void;
+    /** Called when the channel has opened, and when ICE has connected. */
+    _maybeReady(): void;
     readonly destroyed: boolean;
     /** The channel, once there is one: the only way to learn that its buffer has drained. */
     readonly _channel: RTCDataChannel | null;

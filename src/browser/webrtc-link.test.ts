@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { type Gate, gateOf } from '../secret/gate.ts';
+import { gateOf } from '../secret/gate.ts';
 import { createSecret, keysOf } from '../secret/keys.ts';
+import type { Gate } from '../secret/open-gate.ts';
 import { FrameWriter } from '../wire/frames.ts';
 import { type PeerLink, webRtcLinks } from './webrtc-link.ts';
 

@@ -8,8 +8,8 @@
  */
 import Peer, { type PeerOptions } from 'simple-peer';
 import type { KnownLink, Lane } from '../api/ports.ts';
-import type { Gate } from '../secret/gate.ts';
 import type { LinkProof } from '../secret/link-proof.ts';
+import type { Gate } from '../secret/open-gate.ts';
 import type { PeerName } from '../signaling/protocol.ts';
 import { FrameReader, FrameWriter } from '../wire/frames.ts';
 import { isHealing } from './link-payloads.ts';
@@ -64,8 +64,8 @@ type Side = Pick<PeerOptions, 'initiator' | 'wrtc'>;
 
 /** simple-peer asks the browser for the addresses of a link before it reports the link. That takes time, and nothing needs them. */
 class Connection extends Peer {
-  override getStats(told: (error: null, reports: readonly object[]) => void): void {
-    told(null, [{ type: 'candidate-pair', selected: true }]);
+  override _maybeReady(): void {
+    if (this._channel?.readyState === 'open') this.emit('connect');
   }
 }
 

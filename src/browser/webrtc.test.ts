@@ -1,5 +1,6 @@
 import './page.fixture.ts';
 import { afterEach, expect, test, vi } from 'vitest';
+import { gateOf } from '../secret/gate.ts';
 import { keysOf } from '../secret/keys.ts';
 import { parseClientMessage } from '../signaling/protocol.ts';
 import { FakeChannel } from './channel.fixture.ts';
@@ -201,7 +202,7 @@ test('[SIG-7] [SEC-1] in a closed room a tab of this browser without the secret 
   vi.stubGlobal('WebSocket', away(false));
   vi.stubGlobal('BroadcastChannel', FakeChannel);
   const keys = keysOf('A'.repeat(43), '', 'room');
-  const member = tabOf('a', { room: keys.room, keys });
+  const member = tabOf('a', { room: keys.room, gateOf: (self: string) => gateOf(self, keys) });
   const stranger = tabOf('b', { room: keys.room });
   await vi.advanceTimersByTimeAsync(300);
   expect(member.transport.links()).toEqual([]);

@@ -6,8 +6,8 @@
 
 import type { KnownLink, Lane, TransportHandlers, TransportPort } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
-import { type Gate, gateOf } from '../secret/gate.ts';
 import { createSecret } from '../secret/keys.ts';
+import { type Gate, openGate } from '../secret/open-gate.ts';
 import { successionOf } from '../secret/succession.ts';
 import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
@@ -23,7 +23,9 @@ import { TabChannel } from './tab-channel.ts';
 import { type Natives, webRtcLinks } from './webrtc-link.ts';
 import { mayStart, resumeWaiting } from './webrtc-starts.ts';
 
-export interface WebRtcOptions extends IceOptions, Pick<Place, 'room' | 'keys'> {
+export interface WebRtcOptions extends IceOptions, Pick<Place, 'room'> {
+  /** Given in a room with a secret. */
+  readonly gateOf?: (self: NodeId) => Gate;
   /** ws:// or wss:// */
   readonly signaling?: string | URL;
   /** The node's own token, which it shows the introducer again after a reload ([SIG-4]); made up if there is none. */
@@ -79,7 +81,7 @@ export class WebRtcTransport implements SecretTransport {
   start(self: NodeId, handlers: TransportHandlers): void {
     if (this.#running !== undefined) throw new Error('a transport is started once');
     if (this.#leaving.signal.aborted) return;
-    const gate = gateOf(self, this.#options.keys);
+    const gate = (this.#options.gateOf ?? openGate)(self);
     this.#running = { gate, handlers, world: this.#worldOf(gate, handlers) };
     // Events of the document pass by here, too. A host without a page has none of them.
     const on = (type: string, call: (event: Partial<PageTransitionEvent>) => void): void =>

@@ -5,7 +5,7 @@
 import { hostname } from 'node:os';
 import type { Store, StoreOptions } from '../api/api.ts';
 import type { StoragePort } from '../api/ports.ts';
-import { transportOf } from '../browser/ports.ts';
+import { roomsOf } from '../browser/rooms.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
@@ -36,7 +36,8 @@ export async function openNode<T = Uint8Array>(link: string, options: OpenNodeOp
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // The store takes no secret beside a transport, which has it.
-  const transport = transportOf({ ...room, ...(secret !== undefined && { secret }), natives }, token);
+  const linked = { ...room, ...(secret !== undefined && { secret }), natives };
+  const transport = (await roomsOf(linked)).transportOf(linked, token);
   try {
     return await openStore<T>({ ...room, ports: { transport, storage } });
   } catch (error) {

@@ -1,6 +1,5 @@
 /**
- * Decides which tabs this one listens to in its room ([SEC-1]). Without a secret: all that the
- * introducer, or a peer, names. With a secret: those of them that have it, too. The invariant:
+ * The gate of a room with a secret ([SEC-1]): a tab listens only to peers that have the secret, too. The invariant:
  * a tab has one gate, by whether it was given a secret, and no message makes it take the other.
  *
  *   instance    10 characters that name the page load, 22 that only the secret makes, for this node and load
@@ -16,32 +15,11 @@ import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
 import { listBytes, type RoomKeys, randomBytes } from './keys.ts';
 import { fingerprintOf, LinkProof } from './link-proof.ts';
-
-export interface Gate {
-  /** This node, and this page load. */
-  readonly self: PeerName;
-  /** Whether a peer that is listed in the room may be there. */
-  mayBeIn(peer: PeerName): boolean;
-  seal(to: NodeId, signal: Signal): Signal;
-  /** The contents of a signal; nothing if it was opened before; undefined if it is not of this room. */
-  open(from: PeerName, signal: Signal): readonly Signal[] | undefined;
-  /** The proof that the two ends of a connection owe each other, by their descriptions (SDP); undefined if none. */
-  proof(peer: PeerName, isStarter: boolean, own: string, peers: string): LinkProof | undefined;
-}
+import { type Gate, nameLength, newName, openGate } from './open-gate.ts';
 
 export const gateOf = (id: NodeId, keys: RoomKeys | undefined): Gate =>
   keys === undefined ? openGate(id) : new ClosedGate(id, keys);
 
-const openGate = (id: NodeId): Gate => ({
-  self: { id, instance: newName() },
-  mayBeIn: () => true,
-  seal: (_, signal) => signal,
-  open: (_, signal) => [signal],
-  proof: () => undefined,
-});
-
-const nameLength = 10;
-const newName = (): string => toBase64Url(randomBytes(8)).slice(0, nameLength);
 const cardBytes = 16;
 const nonceBytes = 24;
 /** The signals that are remembered, to be opened only once. Earlier ones are of attempts that are over. */

@@ -1,0 +1,27 @@
+/** A room as a store's host sees it: its place on this device, and its transports. */
+import type { StoreOptions } from '../api/api.ts';
+import type { TransportPort } from '../api/ports.ts';
+import type { Place } from './place.ts';
+import type { WebRtcOptions } from './webrtc.ts';
+
+export type RoomOptions = StoreOptions<unknown> & Pick<WebRtcOptions, 'natives'>;
+export type Token = WebRtcOptions['token'];
+
+export interface Room {
+  /** Changes when the room's secret is replaced ([SEC-3]). */
+  readonly place: Place;
+  /** `moved` is given for the node of this tab, and is called when the room has another place. */
+  transport(token: Token, moved?: () => void): TransportPort;
+  /** This tab has a node of the room. */
+  entered?(): void;
+  /** Notes the place again, after the site's data were deleted ([STO-6]). */
+  note?(): void;
+}
+
+/** Rooms with a secret, or without. */
+export interface Rooms {
+  /** The room, where this device has stored its nodes. */
+  find(options: RoomOptions): Promise<Room>;
+  /** For a node whose storage is not this device's. */
+  transportOf(options: RoomOptions, token: Token): TransportPort;
+}

@@ -1,0 +1,25 @@
+/**
+ * Chooses between rooms with and without a secret. The code for the former is a part of its own, for which other rooms
+ * do not wait. It is asked for as soon as the store is loaded, since the page's server may be away later ([HOST-1]).
+ */
+import { placeOf } from './place.ts';
+import type { RoomOptions, Rooms } from './room.ts';
+import { WebRtcTransport } from './webrtc.ts';
+
+const openRooms: Rooms = {
+  find: async (options) => ({ place: placeOf(options), transport: (token) => openRooms.transportOf(options, token) }),
+  transportOf: (options, token) => new WebRtcTransport({ ...options, ...placeOf(options), token }),
+};
+
+const closedRooms = import('./closed-rooms.ts').then(
+  ({ ClosedRooms }) => new ClosedRooms((options) => new WebRtcTransport(options)),
+  (cause: unknown) => {
+    const why = 'openStore: the code for rooms with a secret has not come from the server of this page';
+    throw new TypeError(`${why}: reload this page when its server is back`, { cause });
+  },
+);
+// Only a room with a secret misses it.
+closedRooms.catch(() => undefined);
+
+export const roomsOf = async ({ secret }: Pick<RoomOptions, 'secret'>): Promise<Rooms> =>
+  secret === undefined ? openRooms : closedRooms;

@@ -1,0 +1,29 @@
+/** Decides which tabs this one listens to in its room ([SEC-1]). Without a secret: all that the introducer, or a peer, names. */
+import type { NodeId } from '../core/ids.ts';
+import type { PeerName, Signal } from '../signaling/protocol.ts';
+import { toBase64Url } from '../wire/base64-url.ts';
+import { randomBytes } from './keys.ts';
+import type { LinkProof } from './link-proof.ts';
+
+export interface Gate {
+  /** This node, and this page load. */
+  readonly self: PeerName;
+  /** Whether a peer that is listed in the room may be there. */
+  mayBeIn(peer: PeerName): boolean;
+  seal(to: NodeId, signal: Signal): Signal;
+  /** The contents of a signal; nothing if it was opened before; undefined if it is not of this room. */
+  open(from: PeerName, signal: Signal): readonly Signal[] | undefined;
+  /** The proof that the two ends of a connection owe each other, by their descriptions (SDP); undefined if none. */
+  proof(peer: PeerName, isStarter: boolean, own: string, peers: string): LinkProof | undefined;
+}
+
+export const openGate = (id: NodeId): Gate => ({
+  self: { id, instance: newName() },
+  mayBeIn: () => true,
+  seal: (_, signal) => signal,
+  open: (_, signal) => [signal],
+  proof: () => undefined,
+});
+
+export const nameLength = 10;
+export const newName = (): string => toBase64Url(randomBytes(8)).slice(0, nameLength);
