@@ -6,5 +6,5 @@ import { json, openStore } from '../../src/index.ts';
 
 const signaling = new URL('/', location.href);
 signaling.protocol = 'ws:';
-const tabring = await openStore({ room: 'opening', signaling, codec: json<unknown>() });
+const tabring = await openStore({ room: location.hash.slice(1) || 'opening', signaling, codec: json<unknown>() });
 Object.assign(globalThis, { tabring });

@@ -85,4 +85,4 @@ export function tableOf(figures: Figures): string {
 export const msOf = ({ p50, p95, p99, p999 }: Quantiles): string[] => [p50, p95, p99, p999].map((ms) => ms.toFixed(2));
 
 export const row = ([name = '', ...cells]: readonly string[]): string =>
-  name.padEnd(26) + cells.map((cell) => cell.padStart(12)).join('');
+  name.padEnd(32) + cells.map((cell) => cell.padStart(12)).join('');

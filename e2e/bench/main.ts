@@ -1,16 +1,20 @@
 /**
  * `npm run bench`: the latency of requests in real tabs with real disks, compared with the floors of the platform.
- * Floors and requests are measured in turns, so that other work on the machine affects both alike.
+ * Floors and requests are measured in turns, so that other work on the machine affects both alike. Then Tabring
+ * beside other stores, see peers/contest.ts.
  *
- *   --json         one JSON line instead of tables
- *   --page FOLDER  measures the page that was built there, instead of building it
+ *   --only NAMES     some of: requests; the works seen, arrive, cut, outage; the stores floor, y-webrtc, tabring, beside
+ *   --page FOLDER    measures the requests of the page that was built there, instead of building it
+ *   --beside FOLDER  another checkout of Tabring, with its packages, as one more store
+ *   --json           one JSON line instead of tables
  */
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { type Figures, quantiles, ratiosOf, tableOf } from './figures.ts';
+import { type Figures, quantiles, type Ratios, ratiosOf, tableOf } from './figures.ts';
 import { bare, connect } from './floors.ts';
+import { type Contest, contest, contestTable } from './peers/contest.ts';
 import { freshKeys, gets, overheardPuts, puts, throughput, updates } from './requests.ts';
-import { withPage } from './served.ts';
+import { withFolder, withPage } from './served.ts';
 import { Tabs } from './tabs.ts';
 
 interface Layout {
@@ -32,6 +36,7 @@ const inFlight = 32;
 /** No round begins after this time. */
 const layoutMs = 14_000;
 const runMs = 240_000;
+const contestMs = 600_000;
 /** Requests of each kind before the measurement. After some hundred, the page's compiler is still at work. */
 const warming = 3000;
 
@@ -83,15 +88,29 @@ async function warmUp(page: Page, forwards: boolean): Promise<void> {
   for (const request of ['get', 'put'] as const) await bare(page, request, perRound, bytes);
 }
 
-const { values: options } = parseArgs({ options: { json: { type: 'boolean' }, page: { type: 'string' } } });
-await withPage(options.page, runMs, async (url, folder) => {
-  const all: Figures[] = [];
-  for (const layout of layouts) {
-    const figures = await measure(url, folder, layout);
-    all.push(figures);
-    if (!options.json) console.log(`${tableOf(figures)}\n`);
-  }
-  if (options.json) {
-    console.log(JSON.stringify(all.map((figures) => ({ ...figures, ratios: ratiosOf(figures) }))));
-  }
+const { values: options } = parseArgs({
+  options: {
+    json: { type: 'boolean' },
+    page: { type: 'string' },
+    only: { type: 'string' },
+    beside: { type: 'string' },
+  },
 });
+const only = options.only?.split(',');
+const requests: (Figures & { readonly ratios: Ratios })[] = [];
+let peers: Contest = {};
+
+if (only === undefined || only.includes('requests'))
+  await withPage(options.page, runMs, async (url, folder) => {
+    for (const layout of layouts) {
+      const figures = await measure(url, folder, layout);
+      requests.push({ ...figures, ratios: ratiosOf(figures) });
+      if (!options.json) console.log(`${tableOf(figures)}\n`);
+    }
+  });
+if (options.only !== 'requests')
+  await withFolder(contestMs, async (folder) => {
+    peers = await contest(folder, { only, beside: options.beside });
+    if (!options.json) console.log(contestTable(peers));
+  });
+if (options.json) console.log(JSON.stringify({ requests, peers }));

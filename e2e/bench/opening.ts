@@ -10,12 +10,10 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { BrowserContext, Page } from '@playwright/test';
-import { build } from 'vite';
-import { aliases } from '../../scripts/simple-peer/aliases.mjs';
 import { type Bulk, type Opening, openBare } from './bare-opening.ts';
+import { buildAlone } from './build-alone.ts';
 import { msOf, quantiles, row } from './figures.ts';
 import { withPage } from './served.ts';
 import { Tabs } from './tabs.ts';
@@ -102,14 +100,6 @@ async function joining(url: string, folder: string): Promise<void> {
       console.log(row([`${step}: ${name}`, ...msOf(of).slice(0, 2), '', '', ratio.toFixed(2)]));
     }
   }
-}
-
-/** Builds the page with the store alone, into the folder of the demo's page. */
-async function buildAlone(outDir: string): Promise<void> {
-  const root = fileURLToPath(new URL('.', import.meta.url));
-  const { alias, input } = { alias: aliases, input: join(root, 'alone.html') };
-  const options = { outDir, emptyOutDir: true, rolldownOptions: { input } };
-  await build({ configFile: false, root, base: './', logLevel: 'warn', resolve: { alias }, build: options });
 }
 
 /** In each page, before anything else. */

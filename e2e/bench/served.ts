@@ -17,20 +17,31 @@ export async function withPage(
   run: (url: string, folder: string, dist: string) => Promise<void>,
   addTo?: (dist: string) => Promise<void>,
 ): Promise<void> {
+  await withFolder(ms, async (folder) => {
+    const dist = page ?? (await buildInto(join(folder, 'page')));
+    await addTo?.(dist);
+    const server = await startServer({ dist });
+    try {
+      await run(server.url, folder, dist);
+    } finally {
+      await server.close();
+    }
+  });
+}
+
+/** Gives `run` a new folder, and deletes it afterwards. Ends the process if `run` takes longer than `ms`. */
+export async function withFolder(ms: number, run: (folder: string) => Promise<void>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'tabring-bench-'));
   const tidy = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  setTimeout(() => {
+  const limit = setTimeout(() => {
     console.error(`the benchmark took longer than ${ms / 1000} s and was given up`);
     tidy();
     process.exit(1);
-  }, ms).unref();
-  const dist = page ?? (await buildInto(join(folder, 'page')));
-  await addTo?.(dist);
-  const server = await startServer({ dist });
+  }, ms);
   try {
-    await run(server.url, folder, dist);
+    await run(folder);
   } finally {
-    await server.close();
+    clearTimeout(limit);
     tidy();
   }
 }

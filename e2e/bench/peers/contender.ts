@@ -1,0 +1,46 @@
+/** The little that all measured stores have in common, in a page. */
+
+export interface Replica {
+  /** Resolves when the store takes the write as done. */
+  put(key: string, value: string): Promise<unknown>;
+  putAll(entries: readonly (readonly [key: string, value: string])[]): Promise<unknown>;
+  /** Whether a read finds the key now. */
+  finds(key: string): Promise<boolean>;
+  /** How many keys have come to this tab. */
+  held(): number;
+  /** If not all tabs hold each key: how many do, and how many keys this tab has not given away. */
+  readonly copies?: { readonly ofEach: number; here(): number };
+}
+
+/** `changed` is called with each key that comes from another tab, and perhaps with others. */
+export type Contender = (room: string, signaling: string, changed: (key: string) => void) => Promise<Replica>;
+
+/** The query of a measured page. */
+export interface Visit {
+  readonly room: string;
+  readonly signaling: string;
+  /** So many keys are in the room. */
+  readonly keys: number;
+}
+
+/** The times of a tab that opens, in ms since its page was requested. */
+export interface Arrival {
+  /** Its script runs. */
+  readonly script: number;
+  /** Its first put is done. */
+  readonly put: number;
+  /** It has read a key that was there. */
+  readonly first: number;
+  /** It holds all keys. */
+  readonly all: number;
+}
+
+declare global {
+  /** Of page.ts. */
+  var contest: {
+    readonly replica: Replica;
+    write(prefix: string, count: number): Promise<unknown>;
+    /** Resolves when this key changes. */
+    changeOf(key: string): Promise<void>;
+  };
+}
