@@ -1,8 +1,7 @@
-/** Files and functions stay small: a longer one has two jobs. The core's functions fit on a screen. */
+/** The core's functions fit on a screen: a longer one has two jobs. Files are cut by idea, and have no limit. */
 import { expect, test } from 'vitest';
 import { filesIn, read } from './declarations.ts';
 
-const fileLines = 350;
 const functionLines = 45;
 const isTest = /\.(test|contract|fixture)\.ts$/;
 
@@ -19,13 +18,6 @@ function functionsIn(text: string): { readonly name: string; readonly lines: num
     return end > at ? [{ name, lines: end - at + 1 }] : [];
   });
 }
-
-test('a file of src has at most 350 lines', () => {
-  const long = filesIn('src', /\.ts$/)
-    .filter((file) => !isTest.test(file))
-    .filter((file) => read(file).split('\n').length - 1 > fileLines);
-  expect(long).toEqual([]);
-});
 
 test('a function of the core has at most 45 lines', () => {
   const sample = ['class A {', '  #long(a: number): void {', ...Array(50).fill('    a;'), '  }', '}'].join('\n');

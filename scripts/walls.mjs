@@ -70,7 +70,16 @@ export const walls = {
     imports: ['src/core', 'src/core/ring', 'src/core/version', hashes],
     tests: [core],
   },
-  'src/core/membership': { is: 'the members of the ring, and whether they answer', imports: ofTheCore, tests: [core] },
+  'src/core/membership': {
+    is: 'the members of the ring, and whether they answer',
+    imports: [...ofTheCore, 'src/core/crowd/{crowd,gateways}.ts'],
+    tests: [core],
+  },
+  'src/core/crowd': {
+    is: 'large rooms, in which visitors link to a few members',
+    imports: [...ofTheCore, 'src/core/membership', 'src/core/coordinator/watch.ts'],
+    tests: [core],
+  },
   'src/core/coordinator': { is: 'requests, and the nodes that they ask', imports: ofTheCore, tests: [core] },
   'src/core/repair': { is: 'hints, comparing, handing over, forgetting', imports: ofTheCore, tests: [core] },
   'src/wire': {
@@ -180,6 +189,10 @@ export const walls = {
   'sim/experiments/scale': {
     is: 'large rings without faults',
     imports: [core, 'src/wire', 'sim/world', 'sim/experiments/paper', 'node:*'],
+  },
+  'sim/experiments/hall': {
+    is: 'a room of hundreds of tabs',
+    imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'sim/experiments/paper', 'node:*'],
   },
   'sim/experiments/week': {
     is: 'days in a room with many short visits',

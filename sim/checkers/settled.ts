@@ -1,6 +1,6 @@
 /**
  * The conditions that must hold some time after the faults end: [L1] the replicas of a partition are equal, [L3] no
- * hints are left, [L5] all live pairs are linked, all nodes agree on the ring ([S9]), each key is on exactly its N
+ * hints are left, [L5] all nodes have the links that they need, all nodes agree on the ring ([S9]), each key is on exactly its N
  * primaries, and every request has an answer.
  */
 
@@ -9,6 +9,7 @@ import type { Clients } from '../load/clients.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
+import { crowdFaults, mayVisit, needLink } from './crowd.ts';
 
 export interface Unsettled {
   readonly checker: string;
@@ -54,21 +55,23 @@ function membership(world: World, partly: boolean): Unsettled[] {
     if (host.leaving) found.push({ checker: 'leave', text: `${shortName(host.id)} has not left` });
     if (!host.joined) found.push({ checker: 'join', text: `${shortName(host.id)} has not joined` });
     const own = host.core?.view().members.find(({ id }) => id === host.id);
-    // Data move when the probation ends.
-    if (foldHistory(host.disk.history).members.get(host.id)?.onProbation) {
+    // Data move when the probation ends. In a full crowd, it lasts while the node fills in for a dead one.
+    if (foldHistory(host.disk.history).members.get(host.id)?.onProbation && !(partly && mayVisit(world, host))) {
       found.push({ checker: 'MEM-7', text: `${shortName(host.id)} is on probation still` });
     }
     if (host.core?.view().self.visits) {
-      if (!host.onlyVisits) found.push({ checker: 'MEM-7', text: `${shortName(host.id)} visits still` });
+      if (!host.onlyVisits && !mayVisit(world, host))
+        found.push({ checker: 'MEM-7', text: `${shortName(host.id)} visits still` });
     } else if (own === undefined || own.status === 'left' || own.status === 'out') {
       found.push({ checker: 'join', text: `${shortName(host.id)} runs but is no member` });
     }
     hashes.add(host.core?.view().ring.hash ?? '');
     for (const other of live) {
-      if (host.id >= other.id || world.network.whole(host.id, other.id)) continue;
+      if (host.id >= other.id || !needLink(world, host, other) || world.network.whole(host.id, other.id)) continue;
       found.push({ checker: 'L5', text: `${shortName(host.id)} and ${shortName(other.id)} have no link` });
     }
   }
+  if (!partly) found.push(...crowdFaults(world));
   if (hashes.size > 1) found.push({ checker: 'S9', text: `there are ${hashes.size} different rings` });
   return found;
 }

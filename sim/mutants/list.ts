@@ -1,4 +1,5 @@
 /** All planted bugs. */
+import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
 import type { Mutant } from './mutant.ts';
 import { peers } from './peers.ts';
@@ -18,4 +19,5 @@ export const mutants: readonly Mutant[] = [
   ...repair,
   ...ring,
   ...peers,
+  ...crowd,
 ];

@@ -77,9 +77,9 @@ export const peers: readonly Mutant[] = [
   },
   {
     name: 'members that are out are not dialled',
-    file: 'membership/membership.ts',
-    find: ', ...[...this.#ring.out].slice(-DIALLED_OUT)];',
-    replace: '];',
+    file: 'crowd/gateways.ts',
+    find: '[...ring.out].slice(-DIALLED_OUT)',
+    replace: '[]',
     test: 'sim/scenarios/absences.test.ts',
   },
   {

@@ -5,8 +5,8 @@ export const reads: readonly Mutant[] = [
   {
     name: 'a watcher that has missed something goes on without it',
     file: 'coordinator/watch.ts',
-    find: "this.#env.out.send(from, { type: 'watch', key, lease: this.#env.times.watchLease });\n      return;",
-    replace: 'return;',
+    find: 'else if (!state)',
+    replace: 'else if (false)',
     test: 'sim/scenarios/many-writers.test.ts',
   },
   {

@@ -15,6 +15,7 @@
  *   --without A,B   leave out these kinds of faults
  *   --liars         let one or two members lie until the faults end
  *   --churn         let tabs come and go all the time, and have heirs
+ *   --crowd         let most of 12 nodes be visitors with gateways
  *   --only-faults 1-3,7, --only-operations 4    run only the faults and operations of these numbers, or none
  *   --workers N     use N processes (2)
  *   --twice         run each seed twice, and compare both runs to the last step
@@ -68,6 +69,7 @@ function options() {
       'only-operations': { type: 'string' },
       liars: { type: 'boolean', default: false },
       churn: { type: 'boolean', default: false },
+      crowd: { type: 'boolean', default: false },
       workers: { type: 'string' },
       twice: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },

@@ -2,7 +2,17 @@
  * The settings of a run besides its seed, and the command that repeats the run. Invariant: the command has all
  * settings, and parsing it gives the same settings.
  */
-import { drawnNodes, type FaultKind, faultKinds, makePlan, type Plan, withChurn, withLiars } from '../world/plan.ts';
+import {
+  crowdNodes,
+  drawnNodes,
+  type FaultKind,
+  faultKinds,
+  makePlan,
+  type Plan,
+  withChurn,
+  withCrowd,
+  withLiars,
+} from '../world/plan.ts';
 
 export interface RunSettings {
   /** `drawn`: each seed has its own number. */
@@ -18,6 +28,8 @@ export interface RunSettings {
   readonly liars: boolean;
   /** Whether tabs come and go all the time. */
   readonly churn: boolean;
+  /** Whether the room is a crowd. */
+  readonly crowd?: boolean;
 }
 
 /** The settings of a run whose ring has a known size. */
@@ -29,8 +41,9 @@ export interface SizedSettings extends RunSettings {
 export class UsageError extends Error {}
 
 export function planOf(seed: number, settings: RunSettings): Plan {
-  const { nodes, events, without, onlyFaults, onlyOperations, liars, churn } = settings;
-  const calm = makePlan(seed, nodesOf(seed, nodes), events, without);
+  const { nodes, events, without, onlyFaults, onlyOperations, liars, churn, crowd } = settings;
+  const drawn = makePlan(seed, nodesOf(seed, nodes), events, without);
+  const calm = crowd ? withCrowd(drawn) : drawn;
   const honest = churn ? withChurn(calm) : calm;
   const plan = liars ? withLiars(honest) : honest;
   const faults = plan.faults.filter((kind) => !without.includes(kind));
@@ -45,6 +58,7 @@ export function commandOf(seed: number, settings: RunSettings): string {
   const parts = [`npm run sim -- --seed ${seed} --nodes ${nodesOf(seed, nodes)} --events ${events}`];
   if (liars) parts.push('--liars');
   if (churn) parts.push('--churn');
+  if (settings.crowd) parts.push('--crowd');
   if (without.length > 0) parts.push(`--without ${without}`);
   if (onlyFaults) parts.push(`--only-faults ${formatList(onlyFaults)}`);
   if (onlyOperations) parts.push(`--only-operations ${formatList(onlyOperations)}`);
@@ -60,17 +74,19 @@ export interface SettingTexts {
   readonly 'only-operations'?: string | undefined;
   readonly liars?: boolean | undefined;
   readonly churn?: boolean | undefined;
+  readonly crowd?: boolean | undefined;
 }
 
 export function parseSettings(texts: SettingTexts): RunSettings {
   return {
-    nodes: texts.nodes === 'drawn' ? 'drawn' : whole('nodes', texts.nodes),
+    nodes: texts.nodes !== 'drawn' ? whole('nodes', texts.nodes) : texts.crowd ? crowdNodes : 'drawn',
     events: whole('events', texts.events),
     without: parseKinds(texts.without),
     onlyFaults: parseList('only-faults', texts['only-faults']),
     onlyOperations: parseList('only-operations', texts['only-operations']),
     liars: texts.liars ?? false,
     churn: texts.churn ?? false,
+    ...(texts.crowd && { crowd: true }),
   };
 }
 

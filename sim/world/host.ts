@@ -26,7 +26,8 @@ export interface HostEvents {
   now(): number;
   at(time: number, run: () => void): void;
   send(from: NodeId, to: NodeId, message: Message): void;
-  dialled(host: Host): void;
+  /** `hasJoined`: the node has just become a member. */
+  dialled(host: Host, hangUp: readonly NodeId[], hasJoined: boolean): void;
   replied(host: Host, id: number, reply: ClientReply): void;
   stepped(host: Host, input: Input, ready: Ready): void;
   committed(host: Host, batch: WriteBatch): void;
@@ -52,6 +53,8 @@ export class Host {
   timerGrid = 0;
   readonly clock: HostClock;
   dial: ReadonlySet<NodeId> = new Set();
+  /** As the core has told its transport. */
+  isMember = false;
   readonly #options: NodeOptions;
   readonly #create: CreateCore;
   readonly #random: SeededRandom;
@@ -149,6 +152,7 @@ export class Host {
     this.clock.rate = 1;
     this.clock.stopped = false;
     this.dial = new Set();
+    this.isMember = false;
     this.#core = undefined;
     this.#backlog = [];
     this.#draining = false;
@@ -306,7 +310,10 @@ export class Host {
     for (const send of leaving) this.#send(send);
     if (ready.dial !== undefined) {
       this.dial = new Set(ready.dial);
-      this.#events.dialled(this);
+      const { isMember = false, hangUp = [] } = ready.links ?? {};
+      const hasJoined = isMember && !this.isMember;
+      this.isMember = isMember;
+      this.#events.dialled(this, hangUp, hasJoined);
     }
     for (const { id, reply } of ready.replies) this.#events.replied(this, id, reply);
   }

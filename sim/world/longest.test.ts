@@ -41,6 +41,8 @@ const folded: RingEvent = {
   ...{ ...copies, members, owners: all(limits.partitionsMax, () => 9999) },
 };
 
+const entries = all(32, (at) => ({ key: `${key.slice(0, -2)}${at + 10}`, seen, live: metadata, stored: false }));
+
 /** The longest message that a node sends of each type. */
 const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
   store: {
@@ -80,7 +82,9 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     hidden: false,
     leaves: false,
     uptime: longest,
+    census: { members: nodes.map((node) => [node, longest, longest]), confirm: longest, moveTo: nodeOf(1), join: true },
   },
+  relay: { type: 'relay', to: nodeOf(1), message: { type: 'listed', id: longest, partition: 0, more: false, entries } },
   history: { type: 'history', events: [folded, ...events] },
   news: { type: 'news', events: [folded, ...events], after: digest, digest },
   ping: { type: 'ping', seq: longest },
@@ -109,7 +113,7 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
   },
   listed: {
     ...{ type: 'listed', id: longest, partition: 4095, more: false, left: longest, partial: partitions },
-    entries: all(32, (at) => ({ key: `${key.slice(0, -2)}${at + 10}`, seen, live: metadata, stored: false })),
+    entries,
   },
   want: { type: 'want', id: longest, keys: all(32, () => [key, dots] as const) },
   synced: { type: 'synced', partitions },

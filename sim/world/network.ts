@@ -105,7 +105,7 @@ export class Network {
 
   /** The process of the node has ended. After a goodbye, its peers hear of it at once, else late or never. */
   stop(node: NodeId, goodbye: boolean): void {
-    for (const link of this.#linksOf(node)) {
+    for (const link of this.#linksBetween.get(node)?.values() ?? []) {
       const mine = this.#end(link, node);
       const other = this.#end(link, mine.peer);
       this.#reset(link);
@@ -154,6 +154,28 @@ export class Network {
     this.#after(this.#random.int(500, 1500), () => this.meet(a, b));
   }
 
+  /** One end closes the link. Behind a wall, the other end notices as late as it notices any broken link. */
+  hangUp(node: NodeId, peer: NodeId): void {
+    const link = this.#link(node, peer);
+    const [mine, other] = [this.#end(link, node), this.#end(link, peer)];
+    if (!mine.up) return;
+    this.#reset(link);
+    const { generation } = link;
+    const heard =
+      mine.cut === 'wall' ? this.#random.int(unnoticed.from, unnoticed.to) : this.#random.around(this.delay);
+    this.#after(0, () => link.generation === generation && this.#lower(mine));
+    this.#after(heard, () => link.generation === generation && this.#lower(other));
+    // One of them may dial the other.
+    this.#after(heard + this.#random.int(100, 500), () => this.meet(node, peer));
+  }
+
+  /** The peers to which the node believes that it has a link. */
+  linksOf(node: NodeId): NodeId[] {
+    return [...(this.#linksBetween.get(node) ?? [])].flatMap(([peer, link]) =>
+      this.#end(link, node).up ? [peer] : [],
+    );
+  }
+
   /** Limits the rate of a direction, and the bytes that may wait for it. Undefined lifts the limit. */
   limit(from: NodeId, to: NodeId, bytesPerMs: number | undefined, laneBytes = laneBytesMax): void {
     const link = this.#link(from, to);
@@ -180,7 +202,8 @@ export class Network {
 
   /** Whether a node believes that it has a link to another. */
   met(node: NodeId, peer: NodeId): boolean {
-    return this.#end(this.#link(node, peer), node).up;
+    const link = this.#linksBetween.get(node)?.get(peer);
+    return link !== undefined && this.#end(link, node).up;
   }
 
   /** Whether messages between two nodes arrive in both directions. */
@@ -315,9 +338,5 @@ export class Network {
 
   #end(link: Link, node: NodeId): LinkEnd {
     return link.ends[0].node === node ? link.ends[0] : link.ends[1];
-  }
-
-  #linksOf(node: NodeId): Link[] {
-    return [...(this.#linksBetween.get(node)?.values() ?? [])];
   }
 }

@@ -252,6 +252,17 @@ export function withChurn(plan: Plan): Plan {
   };
 }
 
+/** The same run in a small crowd: its limits are so low that a dozen nodes have gateways, and most of them cannot join. */
+export function withCrowd(plan: Plan): Plan {
+  const random = new SeededRandom(plan.seed + 1_300_000_021);
+  const { node } = plan;
+  const limits = { ...node.limits, crowdAbove: 7, visitorsEach: random.int(1, 3), membersMax: random.int(4, 6) };
+  return { ...plan, node: { ...node, join: 'auto', limits } };
+}
+
+/** The nodes of a crowd at its start. */
+export const crowdNodes = 12;
+
 /**
  * Faults that would harm even without liars: they take data that a disk had promised to keep, or a copy of it, or set W
  * to one.

@@ -202,6 +202,7 @@ export class Words {
         return `here they are: ${this.#told(message)}`;
       case 'watch':
         if (message.lease === 0) return `end of the lease on ${message.key}`;
+        if (message.shared !== undefined) return `watch ${message.key} for me; I have state ${message.shared}`;
         return `lease on ${message.key} for ${message.lease / 1000} s${message.told ? ', knowing what you told last' : ''}`;
       case 'changed':
         return `changed: ${message.key} ${this.#told(message)}`;
@@ -214,8 +215,10 @@ export class Words {
     switch (message.type) {
       case 'status': {
         const extras = message.extras.length;
-        return `digest of my history${extras > 0 ? `; I still hold ${many(extras, 'partition')} of others` : ''}`;
+        return `digest of my history${extras > 0 ? `; I still hold ${many(extras, 'partition')} of others` : ''}${this.#ofCrowd(message)}`;
       }
+      case 'relay':
+        return `${message.to ? 'for' : 'from'} ${this.node(message.to ?? message.from ?? '')}: ${this.message(message.message)}`;
       case 'history':
         return `history: ${this.#events(message)}`;
       case 'news':
@@ -254,6 +257,13 @@ export class Words {
       default:
         return message satisfies never;
     }
+  }
+
+  #ofCrowd({ census, visit }: MessageOf<'status'>): string {
+    const names = (nodes: readonly NodeId[]): string => nodes.map((node) => this.node(node)).join(' ');
+    if (census === undefined) return visit?.gateways.length ? `; my gateways are ${names(visit.gateways)}` : '';
+    const asks = census.join ? '; please join' : census.moveTo ? `; please move to ${this.node(census.moveTo)}` : '';
+    return `; I reach ${names(census.members.map(([node]) => node))}${asks}`;
   }
 
   #events({ events }: MessageOf<'history' | 'news'>): string {

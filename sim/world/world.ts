@@ -12,6 +12,7 @@ import { EventHeap } from './events.ts';
 import { type CreateCore, Host } from './host.ts';
 import { Introducer } from './introducer.ts';
 import { Lies } from './lies.ts';
+import { Meetings } from './meetings.ts';
 import { nodeName, shortName } from './names.ts';
 import { Network } from './network.ts';
 import type { Loss, Observer } from './observer.ts';
@@ -52,6 +53,7 @@ export class World {
   /** A link that carries nothing from the first node to the second, for good. */
   oneWay: readonly [NodeId, NodeId] | undefined;
   readonly introducer = new Introducer(this);
+  readonly meetings = new Meetings(this);
   readonly lies = new Lies();
   readonly #heap = new EventHeap();
   readonly #byId = new Map<NodeId, Host>();
@@ -223,8 +225,13 @@ export class World {
         const passed = plan.lastsDays ? message : this.#wire.pass(message);
         if (passed !== undefined) this.network.send(from, to, passed);
       },
-      dialled: (dialling) => {
+      dialled: (dialling, hangUp, hasJoined) => {
         for (const peer of dialling.dial) this.network.meet(dialling.id, peer);
+        for (const peer of hangUp) {
+          this.meetings.hungUp(dialling, peer);
+          this.network.hangUp(dialling.id, peer);
+        }
+        if (hasJoined) this.meetings.turned(dialling);
       },
       replied: (asked, id, reply) => this.#replied(asked, id, reply),
       stepped: (stepped, input, ready) => this.#stepped(stepped, input, ready),
@@ -252,7 +259,8 @@ export class World {
   #open(host: Host): Opened {
     const opened = host.start();
     this.tell((observer) => observer.started?.(host));
-    for (const other of this.live()) this.network.meet(host.id, other.id);
+    this.meetings.enter(host);
+    for (const other of this.live()) if (other.dial.has(host.id)) this.network.meet(host.id, other.id);
     return opened;
   }
 
@@ -263,6 +271,7 @@ export class World {
     this.network.stop(host.id, goodbye);
     if (how === 'close') host.feed({ type: 'hidden', hidden: true });
     host.stop('down');
+    this.meetings.leave(host);
     this.introducer.left(host.id);
     if (how === 'power-cut') {
       this.#losing(host, 'power-cut', () => {
@@ -277,6 +286,7 @@ export class World {
     this.note(`${loss} ${shortName(host.id)}`);
     this.network.stop(host.id, true);
     host.stop('gone');
+    this.meetings.leave(host);
     this.introducer.left(host.id);
     this.#losing(host, loss, () => host.disk.wipe());
     this.tell((observer) => observer.stopped?.(host));
@@ -360,11 +370,12 @@ export class World {
     if (host) this.introducer.linked(host, peer);
   }
 
-  /** Members dial each other. While the introducer answers, all present nodes meet. */
+  /** Nodes link if one dials the other, or while the introducer answers and has them meet. */
   #wanted(a: NodeId, b: NodeId): boolean {
     const left = this.host(a);
     const right = this.host(b);
     if (left === undefined || right === undefined || !left.lives || !right.lives) return false;
-    return left.dial.has(b) || right.dial.has(a) || this.introducer.answers;
+    if (left.dial.has(b) || right.dial.has(a)) return true;
+    return this.introducer.answers && (this.meetings.seeks(left, right) || this.meetings.seeks(right, left));
   }
 }

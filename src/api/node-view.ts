@@ -57,6 +57,13 @@ export interface NodeView {
   self: { id: NodeId; actor: string; epoch: number; zone: string; weight: number; visits: boolean };
   /** Linked nodes that own nothing: visitors, and nodes that are about to join. */
   visitors: NodeId[];
+  /** Set while the room is a crowd, in which each visitor links to a few members only ([CROWD-1]). */
+  crowd?: {
+    /** The members within reach, and the number of visitors that each of them serves. The numbers may be some seconds old. */
+    members: { id: NodeId; visitors: number }[];
+    /** If this node is a visitor, the members to which it is linked. The first one serves it. */
+    gateways: NodeId[];
+  };
   /** All members of the ring. */
   members: {
     id: NodeId;

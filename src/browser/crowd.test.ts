@@ -228,3 +228,15 @@ test('[SIG-13] a guest whose contact is a new page load now links to it again', 
   await vi.advanceTimersByTimeAsync(15_000);
   expect(guest.linked).toContain(contact.id);
 });
+
+test('[CROWD-8] a guest whose contacts are all gone asks the introducer for other names', async () => {
+  const { members, guests } = await openHall(20);
+  const guest = guests.at(-1);
+  if (!guest) throw new Error('there are guests');
+  const gone = members.filter(({ id }) => guest.linked.includes(id));
+  guest.contacts = [];
+  // Its last welcome has named just these four, and the next one is most of a minute away.
+  for (const { transport } of gone) transport.stop();
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(guest.linked).toEqual(expect.arrayContaining(members.flatMap((tab) => (gone.includes(tab) ? [] : [tab.id]))));
+});

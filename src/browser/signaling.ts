@@ -241,10 +241,15 @@ export class SignalingClient {
 
   #renewLater(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      this.#failures = 0;
-      this.#connect();
-    }, spread(renewMs));
+    this.#timer = setTimeout(() => this.renew(), spread(renewMs));
+  }
+
+  /** Joins again by a new socket, whose welcome names the peers again. */
+  renew(): void {
+    if (this.#socket === undefined || this.#next !== undefined) return;
+    clearTimeout(this.#timer);
+    this.#failures = 0;
+    this.#connect();
   }
 
   #ask(): void {

@@ -1,7 +1,6 @@
 /**
  * The browser's TransportPort: WebRTC links, introduced by a signaling server, by this browser or by other links.
- * It has one Pair for every peer that was ever dialled or met, and keeps a link to each that is dialled or present. In a
- * crowd ([SIG-13]), presence is a reason for a link only between members, and for a newcomer, until it knows whom to dial.
+ * It has one Pair for every peer that was ever dialled or met, and keeps a link to each that is dialled, or met in the room.
  */
 
 import type { KnownLink, Lane, TransportHandlers, TransportPort } from '../api/ports.ts';
@@ -17,6 +16,7 @@ import { goodbye, hangingUp, healing } from './link-payloads.ts';
 import { Pair } from './pair.ts';
 import type { DirectPath, PairWorld, Path } from './pair-world.ts';
 import { addressOf, type Place } from './place.ts';
+import { Presence } from './presence.ts';
 import { SignalingClient, type SignalingEvents } from './signaling.ts';
 import type { SecretTransport } from './successive-transport.ts';
 import { TabChannel } from './tab-channel.ts';
@@ -39,10 +39,8 @@ export interface WebRtcOptions extends IceOptions, Pick<Place, 'room'> {
 /** Peers that are remembered, with strangers that came and went. */
 const pairsMax = 256;
 
-/** With so many other tabs in this browser, they are a crowd, whatever the introducer says. */
-const crowdMin = 16;
-/** So many peers of a crowd are enough for a newcomer. */
-const enoughPeers = 4;
+/** In ms. If a node in a crowd has lost all its links, it asks the introducer for other names so often. */
+const askAgainMs = 8000;
 
 interface Running {
   readonly gate: Gate;
@@ -60,10 +58,8 @@ export class WebRtcTransport implements SecretTransport {
   #dialled: ReadonlySet<NodeId> = new Set();
   /** Peers that were healed while there was no link by which to tell them. */
   readonly #untold = new Set<NodeId>();
-  /** The peers in the room: as the introducer lists them while it can be reached, and as the tabs of this browser name themselves. */
-  readonly #present: Readonly<Record<DirectPath, Map<NodeId, string>>> = { browser: new Map(), room: new Map() };
-  /** Whether the introducer has named only some peers. */
-  #isPart = false;
+  readonly #present = new Presence();
+  #asking: ReturnType<typeof setInterval> | undefined;
   #isMember = false;
   #tabs: TabChannel | undefined;
   readonly #connectivity: Connectivity;
@@ -143,7 +139,7 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   unlinked(): readonly NodeId[] {
-    return this.#there.filter((peer) => {
+    return this.#present.all.filter((peer) => {
       const pair = this.#pairs.get(peer);
       return pair?.wanted && !pair.open;
     });
@@ -179,6 +175,7 @@ export class WebRtcTransport implements SecretTransport {
     this.#leaving.abort();
     this.#contact.stop();
     this.#connectivity.stop();
+    this.#askAgainIfAlone();
     this.#away(isDeath);
   }
 
@@ -202,7 +199,7 @@ export class WebRtcTransport implements SecretTransport {
   #call(): SignalingClient {
     const events: SignalingEvents = {
       welcome: (peers, iceServers, isPart) => {
-        this.#isPart = isPart;
+        this.#present.isPart = isPart;
         this.#connectivity.offer(iceServers);
         this.#welcome(peers);
       },
@@ -237,42 +234,15 @@ export class WebRtcTransport implements SecretTransport {
     this.#contact.changed();
   }
 
-  /** All peers that are known to be in the room. */
-  get #there(): readonly NodeId[] {
-    return [...new Set([...this.#present.browser.keys(), ...this.#present.room.keys()])];
-  }
-
-  get #isCrowd(): boolean {
-    return this.#isPart || this.#present.browser.size >= crowdMin;
-  }
-
   /** Whether a link has named the members: from then on, this node knows whom it needs. */
   get #isTold(): boolean {
     return this.#dialled.size > 0 && this.#neighbours().length > 0;
   }
 
-  /** The peers to link because they are there. */
-  get #met(): ReadonlySet<NodeId> {
-    const { room } = this.#present;
-    // Without any link, a peer that was of no use may be of use again.
-    const isAlone = this.#neighbours().length === 0;
-    const met = this.#there.filter((peer) => isAlone || !this.#pairs.get(peer)?.isApart);
-    if (!this.#isCrowd) return new Set(met);
-    if (this.#isPart && this.#isMember) return new Set(met.filter((peer) => room.has(peer)));
-    if (this.#isTold) return new Set();
-    const self = this.#running?.gate.self.id ?? '';
-    // The introducer spreads newcomers over members. Among tabs of this browser, each chooses those whose ids follow its own.
-    const order = (peer: NodeId): number =>
-      4 * (this.#pairs.get(peer)?.failures ?? 0) + (room.has(peer) ? 0 : 2) + (peer > self ? 0 : 1);
-    return new Set(met.sort((a, b) => order(a) - order(b) || (a < b ? -1 : 1)).slice(0, enoughPeers));
-  }
-
   /** The direct ways to a peer, the quickest first. In a crowd, the introducer does not name all to whom it passes signals. */
   #direct(peer: NodeId): readonly DirectPath[] {
-    const isUnnamed = this.#isPart && this.#dialled.has(peer) && this.signaling() === 'open';
-    return (['browser', 'room'] as const).filter(
-      (path) => this.#present[path].has(peer) || (path === 'room' && isUnnamed),
-    );
+    const isUnnamed = this.#present.isPart && this.#dialled.has(peer) && this.signaling() === 'open';
+    return [...new Set([...this.#present.ways(peer), ...(isUnnamed ? (['room'] as const) : [])])];
   }
 
   /**
@@ -285,7 +255,7 @@ export class WebRtcTransport implements SecretTransport {
     // While the introducer is away, only the tabs of this browser can be met.
     const isKnown = this.signaling() === 'open' || Boolean(this.#signaling?.isAway && this.#tabs?.isAnswered);
     const open = [...this.#pairs.values()].filter((pair) => pair.open).map((pair) => pair.peer);
-    const peers = [...new Set([...this.#there, ...open])];
+    const peers = [...new Set([...this.#present.all, ...open])];
     return { isKnown, missing: missing.length, links: this.#neighbours().length, peers };
   }
 
@@ -321,14 +291,29 @@ export class WebRtcTransport implements SecretTransport {
   #presenceChanged(): void {
     if (this.#leaving.signal.aborted) return;
     // A peer that was cut off on purpose says nothing about the network.
-    const expected = this.#there.filter((peer) => this.#pairs.get(peer)?.link !== 'cut');
+    const expected = this.#present.all.filter((peer) => this.#pairs.get(peer)?.link !== 'cut');
     this.#connectivity.update(expected.length, this.#neighbours().length);
+    this.#askAgainIfAlone();
     this.#running?.handlers.changed();
+  }
+
+  /** All members that this node knows may be gone ([CROWD-8]). */
+  #askAgainIfAlone(): void {
+    const isAlone = this.#present.isPart && this.#dialled.size > 0 && this.#neighbours().length === 0;
+    if (isAlone && !this.#leaving.signal.aborted)
+      this.#asking ??= setInterval(() => this.#signaling?.renew(), askAgainMs);
+    else {
+      clearInterval(this.#asking);
+      this.#asking = undefined;
+    }
   }
 
   #wantAll(): void {
     if (this.#signaling === undefined) return;
-    const met = this.#met;
+    const met = this.#present.toLink({
+      ...{ self: this.#running?.gate.self.id ?? '', isMember: this.#isMember, pair: (peer) => this.#pairs.get(peer) },
+      ...{ isAlone: this.#neighbours().length === 0, isTold: this.#isTold },
+    });
     for (const pair of this.#pairs.values()) pair.want(this.#dialled.has(pair.peer) || met.has(pair.peer));
   }
 
@@ -360,7 +345,7 @@ export class WebRtcTransport implements SecretTransport {
     if (this.#leaving.signal.aborted) return;
     queueMicrotask(() => {
       // A newcomer in a crowd tries other peers if some do not answer, until it has enough links.
-      if (this.#isCrowd) this.#wantAll();
+      if (this.#present.isCrowd) this.#wantAll();
       resumeWaiting([...this.#pairs.values()]);
     });
     this.#presenceChanged();
@@ -384,7 +369,7 @@ export class WebRtcTransport implements SecretTransport {
   #relays(): readonly Pair[] {
     const neighbours = this.#neighbours();
     const dialled = neighbours.filter(({ peer }) => this.#dialled.has(peer));
-    return this.#isCrowd && dialled.length > 0 ? dialled : neighbours;
+    return this.#present.isCrowd && dialled.length > 0 ? dialled : neighbours;
   }
 
   #worldOf(gate: Gate, handlers: TransportHandlers): PairWorld {

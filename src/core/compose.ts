@@ -9,7 +9,13 @@ import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Writer } from './coordinator/writer.ts';
-import { Environment } from './environment.ts';
+import { Crowd } from './crowd/crowd.ts';
+import { Gateways } from './crowd/gateways.ts';
+import { Hosting } from './crowd/hosting.ts';
+import { Links } from './crowd/links.ts';
+import { Relay } from './crowd/relay.ts';
+import { Topics } from './crowd/topics.ts';
+import { Environment, type Sources } from './environment.ts';
 import { Absences } from './membership/absences.ts';
 import { Detector } from './membership/detector.ts';
 import { Membership } from './membership/membership.ts';
@@ -32,21 +38,12 @@ export type Subsystems = ReturnType<typeof compose>;
 
 export function compose(options: NodeOptions) {
   const uptime = new Uptime();
-  const env: Environment = new Environment(options, {
-    uptime,
-    get membership() {
-      return membership;
-    },
-    get detector() {
-      return detector;
-    },
-    get replica() {
-      return replica;
-    },
-  });
-  const membership = new Membership(env);
-  const detector = new Detector(env, (node) => membership.isHidden(node));
+  // The parts that the environment asks are made with it.
+  const sources = {} as Sources;
+  const env = new Environment(options, sources);
+  const peers = composePeers(env);
   const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
+  Object.assign(sources, { ...peers, uptime, replica } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const backoff = new Backoff(env);
   const handOff = new HandOff(env, replica, backoff);
@@ -65,13 +62,26 @@ export function compose(options: NodeOptions) {
   const hints = new Hints(env, replica, sender, backoff);
   const sync = new Sync(env, replica, sender, handOff, backoff, forgetting);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting);
+  const watches = new Watches(env, loads);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     ...{ put: puts, get: gets, load: loads, inspect: inspections, hint: hints, sync },
   };
   return {
-    ...{ env, callers, alarms: new Alarms(), uptime, membership, detector, absences: new Absences(env, detector) },
-    ...{ residence: new Residence(env, membership), replica, loader, answers, handOff, backoff },
-    ...{ writer, budget, loads, puts, gets, inspections, watches: new Watches(env, loads) },
+    ...{ env, callers, alarms: new Alarms(), uptime, ...peers, replica, loader, answers, handOff, backoff },
+    ...{ writer, budget, loads, puts, gets, inspections, watches, topics: new Topics(env, watches, replica) },
     ...{ forgetting, hints, sync, syncAnswers, scrub: new Scrub(env, replica, values) },
   };
+}
+
+/** The parts that know the other nodes, and the links to them. */
+function composePeers(env: Environment) {
+  const membership: Membership = new Membership(env, (peer) => links.saysTo(peer));
+  const detector = new Detector(env, (node) => membership.isHidden(node));
+  const crowd = new Crowd(env);
+  const gateways = new Gateways(env, crowd, detector);
+  const residence = new Residence(env, membership, crowd, gateways);
+  const hosting = new Hosting(env, crowd, membership, detector);
+  const links = new Links(env, { crowd, gateways, membership, residence, hosting });
+  const [absences, relay] = [new Absences(env, detector), new Relay(env, gateways, detector)];
+  return { membership, detector, absences, residence, crowd, gateways, links, relay };
 }

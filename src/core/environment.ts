@@ -34,6 +34,13 @@ export interface Sources {
     readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
     unplanted(): Iterable<Partition>;
   };
+  readonly crowd: {
+    readonly isOn: boolean;
+    readonly isVisitor: boolean;
+    isGuest(peer: NodeId): boolean;
+    linksOf(member: NodeId): number;
+  };
+  readonly gateways: { readonly usable: readonly NodeId[]; readonly routes: ReadonlyMap<NodeId, NodeId> };
   readonly uptime: { at(now: number): number; atMost(now: number, most: number): number; awake(now: number): number };
 }
 
@@ -164,7 +171,8 @@ export class Environment {
 
   /** Whether a request sent now will likely be answered. */
   isUsable(node: NodeId): boolean {
-    return node === this.self || this.#sources.detector.usable(node);
+    const { detector, gateways } = this.#sources;
+    return node === this.self || detector.usable(node) || gateways.routes.has(node);
   }
 
   /** Usable nodes that are no primaries of the partition but may hold data of it ([XFER-1]). */
@@ -193,6 +201,27 @@ export class Environment {
   /** The peers with a link, suspected or not. */
   linked(): readonly NodeId[] {
     return this.#sources.detector.linked();
+  }
+
+  /** The same without the visitors of a member in a crowd, which are too many to tell each news. */
+  peers(): readonly NodeId[] {
+    const { crowd } = this.#sources;
+    return crowd.isOn ? this.linked().filter((peer) => !crowd.isGuest(peer)) : this.linked();
+  }
+
+  /** The peers with a link, and the members that a gateway reaches ([CROWD-3]). */
+  reached(): readonly NodeId[] {
+    const { routes } = this.#sources.gateways;
+    return routes.size > 0 ? [...new Set([...this.linked(), ...routes.keys()])] : this.linked();
+  }
+
+  get crowd(): Sources['crowd'] {
+    return this.#sources.crowd;
+  }
+
+  /** The gateway that watches for this node, if it is a visitor in a crowd ([CROWD-4]). */
+  get home(): NodeId | undefined {
+    return this.#sources.gateways.usable[0];
   }
 
   /** Whether a peer is leaving the ring, and so takes nothing over. Undefined if it has not said. */

@@ -52,6 +52,11 @@ export const limits = {
   partitionsMax: 4096,
   /** The most copies of a key that a ring is configured to ([CFG-1]). */
   copiesMax: 16,
+  /** [CROWD-1] A room with visitors, and with more tabs than this, is a crowd. */
+  crowdAbove: 16,
+  /** [CROWD-6] A crowd has one member for so many visitors, and at most so many members. */
+  visitorsEach: 16,
+  membersMax: 16,
   /** Bytes of values kept in memory by the replica ([STO-3]). */
   cacheBytes: 33_554_432,
   /** Bytes of hints kept for other coordinators ([HINT-1]). */

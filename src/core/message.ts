@@ -46,8 +46,47 @@ export interface Listed extends KeyState {
   readonly stored: boolean;
 }
 
-/** All messages between nodes. */
+/** A member of a crowd, its links to visitors, and how many visitors have it as their home. */
+export type Hosted = readonly [member: NodeId, links: number, served: number];
+
+/** The part of a `status` that a member of a crowd adds ([CROWD-1]). */
+export interface Census {
+  /** The sender, and the members that it reaches. */
+  readonly members: readonly Hosted[];
+  /** Asks a visitor for a `status` that confirms this number. */
+  readonly confirm?: number;
+  /** Asks a visitor to take this member as a gateway in place of the sender, or to become a member. */
+  readonly moveTo?: NodeId;
+  readonly join?: true;
+}
+
+/** The part of a `status` that a visitor adds. */
+export interface VisitorStatus {
+  /** Its usable gateways, the home first. */
+  readonly gateways: readonly NodeId[];
+  readonly confirms?: number;
+  /** Whether it would join for good, or on probation. Left out if it would not join. */
+  readonly joins?: 'stayed' | 'early';
+}
+
+/** The requests and answers that may go through a gateway ([CROWD-3]). */
+export const relayedTypes = [
+  ...(['store', 'stored', 'refused', 'fetch', 'fetched', 'load', 'loaded'] as const),
+  ...(['compare', 'compared', 'descend', 'leaves', 'list', 'listed', 'want', 'synced'] as const),
+];
+const relayed: ReadonlySet<string> = new Set(relayedTypes);
+
+/** A message that may go through a gateway. */
+export type Relayed = Extract<Direct, { type: (typeof relayedTypes)[number] }>;
+
+export const isRelayed = (message: Message): message is Relayed => relayed.has(message.type);
+
+/** All messages between nodes. A `relay` has `to` on its way to a gateway, and `from` on its way from there. */
 export type Message =
+  | Direct
+  | { readonly type: 'relay'; readonly to?: NodeId; readonly from?: NodeId; readonly message: Relayed };
+
+type Direct =
   // A coordinator and its replicas
   /** A state, or a part of one: its receiver merges it. */
   | {
@@ -91,6 +130,8 @@ export type Message =
       /** Set if the sender has lost some of the key: other nodes may have it. */
       readonly lost?: true;
       readonly hintFor?: readonly NodeId[];
+      /** In a crowd, if not `settled`: the old owners, of which a visitor knows nothing ([GET-9]). */
+      readonly holders?: readonly NodeId[];
     }
   /**
    * Asks for the values of these versions. If some were replaced since, the
@@ -106,6 +147,8 @@ export type Message =
       readonly told?: { readonly of: string; readonly settled: boolean };
       /** How long the lease lasts, in ms; 0 ends it. */
       readonly lease: number;
+      /** Asks a gateway to watch for the sender, and confirms the state of this number; 0: none ([CROWD-4]). */
+      readonly shared?: number;
     }
   | {
       readonly type: 'changed';
@@ -116,6 +159,8 @@ export type Message =
       readonly live: readonly Told[];
       /** As in `fetched`. */
       readonly settled: boolean;
+      /** From a gateway: the number of this state. */
+      readonly shared?: number;
     }
   // Membership and failure detection
   | {
@@ -133,6 +178,8 @@ export type Message =
       readonly leaves: boolean;
       /** How many ms the room has run, as far as the sender knows ([DEL-3]). */
       readonly uptime: number;
+      readonly census?: Census;
+      readonly visit?: VisitorStatus;
     }
   | { readonly type: 'history'; readonly events: readonly RingEvent[] }
   /**

@@ -35,7 +35,7 @@ export class RingNode {
 
   /** Takes one input at absolute time `now` (ms, never going back). Returns what to do. */
   step(now: number, input: Input): Ready {
-    const { env, detector } = this.#parts;
+    const { env, detector, relay } = this.#parts;
     const { out, timers } = env;
     const stalledMs = now - env.now;
     const lateMs = now - timers.next;
@@ -49,8 +49,9 @@ export class RingNode {
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(said.from, said.message);
-    const ready = out.take(timers.next);
-    for (const { to, message } of ready.sends) detector.sent(to, message.type);
+    const taken = out.take(timers.next);
+    const ready = relay.isUsed ? { ...taken, sends: taken.sends.map((send) => relay.route(send)) } : taken;
+    for (const { to, message } of ready.sends) detector.sent(to, message);
     return ready;
   }
 
@@ -79,10 +80,7 @@ export class RingNode {
         membership.greet(input.peer);
         return this.#reactions.peerUsable(input.peer);
       case 'peer-down':
-        detector.down(input.peer);
-        membership.lost(input.peer);
-        if (input.saidGoodbye) this.#parts.absences.saidGoodbye(input.peer);
-        return this.#reactions.peerSuspected(input.peer);
+        return this.#reactions.peerDown(input.peer, input.saidGoodbye === true);
       case 'unlinked':
         this.#parts.env.unlinked = input.peers;
         return;
@@ -128,10 +126,13 @@ export class RingNode {
 
   #message(from: NodeId, message: Message): void {
     if (isAnswer(message)) this.#answer(from, message);
-    else this.#asked(from, message);
+    else if (message.type === 'relay') {
+      const relayed = this.#parts.relay.receive(from, message);
+      if (relayed) this.#message(...relayed);
+    } else if (!this.#parts.topics.takes(from, message)) this.#asked(from, message);
   }
 
-  #asked(from: NodeId, message: Exclude<Message, Answer>): void {
+  #asked(from: NodeId, message: Exclude<Message, Answer | MessageOf<'relay'>>): void {
     const { env, replica, loader, answers, watches, syncAnswers, sync, inspections } = this.#parts;
     switch (message.type) {
       case 'store':
@@ -178,6 +179,7 @@ export class RingNode {
       case 'status':
         this.#reactions.roomHasRun(message.uptime);
         membership.receive(from, message);
+        this.#reactions.status(from, message);
         return this.#reactions.historyMayHaveChanged();
       case 'history':
       case 'news':

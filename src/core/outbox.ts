@@ -16,6 +16,7 @@ const noEffects = () => ({
   replies: [] as { id: number; reply: ClientReply }[],
   notices: [] as Notice[],
   dial: undefined as readonly NodeId[] | undefined,
+  links: undefined as Ready['links'],
 });
 
 export class Outbox {
@@ -64,8 +65,9 @@ export class Outbox {
     this.notice({ kind: 'mark', name });
   }
 
-  dial(peers: readonly NodeId[]): void {
+  dial(peers: readonly NodeId[], links?: Ready['links']): void {
     this.#effects.dial = peers;
+    this.#effects.links = links;
   }
 
   next(): { readonly from: NodeId; readonly message: Message } | undefined {
@@ -73,9 +75,9 @@ export class Outbox {
   }
 
   take(wakeAt: number): Ready {
-    const { writes: all, strict, reads, sends, replies, notices, dial } = this.#effects;
+    const { writes: all, strict, reads, sends, replies, notices, dial, links } = this.#effects;
     this.#effects = noEffects();
     const writes = all.length > 0 ? { id: this.#writeId++, writes: all, strict } : undefined;
-    return { writes, reads, sends, replies, notices, dial, wakeAt };
+    return { writes, reads, sends, replies, notices, dial, links, wakeAt };
   }
 }

@@ -5,6 +5,7 @@
  */
 import type { Subsystems } from './compose.ts';
 import type { NodeId } from './ids.ts';
+import type { MessageOf } from './message.ts';
 import type { SlicedWork } from './slices.ts';
 import type { Opened, StoredEntries } from './storage.ts';
 
@@ -66,6 +67,7 @@ export class Reactions {
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive.partial ?? []);
     if (isFirst) uptime.opened(env.now, opened.alive);
+    if (isFirst) this.#parts.links.opened();
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     env.slices.begin('load', this.#load());
     puts.diskOpened();
@@ -110,20 +112,59 @@ export class Reactions {
   peerUsable(peer: NodeId): void {
     const { env, hints, sync, watches } = this.#parts;
     env.out.notice({ kind: 'membership' });
+    if (env.crowd.isGuest(peer)) return;
+    this.#linksMayHaveChanged();
     hints.deliver(peer);
     sync.due(peer);
     watches.renew();
     this.#raiseAlarms();
   }
 
-  /** A link has gone, or has carried no answer for long. */
-  peerSuspected(peer: NodeId): void {
-    const { env, callers, backoff, hints, sync, handOff, gets, watches } = this.#parts;
+  peerDown(peer: NodeId, saidGoodbye: boolean): void {
+    const { detector, membership, crowd, topics, absences } = this.#parts;
+    detector.down(peer);
+    for (const part of [membership, crowd, topics]) part.lost(peer);
+    if (saidGoodbye) absences.saidGoodbye(peer);
+    this.#peerSuspected(peer);
+  }
+
+  /** A link has gone, or has carried no answer for long. A visitor may still reach the peer through a gateway. */
+  #peerSuspected(peer: NodeId): void {
+    const { env, watches } = this.#parts;
+    const isGuest = env.crowd.isGuest(peer);
+    if (!isGuest) this.#linksMayHaveChanged();
+    this.#outOfReach(peer);
+    if (!isGuest) watches.renew();
+  }
+
+  #outOfReach(peer: NodeId): void {
+    const { env, callers, backoff, hints, sync, handOff, gets } = this.#parts;
     env.out.notice({ kind: 'membership' });
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     backoff.clear(peer);
     for (const part of [hints, sync, handOff, gets]) part.forget(peer);
-    watches.renew();
+  }
+
+  /** A peer has said whether the room is a crowd. */
+  status(from: NodeId, status: MessageOf<'status'>): void {
+    const { env, links } = this.#parts;
+    links.receive(from, status);
+    if (!env.crowd.isGuest(from)) this.#linksMayHaveChanged();
+    links.confirm(from, status);
+  }
+
+  /** In a crowd, a visitor may have other gateways now, and they may reach other members ([CROWD-3]). */
+  #linksMayHaveChanged(): void {
+    const { env, links, gateways, relay, sync, watches } = this.#parts;
+    const [before, home] = [gateways.routes, env.home];
+    links.update();
+    if (before.size + gateways.routes.size === 0) return;
+    relay.reroute();
+    for (const node of before.keys()) if (!env.isUsable(node)) this.#outOfReach(node);
+    const news = [...gateways.routes.keys()].filter((node) => !before.has(node));
+    for (const node of news) sync.due(node);
+    if (news.length > 0) env.out.notice({ kind: 'membership' });
+    if (env.home !== home) watches.renew();
   }
 
   /** A peer says how long the room has run ([DEL-3]). */
@@ -154,11 +195,12 @@ export class Reactions {
     this.#digest = membership.digest;
     replica.repartition(env.ring.partitions);
     handOff.ringChanged();
+    this.#linksMayHaveChanged();
     hints.reassign();
     // Peers are told what this node holds by the new ring, and nothing by the old one.
     const toTell = new Set(membership.announce() ? [] : membership.toTell());
     const partners = handOff.partners();
-    for (const peer of env.linked()) {
+    for (const peer of env.reached()) {
       if (toTell.has(peer)) membership.greet(peer);
       if (partners.has(peer)) sync.due(peer);
     }
@@ -169,8 +211,11 @@ export class Reactions {
 
   /** Twice a second: pings, verdicts, and work that waits for a better moment. */
   tick(): void {
-    const { detector, membership, forgetting, handOff, sync, absences } = this.#parts;
-    for (const peer of detector.tick()) this.peerSuspected(peer);
+    const { detector, membership, forgetting, handOff, sync, absences, links, relay, topics, watches } = this.#parts;
+    for (const peer of detector.tick()) this.#peerSuspected(peer);
+    for (const part of [links, relay, topics]) part.tick();
+    this.#linksMayHaveChanged();
+    watches.remind();
     membership.tick();
     forgetting.catchUp();
     sync.tick();
@@ -214,7 +259,7 @@ export class Reactions {
       handOff.mayLack(env.linked());
     }
     const partners = handOff.partners();
-    for (const peer of env.linked()) if (partners.has(peer)) sync.due(peer);
+    for (const peer of env.reached()) if (partners.has(peer)) sync.due(peer);
   }
 
   noteAlive(): void {

@@ -61,6 +61,8 @@ export interface Ready {
   readonly notices: readonly Notice[];
   /** The members to keep links to; undefined if unchanged ([MEM-5]). */
   readonly dial: readonly NodeId[] | undefined;
+  /** With `dial`: whether the node is a member, and the links to close ([CROWD-2]). */
+  readonly links?: { readonly isMember: boolean; readonly hangUp: readonly NodeId[] } | undefined;
   /** Absolute time of the next deadline; Infinity if there is none. */
   readonly wakeAt: number;
 }

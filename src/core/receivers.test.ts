@@ -25,6 +25,7 @@ const receivers: {
   readonly [T in Exclude<MessageType, Answer['type']>]: readonly [Extract<Message, { type: T }>, string];
 } = {
   store: [store, 'ReplicaAnswers'],
+  relay: [{ type: 'relay', from: 'cccccccccccc', message: store }, 'ReplicaAnswers'],
   fetch: [{ type: 'fetch', id: 1, key: 'k' }, 'ReplicaAnswers'],
   load: [{ type: 'load', id: 1, key: 'k', dots: [] }, 'ReplicaAnswers'],
   watch: [{ type: 'watch', key: 'k', lease: 0 }, 'ReplicaAnswers'],

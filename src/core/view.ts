@@ -3,6 +3,7 @@ import type { Alarm } from './alarms.ts';
 import type { Subsystems } from './compose.ts';
 import type { RingTimes } from './config.ts';
 import type { Actor, NodeId, Partition } from './ids.ts';
+import type { Hosted } from './message.ts';
 import { lengthOf } from './ring/history.ts';
 import { positionOf } from './ring/position.ts';
 import { primariesOf, type WalkStep, walk } from './ring/preference.ts';
@@ -23,6 +24,8 @@ export interface CoreView {
   };
   /** The linked nodes that are no members: they own nothing. */
   readonly visitors: readonly NodeId[];
+  /** In a crowd: the members within reach, and the gateways of this node if it is a visitor ([CROWD-1]). */
+  readonly crowd: { readonly members: readonly Hosted[]; readonly gateways: readonly NodeId[] } | undefined;
   readonly members: readonly {
     readonly id: NodeId;
     readonly status: MemberStatus;
@@ -74,7 +77,7 @@ export interface Explanation {
 }
 
 export function viewOf(parts: Subsystems): CoreView {
-  const { env, membership, residence, replica, writer, sync, syncAnswers, alarms } = parts;
+  const { env, membership, residence, replica, writer, sync, syncAnswers, alarms, crowd, gateways } = parts;
   const { ring, self, options, times } = env;
   const { zone, weight } = ring.members.get(self) ?? options;
   const { actor } = writer;
@@ -84,6 +87,9 @@ export function viewOf(parts: Subsystems): CoreView {
     self: { id: self, actor, epoch, zone, weight, visits: residence.isVisiting },
     members: [...ring.known].map((id) => memberOf(parts, id)),
     visitors: env.linked().filter((node) => !ring.members.has(node)),
+    crowd: crowd.isOn
+      ? { members: crowd.isVisitor ? gateways.hosted() : crowd.hosted(), gateways: gateways.usable }
+      : undefined,
     ring: {
       ...{ partitions, hash, owners, n, r, w },
       primaries: primariesOf(ring),
@@ -103,7 +109,7 @@ function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {
   const { env, membership, detector, absences } = parts;
   const { ring, self, now } = env;
   const mine = id === self;
-  const verdict = mine ? 'up' : detector.verdict(id);
+  const verdict = env.isUsable(id) ? 'up' : detector.verdict(id);
   const status = ring.left.has(id)
     ? 'left'
     : ring.out.has(id)

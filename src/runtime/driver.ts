@@ -248,7 +248,7 @@ export class Driver {
     for (const send of this.#held.take(ready)) this.#send(send);
     if (ready.writes !== undefined) this.#disk.write(ready.writes);
     for (const read of ready.reads) this.#disk.read(read);
-    if (ready.dial !== undefined) this.#transport.dial(ready.dial);
+    if (ready.dial !== undefined) this.#transport.dial(ready.dial, ready.links);
     for (const { id, reply } of ready.replies) this.#reply(id, reply);
     for (const notice of ready.notices) this.#events.notice(notice);
   }

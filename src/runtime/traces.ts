@@ -72,14 +72,21 @@ export class Traces {
   }
 
   sent(at: number, to: NodeId, message: Message): void {
-    if (this.#readers.size > 0) this.#passed({ at, kind: 'sent', name: message.type, from: this.#self, to }, message);
+    if (this.#readers.size === 0) return;
+    // A relayed message is told as one between its two ends. Its gateway tells a 'relay'.
+    if (message.type === 'relay' && message.to) return this.sent(at, message.to, message.message);
+    this.#passed({ at, kind: 'sent', name: message.type, from: this.#self, to }, message);
+  }
+
+  #received(at: number, from: NodeId, message: Message): void {
+    if (message.type === 'relay' && message.from) return this.#received(at, message.from, message.message);
+    this.#passed({ at, kind: 'received', name: message.type, from, to: this.#self }, message);
   }
 
   #stepped(at: number, input: Input, ready: Ready): void {
     const request = input.type === 'request' ? input.id : undefined;
     if (input.type === 'request') this.#asked(at, input);
-    if (input.type === 'message' && input.from !== this.#self)
-      this.#passed({ at, kind: 'received', name: input.message.type, from: input.from, to: this.#self }, input.message);
+    if (input.type === 'message' && input.from !== this.#self) this.#received(at, input.from, input.message);
     if (input.type === 'written') this.#committed(at, input.id);
     if (input.type === 'write-failed') this.#writes.delete(input.id);
     if (ready.writes) this.#writes.set(ready.writes.id, { batch: ready.writes, request });

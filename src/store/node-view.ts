@@ -21,6 +21,7 @@ export function nodeView(
   return {
     ...{ self, hints, repair, keys },
     visitors: [...core.visitors],
+    ...(core.crowd && { crowd: crowdView(core.crowd) }),
     members: core.members.map(({ heardAt, ...member }) => ({
       ...member,
       heardMsAgo: heardAt === undefined ? undefined : Math.max(0, now - heardAt),
@@ -36,6 +37,11 @@ export function nodeView(
     alarms: times.onWall([...driver.alarms(), ...core.alarms]),
   };
 }
+
+const crowdView = ({ members, gateways }: NonNullable<CoreView['crowd']>): NonNullable<NodeView['crowd']> => ({
+  members: members.map(([id, , visitors]) => ({ id, visitors })),
+  gateways: [...gateways],
+});
 
 function storageView(space: Space | undefined, now: number): NodeView['storage'] {
   if (space === undefined) return undefined;

@@ -178,17 +178,17 @@ export const transportContract: readonly Scenario[] = [
     title: '[NET-12] a link that neither side needs is closed without a goodbye, and made again when one side dials',
     async run(world) {
       const [first, second] = await pairOf(world);
-      first.transport.dial([], { isMember: false, hangUp: [b] });
-      await world.until('down at both ends', () => first.events.length === 2 && second.events.length === 2);
-      // A third one comes, and meets both: they see each other in the room, and stay apart.
+      // A node without any link would take one with any peer.
       const third = new Station(world.transport(), c);
       await linked(world, first, third);
       await linked(world, second, third);
-      expectEqual('events', first.events, [`up ${b}`, `down ${b}`, `up ${c}`]);
+      first.transport.dial([], { isMember: false, hangUp: [b] });
+      await world.until('down at both ends', () => first.events.length === 3 && second.events.length === 3);
+      expectEqual('events', first.events, [`up ${b}`, `up ${c}`, `down ${b}`]);
       expectEqual('goodbyes', [first.goodbyes, second.goodbyes], [[], []]);
       second.transport.dial([a]);
       await linked(world, first, second);
-      expectEqual('events', second.events, [`up ${a}`, `down ${a}`, `up ${c}`, `up ${a}`]);
+      expectEqual('events', second.events, [`up ${a}`, `up ${c}`, `down ${a}`, `up ${a}`]);
     },
   },
   {

@@ -12,6 +12,8 @@ export type Lane = 'control' | 'bulk';
 
 export function laneOf(message: Message, length: number): Lane {
   switch (message.type) {
+    case 'relay':
+      return laneOf(message.message, length);
     case 'store':
       return length > bulkBytes || message.reason !== 'put' ? 'bulk' : 'control';
     case 'fetched':

@@ -2,7 +2,14 @@
 import fc from 'fast-check';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
-import type { Message, MessageOf, MessageType, Told } from '../core/message.ts';
+import {
+  type Message,
+  type MessageOf,
+  type MessageType,
+  type Relayed,
+  relayedTypes,
+  type Told,
+} from '../core/message.ts';
 import { type Checkpoint, type ConfigEvent, compareStamps, type RingEvent } from '../core/ring/history.ts';
 import { joinSeen, type Seen, seenOf } from '../core/version/seen.ts';
 import { type KeyState, metadataOf, type Version, type VersionMetadata } from '../core/version/state.ts';
@@ -144,7 +151,7 @@ const hash = fc.stringMatching(/^[0-9a-f]{0,32}$/);
 const leaf = fc.integer({ min: 0, max: 255 });
 const type = <T extends MessageType>(of: T) => fc.constant(of);
 
-export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {
+const direct: { [T in Exclude<MessageType, 'relay'>]: fc.Arbitrary<MessageOf<T>> } = {
   store: both(
     state,
     fc.record(
@@ -174,7 +181,7 @@ export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {
     fc.record(
       {
         ...{ type: type('fetched'), id: counter, all: hash, settled: fc.boolean() },
-        ...{ lost: fc.constant(true as const), hintFor: names },
+        ...{ lost: fc.constant(true as const), hintFor: names, holders: names },
       },
       { requiredKeys: ['type', 'id', 'settled'] },
     ),
@@ -187,26 +194,43 @@ export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {
       key: keyArbitrary,
       told: fc.record({ of: hash, settled: fc.boolean() }),
       lease: fc.integer({ min: 0, max: 60_000 }),
+      shared: counter,
     },
     { requiredKeys: ['type', 'key', 'lease'] },
   ),
   changed: both(
     told,
     fc.record(
-      { type: type('changed'), key: keyArbitrary, all: hash, settled: fc.boolean() },
+      { type: type('changed'), key: keyArbitrary, all: hash, settled: fc.boolean(), shared: counter },
       { requiredKeys: ['type', 'key', 'settled'] },
     ),
   ),
-  status: fc.record({
-    type: type('status'),
-    digest: hash,
-    stored: fc.boolean(),
-    extras: partitions,
-    hints: partitions,
-    hidden: fc.boolean(),
-    leaves: fc.boolean(),
-    uptime: ms,
-  }),
+  status: fc.record(
+    {
+      type: type('status'),
+      digest: hash,
+      stored: fc.boolean(),
+      extras: partitions,
+      hints: partitions,
+      hidden: fc.boolean(),
+      leaves: fc.boolean(),
+      uptime: ms,
+      census: fc.record(
+        {
+          members: fc.array(fc.tuple(name, counter, counter)),
+          confirm: counter,
+          moveTo: name,
+          join: fc.constant(true as const),
+        },
+        { requiredKeys: ['members'] },
+      ),
+      visit: fc.record(
+        { gateways: names, confirms: counter, joins: fc.constantFrom('stayed', 'early') },
+        { requiredKeys: ['gateways'] },
+      ),
+    },
+    { requiredKeys: ['type', 'digest', 'stored', 'extras', 'hints', 'hidden', 'leaves', 'uptime'] },
+  ),
   history: fc.record({ type: type('history'), events: history }),
   news: fc.record({ type: type('news'), events: history, after: hash, digest: hash }),
   ping: fc.record({ type: type('ping'), seq: counter, rttMs: ms }, { requiredKeys: ['type', 'seq'] }),
@@ -277,6 +301,19 @@ export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   want: fc.record({ type: type('want'), id: counter, keys: fc.array(fc.tuple(keyArbitrary, dots), { maxLength: 5 }) }),
   synced: fc.record({ type: type('synced'), partitions }),
+};
+
+export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {
+  ...direct,
+  relay: fc.record(
+    {
+      type: type('relay'),
+      to: name,
+      from: name,
+      message: fc.oneof(...relayedTypes.map((of): fc.Arbitrary<Relayed> => direct[of])),
+    },
+    { requiredKeys: ['type', 'message'] },
+  ),
 };
 
 export const anyMessage: fc.Arbitrary<Message> = fc.oneof(...Object.values(messages));

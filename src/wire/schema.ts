@@ -4,7 +4,7 @@
  */
 
 import { limits } from '../core/limits.ts';
-import type { MessageType } from '../core/message.ts';
+import { type MessageType, relayedTypes } from '../core/message.ts';
 import * as v from '../schema/schema.ts';
 import {
   branch,
@@ -39,7 +39,9 @@ const duration = v.pipe(v.number(), v.minValue(0), v.maxValue(limits.timeMax));
 const leaves = listOf(leaf, leafCount);
 const keyOrNone = v.union([v.literal(''), key]);
 
-const schemas = {
+const hosted = v.strictTuple([nodeId, counter, counter]);
+
+const direct = {
   store: v.pipe(
     message('store', {
       ...{ id, key, seen, live: siblings, hintFor: nodeIds, strict: v.boolean() },
@@ -56,6 +58,7 @@ const schemas = {
       ...{ id, seen, all: v.exactOptional(digest), live: told, settled: v.boolean() },
       lost: v.exactOptional(v.literal(true)),
       hintFor: v.exactOptional(nodeIds),
+      holders: v.exactOptional(nodeIds),
     }),
     v.check((told) => told.all !== undefined || isSound(told)),
   ),
@@ -68,9 +71,17 @@ const schemas = {
     key,
     told: v.exactOptional(v.strictObject({ of: digest, settled: v.boolean() })),
     lease,
+    shared: v.exactOptional(counter),
   }),
   changed: v.pipe(
-    message('changed', { key, seen, all: v.exactOptional(digest), live: told, settled: v.boolean() }),
+    message('changed', {
+      key,
+      seen,
+      all: v.exactOptional(digest),
+      live: told,
+      settled: v.boolean(),
+      shared: v.exactOptional(counter),
+    }),
     v.check((told) => told.all !== undefined || isSound(told)),
   ),
   status: message('status', {
@@ -81,6 +92,21 @@ const schemas = {
     hidden: v.boolean(),
     leaves: v.boolean(),
     uptime,
+    census: v.exactOptional(
+      v.object({
+        members: listOf(hosted, limits.partitionsMax),
+        confirm: v.exactOptional(counter),
+        moveTo: v.exactOptional(nodeId),
+        join: v.exactOptional(v.literal(true)),
+      }),
+    ),
+    visit: v.exactOptional(
+      v.object({
+        gateways: nodeIds,
+        confirms: v.exactOptional(counter),
+        joins: v.exactOptional(v.picklist(['stayed', 'early'])),
+      }),
+    ),
   }),
   history: message('history', { events: history }),
   news: message('news', { events: history, after: digest, digest }),
@@ -126,6 +152,18 @@ const schemas = {
   // Of 64 keys at most, see WINDOW in comparison.ts.
   want: message('want', { id, keys: listOf(v.strictTuple([key, dots])) }),
   synced: message('synced', { partitions }),
+};
+
+const schemas = {
+  ...direct,
+  relay: message('relay', {
+    to: v.exactOptional(nodeId),
+    from: v.exactOptional(nodeId),
+    message: v.variant(
+      'type',
+      relayedTypes.map((type) => direct[type]),
+    ),
+  }),
 };
 
 type Schemas = typeof schemas;

@@ -5,14 +5,16 @@
  *   1   0.1.0, without greetings
  *   2   greetings; a context is one object; other names
  *   3   states of keys in place of versions with a context each; writers name their writes
+ *   4   crowds; nodes of protocol 3 work beside it, and are no gateways
  */
 import type { Protocols } from './greeting.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
-export const protocols: Protocols = { protocol: 3, oldest: 3 };
+export const protocols: Protocols = { protocol: 4, oldest: 3 };
 
 /** By protocol, a hash of all schemas of messages; `scripts/formats.test.ts` holds the last against the code. */
 export const protocolHashes: Readonly<Record<number, string>> = {
   2: '19527a1224032727',
   3: 'cffcb178e4ddb80d',
+  4: '1fc9eeef2d1967e6',
 };

@@ -98,6 +98,13 @@ export class Gets implements CallOwner {
     return spares.length > 0;
   }
 
+  #askHolders(get: Get, holders: readonly NodeId[]): void {
+    for (const node of holders) {
+      const target = this.#env.isUsable(node) && get.fanout.add({ node, primary: false, hintFor: [], isFormer: true });
+      if (target) this.#ask(get, target);
+    }
+  }
+
   answered(from: NodeId, answer: Answer): void {
     const get = this.#gets.get(answer.id);
     if (get === undefined) return;
@@ -115,6 +122,7 @@ export class Gets implements CallOwner {
     if (primary && !settled) {
       get.isUnsettled = true;
       this.#askSpares(get);
+      this.#askHolders(get, answer.holders ?? []);
     }
     // An answer does not count if its node has lost some of the key. Nor does a miss of a stand-in, or of an owner that may lack something.
     const counts = !lost && !(isMiss && !(primary && settled));

@@ -50,7 +50,7 @@ export class Inspections implements CallOwner {
 
   list(client: number, { prefix, after }: Extract<ClientRequest, { kind: 'keys' }>): void {
     const env = this.#env;
-    const waiting = new Set([env.self, ...env.linked()].filter((node) => env.isUsable(node)));
+    const waiting = new Set([env.self, ...env.reached()].filter((node) => env.isUsable(node)));
     const id = env.calls.begin('inspect', ...waiting);
     this.#inspections.set(id, { client, key: '', replicas: new Map(), waiting, values: false, listed: new Map() });
     const message = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;

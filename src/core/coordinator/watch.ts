@@ -2,27 +2,40 @@
  * This node's watchers ([WATCH-1]). A watcher has a lease at the key's first N usable nodes, renewed at half its time and
  * whenever the members change. Each renewal names the last state that the replica told. If the replica has another state, it
  * answers with that: so gaps close, and no watcher misses the final state. Clients see the merge of what the replicas told.
+ * A visitor in a crowd has its lease at its home instead, which watches for it (crowd/topics.ts).
  * Scenarios: sim/scenarios/watch.test.ts.
  */
 import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
-import type { MessageOf } from '../message.ts';
+import type { MessageOf, Told } from '../message.ts';
 import { nameOf } from '../replica/replica-answers.ts';
 import type { ClientReply } from '../requests.ts';
-import { contextOf, nothing, wholeOf } from '../version/state.ts';
+import { contextOf, type KeyState, nothing, type Version, wholeOf } from '../version/state.ts';
 import { Answers, type Finding } from './answers.ts';
 import { readersOf } from './fanout.ts';
 import type { Loads } from './loads.ts';
 
+/** A state as watchers are told it, with the values that could be had. */
+export interface WatchedState {
+  readonly state: KeyState<Told>;
+  readonly siblings: readonly Version[];
+  readonly isSettled: boolean;
+}
+
 interface Watch {
   readonly clients: Set<number>;
+  /** Passes each state on to visitors. */
+  passOn: ((shown: WatchedState) => void) | undefined;
+  /** The gateway that watches for this node, the number of the last state that it told, and when it was last asked. */
+  home: { readonly node: NodeId; seq: number; askedAt: number } | undefined;
   leases: readonly NodeId[];
   /** The last state that each replica told. */
   readonly told: Map<NodeId, Finding>;
   /** Values that were shown, by the names of their dots. */
   values: Map<string, Uint8Array>;
-  /** The last reply, and the name of the state in it. */
+  /** The last reply, the state in it, and the name of that state. */
   reply: Extract<ClientReply, { kind: 'watch' }> | undefined;
+  last: WatchedState | undefined;
   shown: string | undefined;
   /** Whether no replica has told anything since the last renewal. */
   isQuiet: boolean;
@@ -43,23 +56,57 @@ export class Watches {
   }
 
   watch(client: number, key: string): void {
-    const watch: Watch = this.#watches.get(key) ?? {
-      ...{ clients: new Set(), leases: [], told: new Map(), values: new Map() },
-      ...{ reply: undefined, shown: undefined, isQuiet: false, loading: undefined, shows: 0 },
-    };
+    const watch = this.#begin(key);
     watch.clients.add(client);
-    this.#watches.set(key, watch);
     if (watch.reply) this.#env.out.reply(client, watch.reply);
-    if (this.#ticking) this.#lease(key, watch);
-    else this.tick();
   }
 
   unwatch(client: number): void {
-    for (const [key, watch] of this.#watches) {
-      if (!watch.clients.delete(client) || watch.clients.size > 0) continue;
-      this.#watches.delete(key);
-      for (const node of watch.leases) this.#env.out.send(node, { type: 'watch', key, lease: 0 });
-    }
+    for (const [key, watch] of this.#watches) if (watch.clients.delete(client)) this.#endIfUnused(key, watch);
+  }
+
+  /** Watches a key for visitors; with undefined, no longer. */
+  share(key: string, passOn: Watch['passOn']): void {
+    const watch = passOn ? this.#begin(key) : this.#watches.get(key);
+    if (watch === undefined) return;
+    watch.passOn = passOn;
+    if (watch.last) passOn?.(watch.last);
+    this.#endIfUnused(key, watch);
+  }
+
+  #begin(key: string): Watch {
+    const watch: Watch = this.#watches.get(key) ?? {
+      ...{ clients: new Set(), passOn: undefined, home: undefined, leases: [], told: new Map(), values: new Map() },
+      ...{ reply: undefined, last: undefined, shown: undefined, isQuiet: false, loading: undefined, shows: 0 },
+    };
+    this.#watches.set(key, watch);
+    if (this.#ticking) this.#lease(key, watch);
+    else this.tick();
+    return watch;
+  }
+
+  #endIfUnused(key: string, watch: Watch): void {
+    if (watch.clients.size > 0 || watch.passOn) return;
+    this.#watches.delete(key);
+    for (const node of watch.leases) this.#end(key, node, node === watch.home?.node);
+  }
+
+  #end(key: string, node: NodeId, isHome: boolean): void {
+    this.#env.out.send(node, { type: 'watch', key, lease: 0, ...(isHome && { shared: 0 }) });
+  }
+
+  /** Asks the home again: soon if it has told nothing, else so rarely that a larger crowd sends it no more ([CROWD-7]). */
+  remind(): void {
+    const { now, times, crowd, home: node } = this.#env;
+    if (node === undefined) return;
+    const rarely = Math.max(times.watchLease, crowd.linksOf(node) * times.gossip);
+    for (const [key, { home }] of this.#watches)
+      if (home && now - home.askedAt >= (home.seq === 0 ? times.gossip : rarely)) this.#askHome(key, home);
+  }
+
+  #askHome(key: string, home: NonNullable<Watch['home']>): void {
+    home.askedAt = this.#env.now;
+    this.#env.out.send(home.node, { type: 'watch', key, lease: this.#env.times.watchLease, shared: home.seq });
   }
 
   /** Renews all leases; at their time, and when nodes came or went. */
@@ -80,15 +127,19 @@ export class Watches {
   }
 
   receive(from: NodeId, message: MessageOf<'changed'>): void {
-    const { key, settled } = message;
+    const { key, settled, shared } = message;
     const watch = this.#watches.get(key);
-    if (watch === undefined || !watch.leases.includes(from)) return;
+    const home = watch?.home?.node === from ? watch.home : undefined;
+    if (shared !== undefined && home === undefined) return this.#end(key, from, true);
+    // A long state may be overtaken by a later one.
+    if (!watch?.leases.includes(from) || (home && (shared ?? -1) < home.seq)) return;
     const state = wholeOf(message, watch.told.get(from)?.seen ?? []);
     // If the watcher has missed some news, it asks for the whole state.
-    if (state === undefined) {
-      this.#env.out.send(from, { type: 'watch', key, lease: this.#env.times.watchLease });
-      return;
-    }
+    if (home) {
+      home.seq = state ? (shared ?? 0) : 0;
+      this.#askHome(key, home);
+    } else if (!state) this.#env.out.send(from, { type: 'watch', key, lease: this.#env.times.watchLease });
+    if (state === undefined) return;
     watch.told.set(from, { ...state, settled });
     watch.isQuiet = false;
     this.#show(key, watch);
@@ -126,30 +177,43 @@ export class Watches {
     watch.values = new Map(siblings.map(({ dot, value }) => [dotName(dot), value]));
     const outcome = { siblings, context: contextOf(shown), replicas: watch.leases, quorum: 'met' } as const;
     watch.reply = { kind: 'watch', outcome: { ...outcome, ...(isPart && { isPart }) }, isSettled };
+    watch.last = { state: shown, siblings, isSettled };
     for (const client of watch.clients) this.#env.out.reply(client, watch.reply);
+    watch.passOn?.(watch.last);
   }
 
   /** Whether all replicas of the key have told their state, and lack nothing. */
-  #isSettled(key: string, { leases, told }: Watch): boolean {
+  #isSettled(key: string, { leases, told, home }: Watch): boolean {
     const { primaries } = this.#env.preferenceOf(key);
     return (
       leases.length > 0 &&
       leases.every((node) => {
         const said = told.get(node);
-        return said !== undefined && (said.settled || !primaries.includes(node));
+        return said !== undefined && (said.settled || (!primaries.includes(node) && node !== home?.node));
       })
     );
   }
 
   #lease(key: string, watch: Watch): void {
-    const { out, times } = this.#env;
+    const { out, times, self, home } = this.#env;
     const { primaries } = this.#env.preferenceOf(key);
-    watch.leases = readersOf(this.#env, key).targets.map(({ node }) => node);
+    const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
+    const direct = home === undefined ? readers : readers.filter((node) => node === self);
+    watch.leases = home === undefined ? direct : [home, ...direct];
     // An absent owner comes back with its data, so what it told stays. The words of other nodes go with their leases.
-    const gone = [...watch.told.keys()].filter((node) => !watch.leases.includes(node) && !primaries.includes(node));
+    const stays = (node: NodeId) => watch.leases.includes(node) || (home === undefined && primaries.includes(node));
+    const gone = [...watch.told.keys()].filter((node) => !stays(node));
+    if (watch.home?.node !== home) {
+      if (watch.home) {
+        this.#end(key, watch.home.node, true);
+        gone.push(watch.home.node);
+      }
+      watch.home = home === undefined ? undefined : { node: home, seq: 0, askedAt: 0 };
+      if (watch.home) this.#askHome(key, watch.home);
+    }
     for (const node of gone) watch.told.delete(node);
     if (gone.length > 0) watch.isQuiet = false;
-    for (const node of watch.leases) {
+    for (const node of direct) {
       const said = watch.told.get(node);
       const told = said && { of: nameOf(said), settled: said.settled };
       out.send(node, { type: 'watch', key, ...(told && { told }), lease: times.watchLease });

@@ -72,6 +72,9 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
   'listed',
 ]);
 
+/** A gateway owes the answer to a request that it is to pass on, and the answer proves the link to it. */
+const typeOf = (message: Message): MessageType => (message.type === 'relay' ? message.message : message).type;
+
 export class Detector {
   readonly #env: Environment;
   readonly #isHidden: (node: NodeId) => boolean;
@@ -168,12 +171,12 @@ export class Detector {
     // The link may be whole again.
     if (peer.verdict !== 'up') peer.turnAt = now;
     if (message.type === 'ping') return message.rttMs !== undefined && this.#proven(peer, peer.pongedAt);
-    return PROOFS.has(message.type) && this.#proven(peer, now);
+    return PROOFS.has(typeOf(message)) && this.#proven(peer, now);
   }
 
   /** A message goes to the peer, which may have to answer it. */
-  sent(node: NodeId, type: MessageType): void {
-    const peer = ASKS.has(type) ? this.#peers.get(node) : undefined;
+  sent(node: NodeId, message: Message): void {
+    const peer = ASKS.has(typeOf(message)) ? this.#peers.get(node) : undefined;
     if (peer?.verdict === 'up') peer.owesSince ??= this.#env.now;
   }
 
@@ -220,11 +223,25 @@ export class Detector {
     const { now, self, times } = this.#env;
     const peer = this.#peer(node);
     peer.rttMs = peer.rttMs === undefined ? rttMs : peer.rttMs + (rttMs - peer.rttMs) * SMOOTHING;
-    peer.turnAt = now + (this.#turnTicks + (self < node ? -LEAD : GRACE)) * times.ping;
+    peer.turnAt = now + (this.#turnTicks(node) + (self < node ? -LEAD : GRACE)) * times.ping;
   }
 
-  get #turnTicks(): number {
-    return Math.min(TURN.most, Math.max(TURN.least, Math.ceil(this.linked().length * TURN.perLink)));
+  /** The links between a member and its visitors take turns without a bound, so that a larger crowd sends it no more ([CROWD-7]). */
+  #turnTicks(node: NodeId): number {
+    const { crowd, self } = this.#env;
+    const ticks = (links: number): number => Math.max(TURN.least, Math.ceil(links * TURN.perLink));
+    if (crowd.isGuest(node)) return ticks(crowd.linksOf(self));
+    if (crowd.isVisitor) return ticks(this.usable(node) ? crowd.linksOf(node) : 0);
+    return Math.min(TURN.most, ticks(this.#env.peers().length));
+  }
+
+  /** Another node has lost the peer: it is pinged at once, and has only one tick to answer. */
+  doubt(node: NodeId): void {
+    const { now, times } = this.#env;
+    const peer = this.#peer(node);
+    const patience = this.#patience(node, peer);
+    this.#ping(node, peer, patience);
+    peer.owesSince = Math.min(peer.owesSince ?? now, now - patience + times.ping);
   }
 
   /** Pings the linked peers whose turn it is, and those that are late. Judges the late ones, and returns the new suspects. */
@@ -241,7 +258,9 @@ export class Detector {
       const patience = this.#patience(node, peer);
       const isAsked = silentMs >= times.ping;
       if (now >= peer.turnAt || isAsked || aloneMs >= times.ping) this.#ping(node, peer, patience);
-      if (silentMs <= patience && !(isAsked && aloneMs > patience)) continue;
+      // A slow peer that outlasts the others is still judged from the time at which all fell silent.
+      if (isAsked && aloneMs > times.suspectAfter) peer.owesSince = Math.min(peer.owesSince ?? now, now - aloneMs);
+      if (now - (peer.owesSince ?? now) <= patience) continue;
       this.#suspect(node, peer);
       suspects.push(node);
     }
@@ -274,7 +293,7 @@ export class Detector {
     peer.pings = [...peer.pings.filter(({ sentAt }) => now - sentAt <= patience), { seq, sentAt: now }];
     out.send(node, { type: 'ping', seq, ...(peer.untoldMs !== undefined && { rttMs: peer.untoldMs }) });
     peer.untoldMs = undefined;
-    peer.turnAt = now + this.#turnTicks * times.ping;
+    peer.turnAt = now + this.#turnTicks(node) * times.ping;
     if (peer.verdict === 'up') peer.owesSince ??= now;
   }
 
@@ -288,10 +307,12 @@ export class Detector {
   }
 
   #probe(node: NodeId, peer: Peer): void {
-    const { now, out, timers, random } = this.#env;
+    const { now, out, timers, random, crowd } = this.#env;
     peer.probedAt = now;
     if (peer.verdict === 'unreachable') peer.probes = Math.min(peer.probes + 1, MOST_DOUBLINGS);
-    const others = this.linked().filter((other) => other !== node && this.usable(other));
+    // In a crowd, only members ask, and only about each other.
+    const asked = crowd.isVisitor || crowd.isGuest(node) ? [] : this.#env.peers();
+    const others = asked.filter((other) => other !== node && this.usable(other));
     for (const other of random.pick(others, PROBES)) out.send(other, { type: 'probe', target: node });
     timers.at(now + this.#env.times.probeTimeout, { kind: 'probe', peer: node });
   }
@@ -311,7 +332,7 @@ export class Detector {
     if (peer === undefined || peer.verdict !== 'suspect') return;
     // If its link works only one way, the peer's pings still come, one in each of its turns.
     const { now, times } = this.#env;
-    const lastTurn = peer.linked ? now - (this.#turnTicks + 1) * times.ping : now;
+    const lastTurn = peer.linked ? now - (this.#turnTicks(node) + 1) * times.ping : now;
     if (peer.heardOfAt !== undefined && peer.heardOfAt > Math.min(peer.probedAt, lastTurn)) return;
     peer.verdict = 'unreachable';
     this.#env.out.notice({ kind: 'membership' });

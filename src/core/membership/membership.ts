@@ -34,8 +34,6 @@ const TOLD_AT_ONCE = 32;
 const FAN_OUT = 8;
 /** If all linked peers have the same history, a node gossips one time in so many. */
 const AGREED = 3;
-/** How many of the nodes that are out are dialled. The others dial when they are back, or the introducer lists them. */
-const DIALLED_OUT = 32;
 
 /** Equal digests mean equal histories, however much of each is folded, that have led to the same ring. */
 const digestWith = (ring: Ring, history: MembershipHistory): string => digestOf(history) + ring.hash;
@@ -44,6 +42,7 @@ const nothing = digestWith(foldHistory([]), []);
 export class Membership {
   readonly holdings = new Holdings();
   readonly #env: Environment;
+  readonly #ofCrowd: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit'>;
   #history: MembershipHistory = [];
   #digest = nothing;
   #disk: Disk = { kind: 'stored' };
@@ -62,8 +61,10 @@ export class Membership {
   /** Wall time of the request to join: a ring that this node founds begins with it. */
   joinTime = 0;
 
-  constructor(env: Environment) {
+  /** `ofCrowd`: the part of a `status` that concerns a crowd. */
+  constructor(env: Environment, ofCrowd: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit'>) {
     this.#env = env;
+    this.#ofCrowd = ofCrowd;
   }
 
   get ring(): Ring {
@@ -217,7 +218,7 @@ export class Membership {
     const [stored, uptime] = [this.#disk.kind !== 'refused', Math.round(this.#env.uptime)];
     const hints = this.#env.unplanted();
     for (const partition of hints) this.#hinted.add(partition);
-    this.#tell(peer, { type: 'status', ...own, stored, hints, uptime });
+    this.#tell(peer, { type: 'status', ...own, stored, hints, uptime, ...this.#ofCrowd(peer) });
   }
 
   #tell(peer: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {
@@ -236,19 +237,25 @@ export class Membership {
 
   /** Whether all linked peers have the same history as this node. */
   get agreesWithAll(): boolean {
-    return this.#env.linked().every((peer) => this.#peers.get(peer)?.digest === this.#digest);
+    return this.#env.peers().every((peer) => this.agrees(peer));
+  }
+
+  agrees(peer: NodeId): boolean {
+    return this.#peers.get(peer)?.digest === this.#digest;
   }
 
   /** The peers that hear of a change at once: in a large ring only some, unless this node has just lost a partition. */
   toTell(): readonly NodeId[] {
-    const peersUp = this.#env.linked();
+    const peersUp = this.#env.peers();
     if (peersUp.length <= TOLD_AT_ONCE || this.#lostLately) return peersUp;
     return this.#env.random.pick(peersUp, FAN_OUT);
   }
 
+  /** The larger a crowd, the less its visitors gossip ([CROWD-7]): their gateways make sure that they hear of each change. */
   gossip(): void {
-    if (this.agreesWithAll && this.#env.random.below(AGREED) > 0) return;
-    for (const peer of this.#env.random.pick(this.#env.linked(), 1)) this.greet(peer);
+    const { home, crowd, random } = this.#env;
+    if (this.agreesWithAll && random.below(Math.max(AGREED, home ? crowd.linksOf(home) : 0)) > 0) return;
+    for (const peer of random.pick(this.#env.peers(), 1)) this.greet(peer);
   }
 
   receive(from: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {
@@ -317,7 +324,7 @@ export class Membership {
     this.#extras = extras;
     this.#hidden = hidden;
     this.#leaves = leaves;
-    for (const peer of this.#env.linked()) this.greet(peer);
+    for (const peer of this.#env.peers()) this.greet(peer);
     return true;
   }
 
@@ -340,9 +347,6 @@ export class Membership {
     this.#lostLately = moves.has(this.#env.self);
     this.holdings.ringChanged(moves, this.#ring, this.#digest);
     this.#env.out.notice({ kind: 'membership' });
-    // The nodes that went out last are dialled, too: if two halves have put each other out, one must find the other ([MEM-5]).
-    const toDial = [...this.#ring.members.keys(), ...[...this.#ring.out].slice(-DIALLED_OUT)];
-    this.#env.out.dial(toDial.filter((node) => node !== this.#env.self));
     return true;
   }
 }

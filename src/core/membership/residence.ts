@@ -9,9 +9,13 @@
  * A visitor is linked, and reads, writes and watches as a member does. It is in no event and owns nothing, so
  * that a tab that stays for minutes moves no data. A member on probation comes last in each preference list, so
  * that the others keep their data. The invariant: a ring has members while any node is there that may be one.
+ * In a crowd, a visitor joins when a member calls it, and members above the bound become visitors again ([CROWD-6], [CROWD-10]).
  * Scenarios: sim/scenarios/visitors.test.ts.
  */
+import { type Crowd, sizeOf, spareMembers } from '../crowd/crowd.ts';
+import type { Gateways } from '../crowd/gateways.ts';
 import type { Environment } from '../environment.ts';
+import type { VisitorStatus } from '../message.ts';
 import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';
 import type { Membership } from './membership.ts';
 
@@ -23,8 +27,6 @@ type Life =
   | { readonly kind: 'visiting'; readonly patience: number }
   | { readonly kind: 'member' };
 
-/** So many members above N are enough: if one is absent, another takes its place. */
-const spareMembers = 2;
 /** Visitors join one after the other: each waits so many gossip intervals for the one before it, which may notice later. */
 const inTurn = 3;
 /** A node that has been in the ring before gets so many gossip intervals to meet the members again. */
@@ -35,6 +37,8 @@ const longestPause = 3_600_000;
 export class Residence {
   readonly #env: Environment;
   readonly #membership: Membership;
+  readonly #crowd: Crowd;
+  readonly #gateways: Gateways;
   #life: Life = { kind: 'outside' };
   /** Whether its disk knew no ring. */
   #isNew = true;
@@ -46,10 +50,22 @@ export class Residence {
   #forsakenSince: number | undefined;
   /** When the node learnt that it is out or removed; undefined while it is neither. */
   #outSince: number | undefined;
+  /** In a crowd: when this visitor joins if it still reaches no member, or this member steps down if members are still too many. */
+  #changesAt: number | undefined;
+  /** The number of tabs in the crowd, when this visitor last knew it. */
+  #crowdSize = 0;
 
-  constructor(env: Environment, membership: Membership) {
+  constructor(env: Environment, membership: Membership, crowd: Crowd, gateways: Gateways) {
     this.#env = env;
     this.#membership = membership;
+    this.#crowd = crowd;
+    this.#gateways = gateways;
+  }
+
+  /** How this visitor would join if a member called it. */
+  get joins(): VisitorStatus['joins'] {
+    if (!this.isVisiting || this.#env.options.join === 'visit') return undefined;
+    return this.#hasStayed && !this.#isPausing ? 'stayed' : 'early';
   }
 
   get isVisiting(): boolean {
@@ -137,6 +153,7 @@ export class Residence {
     if (!this.#comesIn(patience)) return;
     this.#life = { kind: 'member' };
     this.#outSince = undefined;
+    this.#changesAt = undefined;
     this.#membership.say(this.#entering());
   }
 
@@ -144,8 +161,10 @@ export class Residence {
   #member(): void {
     const { self, ring } = this.#env;
     const known = ring.members.get(self);
-    if (known?.onProbation && this.#hasStayed) this.#membership.say(this.#entering());
+    if (known && this.#stepsDown()) this.#membership.say([{ kind: 'leave', node: self }]);
+    else if (known?.onProbation && this.#joinsForGood) this.#membership.say(this.#entering());
     if (known) return;
+    this.#changesAt = undefined;
     this.#outSince = this.#env.now;
     const life = { kind: 'visiting', patience: toMeet * this.#env.times.gossip } as const;
     this.#life = life;
@@ -154,11 +173,57 @@ export class Residence {
 
   /** Whether a visitor becomes a member now. */
   #comesIn(patience: number): boolean {
-    const { now, options, ring } = this.#env;
+    const { options, ring } = this.#env;
+    if (this.#isInCrowd && this.#membership.history.length > 0)
+      return this.#gateways.takeCall() || this.#isFirstToJoin();
     if (ring.members.size === 0) return true;
     if (options.join === 'visit') return this.#isForsaken();
-    const isPausing = now - (this.#outSince ?? Number.NEGATIVE_INFINITY) < this.#pause();
+    const isPausing = this.#isPausing;
     return this.#isMissed(patience, isPausing ? 0 : spareMembers) || (!isPausing && this.#hasStayed);
+  }
+
+  get #isPausing(): boolean {
+    return this.#env.now - (this.#outSince ?? Number.NEGATIVE_INFINITY) < this.#pause();
+  }
+
+  get #isInCrowd(): boolean {
+    return this.#crowd.isOn && this.#env.options.join !== 'now';
+  }
+
+  /**
+   * If a crowd has lost all its members, its visitors join at random times, about one a second, until they hear of each other ([CROWD-8]).
+   * A visitor without any link does not join: most likely it is the one that is cut off.
+   */
+  #isFirstToJoin(): boolean {
+    const { now, options, ring, random, times } = this.#env;
+    const { members, visitors } = sizeOf(this.#gateways.hosted());
+    if (members > 0) this.#crowdSize = members + visitors;
+    const usable = this.#env.linked().filter((node) => this.#env.isUsable(node));
+    const isForsaken = options.join !== 'visit' || ring.members.size === 0 || this.#isForsaken();
+    if (!isForsaken || usable.length === 0 || usable.some((node) => ring.members.has(node)))
+      this.#changesAt = undefined;
+    else
+      this.#changesAt ??=
+        now + toMeet * times.gossip + random.below((this.#crowdSize || ring.members.size + 1) * times.gossip);
+    return now >= (this.#changesAt ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** Whether this member has been above the bound for a while. Members on probation go first, since they hold no data. */
+  #stepsDown(): boolean {
+    const { now, self, ring, times } = this.#env;
+    if (!this.#isInCrowd) return false;
+    const present = [...ring.members].filter(([node]) => this.#env.isUsable(node));
+    const place = present
+      .sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation))
+      .findIndex(([node]) => node === self);
+    this.#changesAt = place < this.#crowd.membersMax ? undefined : (this.#changesAt ?? now + toMeet * times.gossip);
+    return now >= (this.#changesAt ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** In a full crowd, a node that fills in for absent members stays on probation, so that no data moves. */
+  get #joinsForGood(): boolean {
+    const stayed = [...this.#env.ring.members.values()].filter(({ onProbation }) => !onProbation);
+    return this.#hasStayed && !(this.#isInCrowd && stayed.length >= this.#crowd.membersMax);
   }
 
   /** Whether no member was there for the time after which one is out, while other visitors are there. */
@@ -169,7 +234,6 @@ export class Residence {
     return times.outAfter > 0 && now - (this.#forsakenSince ?? now) >= times.outAfter;
   }
 
-  /** Whether the node joins for good, not on probation. */
   get #hasStayed(): boolean {
     const { now, options, times } = this.#env;
     return options.join !== 'auto' || now - this.#awakeSince >= times.probation;
@@ -207,7 +271,7 @@ export class Residence {
       facts.push({ kind: 'found', partitions: options.partitions, ...options.replication });
       out.mark('found');
     }
-    const onProbation = this.#hasStayed ? {} : ({ onProbation: true } as const);
+    const onProbation = this.#joinsForGood ? {} : ({ onProbation: true } as const);
     facts.push({ kind: 'join', node: self, weight: options.weight, zone: options.zone || self, ...onProbation });
     return facts;
   }

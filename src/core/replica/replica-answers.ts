@@ -136,6 +136,7 @@ export class ReplicaAnswers {
         settled,
         ...(isIncomplete && { lost: true }),
         ...(hintFor.length > 0 && { hintFor }),
+        ...(!settled && this.#env.crowd.isGuest(from) && { holders: this.#env.holders(partition) }),
       });
     });
   }

@@ -229,8 +229,8 @@ export const bytesOf = (versions: readonly VersionMetadata[]): number =>
   versions.reduce((sum, { size }) => sum + size + metadataBytes, 0);
 
 /** Splits the versions into parts that fit into one message each. A part has at least one version; if there are none, one part is empty. */
-export function partsOf(versions: readonly VersionMetadata[], most: number): VersionMetadata[][] {
-  const parts: VersionMetadata[][] = [[]];
+export function partsOf<T extends VersionMetadata>(versions: readonly T[], most: number): T[][] {
+  const parts: T[][] = [[]];
   for (const version of versions) {
     const last = parts.at(-1) ?? [];
     if (last.length > 0 && bytesOf([...last, version]) > most) parts.push([version]);

@@ -1,0 +1,133 @@
+/** Bugs of large rooms ([CROWD-1] to [CROWD-10]). */
+import type { Change, Mutant } from './mutant.ts';
+
+const changes: readonly Change[] = [
+  {
+    name: 'a crowd never ends',
+    file: 'crowd/crowd.ts',
+    find: 'this.isOn = now - this.#largeAt <',
+    replace: 'this.isOn ||= now - this.#largeAt <',
+  },
+  {
+    name: 'in a crowd, a visitor keeps links that it does not need',
+    file: 'crowd/links.ts',
+    find: 'crowd.isVisitor ? gateways.toHangUp() : hosting.silent()',
+    replace: 'hosting.silent()',
+  },
+  {
+    name: 'in a crowd, a visitor never gives up a gateway',
+    file: 'crowd/gateways.ts',
+    find: 'until < now && ',
+    replace: 'until < 0 && ',
+  },
+  {
+    name: 'in a crowd, a visitor chooses gateways without regard to zones',
+    file: 'crowd/gateways.ts',
+    find: 'zoneOf(other) === zoneOf(node)',
+    replace: 'zoneOf(other) !== zoneOf(node)',
+  },
+  {
+    name: 'in a crowd, a visitor ignores that its gateways have lost its home',
+    file: 'crowd/gateways.ts',
+    find: 'this.#detector.doubt(node)',
+    replace: 'this.#detector.usable(node)',
+  },
+  {
+    name: 'in a crowd, a member keeps more than its share of the visitors',
+    file: 'crowd/hosting.ts',
+    find: 'const TOLERANCE = 1.05',
+    replace: 'const TOLERANCE = 2',
+  },
+  {
+    name: 'in a crowd, a member tells its visitors only once whom it reaches',
+    file: 'crowd/hosting.ts',
+    find: 'reminds && this.#isBehind(peer)',
+    replace: 'reminds && !this.#crowd.isGuest(peer) && this.#isBehind(peer)',
+  },
+  {
+    name: 'in a crowd, members call all visitors that have stayed',
+    file: 'crowd/hosting.ts',
+    find: 'Math.min(stayed.length, membersMax - ring.members.size)',
+    replace: 'membersMax > ring.members.size ? stayed.length : 0',
+  },
+  {
+    name: 'in a crowd, members do not grow with their visitors',
+    file: 'crowd/hosting.ts',
+    find: 'Math.ceil(visitors / limits.visitorsEach)',
+    replace: '0',
+  },
+  {
+    name: 'in a crowd, calls are lost with their gateway',
+    file: 'crowd/relay.ts',
+    find: 'isOpen && this.#env.isUsable(send.to)',
+    replace: 'false',
+  },
+  {
+    name: 'in a crowd, a node can speak for a member through a relay',
+    file: 'crowd/relay.ts',
+    find: '!this.#gateways.usable.includes(peer)',
+    replace: 'false',
+  },
+  {
+    name: 'in a crowd, a home does not repeat a state',
+    file: 'crowd/topics.ts',
+    find: 'now - at >= times.gossip',
+    replace: 'now < at',
+  },
+  {
+    name: 'in a crowd, a home sends each state without waiting for the last one',
+    file: 'crowd/topics.ts',
+    find: 'if (!this.#sentAt.has(watcher)) this.#send',
+    replace: 'this.#send',
+  },
+  {
+    name: 'in a crowd, a home skips the last state',
+    file: 'crowd/topics.ts',
+    find: 'has !== topic.seq',
+    replace: 'has === 0',
+  },
+  {
+    name: 'in a crowd, a home watches on for visitors that are gone',
+    file: 'crowd/topics.ts',
+    find: 'this.#watches.share(key, undefined);',
+    replace: '',
+  },
+  {
+    name: 'in a crowd, a visitor asks its home only once',
+    file: 'coordinator/watch.ts',
+    find: 'home.seq === 0 ? times.gossip : rarely',
+    replace: 'rarely',
+  },
+  {
+    name: 'in a crowd, a visitor does not ask old owners',
+    file: 'coordinator/get.ts',
+    find: 'answer.holders ?? []',
+    replace: '[]',
+  },
+  {
+    name: 'in a crowd, members ping each visitor as often as each other',
+    file: 'membership/detector.ts',
+    find: 'ticks(crowd.linksOf(self))',
+    replace: 'ticks(0)',
+  },
+  {
+    name: 'in a crowd, a visitor without any link joins',
+    file: 'membership/residence.ts',
+    find: 'usable.length === 0 ||',
+    replace: '',
+  },
+  {
+    name: 'in a crowd, members above the bound stay',
+    file: 'membership/residence.ts',
+    find: 'known && this.#stepsDown()',
+    replace: 'false',
+  },
+  {
+    name: 'in a crowd, a visitor that fills in for absent members takes their data',
+    file: 'membership/residence.ts',
+    find: 'stayed.length >= this.#crowd.membersMax',
+    replace: 'stayed.length < 0',
+  },
+];
+
+export const crowd: readonly Mutant[] = changes.map((change) => ({ ...change, test: 'sim/scenarios/crowd.test.ts' }));

@@ -1,0 +1,172 @@
+/**
+ * The links that a node keeps ([MEM-5], [CROWD-2]): to all members, but as a visitor in a crowd only to a few, its gateways. The
+ * first one is its home, which watches for it. A gateway that is of no use for a while is replaced by another member.
+ * The invariant: a visitor dials at most one member more than it needs.
+ * Scenarios: sim/scenarios/crowd.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Detector } from '../membership/detector.ts';
+import type { Census, Hosted } from '../message.ts';
+import type { Crowd } from './crowd.ts';
+
+/** One gateway serves, a second takes over without a pause, and a third is there while the first is being replaced. */
+const GATEWAYS = 3;
+/** In gossip intervals, the time for a link. It grows while links fail, since a busy device only gets busier by new tries. */
+const PATIENCE = { least: 4, most: 16 };
+/** How many of the nodes that are out are dialled. The others dial when they are back, or the introducer lists them. */
+const DIALLED_OUT = 32;
+
+export class Gateways {
+  readonly #env: Environment;
+  readonly #crowd: Crowd;
+  readonly #detector: Detector;
+  /** The usable gateways, the home first. */
+  usable: readonly NodeId[] = [];
+  /** For each member that a gateway reaches, the first such gateway. */
+  routes: ReadonlyMap<NodeId, NodeId> = new Map();
+  /** The usable gateways and the members that may become some, and when each is given up. */
+  #chosen = new Map<NodeId, number>();
+  readonly #failedAt = new Map<NodeId, number>();
+  #patience = PATIENCE.least;
+  #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
+  /** A returning visitor chooses no member before this time: the introducer names some that are there. */
+  #choosesAt = 0;
+  /** After a call to join: until when this visitor waits for links to all members. */
+  #joinsBy: number | undefined;
+
+  constructor(env: Environment, crowd: Crowd, detector: Detector) {
+    this.#env = env;
+    this.#crowd = crowd;
+    this.#detector = detector;
+  }
+
+  opened(): void {
+    if (this.#crowd.isOn) this.#choosesAt = this.#env.now + PATIENCE.least * this.#env.times.gossip;
+  }
+
+  /** Takes the census of a member, before the crowd notes it. */
+  receive(from: NodeId, { members, moveTo, join }: Census): void {
+    if (!this.usable.includes(from)) return;
+    const { now, times } = this.#env;
+    // Pings are rare in a crowd. So the other gateways tell a visitor that one may be gone ([CROWD-9]).
+    for (const [node] of this.#hostedBy(from))
+      if (this.usable.includes(node) && !members.some(([other]) => other === node)) this.#detector.doubt(node);
+    if (join) this.#joinsBy ??= now + PATIENCE.least * times.gossip;
+    if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < GATEWAYS) return;
+    this.#move = { from, to: moveTo };
+    this.#chosen.set(moveTo, this.#deadline);
+  }
+
+  /** Whether this visitor joins now. It links to all members first, so that its requests go on without a pause. */
+  takeCall(): boolean {
+    if (this.#joinsBy === undefined) return false;
+    const isLinked = [...this.routes.keys()].every((node) => this.#detector.usable(node));
+    if (!isLinked && this.#env.now < this.#joinsBy) return false;
+    this.#joinsBy = undefined;
+    // The caller may be cut off from members that this visitor reaches.
+    return this.routes.size < this.#crowd.membersMax;
+  }
+
+  /** The members of the crowd and their visitors, as this visitor's home has told. */
+  hosted(): readonly Hosted[] {
+    return this.#hostedBy(this.usable[0] ?? '');
+  }
+
+  #hostedBy(gateway: NodeId): readonly Hosted[] {
+    return this.#crowd.hosts.get(gateway)?.members ?? [];
+  }
+
+  get #deadline(): number {
+    return this.#env.now + this.#patience * this.#env.times.gossip;
+  }
+
+  update(): void {
+    if (this.#crowd.isVisitor) {
+      this.usable = this.#usable();
+      this.#choose();
+    } else if (this.#chosen.size > 0) {
+      this.usable = [];
+      this.#chosen.clear();
+      this.#move = undefined;
+      this.#joinsBy = undefined;
+    } else return;
+    const { members } = this.#env.ring;
+    const ways = this.usable.flatMap((gateway) => this.#hostedBy(gateway).map(([node]) => [node, gateway] as const));
+    this.routes = new Map(ways.filter(([node]) => members.has(node)).reverse());
+  }
+
+  #usable(): NodeId[] {
+    const { members } = this.#env.ring;
+    const isGood = (node: NodeId) => members.has(node) && this.#crowd.hosts.has(node) && this.#detector.usable(node);
+    const move = this.#move && isGood(this.#move.to) ? this.#move : undefined;
+    if (move) this.#move = undefined;
+    const before = this.usable.map((node) => (node === move?.from ? move.to : node));
+    const good = [...new Set([...before, ...this.#env.linked()])].filter(isGood).slice(0, GATEWAYS);
+    // A member that is cut off from most others is no home.
+    const most = Math.max(...good.map((node) => this.#hostedBy(node).length));
+    const isApart = (node: NodeId): number => Number(2 * this.#hostedBy(node).length <= most);
+    return good.sort((a, b) => isApart(a) - isApart(b));
+  }
+
+  #choose(): void {
+    const { now, ring } = this.#env;
+    const { usable } = this;
+    const isDue = ([node, until]: [NodeId, number]): boolean => until < now && !usable.includes(node);
+    const failed = [...this.#chosen].filter(isDue).map(([node]) => node);
+    for (const node of failed) this.#failedAt.set(node, now);
+    for (const node of this.#failedAt.keys()) if (!ring.members.has(node)) this.#failedAt.delete(node);
+    if (failed.length > 0) this.#patience = Math.min(PATIENCE.most, 2 * this.#patience);
+    else if (usable.length === GATEWAYS) this.#patience = PATIENCE.least;
+
+    const isOpen = (node: NodeId): boolean => ring.members.has(node) && this.#failedAt.get(node) !== now;
+    if (this.#move && (!isOpen(this.#move.to) || usable.length < GATEWAYS)) this.#move = undefined;
+    const isNew = (node: NodeId): boolean => this.#detector.usable(node) && !this.#chosen.has(node);
+    const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
+    const wanted = GATEWAYS + (this.#move || usable.length === 0 ? 1 : 0);
+    const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
+    if (chosen.length > 0 || now >= this.#choosesAt) this.#fill(chosen, Math.min(wanted, ring.members.size));
+    const until = (node: NodeId): number | undefined =>
+      usable.includes(node) || failed.includes(node) ? undefined : this.#chosen.get(node);
+    this.#chosen = new Map(chosen.map((node) => [node, until(node) ?? this.#deadline]));
+  }
+
+  /** Prefers members that have not failed lately, then those to which a link is under way, those known to be there, and other zones. */
+  #fill(chosen: NodeId[], wanted: number): void {
+    const { now, ring, random, times, unlinked } = this.#env;
+    const there = new Set(this.usable.flatMap((gateway) => this.#hostedBy(gateway).map(([node]) => node)));
+    const zoneOf = (node: NodeId) => ring.members.get(node)?.zone;
+    const cost = (node: NodeId): number =>
+      (now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY) < 2 * PATIENCE.most * times.gossip ? 8 : 0) +
+      (unlinked.includes(node) ? 0 : there.has(node) ? 2 : 4) +
+      (chosen.some((other) => zoneOf(other) === zoneOf(node)) ? 1 : 0);
+    while (chosen.length < wanted) {
+      const others = [...ring.members.keys()].filter((node) => !chosen.includes(node));
+      const least = Math.min(...others.map(cost));
+      const cheapest = others.filter((node) => cost(node) === least);
+      chosen.push(...random.pick(cheapest, 1));
+    }
+  }
+
+  /** Whether this node keeps few links. A former member hands its data to all owners first, and a node that is to join needs them all. */
+  get #hasFew(): boolean {
+    const { ring, self, options } = this.#env;
+    const isFormer = ring.known.has(self) && (this.#env.isReading || this.#env.extras().length > 0);
+    return this.#crowd.isVisitor && options.join !== 'now' && this.#joinsBy === undefined && !isFormer;
+  }
+
+  /** The nodes to keep links to. Outside of a crowd, also those that went out last: two halves may have put each other out. */
+  toDial(): NodeId[] {
+    if (this.#hasFew) return [...this.#chosen.keys()];
+    const { ring, self } = this.#env;
+    const out = this.#crowd.isOn ? [] : [...ring.out].slice(-DIALLED_OUT);
+    return [...ring.members.keys(), ...out].filter((node) => node !== self);
+  }
+
+  /** The links that this visitor does not need. Without a gateway it keeps those to other visitors, which may hear of a member. */
+  toHangUp(): NodeId[] {
+    if (!this.#hasFew) return [];
+    const isNeeded = (node: NodeId) => this.usable.length === 0 && !this.#env.ring.members.has(node);
+    return this.#env.linked().filter((node) => !this.#chosen.has(node) && !isNeeded(node));
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Tells the driver which links to keep and to close, and peers the role of this node in a crowd. Each hears it when it has changed.
+ * Scenarios: sim/scenarios/crowd.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Membership } from '../membership/membership.ts';
+import type { Residence } from '../membership/residence.ts';
+import type { MessageOf } from '../message.ts';
+import type { Crowd } from './crowd.ts';
+import type { Gateways } from './gateways.ts';
+import type { Hosting } from './hosting.ts';
+
+interface Roles {
+  readonly crowd: Crowd;
+  readonly gateways: Gateways;
+  readonly hosting: Hosting;
+  readonly membership: Membership;
+  readonly residence: Residence;
+}
+
+export class Links {
+  readonly #env: Environment;
+  readonly #roles: Roles;
+  /** The last words to the driver, and to the gateways. */
+  #dialled: string;
+  #visit = '';
+
+  constructor(env: Environment, roles: Roles) {
+    this.#env = env;
+    this.#roles = roles;
+    this.#dialled = roles.membership.digest;
+  }
+
+  opened(): void {
+    this.#roles.crowd.opened();
+    this.#roles.gateways.opened();
+  }
+
+  /** The part of a `status` to this peer that concerns a crowd. */
+  saysTo(peer: NodeId): Pick<MessageOf<'status'>, 'census' | 'visit'> {
+    const { crowd, gateways, hosting, residence } = this.#roles;
+    const census = hosting.censusFor(peer);
+    if (census) return { census };
+    if (!crowd.isVisitor) return residence.isVisiting ? { visit: { gateways: [] } } : {};
+    const [confirms, joins] = [crowd.confirmed.get(peer), residence.joins];
+    return {
+      visit: { gateways: gateways.usable, ...(confirms !== undefined && { confirms }), ...(joins && { joins }) },
+    };
+  }
+
+  receive(from: NodeId, status: MessageOf<'status'>): void {
+    if (status.census) this.#roles.gateways.receive(from, status.census);
+    this.#roles.crowd.receive(from, status);
+  }
+
+  confirm(from: NodeId, { census }: MessageOf<'status'>): void {
+    if (census?.confirm !== undefined && this.#roles.crowd.isVisitor) this.#roles.membership.greet(from);
+  }
+
+  /** Links, the ring, or the word of a member may have changed. */
+  update(): void {
+    const { crowd, gateways, hosting, membership, residence } = this.#roles;
+    gateways.update();
+    const visit = crowd.isVisitor ? `${gateways.usable} ${residence.joins}` : '';
+    if (visit !== this.#visit) for (const gateway of gateways.usable) membership.greet(gateway);
+    this.#visit = visit;
+    const hangUp = crowd.isVisitor ? gateways.toHangUp() : hosting.silent();
+    const dialled = membership.digest + (crowd.isOn ? `${gateways.toDial()} ${hangUp}` : '');
+    if (dialled !== this.#dialled) this.#env.out.dial(gateways.toDial(), { isMember: membership.isMember, hangUp });
+    this.#dialled = dialled;
+  }
+
+  tick(): void {
+    this.#roles.hosting.tick();
+  }
+}
