@@ -159,6 +159,17 @@ describe('a comparison', () => {
     cluster.settle();
   });
 
+  test('[AE-3] asks for many keys in each message', () => {
+    const cluster = new Cluster(2, { partitions: 1 });
+    const b = cluster.hosts.reduce((one, other) => (one.id < other.id ? one : other));
+    for (let i = 0; i < 192; i++) cluster.put(b, `key${i}`, 'x');
+    cluster.settle();
+    const since = cluster.world.now;
+    cluster.wipe(b);
+    cluster.until(() => cluster.view(b).keys === 192, 'all keys', 25_000);
+    expect(cluster.sends('want', since).map(({ message }) => message.keys.length)).toEqual([64, 32, 32, 32, 32]);
+  });
+
   test('[AE-1] is made again after an interruption', () => {
     const cluster = new Cluster(3);
     const [a, b] = [cluster.host(0), cluster.host(1)];

@@ -40,7 +40,7 @@ export class Hints implements CallOwner {
   constructor(env: Environment, replica: Replica, sender: StateSender, backoff: Backoff) {
     this.#env = env;
     this.#replica = replica;
-    this.#sender = new WindowedSender(env, replica, sender, { purpose: 'hint', reason: 'hint', window: 16 });
+    this.#sender = new WindowedSender(env, replica, sender, { purpose: 'hint', reason: 'hint', window: 64 });
     this.#backoff = backoff;
   }
 

@@ -35,8 +35,8 @@ import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import { WindowedSender } from './windowed-sender.ts';
 
-/** Partitions that one session looks at side by side: a few keys of each fill the window. */
-const SIDE_BY_SIDE = 16;
+/** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
+const SIDE_BY_SIDE = 48;
 
 export class Sync implements CallOwner {
   readonly #env: Environment;
@@ -179,6 +179,7 @@ export class Sync implements CallOwner {
 
   #next(session: Comparison): void {
     const { id, peer, differ, stages } = session;
+    if (stages.size > SIDE_BY_SIDE / 2) return;
     const another = () => (stages.size < SIDE_BY_SIDE ? differ.pop() : undefined);
     for (let next = another(); next !== undefined; next = another()) {
       const { partition, branches } = next;
@@ -305,7 +306,7 @@ export class Sync implements CallOwner {
     if (!isStored) this.#backoff.refused(from);
     // The peer's disk refuses writes: its keys are still asked for.
     if (!isStored) for (const [, exchange] of exchangesOf(session)) stop(exchange);
-    this.#pump(session);
+    if (this.#sender.isLow(from)) this.#pump(session);
   }
 
   /** A state has come from a peer, perhaps one that was asked for. */
@@ -313,7 +314,7 @@ export class Sync implements CallOwner {
     const session = this.#sessions.get(from);
     if (!session?.wanted.delete(key)) return;
     session.heardAt = this.#env.now;
-    this.#pump(session);
+    if (session.wanted.isLow) this.#pump(session);
   }
 
   #learnt({ peer, partial }: Comparison, partition: Partition): void {

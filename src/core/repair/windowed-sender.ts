@@ -32,6 +32,11 @@ export class SendWindow<K> {
     return this.#entries.size < this.#count && this.#bytes < limits.windowBytes;
   }
 
+  /** Whether half of it is free. A window that is filled only then carries many items in each frame and each commit. */
+  get isLow(): boolean {
+    return this.#entries.size <= this.#count / 2;
+  }
+
   entries(): K[] {
     return [...this.#entries.keys()];
   }
@@ -89,6 +94,10 @@ export class WindowedSender {
 
   hasRoom(peer: NodeId): boolean {
     return this.#windows.get(peer)?.hasRoom ?? true;
+  }
+
+  isLow(peer: NodeId): boolean {
+    return this.#windows.get(peer)?.isLow ?? true;
   }
 
   /** The keys of the copies under way to the peer. */
