@@ -13,8 +13,7 @@ import { decode, encode } from '../wire/codec.ts';
 import { encodeGreeting } from '../wire/greeting.ts';
 import { protocols } from '../wire/version.ts';
 import { Driver } from './driver.ts';
-import type { NodeClaim } from './host.ts';
-import type { Bucket } from './quota.ts';
+import type { StoreHost } from './host.ts';
 import { timerClock } from './timer-clock.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -123,10 +122,10 @@ export const self = 'aaaaaaaaaaaa';
 export const peer = 'bbbbbbbbbbbb';
 export const other = 'cccccccccccc';
 
-/** A driver with a node that does what `script` says, and remembers its inputs. */
-export async function started(
+/** A driver with a node that does what `script` says, and remembers its inputs. Its storage is still opening. */
+export function starting(
   script: (input: Input) => Partial<Ready> | undefined = () => undefined,
-  host: { claim?: NodeClaim; bucket?: Bucket } = {},
+  host: Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh'> = {},
 ) {
   const storage = new SlowStorage();
   const wire = new Wire();
@@ -150,6 +149,12 @@ export async function started(
     },
   };
   const start = driver.start(() => ({ self, node }));
+  return { driver, storage, wire, inputs, alarms, halted, start };
+}
+
+/** The same, with an open storage and two peers. */
+export async function started(...given: Parameters<typeof starting>) {
+  const { driver, storage, wire, inputs, alarms, halted, start } = starting(...given);
   storage.opened();
   await start;
   for (const linked of [peer, other]) {

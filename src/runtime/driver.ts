@@ -39,7 +39,7 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
   halted(reason: ClosedError): void;
 }
 
-type DriverHost = Pick<StoreHost, 'claim' | 'bucket'> & { readonly ports: Omit<Ports, 'random'> };
+type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh'> & { readonly ports: Omit<Ports, 'random'> };
 
 export class Driver {
   readonly #end = new AbortController();
@@ -58,6 +58,8 @@ export class Driver {
   readonly #pace: Pace;
   readonly #events: DriverEvents;
   readonly #claim: NodeClaim | undefined;
+  /** The id of a new node, if the host has named it. */
+  readonly #newNode: NodeId | undefined;
   readonly #turns: Turns;
   readonly #held = new HeldSends();
   /** The last message: it is encoded once for all its receivers. */
@@ -67,7 +69,8 @@ export class Driver {
   #unlinked: readonly NodeId[] = [];
   #closing: Promise<void> | undefined;
 
-  constructor({ ports, claim, bucket }: DriverHost, events: DriverEvents) {
+  constructor({ ports, claim, bucket, node, fresh }: DriverHost, events: DriverEvents) {
+    this.#newNode = fresh ? node : undefined;
     this.#claim = claim;
     this.#transport = ports.transport;
     this.#events = events;
@@ -101,15 +104,24 @@ export class Driver {
   async start<N extends Pick<RingNode, 'step'>>(
     create: (storeId: string) => { readonly self: NodeId; readonly node: N },
   ): Promise<{ readonly node: N; readonly stored: 'history' | 'data' | 'nothing' }> {
-    const stored = await this.#disk.open();
+    const opening = this.#disk.open();
+    // No peer needs a new node, so it may meet them before it can answer.
+    if (this.#newNode !== undefined) this.#meet(this.#newNode);
+    const stored = await opening;
     this.closed.throwIfAborted();
     const { self, node } = create(stored.storeId);
     this.#self = self;
     this.#node = this.traces.around(self, node);
     this.quota.look();
-    this.#turns.begin();
     this.#opened(stored);
+    this.#turns.begin();
     this.#stake();
+    if (this.#newNode === undefined) this.#meet(self);
+    const { history, entries } = stored;
+    return { node, stored: history.length > 0 ? 'history' : entries.length > 0 ? 'data' : 'nothing' };
+  }
+
+  #meet(self: NodeId): void {
     this.#transport.start(self, {
       up: (peer) => this.#greetings.up(peer),
       down: (peer, saidGoodbye) => {
@@ -120,8 +132,6 @@ export class Driver {
       payload: (peer, bytes) => this.#turns.isPaused || this.#events.payload?.(peer, bytes) !== false,
       changed: () => this.#linksChanged(),
     });
-    const { history, entries } = stored;
-    return { node, stored: history.length > 0 ? 'history' : entries.length > 0 ? 'data' : 'nothing' };
   }
 
   #opened({ rest, ...opened }: Stored): void {

@@ -41,7 +41,9 @@ export class Turns {
 
   feed(input: Input): void {
     if (this.isClosed) return;
-    this.#inputs.push(input);
+    // Peers may be met while the storage opens.
+    if (this.#state === 'new' && input.type === 'opened') this.#inputs.unshift(input);
+    else this.#inputs.push(input);
     this.#schedule();
   }
 
