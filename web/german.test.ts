@@ -9,6 +9,7 @@ import * as api from '../src/index.ts';
 import { animals } from './animals.ts';
 import { fixtures } from './fixtures/fixtures.ts';
 import { errors, german } from './german.ts';
+import { lessonsGerman } from './learn/lessons-german.ts';
 import { storyWords } from './learn/story.ts';
 
 /** The text, with `${0}` for its first value. */
@@ -41,9 +42,9 @@ function textsIn(node: SyntaxNode): string[] {
   return strings ? [written(strings), ...below] : below;
 }
 
-const inCode = [...filesIn('web'), ...filesIn('sim/lessons')].flatMap((file) =>
-  textsIn(parseAst(readFileSync(file, 'utf8'), { lang: 'ts' })),
-);
+const textsOf = (file: string): string[] => textsIn(parseAst(readFileSync(file, 'utf8'), { lang: 'ts' }));
+const inCode = [...filesIn('web'), ...filesIn('sim/lessons')].flatMap(textsOf);
+const translations = [...german, ...lessonsGerman];
 const inData = [
   ...lessons.flatMap(({ title, about, question }) => [title, about, question.text]),
   ...lessons.flatMap(({ question }) => [question.wrong, question.missing, question.right]),
@@ -51,15 +52,25 @@ const inData = [
   ...[...animals, ...storyWords],
 ];
 
-test('german.ts has each text of the page once, and no others', () => {
+test('each text of the page has one German text, and there are no others', () => {
   const texts = new Set([...inCode, ...inData]);
   expect(texts.size).toBeGreaterThan(500);
-  expect(german.map(([english]) => sourceOf(english)).toSorted()).toEqual([...texts].toSorted());
+  expect(translations.map(([english]) => sourceOf(english)).toSorted()).toEqual([...texts].toSorted());
+});
+
+test('no text outside of the lessons waits for them to be loaded', () => {
+  const outside = new Set(
+    filesIn('web')
+      .filter((file) => !file.startsWith(join('web', 'learn')))
+      .flatMap(textsOf),
+  );
+  expect(lessonsGerman.map(([english]) => sourceOf(english)).filter((text) => outside.has(text))).toEqual([]);
 });
 
 test('a German text has the values of the English one', () => {
   const values = (text: TemplateLike) => (typeof text === 'string' ? [] : [...text.values].toSorted());
-  for (const [english, translated] of german) expect(values(translated), sourceOf(english)).toEqual(values(english));
+  for (const [english, translated] of translations)
+    expect(values(translated), sourceOf(english)).toEqual(values(english));
 });
 
 test('german.ts has a text for each error of the store, and one for all others', () => {

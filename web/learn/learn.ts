@@ -5,6 +5,7 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { lessons } from '../../sim/lessons/lessons.ts';
+import { addGerman } from '../language.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, type Route } from '../router.ts';
 import { isPresent } from '../state/reach.ts';
@@ -13,7 +14,10 @@ import { base, controls } from '../theme/shared.ts';
 import { GoalWatch } from './goal-watch.ts';
 import { type Goal, goals } from './goals.ts';
 import './lesson.ts';
+import { lessonsGerman } from './lessons-german.ts';
 import { goalCard, goalStrip, ownTabsStyles } from './own-tabs.ts';
+
+addGerman(lessonsGerman);
 
 export class Learn extends LitElement {
   static override properties = {
