@@ -10,6 +10,8 @@ export interface NodeName {
   readonly id: NodeId;
   readonly code: string;
   readonly name: string;
+  /** Whether a person has typed the name. */
+  readonly isTyped?: boolean;
   /** "OT47 · Otter 47" */
   readonly label: string;
   /** 0–11 solid colours, 12–23 the same hatched. */
@@ -45,6 +47,14 @@ export function nameMembers(members: readonly { readonly id: NodeId }[]): Names 
     return { id, ...said, label: `${said.code} · ${said.name}`, slot: slots.get(id) ?? hashOf(id) % solidCount };
   };
 }
+
+/** The names that people have typed stand in place of the animals. The codes stay, and tell equal names apart. */
+export const withTyped =
+  (names: Names, typed: ReadonlyMap<NodeId, string>): Names =>
+  (id) => {
+    const [animal, name] = [names(id), typed.get(id)];
+    return name === undefined ? animal : { ...animal, name, label: `${animal.code} · ${name}`, isTyped: true };
+  };
 
 /** Each node has its own colour, or the next free one: hatched colours once the solid ones are taken. */
 function slotsOf(members: readonly { readonly id: NodeId }[]): Map<NodeId, number> {

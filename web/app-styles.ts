@@ -18,7 +18,10 @@ export const appStyles = css`
   .choices button { inline-size: 44px; padding: 0; color: var(--ink-soft); border-radius: 50%; }
   .choices [lang] { font-size: 0.875rem; }
   .status { display: flex; flex-wrap: wrap; align-items: center; gap: 10px 24px; padding-block: 12px; border-block: 1px solid var(--line); }
-  .who .node { font-weight: 600; margin-inline-start: 4px; }
+  .who { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 8px; }
+  .who .node { font-weight: 600; white-space: normal; overflow-wrap: anywhere; }
+  .own-name { inline-size: 7.25em; padding-inline: 8px; }
+  .own-name::placeholder { color: var(--ink-soft); }
   .health { display: inline-flex; align-items: baseline; gap: 8px; flex: 1 1 260px; }
   .dot { flex: none; inline-size: 10px; block-size: 10px; border-radius: 50%; background: var(--accent); }
   .health[data-level='degraded'] { color: var(--warn); }

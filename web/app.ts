@@ -10,6 +10,7 @@ import { type Announcement, type Announcer, announce } from './shell/announce.ts
 import { cutBanner } from './shell/cut-banner.ts';
 import { FocusKeeper } from './shell/focus-keeper.ts';
 import './shell/invite.ts';
+import { nameField } from './shell/name-field.ts';
 import { applyTheme, nextTheme, storedTheme, type Theme, themeIcon, themeLabel } from './shell/theme-choice.ts';
 import './shell/newer-page.ts';
 import './shop/shop.ts';
@@ -300,7 +301,7 @@ export class App extends LitElement {
     const { view, names, cuts } = session;
     const { level, sentence } = health(view, cuts, names);
     return html`<section class="status" aria-label=${msg('The room')}>
-        <p class="who">${msg('You are')} ${nodeLabel(names(view.self.id))}</p>
+        <p class="who">${msg('You are')} ${nodeLabel(names(view.self.id))} ${nameField(session.people)}</p>
         <p class="health" data-level=${level} data-testid="health"><span class="dot" aria-hidden="true"></span>${sentence}</p>
         <tb-invite .link=${this.#invitation(room)} .replace=${isClosed(room) ? () => session.store.rotate() : undefined}></tb-invite>
         ${isClosed(room) ? nothing : openRoom()}

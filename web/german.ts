@@ -382,6 +382,10 @@ export const german: readonly Translation[] = [
   [str`no answer from ${0}`, str`keine Antwort von ${0}`],
   [str`not confirmed by ${0}`, str`nicht bestätigt von ${0}`],
   [str`sending to ${0}`, str`unterwegs zu ${0}`],
+  // Names of people.
+  ['Your name', 'Dein Name'],
+  ['Everybody in this room sees it.', 'Alle in diesem Raum sehen ihn.'],
+  [str`added by ${0}`, str`hinzugefügt von ${0}`],
   // The story of a cart in two tabs.
   ['What happens to a cart when the network is cut?', 'Was wird aus einem Warenkorb, wenn das Netz ausfällt?'],
   ['Watch it in one minute', 'In einer Minute ansehen'],
@@ -974,6 +978,7 @@ export const german: readonly Translation[] = [
   ],
   ['Links of twenty-four tabs', 'Verbindungen von vierundzwanzig Tabs'],
   ['The ring of twenty-four', 'Der Ring aus vierundzwanzig'],
+  ['People have named their tabs', 'Leute haben ihren Tabs Namen gegeben'],
   // The nodes of a room.
   ['Otter', 'Otter'],
   ['Lynx', 'Luchs'],

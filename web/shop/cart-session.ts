@@ -15,10 +15,12 @@ import {
   addWinsMap,
   createEditor,
   DecodeError,
+  type NodeId,
   type Receipt,
   type ReplicaState,
   type Store,
 } from '../../src/index.ts';
+import { addersOf } from './adders.ts';
 import { type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
 
@@ -33,6 +35,8 @@ export type Save =
 
 export interface CartState {
   readonly lines: readonly Line[];
+  /** The nodes that have added each item. */
+  readonly adders: ReadonlyMap<string, readonly NodeId[]>;
   /** Whether the store has answered yet. */
   readonly read: boolean;
   readonly save: Save;
@@ -65,6 +69,7 @@ const meetingMs = 30_000;
 export class CartSession {
   state: CartState = {
     lines: [],
+    adders: new Map(),
     read: false,
     save: { state: 'none' },
     waiting: 0,
@@ -144,7 +149,7 @@ export class CartSession {
   #edit(cart: AddWinsMap): void {
     this.#local = cart;
     this.#unsaved += 1;
-    this.#set({ lines: entries(cart), heard: [] });
+    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [] });
     void this.#save();
   }
 
@@ -164,6 +169,7 @@ export class CartSession {
     const merged = mergeView(carts);
     this.#set({
       lines,
+      adders: addersOf(this.#local),
       ...(heard.length > 0 ? { heard } : {}),
       read: true,
       foreign: values.length - carts.length + unreadable,

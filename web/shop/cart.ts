@@ -8,13 +8,15 @@ import { invitationTo } from '../room-secrets.ts';
 import { announce } from '../shell/announce.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
-import { count, price } from '../words.ts';
+import { count, listed, price } from '../words.ts';
 import { type CartSession, type CartState, type Line, mostOfOne } from './cart-session.ts';
 import './merge-notice.ts';
 import { itemCount } from './merge-view.ts';
 import { picture, pictureStyles } from './pictures.ts';
 import { productOf } from './products.ts';
 import { receiptText } from './receipt.ts';
+
+const highlightMs = 2000;
 
 export class Cart extends LitElement {
   static override properties = {
@@ -58,6 +60,7 @@ export class Cart extends LitElement {
         padding-block: 12px;
         border-block-start: 1px solid var(--line);
       }
+      .adders { grid-column: 2 / -1; color: var(--accent); font-size: 0.875rem; font-weight: 550; overflow-wrap: anywhere; }
       .line .picture { grid-area: picture; }
       .name { grid-area: name; font-weight: 600; }
       .name, .notice span { overflow-wrap: anywhere; }
@@ -147,8 +150,28 @@ export class Cart extends LitElement {
     const receipt = receiptText(state.save);
     if (receipt !== this.#told && receipt !== '') announce(this, `${receipt}.`, 'receipt');
     this.#told = receipt;
-    if (state.heard.length > 0 && changed.get('state')?.heard !== state.heard)
+    if (state.heard.length > 0 && changed.get('state')?.heard !== state.heard) {
       announce(this, heardText(state.heard), 'others');
+      this.#highlight(state.heard);
+    }
+  }
+
+  /** Only a colour fades, so it is shown with reduced motion, too. */
+  #highlight(heard: readonly Line[]): void {
+    const lit = { background: 'var(--accent-soft)', boxShadow: '0 0 0 6px var(--accent-soft)' };
+    for (const line of this.renderRoot.querySelectorAll<HTMLElement>('.line'))
+      if (heard.some(({ item }) => item === line.dataset.item))
+        line.animate(
+          [0, 0.5].map((offset) => ({ ...lit, offset })),
+          highlightMs,
+        );
+  }
+
+  /** Names the people who have added the item; tabs without a typed name are left out. */
+  #adders(item: string) {
+    const all = (this.state?.adders.get(item) ?? []).map((node) => this.names?.(node));
+    const names = all.flatMap((name) => (name?.isTyped ? [name.name] : []));
+    return names.length > 0 ? html`<span class="adders">${msg(str`added by ${listed(names)}`)}</span>` : nothing;
   }
 
   protected override render() {
@@ -214,7 +237,7 @@ export class Cart extends LitElement {
     const product = productOf(item);
     const add = (more: number) => this.#add(item, more);
     const remove = msg(str`Remove ${product.name}`);
-    return html`<li class="line" data-testid="line-${item}">
+    return html`<li class="line" data-item=${item} data-testid="line-${item}">
       ${picture(item)}
       <span class="name">${product.name} <span class="soft small">${price(product.price)}</span></span>
       <span class="total">${price(product.price * quantity)}</span>
@@ -227,6 +250,7 @@ export class Cart extends LitElement {
         <button ?disabled=${quantity >= mostOfOne} aria-label=${msg(str`One ${product.name} more`)} @click=${() => add(1)}>${icon('plus')}</button>
       </span>
       <span class="remove"><button class="plain" aria-label=${remove} title=${remove} @click=${() => this.#remove(item)}>${icon('bin')}</button></span>
+      ${this.#adders(item)}
     </li>`;
   }
 }

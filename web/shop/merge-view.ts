@@ -4,6 +4,7 @@
  * took it away.
  */
 import { type AddWinsMap, addWinsMap, type NodeId } from '../../src/index.ts';
+import { nodeOfEditor } from './adders.ts';
 
 const { emptyMap, entries, merge } = addWinsMap;
 
@@ -64,13 +65,13 @@ const quantityOf = (cart: AddWinsMap, item: string): number =>
 
 const has = (cart: AddWinsMap, item: string): boolean => quantityOf(cart, item) > 0;
 
-/** The nodes with edits that another cart lacks. An editor's name is its node, a dot, and its session. */
+/** The nodes with edits that another cart lacks. */
 function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeId[] {
   const text = ({ seen }: AddWinsMap, editor: string) => JSON.stringify(seen.find(([other]) => other === editor));
   const news = cart.seen.filter(([editor]) =>
     carts.some((other) => text(merge(other, cart), editor) !== text(other, editor)),
   );
-  return [...new Set(news.map(([editor]) => editor.slice(0, editor.lastIndexOf('.'))))];
+  return [...new Set(news.map(([editor]) => nodeOfEditor(editor)))];
 }
 
 export const itemCount = (lines: readonly { quantity: number }[]): number =>

@@ -7,9 +7,10 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { type NodeView, SignalingError, StorageError, type Store, type WaitsFor } from '../../src/index.ts';
-import { type Names, nameMembers } from '../animals.ts';
+import { type Names, nameMembers, withTyped } from '../animals.ts';
 import { CutControl, type CutState } from './cut-control.ts';
 import { Outages, outageSeconds } from './outages.ts';
+import { People } from './people.ts';
 import { nodesOf } from './reach.ts';
 import { Trail } from './trail.ts';
 
@@ -35,6 +36,7 @@ export interface OpenSession {
   readonly store: Store<unknown>;
   readonly view: NodeView;
   readonly names: Names;
+  readonly people: People;
   readonly cutControl: CutControl;
   readonly outages: Outages;
   readonly cuts: CutState;
@@ -111,6 +113,7 @@ export class RoomController implements ReactiveController {
       this.session.cutControl.dispose();
       this.session.outages.dispose();
       this.session.trail.dispose();
+      this.session.people.dispose();
       this.session.store.close().catch(() => undefined);
     }
     this.session = { state: 'none' };
@@ -131,7 +134,8 @@ export class RoomController implements ReactiveController {
       const outages = new Outages(store, this.#followed, () => void this.#die({ room, store }));
       store.addEventListener('membership', this.#refresh);
       store.addEventListener('alarm', this.#refresh);
-      this.#take({ room, store, cutControl, outages, trail: new Trail(store, this.#refresh) });
+      const people = new People(store, this.#refresh);
+      this.#take({ room, store, people, cutControl, outages, trail: new Trail(store, this.#refresh) });
     } catch (error) {
       if (signal.aborted) return;
       const again = mayPass(error);
@@ -157,10 +161,10 @@ export class RoomController implements ReactiveController {
   }
 
   #take(open: Omit<OpenSession, 'state' | 'view' | 'names' | 'cuts'>): void {
-    const { store, cutControl } = open;
+    const { store, people, cutControl } = open;
     const view = store.view();
     this.#takenAt = performance.now();
-    const names = nameMembers(nodesOf(view));
+    const names = withTyped(nameMembers(nodesOf(view)), people.names(view));
     this.#set({ ...open, state: 'open', view, names, cuts: cutControl.state(view) });
     this.#schedule(refreshMs);
   }

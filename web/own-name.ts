@@ -1,0 +1,27 @@
+/** The name that the user has typed. It is stored for this tab alone: a reload keeps it, and another tab has none. */
+import { tidied } from '../src/links/names.ts';
+
+const entry = 'tabring/own-name';
+
+/** In characters: a name has to fit below a node of the ring. */
+export const longestName = 16;
+
+/** Also for names from other tabs: one line, without characters that hide or reorder the text around them. */
+export const asName = (text: string): string =>
+  [...tidied(text.slice(0, 8 * longestName))].slice(0, longestName).join('').trim();
+
+export function ownName(): string {
+  try {
+    return asName(sessionStorage.getItem(entry) ?? '');
+  } catch {
+    return '';
+  }
+}
+
+export function keepName(name: string): void {
+  try {
+    sessionStorage.setItem(entry, name);
+  } catch {
+    // Storage is forbidden here: the name lasts until the room is opened again.
+  }
+}

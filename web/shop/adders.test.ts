@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { addWinsMap } from '../../src/index.ts';
+import { addersOf } from './adders.ts';
+
+const { add, emptyMap, remove } = addWinsMap;
+
+test('an item is added by the tabs whose additions are left, not by those that took some away', () => {
+  const both = add(add(emptyMap(), 'honey', 2, 'one.x#1'), 'honey', 1, 'two.y#1');
+  expect(addersOf(add(both, 'honey', -1, 'three.z#1')).get('honey')).toEqual(['one', 'two']);
+  expect(addersOf(add(remove(both, 'honey'), 'honey', 1, 'three.z#1')).get('honey')).toEqual(['three']);
+});
