@@ -207,7 +207,7 @@ export const walls = {
     is: 'the page',
     imports: [
       ...['src/index.ts', 'src/links', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring'],
-      ...['web/fixtures', 'web/learn', 'web/story', 'lit', '@lit/localize'],
+      ...['web/fixtures', 'web/learn', 'web/story', 'web/helpers', 'lit', '@lit/localize'],
     ],
   },
   'web/service-worker.ts': { is: 'serves the page while its server is away', imports: ['workbox-precaching'] },
@@ -246,6 +246,10 @@ export const walls = {
       ...['src/index.ts', 'src/testing', 'src/bindings/watched-key.ts', 'web', 'web/theme', 'web/shell', 'web/shop'],
       ...['lit', '@lit/localize'],
     ],
+  },
+  'web/helpers': {
+    is: 'simulated tabs for a visitor who is alone',
+    imports: ['src/index.ts', 'src/testing', 'web/state'],
   },
   'web/ring': {
     is: 'the ring, its members and settings',

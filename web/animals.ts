@@ -3,7 +3,7 @@
  * alone, so it never changes, and all tabs have the same name for a node. In another language the animal has another name, and the
  * code stays.
  */
-import { msg } from '@lit/localize';
+import { msg, str } from '@lit/localize';
 import type { NodeId } from '../src/index.ts';
 
 export interface NodeName {
@@ -12,6 +12,8 @@ export interface NodeName {
   readonly name: string;
   /** Whether a person has typed the name. */
   readonly isTyped?: boolean;
+  /** What the node is, if it is no real tab. */
+  readonly note?: string;
   /** "OT47 · Otter 47" */
   readonly label: string;
   /** 0–11 solid colours, 12–23 the same hatched. */
@@ -54,6 +56,16 @@ export const withTyped =
   (id) => {
     const [animal, name] = [names(id), typed.get(id)];
     return name === undefined ? animal : { ...animal, name, label: `${animal.code} · ${name}`, isTyped: true };
+  };
+
+/** Helper tabs have no animals, so that they are not taken for real tabs. `twin` stands among them for the node `real`. */
+export const withHelpers =
+  (names: Names, helpers: readonly NodeId[], twin: NodeId, real: NodeId): Names =>
+  (id) => {
+    const number = helpers.indexOf(id) + 1;
+    if (number === 0) return { ...names(id === twin ? real : id), id };
+    const [code, name] = [`H${number}`, msg(str`Helper ${number}`)];
+    return { ...names(id), code, name, label: `${code} · ${name}`, note: msg('simulated') };
   };
 
 /** Each node has its own colour, or the next free one: hatched colours once the solid ones are taken. */

@@ -22,7 +22,8 @@ export const appStyles = css`
   .who .node { font-weight: 600; white-space: normal; overflow-wrap: anywhere; }
   .own-name { inline-size: 7.25em; padding-inline: 8px; }
   .own-name::placeholder { color: var(--ink-soft); }
-  .health { display: inline-flex; align-items: baseline; gap: 8px; flex: 1 1 260px; }
+  .company { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; flex: 1 1 260px; }
+  .health { display: inline-flex; align-items: baseline; gap: 8px; }
   .dot { flex: none; inline-size: 10px; block-size: 10px; border-radius: 50%; background: var(--accent); }
   .health[data-level='degraded'] { color: var(--warn); }
   .health[data-level='degraded'] .dot { background: var(--warn); border-radius: 2px; rotate: 45deg; }
@@ -67,7 +68,7 @@ export const appStyles = css`
     .brand { flex: 1; }
     nav { order: 3; inline-size: 100%; margin: 0; }
     nav a { flex: 1; text-align: center; background: var(--sunken); }
-    .health { flex-basis: 100%; order: 1; }
+    .company { flex-basis: 100%; order: 1; }
     tb-invite { order: 2; inline-size: 100%; }
     main { padding-block-start: 20px; }
   }

@@ -9,6 +9,7 @@ import { alarms, newAlarms } from './shell/alarms.ts';
 import { type Announcement, type Announcer, announce } from './shell/announce.ts';
 import { cutBanner } from './shell/cut-banner.ts';
 import { FocusKeeper } from './shell/focus-keeper.ts';
+import { helperButton, helperNotice } from './shell/helper-notice.ts';
 import './shell/invite.ts';
 import { nameField } from './shell/name-field.ts';
 import { applyTheme, nextTheme, storedTheme, type Theme, themeIcon, themeLabel } from './shell/theme-choice.ts';
@@ -53,6 +54,7 @@ export class App extends LitElement {
     theme: { state: true },
     route: { state: true },
     hasStory: { state: true },
+    helpersError: { state: true },
   };
   /** How a room's store is opened; the gallery opens a prepared one. */
   declare open: OpenStore | undefined;
@@ -65,6 +67,8 @@ export class App extends LitElement {
   declare route: Route;
   /** Whether the story stands above the shop. */
   declare hasStory: boolean;
+  /** Why the helper tabs did not come. */
+  declare helpersError: unknown;
   #stores: RoomController | undefined;
   /** Whether the story is offered: it is while the visitor is alone, and stays then, so that nothing below it moves. */
   #isOffered = false;
@@ -240,6 +244,17 @@ export class App extends LitElement {
     applyTheme(this.theme);
   };
 
+  readonly #turnHelpers = async (): Promise<void> => {
+    const session = this.#stores?.session;
+    if (session?.state === 'open' && session.helpers) return session.helpers.leave();
+    this.helpersError = undefined;
+    try {
+      await this.#stores?.help((await import('./helpers/helpers.ts')).openHelpers);
+    } catch (error) {
+      this.helpersError = error;
+    }
+  };
+
   protected override render() {
     const { route } = this;
     if (route.page === 'wrong') return wrongAddress(route);
@@ -302,11 +317,15 @@ export class App extends LitElement {
     const { level, sentence } = health(view, cuts, names);
     return html`<section class="status" aria-label=${msg('The room')}>
         <p class="who">${msg('You are')} ${nodeLabel(names(view.self.id))} ${nameField(session.people)}</p>
-        <p class="health" data-level=${level} data-testid="health"><span class="dot" aria-hidden="true"></span>${sentence}</p>
+        <div class="company">
+          <p class="health" data-level=${level} data-testid="health"><span class="dot" aria-hidden="true"></span>${sentence}</p>
+          ${helperButton(session, this.#turnHelpers)}
+        </div>
         <tb-invite .link=${this.#invitation(room)} .replace=${isClosed(room) ? () => session.store.rotate() : undefined}></tb-invite>
         ${isClosed(room) ? nothing : openRoom()}
       </section>
       <section class="banners" aria-label=${msg('Notices')}>
+        ${helperNotice(session, this.helpersError === undefined ? undefined : explained(this.helpersError))}
         ${cutBanner(session)}
         ${alarms(session, this.#stay)}
       </section>`;

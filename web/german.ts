@@ -386,6 +386,17 @@ export const german: readonly Translation[] = [
   ['Your name', 'Dein Name'],
   ['Everybody in this room sees it.', 'Alle in diesem Raum sehen ihn.'],
   [str`added by ${0}`, str`hinzugefügt von ${0}`],
+  // Helper tabs.
+  ['Add helper tabs', 'Helfer-Tabs dazuholen'],
+  ['Remove helper tabs', 'Helfer-Tabs entfernen'],
+  [str`Helper ${0}`, str`Helfer ${0}`],
+  ['simulated', 'simuliert'],
+  ['The helper tabs could not be added.', 'Die Helfer-Tabs konnten nicht starten.'],
+  ['The four helpers are simulated in this page.', 'Die vier Helfer werden auf dieser Seite simuliert.'],
+  [
+    'They leave when a real tab joins. This tab also keeps every change on its own disk.',
+    'Sie gehen, sobald ein echter Tab dazukommt. Dieser Tab speichert jede Änderung auch selbst.',
+  ],
   // The story of a cart in two tabs.
   ['What happens to a cart when the network is cut?', 'Was wird aus einem Warenkorb, wenn das Netz ausfällt?'],
   ['Watch it in one minute', 'In einer Minute ansehen'],
@@ -979,6 +990,7 @@ export const german: readonly Translation[] = [
   ['Links of twenty-four tabs', 'Verbindungen von vierundzwanzig Tabs'],
   ['The ring of twenty-four', 'Der Ring aus vierundzwanzig'],
   ['People have named their tabs', 'Leute haben ihren Tabs Namen gegeben'],
+  ['Helper tabs beside the only real one', 'Helfer-Tabs neben dem einzigen echten'],
   // The nodes of a room.
   ['Otter', 'Otter'],
   ['Lynx', 'Luchs'],

@@ -27,7 +27,9 @@ export function sceneNodes(view: NodeView, names: Names, cuts: CutState): readon
       const reach = reachOf(member, view, cuts);
       const state = member.status === 'hidden' && reach === 'reached' ? 'hidden' : states[reach];
       const note = reach === 'one-way' ? { note: msg('one way only') } : {};
-      return { ...names(member.id), state, ...(member.id === self.id ? you : note) };
+      // A state other than `up` is the more urgent note.
+      const { note: kind, ...name } = names(member.id);
+      return { ...name, ...(kind && state === 'up' && { note: kind }), state, ...(member.id === self.id ? you : note) };
     });
   const visitors = new Set([...(self.visits ? [self.id] : []), ...view.visitors]);
   const guests = [...visitors].map(

@@ -96,11 +96,12 @@ export class CartSession {
   #writeBack: ReturnType<typeof setTimeout> | undefined;
   #inspection: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: Store<unknown>, cart: string, changed: () => void) {
+  /** `editor`: the node that the edits are credited to. */
+  constructor(store: Store<unknown>, cart: string, changed: () => void, editor = store.view().self.id) {
     this.key = cartKey(cart);
     this.#store = store;
     this.#changed = changed;
-    this.#tag = createEditor(store.view().self.id);
+    this.#tag = createEditor(editor);
     store.addEventListener('membership', this.#notice);
     document.addEventListener('visibilitychange', this.#inspectSoon);
   }

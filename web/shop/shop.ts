@@ -88,8 +88,9 @@ export class Shop extends LitElement {
     const before = changed.get('session');
     const isOther = changed.has('cart') || (changed.has('session') && before?.store !== this.session?.store);
     if (this.session && (isOther || !this.#cart)) {
+      const { store, real } = this.session;
       this.#cart?.dispose();
-      this.#cart = new CartSession(this.session.store, this.cart, () => this.requestUpdate());
+      this.#cart = new CartSession(store, this.cart, () => this.requestUpdate(), real.view().self.id);
     }
     // The controller follows another cart from this update on.
     if (!isOther) this.#cart?.hear(this.#versions);

@@ -28,6 +28,13 @@ export const isPresent = (member: Member): boolean => member.status !== 'left' &
 export const hasLeft = ({ self, members }: NodeView): boolean =>
   members.some(({ id, status }) => id === self.id && status === 'left');
 
+/** Whether no other tab is in the room, not even behind a cut. */
+export const isAlone = (view: NodeView): boolean =>
+  !hasLeft(view) &&
+  view.visitors.length === 0 &&
+  view.members.every((member) => member.id === view.self.id || member.closed || !isPresent(member)) &&
+  view.links.every(({ state }) => state !== 'open');
+
 export function reachOf(member: Member, view: NodeView, cuts: CutState): Reach {
   const { id, status, heardMsAgo } = member;
   if (status === 'left' || status === 'out') return status;

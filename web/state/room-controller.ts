@@ -6,8 +6,15 @@
  * times a second, and not at all while the page is hidden.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
-import { type NodeView, SignalingError, StorageError, type Store, type WaitsFor } from '../../src/index.ts';
-import { type Names, nameMembers, withTyped } from '../animals.ts';
+import {
+  type NodeId,
+  type NodeView,
+  SignalingError,
+  StorageError,
+  type Store,
+  type WaitsFor,
+} from '../../src/index.ts';
+import { type Names, nameMembers, withHelpers, withTyped } from '../animals.ts';
 import { CutControl, type CutState } from './cut-control.ts';
 import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
@@ -19,6 +26,16 @@ export type OpenStore = (
   signal: AbortSignal,
   onWaiting: (waitsFor: WaitsFor) => void,
 ) => Promise<Store<unknown>>;
+
+/** Simulated nodes beside this tab's own. */
+export interface Helpers {
+  /** The page shows this store in place of the room's. */
+  readonly store: Store<unknown>;
+  readonly nodes: readonly NodeId[];
+  /** Aborts when the helpers leave: at `leave`, when a real tab comes, or when the room's store ends. */
+  readonly left: AbortSignal;
+  leave(): void;
+}
 
 export type RoomSession =
   | { readonly state: 'none' }
@@ -33,7 +50,10 @@ export type RoomSession =
 export interface OpenSession {
   readonly state: 'open';
   readonly room: string;
+  /** The store that the page shows: the room's own, or that of the helpers. */
   readonly store: Store<unknown>;
+  readonly real: Store<unknown>;
+  readonly helpers: Helpers | undefined;
   readonly view: NodeView;
   readonly names: Names;
   readonly people: People;
@@ -42,6 +62,9 @@ export interface OpenSession {
   readonly cuts: CutState;
   readonly trail: Trail;
 }
+
+/** The parts of a session that last as long as the room is open. */
+type Entered = Pick<OpenSession, 'room' | 'real' | 'people'>;
 
 const leastGapMs = 250;
 const refreshMs = 1000;
@@ -93,8 +116,21 @@ export class RoomController implements ReactiveController {
     this.show(room);
   }
 
+  /** Shows the helpers until they leave. Rejects if they could not be opened. */
+  async help(open: (real: Store<unknown>) => Promise<Helpers>): Promise<void> {
+    const entered = this.session;
+    if (entered.state !== 'open') return;
+    const { signal } = this.#closing;
+    const helpers = await open(entered.real);
+    // The user may have left the room meanwhile, or pressed twice.
+    if (signal.aborted || helpers.left.aborted || (this.session.state === 'open' && this.session.helpers))
+      return helpers.leave();
+    helpers.left.addEventListener('abort', () => this.#attach(entered), { signal });
+    this.#attach(entered, helpers);
+  }
+
   /** Ends the node as if the browser had killed this tab. It starts again with the data on its disk. */
-  async #die({ room, store }: Pick<OpenSession, 'room' | 'store'>): Promise<void> {
+  async #die(room: string, store: Store<unknown>): Promise<void> {
     const dead = store.faults.crash();
     this.leave();
     const { signal } = this.#closing;
@@ -109,12 +145,10 @@ export class RoomController implements ReactiveController {
     this.#closing = new AbortController();
     clearTimeout(this.#timer);
     clearTimeout(this.#again);
+    this.#detach();
     if (this.session.state === 'open') {
-      this.session.cutControl.dispose();
-      this.session.outages.dispose();
-      this.session.trail.dispose();
       this.session.people.dispose();
-      this.session.store.close().catch(() => undefined);
+      this.session.real.close().catch(() => undefined);
     }
     this.session = { state: 'none' };
   }
@@ -130,12 +164,7 @@ export class RoomController implements ReactiveController {
         await store.close();
         return;
       }
-      const cutControl = new CutControl(store, this.#refresh);
-      const outages = new Outages(store, this.#followed, () => void this.#die({ room, store }));
-      store.addEventListener('membership', this.#refresh);
-      store.addEventListener('alarm', this.#refresh);
-      const people = new People(store, this.#refresh);
-      this.#take({ room, store, people, cutControl, outages, trail: new Trail(store, this.#refresh) });
+      this.#attach({ room, real: store, people: new People(store, this.#refresh) });
     } catch (error) {
       if (signal.aborted) return;
       const again = mayPass(error);
@@ -144,6 +173,24 @@ export class RoomController implements ReactiveController {
     } finally {
       clearTimeout(slow);
     }
+  }
+
+  /** Shows the store of the helpers, or else the room's own. */
+  #attach({ room, real, people }: Entered, helpers?: Helpers): void {
+    this.#detach();
+    const store = helpers?.store ?? real;
+    const cutControl = new CutControl(store, this.#refresh);
+    const outages = new Outages(store, this.#followed, () => void this.#die(room, real));
+    store.addEventListener('membership', this.#refresh);
+    store.addEventListener('alarm', this.#refresh);
+    this.#take({ room, real, people, helpers, store, cutControl, outages, trail: new Trail(store, this.#refresh) });
+  }
+
+  #detach(): void {
+    if (this.session.state !== 'open') return;
+    this.session.cutControl.dispose();
+    this.session.outages.dispose();
+    this.session.trail.dispose();
   }
 
   /** Takes the view again as soon as the least gap allows. */
@@ -161,10 +208,10 @@ export class RoomController implements ReactiveController {
   }
 
   #take(open: Omit<OpenSession, 'state' | 'view' | 'names' | 'cuts'>): void {
-    const { store, people, cutControl } = open;
+    const { store, cutControl } = open;
     const view = store.view();
     this.#takenAt = performance.now();
-    const names = withTyped(nameMembers(nodesOf(view)), people.names(view));
+    const names = namesOf(open, view);
     this.#set({ ...open, state: 'open', view, names, cuts: cutControl.state(view) });
     this.#schedule(refreshMs);
   }
@@ -173,4 +220,11 @@ export class RoomController implements ReactiveController {
     this.session = session;
     this.#host.requestUpdate();
   }
+}
+
+function namesOf({ real, people, helpers }: Pick<OpenSession, 'real' | 'people' | 'helpers'>, shown: NodeView): Names {
+  if (!helpers) return withTyped(nameMembers(nodesOf(shown)), people.names(shown));
+  const view = real.view();
+  const all = nameMembers([view.self, ...helpers.nodes.map((id) => ({ id }))]);
+  return withHelpers(withTyped(all, people.names(view)), helpers.nodes, shown.self.id, view.self.id);
 }

@@ -1,0 +1,35 @@
+/** A helper tab: a node with the real core, whose network and disk are in memory. It follows the commands of the room as a page does. */
+import { json, type NodeId, openStore, type Store } from '../../src/index.ts';
+import { MemoryDisk, type MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
+import { CutControl } from '../state/cut-control.ts';
+import { Outages, outageSeconds } from '../state/outages.ts';
+
+/** The id of a node follows from the name of its disk, so the ring looks the same each time. */
+export const diskOf = (name: string): MemoryDisk => new MemoryDisk(() => name);
+
+/** `signal` closes the store. */
+export const openInMemory = (hub: MemoryHub, disk: MemoryDisk, signal: AbortSignal): Promise<Store<unknown>> =>
+  openStore({
+    ...{ room: 'helpers', join: 'now', codec: json<unknown>(), signal },
+    ports: { transport: hub.transport(), storage: new MemoryStorage(disk) },
+  });
+
+/** Resolves with its id when the helper has joined. It runs until `signal` aborts; if it is killed, it starts again with its disk. */
+export async function runHelper(name: string, hub: MemoryHub, signal: AbortSignal): Promise<NodeId> {
+  const disk = diskOf(name);
+  const followed = new Set<string>();
+  const start = async (): Promise<NodeId> => {
+    const store = await openInMemory(hub, disk, signal);
+    const die = (): void => {
+      void store.faults.crash();
+      // It fails only if the helpers have left meanwhile.
+      setTimeout(() => start().catch(() => undefined), 1000 * outageSeconds);
+    };
+    const followers = [new CutControl(store, () => undefined), new Outages(store, followed, die)];
+    store.closed.addEventListener('abort', () => {
+      for (const follower of followers) follower.dispose();
+    });
+    return store.view().self.id;
+  };
+  return start();
+}

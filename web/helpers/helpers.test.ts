@@ -1,0 +1,88 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { json, openStore, type Store } from '../../src/index.ts';
+import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
+import { CutControl } from '../state/cut-control.ts';
+import { commandKey } from '../state/halves.ts';
+import { Outages } from '../state/outages.ts';
+import { openHelpers } from './helpers.ts';
+
+let closing: AbortController;
+
+beforeEach(() => {
+  closing = new AbortController();
+});
+
+afterEach(() => {
+  closing.abort();
+  vi.useRealTimers();
+});
+
+async function helped() {
+  const hub = new MemoryHub();
+  const disk = new MemoryDisk();
+  const open = (storage = new MemoryStorage()) =>
+    openStore({
+      ...{ room: 'room', codec: json<unknown>(), signal: closing.signal },
+      ports: { transport: hub.transport(), storage },
+    });
+  const real = await open(new MemoryStorage(disk));
+  await real.put('before', 1);
+  return { real, disk, open, helpers: await openHelpers(real) };
+}
+
+const valuesOf = async (store: Store<unknown>, key: string) => (await store.get(key)).values;
+const up = (store: Store<unknown>) => store.view().members.filter(({ status }) => status === 'up').length;
+
+test('the helpers have the data of the room, also later writes, and are no members of it', async () => {
+  const { real, helpers } = await helped();
+  expect([up(helpers.store), real.view().members.length]).toEqual([5, 1]);
+  expect(await valuesOf(helpers.store, 'before')).toEqual([1]);
+  await real.put('later', 2);
+  await vi.waitFor(async () => expect(await valuesOf(helpers.store, 'later')).toEqual([2]));
+});
+
+test('a write with a receipt is in the room, also if this tab is cut off from the owners of its key', async () => {
+  const { real, helpers } = await helped();
+  const keys = ['before', ...'abcdefgh'];
+  helpers.store.faults.cut([...helpers.nodes]);
+  await Promise.all(keys.map((key) => helpers.store.update(key, () => 'new')));
+  for (const key of keys) expect(await valuesOf(real, key)).toContain('new');
+}, 30_000);
+
+test('a write has no receipt if the real disk refuses it', async () => {
+  const { disk, helpers } = await helped();
+  disk.fill();
+  await expect(helpers.store.put('key', 1)).rejects.toThrow();
+  expect(helpers.store.view().alarms.map(({ code }) => code)).toContain('storage-full');
+});
+
+test('the helpers leave when a real tab comes, and writes before and after that reach it', async () => {
+  const { open, helpers } = await helped();
+  await new CutControl(helpers.store, () => undefined).split(1);
+  const underWay = helpers.store.put('under way', 1);
+  const other = await open();
+  await vi.waitFor(() => expect(helpers.left.aborted).toBe(true));
+  await Promise.all([underWay, helpers.store.put('after', 2)]);
+  await vi.waitFor(() => expect(helpers.store.closed.aborted).toBe(true));
+  const keys = ['under way', 'after', commandKey];
+  expect(await Promise.all(keys.map((key) => valuesOf(other, key)))).toEqual([[1], [2], []]);
+});
+
+test('a write is not taken for one that was made with earlier helpers', async () => {
+  const { real, helpers } = await helped();
+  await helpers.store.put('key', 1);
+  helpers.leave();
+  await (await openHelpers(real)).store.put('key', 2);
+  expect((await valuesOf(real, 'key')).toSorted()).toEqual([1, 2]);
+});
+
+test('a helper that is killed comes back', async () => {
+  vi.useFakeTimers({ shouldAdvanceTime: true });
+  const { helpers } = await helped();
+  await vi.advanceTimersByTimeAsync(100);
+  await new Outages(helpers.store, new Set(), () => undefined).begin('kill', helpers.nodes.slice(0, 1));
+  await vi.advanceTimersByTimeAsync(6000);
+  expect(up(helpers.store)).toBe(4);
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(up(helpers.store)).toBe(5);
+});

@@ -1,0 +1,86 @@
+/**
+ * A living ring for a visitor who is alone: four helper tabs, and a twin of this tab's node, in a ring of their own in memory. The page
+ * shows that ring in place of the room's.
+ *
+ * Invariants: the helpers never join the room, so it has no dead members however the page ends. A write has its receipt only when the
+ * room's store has it as well, so nothing has to be handed over when the helpers leave.
+ */
+import type { NodeId, NodeView, Receipt, Store } from '../../src/index.ts';
+import { MemoryHub } from '../../src/testing/index.ts';
+import { isAlone } from '../state/reach.ts';
+import { commandKeys } from '../state/room-commands.ts';
+import type { Helpers } from '../state/room-controller.ts';
+import { diskOf, openInMemory, runHelper } from './helper.ts';
+
+const disks = ['a', 'b', 'c', 'd'].map((letter) => `helper${letter.repeat(6)}`);
+
+/** A split of the helpers must not reach the tabs that come later. */
+const isData = (key: string): boolean => !key.startsWith(commandKeys);
+
+async function copy(key: string, from: Store<unknown>, to: Store<unknown>): Promise<void> {
+  if (isData(key)) await to.putCopy(key, await from.getCopy(key));
+}
+
+export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
+  const hub = new MemoryHub();
+  const [leaving, closing] = [new AbortController(), new AbortController()];
+  const twin = await openInMemory(hub, diskOf(real.view().self.id), closing.signal);
+  /** The key of each write that is under way. */
+  const writes = new Map<Promise<Receipt>, string>();
+
+  const leave = (): void => {
+    leaving.abort();
+    void Promise.allSettled(writes.keys()).then(() => closing.abort());
+  };
+
+  const write = (key: string, to: (store: Store<unknown>) => Promise<Receipt>): Promise<Receipt> => {
+    // The cart may still have edits to save.
+    if (leaving.signal.aborted) return to(real);
+    const written = to(twin)
+      .then((receipt) => copy(key, twin, real).then(() => receipt))
+      .finally(() => writes.delete(written));
+    writes.set(written, key);
+    return written;
+  };
+
+  const own: Partial<Store<unknown>> = {
+    put: (key, ...rest) => write(key, (store) => store.put(key, ...rest)),
+    putCopy: (key, ...rest) => write(key, (store) => store.putCopy(key, ...rest)),
+    update: (key, ...rest) => write(key, (store) => store.update(key, ...rest)),
+    delete: (key, ...rest) => write(key, (store) => store.delete(key, ...rest)),
+    view: () => viewOf(twin.view(), real.view()),
+    ...{ persist: real.persist, rotate: real.rotate, close: real.close, leave: real.leave },
+  };
+
+  const nodes: NodeId[] = [];
+  const { signal } = leaving;
+  real.closed.addEventListener('abort', leave, { signal });
+  real.addEventListener('membership', () => isAlone(real.view()) || leave(), { signal });
+  try {
+    const { n, r, w } = real.view().ring;
+    if (twin.view().ring.n !== n || twin.view().ring.r !== r || twin.view().ring.w !== w)
+      await twin.configure({ n, r, w });
+    for (const disk of disks) nodes.push(await runHelper(disk, hub, closing.signal));
+    // Writes that bypass the twin, as from the browser's console. If a copy fails, the room still has the write.
+    const follow = ({ detail: { key } }: CustomEvent<{ key: string }>): void => {
+      if (![...writes.values()].includes(key)) copy(key, real, twin).catch(() => undefined);
+    };
+    real.addEventListener('change', follow, { signal });
+    for await (const key of real.keys()) await copy(key, real, twin);
+  } catch (error) {
+    // If a real tab has come meanwhile, nothing is wrong.
+    if (!signal.aborted) {
+      leave();
+      throw error;
+    }
+  }
+  if (!isAlone(real.view())) leave();
+  const store = new Proxy(twin, { get: (_, name) => Reflect.get(name in own ? own : twin, name) });
+  return { store, nodes, left: signal, leave };
+}
+
+/** The disk and the server are the real tab's, and so are their problems. */
+const viewOf = (twin: NodeView, { storage, signaling, alarms }: NodeView): NodeView => ({
+  ...twin,
+  ...{ storage, signaling, alarms: [...alarms, ...twin.alarms] },
+});
