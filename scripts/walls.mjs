@@ -203,11 +203,11 @@ export const walls = {
     imports: ['src/index.ts', 'src/links', 'lit', '@lit/localize'],
     tests: ['sim/lessons', 'web/fixtures', 'web/learn', 'node:fs', 'node:path', 'vite'],
   },
-  'web/{app,main}.ts': {
+  'web/{app,main,extras}.ts': {
     is: 'the page',
     imports: [
       ...['src/index.ts', 'src/links', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring'],
-      ...['web/fixtures', 'web/learn', 'web/story', 'web/helpers', 'lit', '@lit/localize'],
+      ...['web/fixtures', 'web/learn', 'web/story', 'web/helpers', 'web/classroom', 'lit', '@lit/localize'],
     ],
   },
   'web/service-worker.ts': { is: 'serves the page while its server is away', imports: ['workbox-precaching'] },
@@ -250,6 +250,22 @@ export const walls = {
   'web/helpers': {
     is: 'simulated tabs for a visitor who is alone',
     imports: ['src/index.ts', 'src/testing', 'web/state'],
+  },
+  'web/classroom': {
+    is: "a teacher's room: signed commands, the teacher's view, and the projector",
+    imports: [
+      ...[
+        'src/index.ts',
+        'src/bindings/lit.ts',
+        'src/wire/base64-url.ts',
+        'web',
+        'web/theme',
+        'web/state',
+        'web/shell',
+      ],
+      ...['web/shop', 'web/picture', 'web/ring/{scene,untold}.ts', 'lit', '@lit/localize'],
+    ],
+    tests: ['src/testing'],
   },
   'web/ring': {
     is: 'the ring, its members and settings',

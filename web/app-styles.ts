@@ -44,6 +44,9 @@ export const appStyles = css`
   .offer { margin-block-end: 24px; }
   footer { padding-block: 20px 32px; border-block-start: 1px solid var(--line); }
   footer p { max-inline-size: 68ch; }
+  footer .row { margin-block-start: 12px; }
+  tb-class { margin-block-start: 12px; }
+  :host([data-large]) .status { display: none; }
   .skip { position: absolute; inset-inline-start: 16px; inset-block-start: -100px; padding: 10px 16px; background: var(--card); z-index: 2; }
   .skip:focus { inset-block-start: 8px; }
   .wait { display: grid; gap: 12px; justify-items: center; max-inline-size: 560px; margin: 8vh auto; padding: 48px 32px; text-align: center; }
@@ -62,6 +65,12 @@ export const appStyles = css`
     :host([data-page='ring']) footer { display: none; }
     :host([data-page='ring']) tb-announcer { position: absolute; inset-block-start: 0; }
   }
+  /* A projector is read from the back row. */
+  @media (min-width: 1100px) and (min-height: 640px) {
+    :host([data-large]) { max-inline-size: none; --zoom: 1.25; }
+    :host([data-large]) :is(.banners, tb-class, tb-projector) { zoom: var(--zoom); }
+  }
+  @media (min-width: 1600px) and (min-height: 900px) { :host([data-large]) { --zoom: 1.75; } }
   @media (max-width: 700px) {
     :host { padding-inline: 16px; }
     header { padding-block: 14px 10px; gap: 10px 12px; }

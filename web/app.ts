@@ -16,6 +16,7 @@ import { applyTheme, nextTheme, storedTheme, type Theme, themeIcon, themeLabel }
 import './shell/newer-page.ts';
 import './shop/shop.ts';
 import { appStyles } from './app-styles.ts';
+import { isClassRoom, takeTeacherKey } from './class-rooms.ts';
 import { explained } from './errors.ts';
 import { chooseLanguage, languages, shownLanguage } from './language.ts';
 import { keepCart, lastCart } from './last-cart.ts';
@@ -23,7 +24,7 @@ import { cartKey } from './shop/cart-session.ts';
 import { type Health, health } from './state/health.ts';
 import { outageSeconds } from './state/outages.ts';
 import { hasLeft } from './state/reach.ts';
-import { type OpenSession, type OpenStore, RoomController } from './state/room-controller.ts';
+import { type OpenClassroom, type OpenSession, type OpenStore, RoomController } from './state/room-controller.ts';
 import { hasRoom } from './stored-rooms.ts';
 import { icon } from './theme/icons.ts';
 import { nodeLabel } from './theme/node-label.ts';
@@ -43,6 +44,8 @@ const slow = {
   ring: () => html`<h1>${msg('Waiting for the other tabs…')}</h1>
     <p>${msg('This tab is waiting for the list of tabs in this room, and for its own storage.')}</p>`,
 } as const;
+
+const openClassroom: OpenClassroom = async (...all) => (await import('./extras.ts')).openClassroom(...all);
 
 export class App extends LitElement {
   static override styles = [base, controls, nodes, appStyles];
@@ -113,7 +116,7 @@ export class App extends LitElement {
       });
     }
     if (!this.#stores && this.open) {
-      this.#stores = new RoomController(this, this.open);
+      this.#stores = new RoomController(this, this.open, openClassroom);
       this.#arrive();
     } else if (changed.has('hash')) this.#arrive();
   }
@@ -129,6 +132,7 @@ export class App extends LitElement {
     const title = route.page === 'home' ? 'Tabring' : [titleOf(route.page), ...room, 'Tabring'].join(' · ');
     // This runs with each view, and the browser paints again whatever is set again.
     if (this.dataset.page !== route.page) this.dataset.page = route.page;
+    this.toggleAttribute('data-large', route.page === 'ring' && route.large === true);
     if (document.title !== title) document.title = title;
   }
 
@@ -213,7 +217,7 @@ export class App extends LitElement {
     const before = secretOf(route.room);
     const secret = enterRoom(route);
     if (secret === undefined) return { page: 'wrong', hash: formatRoute(route), why: cutShort() };
-    if (secret !== before) this.#stores?.leave();
+    if (takeTeacherKey(route.room, this.hash ?? location.hash) || secret !== before) this.#stores?.leave();
     return { ...route, secret };
   }
 
@@ -249,7 +253,7 @@ export class App extends LitElement {
     if (session?.state === 'open' && session.helpers) return session.helpers.leave();
     this.helpersError = undefined;
     try {
-      await this.#stores?.help((await import('./helpers/helpers.ts')).openHelpers);
+      await this.#stores?.help((await import('./extras.ts')).openHelpers);
     } catch (error) {
       this.helpersError = error;
     }
@@ -266,8 +270,9 @@ export class App extends LitElement {
       ${this.#header(route)}
       <tb-newer-page></tb-newer-page>
       ${'room' in route && session?.state === 'open' ? this.#status(session, route.room) : nothing}
+      ${session?.state === 'open' && session.classroom ? html`<tb-class .session=${session} .route=${route} .keyName=${cartKey(this.#cart)} .link=${this.#invitation(session.room)}></tb-class>` : nothing}
       <main id="main" tabindex="-1">${'room' in route ? lessons : this.#arrived(lessons)}${'room' in route ? this.#main(route) : nothing}</main>
-      ${'room' in route ? about() : nothing}
+      ${'room' in route ? about(this.rest && this.arrival === 'there') : nothing}
       <tb-announcer></tb-announcer>`;
   }
 
@@ -321,7 +326,7 @@ export class App extends LitElement {
           <p class="health" data-level=${level} data-testid="health"><span class="dot" aria-hidden="true"></span>${sentence}</p>
           ${helperButton(session, this.#turnHelpers)}
         </div>
-        <tb-invite .link=${this.#invitation(room)} .replace=${isClosed(room) ? () => session.store.rotate() : undefined}></tb-invite>
+        <tb-invite .link=${this.#invitation(room)} .replace=${isClosed(room) && session.classroom?.mayCommand !== false ? () => session.store.rotate() : undefined}></tb-invite>
         ${isClosed(room) ? nothing : openRoom()}
       </section>
       <section class="banners" aria-label=${msg('Notices')}>
@@ -367,6 +372,10 @@ export class App extends LitElement {
   /** A tab that has left the ring knows nothing new of it, and cannot change it. */
   #ring(session: OpenSession, route: RingRoute) {
     if (hasLeft(session.view)) return goneFromRing();
+    if (route.large)
+      return this.#arrived(
+        html`<tb-projector .session=${session} .keyName=${route.key ?? cartKey(this.#cart)} .link=${this.#invitation(session.room)}></tb-projector>`,
+      );
     return this.#arrived(html`<tb-ring .session=${session} .route=${route}></tb-ring>`);
   }
 
@@ -391,7 +400,7 @@ export class App extends LitElement {
       case 'killed':
         return html`<section class="card wait" role="alert" data-testid="killed">
           <h1>${msg('This tab was stopped')}</h1>
-          <p>${msg('Another tab of this room is demonstrating a crash. Your cart is safe, on this device and in the other tabs.')}</p>
+          <p>${isClassRoom(session.room) ? msg('The teacher is demonstrating a crash.') : msg('Another tab of this room is demonstrating a crash.')} ${msg('Your cart is safe, on this device and in the other tabs.')}</p>
           <p class="soft">${msg(str`This tab starts again by itself after ${outageSeconds} s.`)}</p>
           <button class="primary" @click=${() => this.#stores?.retry()}>${msg('Start it now')}</button>
         </section>`;
@@ -421,9 +430,23 @@ function showAddress(route: ShownRoute): void {
 const openRoom = () =>
   html`<p class="open-room soft small" data-testid="open-room">${msg('Anyone who knows the name of this room can join.')}</p>`;
 
-const about = () => html`<footer class="soft small">
+/** `isWhole`: all parts of the page are loaded. */
+const about = (isWhole = false) => html`<footer class="soft small">
   <p>${msg('The open tabs of this room are its database: each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other. The program behind this page is Tabring; its design follows Amazon’s Dynamo.')}</p>
+  ${isWhole ? forTeachers() : nothing}
 </footer>`;
+
+const forTeachers = () =>
+  html`<p class="row">${msg('Showing this to a class?')} ${
+    isSecureContext
+      ? html`<button class="compact" @click=${openTeachersRoom}>${msg('Open a teacher’s room')}</button>`
+      : msg('A teacher’s room needs https: start the server with “npm start -- --https”.')
+  }</p>`;
+
+async function openTeachersRoom(): Promise<void> {
+  location.hash = await (await import('./extras.ts')).newTeachersRoom();
+  scrollTo(0, 0);
+}
 
 type ShownRoute = Exclude<Route, { page: 'home' | 'states' }>;
 type LearnRoute = Extract<Route, { page: 'learn' }>;

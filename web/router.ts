@@ -52,6 +52,8 @@ export interface RingRoute extends InRoom {
   readonly own?: boolean;
   /** Each partition has the colour of its owner. */
   readonly owners?: boolean;
+  /** The view for a projector. */
+  readonly large?: boolean;
   /** The filter of the log. */
   readonly find?: string;
 }
@@ -140,6 +142,7 @@ function ringRoute(room: string, asked: URLSearchParams): RingRoute {
     ...(key && /^\d{1,4}$/.test(stop) && { stop: Number(stop) }),
     ...(key && asked.has('own') && { own: true }),
     ...(asked.has('owners') && { owners: true }),
+    ...(asked.has('large') && { large: true }),
     ...(find && { find }),
   };
 }
@@ -178,6 +181,7 @@ export function formatRoute(route: Route): string {
       if (route.stop !== undefined) asked.set('stop', `${route.stop}`);
       if (route.own) asked.set('own', '');
       if (route.owners) asked.set('owners', '');
+      if (route.large) asked.set('large', '');
       if (route.find) asked.set('find', route.find);
       if (route.secret) asked.set('s', route.secret);
       const query = asked.size > 0 ? `?${asked}` : '';

@@ -78,8 +78,10 @@ export class CutPanel extends LitElement {
     if (others.length === 0)
       return html`<p class="soft small">${msg('Open another tab first. Then you can cut the connection between the two here.')}</p>`;
     const apart = others.map(({ id }) => id).filter((id) => cuts.cut.has(id));
+    const isPupil = !session.authority.mayCommand;
+    if (cutControl.isHeld) return html`<p class="soft small">${msg('Only the teacher can end the split.')}</p>`;
     return html`<div class="panel">
-      <div class="split">
+      <div class="split" ?hidden=${isPupil}>
         <div class="row">
           <button class="compact" ?disabled=${cuts.splitting} @click=${() => this.#split()}>${icon('cut')} ${msg('Split in two halves')}</button>
           <label class="row small">
@@ -88,14 +90,14 @@ export class CutPanel extends LitElement {
             </select>
           </label>
         </div>
-        <p class="small soft">${msg('This splits the room for everybody. “Reconnect” in any tab ends the split for everybody.')}</p>
+        <p class="small soft" ?hidden=${session.classroom}>${msg('This splits the room for everybody. “Reconnect” in any tab ends the split for everybody.')}</p>
         ${this.failed ? html`<p class="notice bad small">${this.failed}</p>` : nothing}
       </div>
       <div class="row">
         <button class="compact" @click=${() => cutControl.isolate()}>${msg('Disconnect this tab')}</button>
         <button class="primary compact" ?disabled=${cuts.cut.size === 0 && !cuts.splitting} @click=${() => cutControl.heal()}>${msg('Reconnect')}</button>
       </div>
-      <tb-outage .session=${session}></tb-outage>
+      <tb-outage ?hidden=${isPupil} .session=${session}></tb-outage>
       <details>
         <summary class="small">${msg('Cut single connections')}</summary>
         <fieldset aria-label=${msg('This tab talks to')}>
@@ -110,7 +112,7 @@ export class CutPanel extends LitElement {
           )}
         </div>
         </fieldset>
-        <button class="compact" ?disabled=${apart.length === 0 || cuts.splitting} @click=${() => this.#split(apart)}>${msg('Split the whole room this way')}</button>
+        <button class="compact" ?hidden=${isPupil} ?disabled=${apart.length === 0 || cuts.splitting} @click=${() => this.#split(apart)}>${msg('Split the whole room this way')}</button>
       </details>
     </div>`;
   }

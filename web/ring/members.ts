@@ -93,7 +93,7 @@ export class Members extends LitElement {
 
   /** Makes visitors members at once, also later ones: a class does not wait for ten minutes. */
   async #letAllIn(): Promise<void> {
-    this.failed = await untold(this, this.session?.store.configure({ probationMs: 0 }));
+    this.failed = await untold(this, this.session?.authority.configure({ probationMs: 0 }));
     if (this.failed === undefined) announce(this, msg('All tabs will store data in a moment.'));
   }
 
@@ -124,7 +124,7 @@ export class Members extends LitElement {
   }
 
   /** The visitors ([MEM-7]), and the closed tabs whose data this tab will hand over ([ID-2]). */
-  #visitors({ view, names }: OpenSession) {
+  #visitors({ view, names, authority }: OpenSession) {
     const { config } = view.ring;
     const others = listed(view.visitors.map((id) => names(id).name));
     const probation = duration(config.probationMs);
@@ -137,7 +137,7 @@ export class Members extends LitElement {
     return html`${view.self.visits ? html`<p class="small" data-testid="visiting">${msg(str`This tab is a visitor. It reads and writes, and starts to store part of the data after ${probation}, or sooner if few members are left.`)}</p>` : nothing}
       ${view.heirOf.map(({ node, inMs }) => html`<p class="small" data-testid="heir">${closed(names(node).name, Math.ceil(inMs / 1000))}</p>`)}
       ${others ? html`<p class="small" data-testid="visitors">${msg(str`Visitors, which do not store data yet: ${others}.`)}</p>` : nothing}
-      ${others || view.self.visits ? html`<p><button class="compact" @click=${this.#letAllIn}>${msg('Let all tabs store data')}</button></p>` : nothing}`;
+      ${authority.mayCommand && (others || view.self.visits) ? html`<p><button class="compact" @click=${this.#letAllIn}>${msg('Let all tabs store data')}</button></p>` : nothing}`;
   }
 
   #row(member: NodeView['members'][number], session: OpenSession, part: number) {
@@ -147,7 +147,7 @@ export class Members extends LitElement {
     const status = statusOf(member, view, cuts);
     const isChosen = this.node === member.id;
     // Only a node that cannot be reached may be removed: after a wrong removal its data is copied once more.
-    const isGone = member.status === 'unreachable' && !cuts.cut.has(member.id);
+    const isGone = session.authority.mayCommand && member.status === 'unreachable' && !cuts.cut.has(member.id);
     const isAsked = isGone && this.removing === member.id;
     return html`<tr aria-current=${isChosen ? 'true' : 'false'} data-node=${member.id}>
       <th scope="row"><button class="name" aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(member.id)}>${nodeLabel(name, self ? msg('(you)') : '')}</button></th>
@@ -156,13 +156,14 @@ export class Members extends LitElement {
     </tr>${isAsked ? this.#question(member.id, name.name) : nothing}${isChosen ? this.#more(member, session, status) : nothing}`;
   }
 
-  #more(member: NodeView['members'][number], { view, cuts }: OpenSession, { tone }: Status) {
+  #more(member: NodeView['members'][number], { view, cuts, authority }: OpenSession, { tone }: Status) {
     const self = member.id === view.self.id;
     // If a node cannot be reached, its last figure does not stay.
     const current = isPresent(member) && !self && (tone === 'good' || tone === 'soft');
     const isOwn = self && isPresent(member);
     // A closed tab runs nothing that could be stopped.
-    const canBeStopped = isPresent(member) && !member.closed && view.members.filter(isPresent).length > 1;
+    const canBeStopped =
+      authority.mayCommand && isPresent(member) && !member.closed && view.members.filter(isPresent).length > 1;
     return html`<tr class="more" aria-current="true"><td colspan="3"><dl data-testid="chosen-node">
       <dt>${msg('Link')}</dt><dd>${linkWord(view, member.id, cuts)}</dd>
       <dt>${msg('Last heard')}</dt><dd>${self || member.heardMsAgo === undefined ? '–' : ago(member.heardMsAgo)}</dd>

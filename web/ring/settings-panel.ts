@@ -1,5 +1,5 @@
 /**
- * The settings of the ring, which any tab may change for all ([CFG-1]). Invariant: a setting that is not being edited shows the
+ * The settings of the ring, which any tab may change for all ([CFG-1]), or only a teacher's. Invariant: a setting that is not being edited shows the
  * present value, whichever tab has changed it; typed values have no effect until Apply is pressed.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
@@ -148,7 +148,7 @@ export class SettingsPanel extends LitElement {
     this.refused = undefined;
     this.applying = config.version;
     try {
-      await session.store.configure(change);
+      await session.authority.configure(change);
     } catch (error) {
       this.applying = undefined;
       await this.#refused(error);
@@ -172,7 +172,7 @@ export class SettingsPanel extends LitElement {
     const refusal = this.refused === undefined ? undefined : refusalOf(this.refused);
     const [copies, ...others] = groups().map((group) => this.#group(group, config, effects[group.name], refusal));
     return html`<form novalidate @submit=${this.#apply} data-testid="settings">
-      <p class="about small soft" tabindex="-1">${msg('They apply to all tabs of this room. Any tab can change them.')} <span data-testid="settings-version">${
+      <p class="about small soft" tabindex="-1">${session.classroom ? msg('Only the teacher can change them.') : msg('They apply to all tabs of this room. Any tab can change them.')} <span data-testid="settings-version">${
         config.version === 0 ? msg('Unchanged since this ring was created.') : msg(str`Version ${config.version}.`)
       }</span></p>
       ${this.latest ? html`<p class="small" data-testid="settings-latest"><strong>${msg('Changed while you were here:')}</strong> ${this.latest}.</p>` : nothing}
@@ -199,7 +199,7 @@ export class SettingsPanel extends LitElement {
   }
 
   #group({ title, fields }: Group, config: RingConfig, effects: readonly Effect[], refusal: Refusal | undefined) {
-    return html`<fieldset>
+    return html`<fieldset ?disabled=${!this.session?.authority.mayCommand}>
       <legend>${title}</legend>
       <div class="fields">${fields.map((field) => this.#field(field, config[field.name], refusal))}</div>
       ${effectList(effects)}

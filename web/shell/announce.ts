@@ -9,7 +9,7 @@ const gapMs = 2000;
 
 export interface Announcement {
   /** Only the latest message of a subject is said. */
-  readonly subject: 'done here' | 'receipt' | 'others' | 'merge' | 'health';
+  readonly subject: 'done here' | 'receipt' | 'others' | 'merge' | 'health' | 'teacher';
   readonly message: string;
 }
 

@@ -10,7 +10,9 @@ export function cutBanner({ view, cuts, names, cutControl }: OpenSession): Templ
   // No other part of the page counts nodes that are out; but this tab may be cut off from no others.
   const missed = [...cuts.cut].filter((node) => !out.has(node));
   const named = listed((missed.length > 0 ? missed : [...cuts.cut]).map((node) => names(node).name));
-  const heal = html`<button class="compact" @click=${() => cutControl.heal()}>${msg('Reconnect')}</button>`;
+  const heal = cutControl.isHeld
+    ? nothing
+    : html`<button class="compact" @click=${() => cutControl.heal()}>${msg('Reconnect')}</button>`;
   if (cuts.splitting) {
     return html`<div class="notice warn" data-testid="cut-banner"><span>${icon('cut')} <strong>${msg('The room splits in two halves…')}</strong></span>${heal}</div>`;
   }

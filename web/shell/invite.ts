@@ -1,14 +1,12 @@
 /** Invites more tabs: a link to open, to copy, and to scan. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
-import { encode } from 'uqr';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import { announce } from './announce.ts';
+import { isLoopback, qrCode, qrStyles } from './qr-code.ts';
 
 const copiedMs = 2000;
-/** Bytes that a QR code of level M holds. */
-const longestCode = 2331;
 
 export class Invite extends LitElement {
   static override properties = {
@@ -20,7 +18,7 @@ export class Invite extends LitElement {
   };
   /** The address that opens the room's cart. */
   declare link: string;
-  /** Replaces the link; undefined if the room has no secret. */
+  /** Replaces the link; undefined if the room has no secret, or this tab may not. */
   declare replace: (() => Promise<unknown>) | undefined;
   declare copied: boolean;
   declare isShown: boolean;
@@ -29,6 +27,7 @@ export class Invite extends LitElement {
   static override styles = [
     base,
     controls,
+    qrStyles,
     css`
       .row { gap: 8px; }
       .button, button { padding-inline: 12px; }
@@ -39,8 +38,6 @@ export class Invite extends LitElement {
       dialog { border: 1px solid var(--line); border-radius: 20px; padding: 28px; background: var(--card); color: var(--ink); max-inline-size: min(400px, calc(100vw - 32px)); }
       dialog::backdrop { background: rgb(0 0 0 / 45%); }
       .content { display: grid; gap: 16px; justify-items: center; text-align: center; }
-      .code { inline-size: 240px; max-inline-size: 100%; padding: 16px; border-radius: 12px; background: #fff; }
-      .code svg { display: block; inline-size: 100%; }
       .link { overflow-wrap: anywhere; }
       details > :not(summary) { margin-block: 12px 0; }
     `,
@@ -133,17 +130,5 @@ const replaced = () => ({
   done: msg('Done: this is the new link.'),
   failed: msg('The link was not replaced, because the store of this tab is closed. Reload the page and try again.'),
 });
-
-/** Shows no code if the link is too long for one; the link stands below. */
-function qrCode(link: string) {
-  if (link.length > longestCode) return nothing;
-  const { data, size } = encode(link, { ecc: 'M', border: 0 });
-  const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
-  return html`<div class="code"><svg viewBox="0 0 ${size} ${size}" role="img" aria-label=${msg('QR code of the link below')} shape-rendering="crispEdges"><path d=${path} fill="#000" /></svg></div>`;
-}
-
-/** Whether the link leads each device to itself. */
-const isLoopback = (link: string): boolean =>
-  URL.canParse(link) && /^(127\..*|\[::1\]|(.*\.)?localhost)$/.test(new URL(link).hostname);
 
 customElements.define('tb-invite', Invite);

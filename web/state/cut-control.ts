@@ -7,8 +7,17 @@
  * Healing opens this tab's links at both ends, and the command that heals the other tabs goes through them.
  */
 import type { NodeId, NodeView, Store } from '../../src/index.ts';
-import { type CutCommand, commandKey, halve, isCutCommand, type SplitCommand, secondsLeft, sideOf } from './halves.ts';
-import { leadMs, RoomCommands } from './room-commands.ts';
+import {
+  type CutCommand,
+  commandKey,
+  halve,
+  isCutCommand,
+  type SplitCommand,
+  secondsLeft,
+  sideOf,
+  untilHealedS,
+} from './halves.ts';
+import { type Authority, leadMs, RoomCommands } from './room-commands.ts';
 
 export interface CutState {
   /** The nodes that this tab does not talk to. */
@@ -30,6 +39,7 @@ export type CutDirection = 'both' | 'send' | 'receive';
 export class CutControl {
   readonly #store: Store<unknown>;
   readonly #changed: () => void;
+  readonly #mayCommand: boolean;
   readonly #closing = new AbortController();
   readonly #commands: RoomCommands<CutCommand>;
   /** The direction of each cut that was made in this tab. */
@@ -41,13 +51,17 @@ export class CutControl {
   #end: ReturnType<typeof setTimeout> | undefined;
   #lead: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: Store<unknown>, changed: () => void) {
+  constructor(store: Store<unknown>, changed: () => void, authority?: Authority) {
+    this.#mayCommand = authority?.mayCommand ?? true;
     this.#store = store;
     this.#changed = changed;
     store.addEventListener('membership', () => this.#place(), { signal: this.#closing.signal });
-    this.#commands = new RoomCommands(store, commandKey, isCutCommand, (command, wasThere) =>
-      this.#follow(command, wasThere),
-    );
+    this.#commands = new RoomCommands(store, commandKey, isCutCommand, this.#follow.bind(this), authority);
+  }
+
+  /** Whether a teacher has split the room, and this tab is a pupil's: then its links stay as they are. */
+  get isHeld(): boolean {
+    return !this.#mayCommand && (this.#split !== undefined || this.#lead !== undefined);
   }
 
   state({ self, links, members }: NodeView): CutState {
@@ -98,6 +112,7 @@ export class CutControl {
 
   /** Heals the links of this tab, and the whole room if it is split. */
   heal(): void {
+    if (this.isHeld) return;
     const isSplit = this.#split !== undefined;
     this.#heal();
     // A tab that does not hear of it heals when its time is over, or when it is healed there.
@@ -133,7 +148,9 @@ export class CutControl {
     if (left <= (wasThere ? 0 : -staleS)) return;
     clearTimeout(this.#lead);
     // A tab that joins later may have missed the heal command. It waits a moment for it, and for such a tab each split has an end.
-    this.#lead = setTimeout(() => this.#begin(command, wasThere ? left : command.seconds), leadMs);
+    // It has one for a pupil's tab, too, since the teacher may be gone.
+    const seconds = wasThere ? left : (command.seconds ?? (this.#mayCommand ? undefined : untilHealedS));
+    this.#lead = setTimeout(() => this.#begin(command, seconds), leadMs);
     this.#changed();
   }
 

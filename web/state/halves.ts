@@ -45,8 +45,8 @@ export function sideOf([first, second]: SplitCommand['halves'], node: NodeId): 0
   return drawn % (first.length + second.length) < first.length ? 0 : 1;
 }
 
-/** How long a split without an end holds for a tab that joins later. */
-const untilHealedS = 600;
+/** How long a split without an end holds for a tab that joins later, and for a pupil's. */
+export const untilHealedS = 600;
 
 /** How much of a split is left for a tab that joins now; zero or less: none. */
 export const secondsLeft = ({ at, seconds = untilHealedS }: SplitCommand, now: number): number =>

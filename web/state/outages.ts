@@ -3,11 +3,11 @@
  * and each page applies it to its own node. Invariant: a page that comes back does not follow the same command again.
  */
 import type { NodeId, Store } from '../../src/index.ts';
-import { type Command, commandKeys, leadMs, RoomCommands } from './room-commands.ts';
+import { type Authority, type Command, commandKeys, leadMs, RoomCommands } from './room-commands.ts';
 
 export type OutageKind = 'pause' | 'kill';
 
-interface OutageCommand extends Command {
+export interface OutageCommand extends Command {
   readonly type: OutageKind;
   readonly nodes: readonly NodeId[];
 }
@@ -17,23 +17,24 @@ interface OutageCommand extends Command {
  */
 export const outageSeconds = 15;
 
-const outageKey = `${commandKeys}outage`;
+export const outageKey = `${commandKeys}outage`;
 
 export class Outages {
   readonly #commands: RoomCommands<OutageCommand>;
   #lead: ReturnType<typeof setTimeout> | undefined;
 
   /** `followed`: ids of the commands that this page has followed, also before it was killed. `die` kills this page's node. */
-  constructor(store: Store<unknown>, followed: Set<string>, die: () => void) {
+  constructor(store: Store<unknown>, followed: Set<string>, die: () => void, authority?: Authority) {
     const begin = { pause: () => store.faults.pause(1000 * outageSeconds), kill: die };
-    this.#commands = new RoomCommands(store, outageKey, isOutageCommand, ({ id, type, nodes, at }, wasThere) => {
+    const follow = ({ id, type, nodes, at }: OutageCommand, wasThere: boolean): void => {
       // A late command is ignored: the tabs on the other side of a cut do not stop when it is healed.
       const isOver = wasThere || at < performance.timeOrigin || Date.now() > at + 1000 * outageSeconds;
       if (isOver || followed.has(id) || !nodes.includes(store.view().self.id)) return;
       followed.add(id);
       clearTimeout(this.#lead);
       this.#lead = setTimeout(begin[type], leadMs);
-    });
+    };
+    this.#commands = new RoomCommands(store, outageKey, isOutageCommand, follow, authority);
   }
 
   /** Rejects if the command could not be stored. */
@@ -47,7 +48,7 @@ export class Outages {
   }
 }
 
-function isOutageCommand(value: unknown): value is OutageCommand {
+export function isOutageCommand(value: unknown): value is OutageCommand {
   if (typeof value !== 'object' || value === null) return false;
   const { type, id, nodes, at }: { readonly [field: string]: unknown } = { ...value };
   const isKnown = type === 'pause' || type === 'kill';

@@ -2,13 +2,29 @@
  * Commands from one page to all pages of its room, as the value of a well-known key. Invariant: each page follows the newest
  * command of the key once, and knows whether it is older than the page.
  */
-import type { Store } from '../../src/index.ts';
+import type { NodeId, RingConfig, Store } from '../../src/index.ts';
 
 export interface Command {
   /** Contains the node that gave the command, and the time. */
   readonly id: string;
   /** Wall time; later than all commands that the giver knew. */
   readonly at: number;
+  /** In a teacher's room: the signature of the other fields. */
+  readonly signed?: unknown;
+}
+
+export const giverOf = ({ id }: Command): NodeId => id.split('.', 1).join();
+
+/** Decides which tabs may give commands to a room. Without one, all may. */
+export interface Authority {
+  /** Whether this tab may. */
+  readonly mayCommand: boolean;
+  /** Rejects if this tab may not. */
+  sign<C extends Command>(key: string, command: C): Promise<C>;
+  accepts(key: string, command: Command): Promise<boolean>;
+  /** Changes the settings of the ring, as `store.configure` does. */
+  configure(change: Partial<RingConfig>): Promise<void>;
+  dispose(): void;
 }
 
 /** The prefix of all keys of commands, and of no other keys. */
@@ -21,6 +37,7 @@ export class RoomCommands<C extends Command> {
   readonly #store: Store<unknown>;
   readonly #key: string;
   readonly #isCommand: (value: unknown) => value is C;
+  readonly #authority: Authority | undefined;
   readonly #closing = new AbortController();
 
   /** `follow` is called with each command; `wasThere`: it is older than this page. */
@@ -29,25 +46,37 @@ export class RoomCommands<C extends Command> {
     key: string,
     isCommand: (value: unknown) => value is C,
     follow: (command: C, wasThere: boolean) => void,
+    authority?: Authority,
   ) {
     this.#store = store;
     this.#key = key;
     this.#isCommand = isCommand;
+    this.#authority = authority;
     void this.#obey(follow);
   }
 
   /** Rejects if the command could not be stored. */
   async tell(command: C extends Command ? Omit<C, keyof Command> : never): Promise<void> {
     const { id, epoch } = this.#store.view().self;
-    const change = (siblings: unknown[]): unknown => {
-      const at = Math.max(Date.now(), (newestOf(siblings, this.#isCommand)?.at ?? 0) + 1);
-      return { ...command, id: `${id}.${epoch}.${at}`, at };
-    };
-    await this.#store.update(this.#key, change, { signal: this.#closing.signal });
+    const { signal } = this.#closing;
+    const { values, context } = await this.#store.get(this.#key, { signal });
+    const at = Math.max(Date.now(), ((await this.#newestOf(values))?.at ?? 0) + 1);
+    const given = { ...command, id: `${id}.${epoch}.${at}`, at };
+    await this.#store.put(this.#key, (await this.#authority?.sign(this.#key, given)) ?? given, { context, signal });
+  }
+
+  async newest(): Promise<C | undefined> {
+    return this.#newestOf((await this.#store.get(this.#key, { signal: this.#closing.signal })).values);
   }
 
   dispose(): void {
     this.#closing.abort();
+  }
+
+  async #newestOf(values: readonly unknown[]): Promise<C | undefined> {
+    const newest = newestOf(values, this.#isCommand);
+    if (!newest || !this.#authority || (await this.#authority.accepts(this.#key, newest))) return newest;
+    return this.#newestOf(values.filter((value) => value !== newest));
   }
 
   async #obey(follow: (command: C, wasThere: boolean) => void): Promise<void> {
@@ -55,9 +84,10 @@ export class RoomCommands<C extends Command> {
     let isFirst = true;
     try {
       for await (const { values } of this.#store.watch(this.#key, { signal: this.#closing.signal })) {
-        const command = newestOf(values, this.#isCommand);
+        const command = await this.#newestOf(values);
+        if (this.#closing.signal.aborted) return;
         if (command && command.id !== heard) follow(command, isFirst);
-        heard = command?.id;
+        heard = command?.id ?? heard;
         isFirst = false;
       }
     } catch (error) {

@@ -15,10 +15,12 @@ import {
   type WaitsFor,
 } from '../../src/index.ts';
 import { type Names, nameMembers, withHelpers, withTyped } from '../animals.ts';
+import { isClassRoom } from '../class-rooms.ts';
 import { CutControl, type CutState } from './cut-control.ts';
 import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
 import { nodesOf } from './reach.ts';
+import type { Authority } from './room-commands.ts';
 import { Trail } from './trail.ts';
 
 export type OpenStore = (
@@ -26,6 +28,8 @@ export type OpenStore = (
   signal: AbortSignal,
   onWaiting: (waitsFor: WaitsFor) => void,
 ) => Promise<Store<unknown>>;
+
+export type OpenClassroom = (room: string, store: Store<unknown>, changed: () => void) => Promise<Authority>;
 
 /** Simulated nodes beside this tab's own. */
 export interface Helpers {
@@ -54,6 +58,10 @@ export interface OpenSession {
   readonly store: Store<unknown>;
   readonly real: Store<unknown>;
   readonly helpers: Helpers | undefined;
+  /** Undefined unless the room is a teacher's. */
+  readonly classroom: Authority | undefined;
+  /** Commands and settings for the shown store. The helpers obey the tab that has added them. */
+  readonly authority: Pick<Authority, 'mayCommand' | 'configure'>;
   readonly view: NodeView;
   readonly names: Names;
   readonly people: People;
@@ -64,7 +72,7 @@ export interface OpenSession {
 }
 
 /** The parts of a session that last as long as the room is open. */
-type Entered = Pick<OpenSession, 'room' | 'real' | 'people'>;
+type Entered = Pick<OpenSession, 'room' | 'real' | 'people' | 'classroom'>;
 
 const leastGapMs = 250;
 const refreshMs = 1000;
@@ -78,6 +86,7 @@ export class RoomController implements ReactiveController {
   session: RoomSession = { state: 'none' };
   readonly #host: ReactiveControllerHost;
   readonly #open: OpenStore;
+  readonly #openClassroom: OpenClassroom;
   #closing = new AbortController();
   /** Two timers, for the next view and for the next opening: a hidden page must not stop waiting for the latter. */
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -86,9 +95,10 @@ export class RoomController implements ReactiveController {
   /** Ids of the outages that this page has followed. */
   readonly #followed = new Set<string>();
 
-  constructor(host: ReactiveControllerHost, open: OpenStore) {
+  constructor(host: ReactiveControllerHost, open: OpenStore, openClassroom: OpenClassroom) {
     this.#host = host;
     this.#open = open;
+    this.#openClassroom = openClassroom;
     host.addController(this);
   }
 
@@ -148,6 +158,7 @@ export class RoomController implements ReactiveController {
     this.#detach();
     if (this.session.state === 'open') {
       this.session.people.dispose();
+      this.session.classroom?.dispose();
       this.session.real.close().catch(() => undefined);
     }
     this.session = { state: 'none' };
@@ -160,11 +171,13 @@ export class RoomController implements ReactiveController {
     const slow = setTimeout(() => opening({ slow: true }), slowAfterMs);
     try {
       const store = await this.#open(room, signal, (waitsFor) => opening({ waitsFor }));
+      const classroom = isClassRoom(room) ? await this.#classroomOf(room, store) : undefined;
       if (signal.aborted) {
+        classroom?.dispose();
         await store.close();
         return;
       }
-      this.#attach({ room, real: store, people: new People(store, this.#refresh) });
+      this.#attach({ room, real: store, classroom, people: new People(store, this.#refresh) });
     } catch (error) {
       if (signal.aborted) return;
       const again = mayPass(error);
@@ -175,15 +188,28 @@ export class RoomController implements ReactiveController {
     }
   }
 
+  /** A teacher's room is never entered without its rules. */
+  async #classroomOf(room: string, store: Store<unknown>): Promise<Authority> {
+    try {
+      return await this.#openClassroom(room, store, this.#refresh);
+    } catch (error) {
+      await store.close();
+      throw error;
+    }
+  }
+
   /** Shows the store of the helpers, or else the room's own. */
-  #attach({ room, real, people }: Entered, helpers?: Helpers): void {
+  #attach({ room, real, people, classroom }: Entered, helpers?: Helpers): void {
     this.#detach();
     const store = helpers?.store ?? real;
-    const cutControl = new CutControl(store, this.#refresh);
-    const outages = new Outages(store, this.#followed, () => void this.#die(room, real));
+    const teacher = helpers ? undefined : classroom;
+    const authority = teacher ?? { mayCommand: true, configure: store.configure.bind(store) };
+    const cutControl = new CutControl(store, this.#refresh, teacher);
+    const outages = new Outages(store, this.#followed, () => void this.#die(room, real), teacher);
     store.addEventListener('membership', this.#refresh);
     store.addEventListener('alarm', this.#refresh);
-    this.#take({ room, real, people, helpers, store, cutControl, outages, trail: new Trail(store, this.#refresh) });
+    const trail = new Trail(store, this.#refresh);
+    this.#take({ room, real, people, classroom, helpers, store, authority, cutControl, outages, trail });
   }
 
   #detach(): void {

@@ -67,7 +67,7 @@ export const controls = css`
   button.plain { border-color: transparent; background: none; color: var(--accent); padding: 0 8px; }
   button.plain:hover { background: var(--accent-soft); }
   button.compact { min-block-size: var(--compact, 44px); padding: 0 10px; font-size: 0.875rem; }
-  button:disabled { opacity: 0.5; cursor: default; }
+  button:disabled, fieldset:disabled :is(input, select) { opacity: 0.5; cursor: default; }
   select { padding-inline-end: 8px; }
   /* As wide as the longer one of its two texts, so that its neighbours do not move. */
   .steady { display: inline-grid; justify-items: center; }

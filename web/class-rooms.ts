@@ -1,0 +1,36 @@
+/**
+ * Teachers' rooms. The name of such a room is the fingerprint of its teacher's public key, so no link leads into it without the rule.
+ * The teacher's link also has the key itself:
+ *
+ *   #/r/~class-mfkqzbtwhxpdlcvn-rjsa/cart/main?s=…        for pupils
+ *   #/r/~class-mfkqzbtwhxpdlcvn-rjsa/cart/main?s=…&t=…    for the teacher
+ *
+ * Invariant: the key does not stay in the address bar, which pupils see on the projector and get as the invitation. This tab keeps it.
+ */
+import { decodeAll } from '../src/links/names.ts';
+
+export const isClassRoom = (room: string): boolean => /^~class-[a-z]{16}-[a-z]{4}$/.test(room);
+
+const keys = new Map<string, string>();
+const entryOf = (room: string): string => `tabring/teacher-in/${room}`;
+
+/** Keeps the teacher's key if the link has one. Returns whether it is new to this tab. */
+export function takeTeacherKey(room: string, link: string): boolean {
+  const [, key] = /[?&;]t=([\w.-]{0,131})/.exec(decodeAll(link).replace(/\s/g, '')) ?? [];
+  if (!isClassRoom(room) || key === undefined || key === teacherKeyOf(room)) return false;
+  keys.set(room, key);
+  try {
+    sessionStorage.setItem(entryOf(room), key);
+  } catch {
+    // Storage is forbidden here: after a reload the teacher opens the link again.
+  }
+  return true;
+}
+
+export function teacherKeyOf(room: string): string | undefined {
+  try {
+    return keys.get(room) ?? sessionStorage.getItem(entryOf(room)) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
