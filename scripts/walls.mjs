@@ -207,7 +207,16 @@ export const walls = {
     is: 'the page',
     imports: [
       ...['src/index.ts', 'src/links', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring'],
-      ...['web/fixtures', 'web/learn', 'web/story', 'web/helpers', 'web/classroom', 'lit', '@lit/localize'],
+      ...[
+        'web/fixtures',
+        'web/learn',
+        'web/story',
+        'web/helpers',
+        'web/classroom',
+        'web/replay',
+        'lit',
+        '@lit/localize',
+      ],
     ],
   },
   'web/service-worker.ts': { is: 'serves the page while its server is away', imports: ['workbox-precaching'] },
@@ -267,6 +276,14 @@ export const walls = {
     ],
     tests: ['src/testing'],
   },
+  'web/replay': {
+    is: 'a split and its merge: recorded, packed into a link, and replayed',
+    imports: [
+      ...['src/index.ts', 'src/wire/base64-url.ts', 'web', 'web/theme', 'web/state', 'web/shop', 'web/picture'],
+      ...['valibot', 'lit', '@lit/localize'],
+    ],
+    tests: ['src/testing', 'web/fixtures'],
+  },
   'web/ring': {
     is: 'the ring, its members and settings',
     imports: [
@@ -297,6 +314,7 @@ export const walls = {
       'web/state',
       'web/ring',
       'web/story',
+      'web/replay',
       'lit',
       '@lit/localize',
     ],

@@ -68,7 +68,7 @@ export const appStyles = css`
   /* A projector is read from the back row. */
   @media (min-width: 1100px) and (min-height: 640px) {
     :host([data-large]) { max-inline-size: none; --zoom: 1.25; }
-    :host([data-large]) :is(.banners, tb-class, tb-projector) { zoom: var(--zoom); }
+    :host([data-large]) :is(.banners, tb-class, tb-replay-offer, tb-projector) { zoom: var(--zoom); }
   }
   @media (min-width: 1600px) and (min-height: 900px) { :host([data-large]) { --zoom: 1.75; } }
   @media (max-width: 700px) {

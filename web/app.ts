@@ -271,7 +271,10 @@ export class App extends LitElement {
       <tb-newer-page></tb-newer-page>
       ${'room' in route && session?.state === 'open' ? this.#status(session, route.room) : nothing}
       ${session?.state === 'open' && session.classroom ? html`<tb-class .session=${session} .route=${route} .keyName=${cartKey(this.#cart)} .link=${this.#invitation(session.room)}></tb-class>` : nothing}
-      <main id="main" tabindex="-1">${'room' in route ? lessons : this.#arrived(lessons)}${'room' in route ? this.#main(route) : nothing}</main>
+      <main id="main" tabindex="-1">
+        ${session?.state === 'open' ? html`<tb-replay-offer ?hidden=${!('room' in route)} .session=${session} .keyName=${cartKey(this.#cart)}></tb-replay-offer>` : nothing}
+        ${'room' in route ? lessons : this.#arrived(route.page === 'replay' ? html`<tb-replay .packed=${route.packed}></tb-replay>` : lessons)}${'room' in route ? this.#main(route) : nothing}
+      </main>
       ${'room' in route ? about(this.rest && this.arrival === 'there') : nothing}
       <tb-announcer></tb-announcer>`;
   }
@@ -281,7 +284,7 @@ export class App extends LitElement {
     this.renderRoot.querySelector<HTMLElement>('main')?.focus();
   };
 
-  #header(route: RoomRoute | LearnRoute) {
+  #header(route: RoomRoute | RoomlessRoute) {
     const session = this.#stores?.session;
     const room = 'room' in route ? route.room : session && 'room' in session ? session.room : undefined;
     const other = shownLanguage() === 'en' ? 'de' : 'en';
@@ -449,7 +452,7 @@ async function openTeachersRoom(): Promise<void> {
 }
 
 type ShownRoute = Exclude<Route, { page: 'home' | 'states' }>;
-type LearnRoute = Extract<Route, { page: 'learn' }>;
+type RoomlessRoute = Extract<Route, { page: 'learn' | 'replay' }>;
 type Arrival = 'coming' | 'there' | 'failed';
 
 const titleOf = (page: Exclude<Route['page'], 'home'>): string =>
@@ -457,6 +460,7 @@ const titleOf = (page: Exclude<Route['page'], 'home'>): string =>
     cart: msg('Cart'),
     ring: msg('Ring'),
     learn: msg('Lessons'),
+    replay: msg('Replay'),
     states: msg('States'),
     wrong: msg('Page not found'),
   })[page];

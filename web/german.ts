@@ -450,6 +450,49 @@ export const german: readonly Translation[] = [
   ],
   ['The cart, as this tab sees it', 'Der Warenkorb, wie dieser Tab ihn sieht'],
   ['Scan to join', 'Scannen und mitmachen'],
+  // The replay of a split.
+  ['Replay', 'Wiederholung'],
+  ['Replay the split', 'Teilung noch einmal ansehen'],
+  [
+    'The split is over. You can watch it again, and send it as a link.',
+    'Die Teilung ist vorbei. Du kannst sie noch einmal ansehen und als Link verschicken.',
+  ],
+  ['A split and its merge', 'Eine Teilung und ihr Zusammenführen'],
+  ['This replay cannot be shown', 'Diese Wiederholung lässt sich nicht zeigen'],
+  [
+    'The link was cut short: its end is missing. Ask for it again, and copy all of it.',
+    'Der Link wurde abgeschnitten: Sein Ende fehlt. Bitte noch einmal darum, und kopiere ihn ganz.',
+  ],
+  [
+    'The link was changed on its way: its recording cannot be read. Ask for it again.',
+    'Der Link wurde unterwegs verändert: Seine Aufzeichnung ist nicht lesbar. Bitte noch einmal darum.',
+  ],
+  [
+    'A newer version of this page has made the link. Reload the page, and try again.',
+    'Eine neuere Version dieser Seite hat den Link erzeugt. Lade die Seite neu und versuch es noch einmal.',
+  ],
+  [
+    'To send this replay, copy the address of this page. It has the names and carts that you see here, and does not open the room.',
+    'Zum Verschicken kopiere die Adresse dieser Seite. Sie enthält die Namen und Warenkörbe, die du hier siehst, und öffnet den Raum nicht.',
+  ],
+  ['All tabs are connected, and share one cart.', 'Alle Tabs sind verbunden und teilen sich einen Warenkorb.'],
+  ['The network is cut. Neither side reaches the other.', 'Das Netz ist getrennt. Keine Seite erreicht die andere.'],
+  [
+    str`The cart changes on the side of ${0}. The other side cannot see that yet.`,
+    str`Auf der Seite von ${0} ändert sich der Warenkorb. Die andere Seite sieht das noch nicht.`,
+  ],
+  [
+    'The changes of the other side have arrived. The cart now has the changes of both.',
+    'Die Änderungen der anderen Seite sind angekommen. Der Warenkorb hat jetzt die Änderungen von beiden.',
+  ],
+  [
+    'The network is back, and the other side gets the changes.',
+    'Das Netz ist wieder da, und die andere Seite bekommt die Änderungen.',
+  ],
+  ['Time', 'Zeit'],
+  ['Before:', 'Vorher:'],
+  [str`After ${0} s:`, str`Nach ${0} s:`],
+  [str`${0} cannot see this cart now.`, str`${0} sieht diesen Warenkorb gerade nicht.`],
   // The story of a cart in two tabs.
   ['What happens to a cart when the network is cut?', 'Was wird aus einem Warenkorb, wenn das Netz ausfällt?'],
   ['Watch it in one minute', 'In einer Minute ansehen'],
@@ -1047,6 +1090,7 @@ export const german: readonly Translation[] = [
   ['A teacher’s room, for the teacher', 'Ein Klassenraum, für die Lehrkraft'],
   ['A teacher’s room, for a pupil', 'Ein Klassenraum, für die Klasse'],
   ['A teacher’s room on the projector', 'Ein Klassenraum auf dem Beamer'],
+  ['The replay of a split', 'Die Wiederholung einer Teilung'],
   // The nodes of a room.
   ['Otter', 'Otter'],
   ['Lynx', 'Luchs'],

@@ -18,6 +18,8 @@ export type Route =
   | RingRoute
   /** A lesson at one of its steps, from 1; without a lesson, the list of all. */
   | { page: 'learn'; lesson?: string; step?: number }
+  /** A recorded split, which the address itself has. */
+  | { page: 'replay'; packed: string }
   /** The offline gallery; without a fixture, the list of all. `mirrored`: in the made-up language. */
   | { page: 'states'; fixture?: string; mirrored?: true }
   /** An address that leads nowhere, and the reason. */
@@ -77,6 +79,7 @@ export function parseRoute(link: string): Route {
     const fixture = decode(segment);
     return { page: 'states', ...(fixture && { fixture }), ...(asked.has('mirrored') && { mirrored: true }) };
   }
+  if (kind === 'replay') return { page: 'replay', packed: decodeAll(segment) };
   if (kind === 'learn')
     return below === undefined ? learnRoute(decode(segment), asked) : wrong(msg('A lesson has no pages below it.'));
   if (kind !== 'r') return wrong(msg('The address names no page.'));
@@ -161,6 +164,8 @@ export function formatRoute(route: Route): string {
       return '#/';
     case 'wrong':
       return route.hash;
+    case 'replay':
+      return `#/replay/${encodeURIComponent(route.packed)}`;
     case 'states': {
       const fixture = route.fixture ? `/${encodeURIComponent(route.fixture)}` : '';
       return `#/states${fixture}${route.mirrored ? '?mirrored' : ''}`;

@@ -66,7 +66,7 @@ const quantityOf = (cart: AddWinsMap, item: string): number =>
 const has = (cart: AddWinsMap, item: string): boolean => quantityOf(cart, item) > 0;
 
 /** The nodes with edits that another cart lacks. */
-function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeId[] {
+export function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeId[] {
   const text = ({ seen }: AddWinsMap, editor: string) => JSON.stringify(seen.find(([other]) => other === editor));
   const news = cart.seen.filter(([editor]) =>
     carts.some((other) => text(merge(other, cart), editor) !== text(other, editor)),
