@@ -85,6 +85,29 @@ test('[XFER-1] a change is shown as saved even after all owners of the cart have
   await expect(receipt).toContainText('Saved on 1 tab');
 });
 
+test('[XFER-1] a cart in two browsers stays saved while two more tabs join at once', async ({ cluster }) => {
+  const tabs = await cluster.open(2);
+  await cluster.agreed();
+  const { page } = nth(tabs, 0);
+  await add(page, 'Honey');
+  const receipt = page.getByTestId('receipt');
+  await expect(receipt).toContainText('Saved on 2 tabs');
+  const headlines = await receipt.evaluateHandle((receipt) => {
+    const said = new Set<string>();
+    const note = () => said.add(receipt.querySelector('strong')?.textContent ?? '');
+    new MutationObserver(note).observe(receipt, { subtree: true, characterData: true, childList: true });
+    return said;
+  });
+  await Promise.all(tabs.map((tab) => cluster.openIn(tab.page.context())));
+  await cluster.agreed();
+  await cluster.expectHeld(['cart/main']);
+  await expect(receipt.locator('strong')).toHaveText('Saved on 3 tabs');
+  await expect(receipt.getByRole('listitem')).toHaveText([/stored by/, /stored by/, /stored by/]);
+  const said = await headlines.evaluate((said) => [...said]);
+  expect(said).toContain('Saved on 3 tabs');
+  expect(said.filter((text) => !/^Saved on [2-4] tabs/.test(text))).toEqual([]);
+});
+
 test('a paused tab says so in one place, and does not invite the user to go on', async ({ cluster }) => {
   const { page } = nth(await cluster.open(2), 0);
   await cluster.agreed();
