@@ -20,11 +20,17 @@ test('four marked helpers join one tab and leave for a real one; neither that no
   await expect(receipt).toContainText('Saved on 3 tabs');
   await expect(receipt).toContainText('Helper');
 
+  await press(page, 'Remove helper tabs');
+  await expect(health).toHaveText('Only you');
+  await press(page, 'Add helper tabs');
+  await expect(health).toHaveText('5 tabs connected');
+  await press(page, 'Add Honey');
+  await expect(receipt).toContainText('Saved on 3 tabs');
   cluster.forget(first);
   await page.reload();
   const reloaded = await cluster.adopt(page);
   await expect(health).toHaveText('Only you');
-  await expect(page.getByTestId('item-count')).toHaveText('2 items');
+  await expect(page.getByTestId('item-count')).toHaveText('3 items');
   await press(page, 'Add helper tabs');
   await visit(page, 'Ring');
   await expect(page.locator('tb-picture').getByText('simulated')).toHaveCount(4);
@@ -37,7 +43,7 @@ test('four marked helpers join one tab and leave for a real one; neither that no
   await expect(page.getByTestId('helpers')).toBeHidden();
   await cluster.agreed();
   for (const tab of [reloaded, second]) {
-    await expect(tab.page.getByTestId('item-count')).toHaveText('3 items');
+    await expect(tab.page.getByTestId('item-count')).toHaveText('4 items');
     await expect(tab.page.getByTestId('health')).toHaveText('2 tabs connected');
     expect((await tab.view()).members).toHaveLength(2);
     expect((await tab.get('cart/main')).quorum).toBe('met');

@@ -34,6 +34,8 @@ export const appStyles = css`
   .banners:not(:has(*)) { display: none; }
   .banners svg { vertical-align: -0.2em; color: var(--warn); }
   .notice.bad svg { color: var(--bad); }
+  .helpers { padding-block: 8px; }
+  .helpers > span { flex: 1 1 18rem; }
   .alarm { justify-content: start; align-items: start; flex-wrap: nowrap; }
   .alarm > svg { margin-block-start: 0.18em; }
   .alarm h2 { font-size: 1rem; line-height: 1.5; letter-spacing: 0; }

@@ -248,9 +248,7 @@ export class App extends LitElement {
     applyTheme(this.theme);
   };
 
-  readonly #turnHelpers = async (): Promise<void> => {
-    const session = this.#stores?.session;
-    if (session?.state === 'open' && session.helpers) return session.helpers.leave();
+  readonly #addHelpers = async (): Promise<void> => {
     this.helpersError = undefined;
     try {
       await this.#stores?.help((await import('./extras.ts')).openHelpers);
@@ -327,7 +325,7 @@ export class App extends LitElement {
         <p class="who">${msg('You are')} ${nodeLabel(names(view.self.id))} ${nameField(session.people)}</p>
         <div class="company">
           <p class="health" data-level=${level} data-testid="health"><span class="dot" aria-hidden="true"></span>${sentence}</p>
-          ${helperButton(session, this.#turnHelpers)}
+          ${helperButton(session, this.#addHelpers)}
         </div>
         <tb-invite .link=${this.#invitation(room)} .replace=${isClosed(room) && session.classroom?.mayCommand !== false ? () => session.store.rotate() : undefined}></tb-invite>
         ${isClosed(room) ? nothing : openRoom()}
