@@ -353,7 +353,7 @@ export class App extends LitElement {
     this.#isOffered ||= view.members.length === 1 && !view.self.visits;
     if (!this.#isOffered) return nothing;
     return html`<p class="notice offer"><span>${msg('What happens to a cart when the network is cut?')}</span>
-      <button class="compact" @click=${() => (this.hasStory = true)}>${msg('Watch it in one minute')}</button></p>`;
+      <button class="primary compact" @click=${() => (this.hasStory = true)}>${msg('Watch it in one minute')}</button></p>`;
   }
 
   /** A part of the page that is loaded after the first script. */
