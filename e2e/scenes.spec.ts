@@ -91,7 +91,7 @@ test('each scene looks like its picture, and none scrolls sideways, also on smal
   browser,
   server,
 }) => {
-  // Some 170 pictures, while another test has one of two processors.
+  // Some 200 pictures, while another test has one of two processors.
   test.setTimeout(360_000);
   const page = await openGallery(browser, server.url);
   for (const scene of await scenesOf(page)) {
