@@ -12,7 +12,7 @@ export const ownTabsStyles = css`
   .steps li::before { content: counter(step) '. '; font-variant-numeric: tabular-nums; color: var(--ink-soft); }
   .own .steps { display: grid; gap: 4px; }
   .standing[data-reached] { color: var(--accent); font-weight: 650; }
-  .strip { padding: 8px 16px; margin-block-end: 12px; }
+  .strip { padding: 4px 16px; margin-block-end: 8px; }
   .strip h2 { font-size: 1rem; }
   .strip .steps { display: flex; flex-wrap: wrap; gap: 0 16px; }
   .strip .what { flex: 1 1 420px; }
