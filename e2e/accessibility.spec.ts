@@ -40,7 +40,7 @@ async function missedByTab(page: Page): Promise<string[]> {
     return { goOn, left };
   });
   // A scene may have moved the focus.
-  await page.getByRole('button', { name: 'Skip to the content' }).focus();
+  await page.locator('button.skip').focus();
   while (await walk.evaluate(({ goOn }) => goOn())) await page.keyboard.press('Tab');
   return walk.evaluate(({ left }) => [...left].map((one) => `${one.localName} ${one.ariaLabel ?? one.textContent}`));
 }
