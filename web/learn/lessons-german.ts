@@ -1,95 +1,7 @@
-/** German texts that only the lessons have, as in web/german.ts. They are loaded with the lessons, so the shop does not wait for them. */
-import { str } from '@lit/localize';
-import { html } from 'lit';
+/** The steps and questions of the lessons in German, as in web/german.ts. They are loaded with the lessons, so the shop does not wait for them. */
 import type { Translation } from '../templates.ts';
 
 export const lessonsGerman: readonly Translation[] = [
-  [str`Lesson ${0}: ${1}`, str`Lektion ${0}: ${1}`],
-  [str`How it works, in ${0} lessons`, str`So funktioniert es, in ${0} Lektionen`],
-  [
-    'Five simulated tabs run in this page, with the same code as real ones. You see what they really send and store.',
-    'Auf dieser Seite laufen fünf simulierte Tabs mit demselben Programm wie echte. Du siehst, was sie wirklich senden und speichern.',
-  ],
-  [str`There is no lesson “${0}”: choose one of these.`, str`Es gibt keine Lektion „${0}“: Wähl eine von diesen.`],
-  [str`Lesson ${0}`, str`Lektion ${0}`],
-  ['Five tabs start, and find each other…', 'Fünf Tabs starten und finden sich…'],
-  ['picked', 'ausgewählt'],
-  ['Restart', 'Von vorn'],
-  ['Step', 'Schritt'],
-  ['Next lesson', 'Nächste Lektion'],
-  ['On the disks', 'Auf den Platten'],
-  ['What the tabs said to each other', 'Was die Tabs einander sagten'],
-  ['Nothing.', 'Nichts.'],
-  ['Where the rules are written', 'Wo die Regeln stehen'],
-  [html`Rule ${0}, tested in ${1}`, html`Regel ${0}, getestet in ${1}`],
-  ['What each disk holds', 'Was auf jeder Platte liegt'],
-  ['root', 'Wurzel'],
-  [str`for ${0}`, str`für ${0}`],
-  [str`remembers ${0}`, str`merkt sich ${0}`],
-  ['deleted', 'gelöscht'],
-  [
-    str`Its place is in partition ${0}. Clockwise from there the partitions belong to ${1}, and so on.`,
-    str`Der Platz liegt in Partition ${0}. Im Uhrzeigersinn gehören die Partitionen von dort an ${1} und so weiter.`,
-  ],
-  ['Check', 'Prüfen'],
-  ['Choose first, then check.', 'Wähl zuerst aus, dann prüfe.'],
-  [str`Not ${0}.`, str`Nicht ${0}.`],
-  ['Right so far, but not all.', 'So weit richtig, aber nicht alles.'],
-  [str`Yes: ${0}.`, str`Ja: ${0}.`],
-  ['Now with your own tabs', 'Jetzt mit deinen eigenen Tabs'],
-  ['Do it in your room', 'In deinem Raum machen'],
-  ['Do it in a room of your own', 'In einem eigenen Raum machen'],
-  ['Back to the lesson', 'Zurück zur Lektion'],
-  ['✓ Reached', '✓ Geschafft'],
-  ['○ Not reached yet.', '○ Noch nicht geschafft.'],
-  [
-    str`You need ${0} tabs: press “Open another tab” in the room.`,
-    str`Du brauchst ${0} Tabs: Drück im Raum auf „Tab öffnen“.`,
-  ],
-  ['On the ring, press “Disconnect this tab”.', 'Drück beim Ring auf „Diesen Tab trennen“.'],
-  [
-    'Once the cart says “Saved”, press “Reconnect”.',
-    'Sobald beim Warenkorb „Gespeichert“ steht, drück auf „Wieder verbinden“.',
-  ],
-  ['Find out which tab keeps a key of your own', 'Finde heraus, welcher Tab einen Schlüssel von dir aufbewahrt'],
-  [
-    'On the ring, type your name as a key, and press “Find”.',
-    'Gib beim Ring deinen Namen als Schlüssel ein und drück auf „Finden“.',
-  ],
-  [
-    'Choose the tab with the number 1: it keeps the first copy.',
-    'Wähl den Tab mit der Nummer 1: Er bewahrt die erste Kopie auf.',
-  ],
-  [
-    'Get a receipt for a change that is saved on too few tabs',
-    'Hol dir eine Quittung für eine Änderung, die auf zu wenigen Tabs ist',
-  ],
-  [
-    'Add something in the shop, and read what the cart says above its lines.',
-    'Leg im Laden etwas in den Warenkorb und lies, was er über seinen Zeilen sagt.',
-  ],
-  ['Save something while an owner is away', 'Speichere etwas, während ein Besitzer fehlt'],
-  [
-    'On the ring, see which tabs have a number: they own the cart.',
-    'Sieh beim Ring nach, welche Tabs eine Nummer haben: Sie besitzen den Warenkorb.',
-  ],
-  ['Close one of them. Each tab shows its name at the top.', 'Schließ einen davon. Jeder Tab zeigt oben seinen Namen.'],
-  ['Add something in the shop.', 'Leg im Laden etwas in den Warenkorb.'],
-  [
-    'Make two versions of the cart, and let the shop combine them',
-    'Mach zwei Versionen des Warenkorbs und lass den Laden sie zusammenführen',
-  ],
-  [
-    'Add something in this tab, and something else in another one.',
-    'Leg in diesem Tab etwas in den Warenkorb und in einem anderen etwas anderes.',
-  ],
-  [
-    'Look at the cart in the shop: it now has both changes, in one version.',
-    'Sieh dir im Laden den Warenkorb an: Er hat jetzt beide Änderungen in einer Version.',
-  ],
-  ['Remove something that another tab still has', 'Entferne etwas, das ein anderer Tab noch hat'],
-  ['Remove it from the cart in this tab.', 'Entferne es in diesem Tab wieder.'],
-  ['Let the tabs find what one of them lacks', 'Lass die Tabs finden, was einem von ihnen fehlt'],
   ['Which tabs hold a key?', 'Welche Tabs haben einen Schlüssel?'],
   [
     'How each tab works that out by itself, without asking the others.',
@@ -136,16 +48,6 @@ export const lessonsGerman: readonly Translation[] = [
   [
     'We put honey into the store, and these three have it. You can do what every tab does.',
     'Wir haben Honig gespeichert, und diese drei haben ihn. Du kannst jetzt, was jeder Tab tut.',
-  ],
-  [str`browser ${0}`, str`Browser ${0}`],
-  ['Find a key for which a tab is skipped', 'Finde einen Schlüssel, bei dem ein Tab ausgelassen wird'],
-  [
-    'Press “Copy link”, and open the link in another browser or on another device.',
-    'Drück auf „Link kopieren“ und öffne den Link in einem anderen Browser oder auf einem anderen Gerät.',
-  ],
-  [
-    'On the ring, try other keys until a tab has a ×.',
-    'Probier beim Ring andere Schlüssel aus, bis ein Tab ein × hat.',
   ],
   ['Why is a tab skipped?', 'Warum wird ein Tab ausgelassen?'],
   ['Other browsers come first, and new tabs come last.', 'Andere Browser kommen zuerst, neue Tabs zuletzt.'],
