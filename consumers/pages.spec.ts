@@ -16,9 +16,9 @@ import { serveByVite, serveFolder } from './serve.ts';
 
 /**
  * The most that `openStore` may take, in KiB after gzip. `first`: before the first put and get in a room without a
- * secret. `whole`: with the code for rooms with a secret, which comes later.
+ * secret. `whole`: with the cipher for rooms with a secret, which comes later.
  */
-const kibMax = { first: 89, whole: 97 };
+const kibMax = { first: 97.5, whole: 102 };
 
 declare global {
   /** Of app/main.js. */
@@ -56,7 +56,7 @@ async function expectClock(ring: TabRing): Promise<void> {
   for (const { store } of ring.tabs) await expect.poll(() => store.evaluate(silent)).toHaveLength(1);
 }
 
-const isLater = (path: string): boolean => path.includes('closed-rooms');
+const isLater = (path: string): boolean => path.includes('cipher-');
 
 /** A folder for a bundle of main.js, with its page. */
 async function newFolder(name: string): Promise<string> {

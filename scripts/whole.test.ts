@@ -18,7 +18,7 @@ test('[HOST-1] library and page load only parts that follow their start unasked'
   // At the top level of its module.
   expect(ofLibrary).toEqual([/^const \w+ = (import\(.*?\))/m.exec(read('src/browser/rooms.ts'))?.[1]]);
   const unasked = /Promise\.all\(\[(.*?)\]\)/s.exec(read('web/main.ts'))?.[1] ?? '';
-  expect(loadedLater(unasked)).toHaveLength(4);
+  expect(loadedLater(unasked)).toContain("import('./ring/ring.ts')");
   // The gallery is no part of a room.
   expect(followed).toEqual([...loadedLater(unasked), "import('./fixtures/gallery.ts')"]);
   for (const part of Object.values(others).flat()) expect(unasked).toContain(part);

@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { Rooms } from '../../signaling-server/rooms.ts';
 import { Introductions } from '../../src/browser/introductions.ts';
 import type { Neighbour } from '../../src/browser/pair-world.ts';
-import { gateOf } from '../../src/secret/gate.ts';
+import { gateOf } from '../../src/secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../src/secret/keys.ts';
 import { parseClientMessage, parseServerMessage, typeOf } from '../../src/signaling/protocol.ts';
 import { decodePayload } from '../../src/wire/digest.ts';

@@ -1,30 +1,24 @@
-/**
- * Rooms with a secret ([SEC-1]), which may be replaced while a room is open ([SEC-3]). This part is loaded by itself
- * (rooms.ts). It imports little of the store: bundlers put shared modules into a further file, which compresses worse.
- */
+/** Rooms with a secret ([SEC-1]), which may be replaced while a room is open ([SEC-3]). */
 import type { TransportPort } from '../api/ports.ts';
 import { tell } from '../runtime/tell.ts';
 import { within } from '../runtime/within.ts';
-import { gateOf } from '../secret/gate.ts';
+import type { Cipher } from '../secret/cipher.ts';
+import { ClosedGate } from '../secret/gate.ts';
+import { keysOf } from '../secret/keys.ts';
 import { announcePlace, findPlace, notePlace, withFormer } from './former-places.ts';
 import { type Place, placeOf } from './place.ts';
 import type { Room, RoomOptions, Rooms, Token } from './room.ts';
-import {
-  type MakeSecretTransport,
-  type SecretMoves,
-  type SecretTransport,
-  SuccessiveTransport,
-} from './successive-transport.ts';
-import type { WebRtcOptions } from './webrtc.ts';
+import { type MakeSecretTransport, type SecretMoves, SuccessiveTransport } from './successive-transport.ts';
+import { WebRtcTransport } from './webrtc.ts';
 
 /** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
 const noteMs = 3000;
 
 export class ClosedRooms implements Rooms {
-  readonly #make: (options: WebRtcOptions) => SecretTransport;
+  readonly #cipher: Cipher;
 
-  constructor(make: (options: WebRtcOptions) => SecretTransport) {
-    this.#make = make;
+  constructor(cipher: Cipher) {
+    this.#cipher = cipher;
   }
 
   async find(given: RoomOptions): Promise<Room> {
@@ -60,8 +54,9 @@ export class ClosedRooms implements Rooms {
     moves: SecretMoves = { moved: async (secret) => tellSecret(options, secret) },
   ): TransportPort {
     const make: MakeSecretTransport = (secret, replaced) => {
-      const { room, keys } = placeOf({ ...options, secret });
-      return this.#make({ ...options, room, gateOf: (self) => gateOf(self, keys), token, replaced });
+      const keys = keysOf(secret, options.app ?? '', options.room);
+      const gateOf = (self: string) => new ClosedGate(self, keys, this.#cipher);
+      return new WebRtcTransport({ ...options, room: keys.room, gateOf, token, replaced });
     };
     return new SuccessiveTransport(secretOf(options), make, moves);
   }

@@ -9,7 +9,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { StoreOptions } from '../api/api.ts';
 import { utf8Of } from '../core/utf8.ts';
-import { keysOf, type RoomKeys } from '../secret/keys.ts';
+import { keysOf } from '../secret/keys.ts';
 
 export interface Place {
   /** The room's name at the introducer. */
@@ -18,8 +18,6 @@ export interface Place {
   readonly prefix: string;
   /** This prefix, and that of 0.1.0: databases cannot be renamed. */
   readonly prefixes: readonly string[];
-  /** Undefined for a room without a secret. */
-  readonly keys?: RoomKeys;
 }
 
 export function placeOf({
@@ -33,7 +31,7 @@ export function placeOf({
   if (secret !== undefined) {
     const keys = keysOf(secret, app, room);
     const prefix = `tabring+secret:${encodeURIComponent(host + pathname)}/${keys.room}/`;
-    return { room: keys.room, prefix, prefixes: [prefix], keys };
+    return { room: keys.room, prefix, prefixes: [prefix] };
   }
   const prefix = `tabring:${[app, host + pathname, room].map(encodeURIComponent).join('/')}/`;
   if (app === '') return { room, prefix, prefixes: [prefix, `tabring/${room}/`] };

@@ -1,7 +1,8 @@
 /**
- * Chooses between rooms with and without a secret. The code for the former is a part of its own, for which other rooms
+ * Chooses between rooms with and without a secret. The cipher of the former is a part of its own, for which other rooms
  * do not wait. It is asked for as soon as the store is loaded, since the page's server may be away later ([HOST-1]).
  */
+import { ClosedRooms } from './closed-rooms.ts';
 import { placeOf } from './place.ts';
 import type { RoomOptions, Rooms } from './room.ts';
 import { WebRtcTransport } from './webrtc.ts';
@@ -11,10 +12,10 @@ const openRooms: Rooms = {
   transportOf: (options, token) => new WebRtcTransport({ ...options, ...placeOf(options), token }),
 };
 
-const closedRooms = import('./closed-rooms.ts').then(
-  ({ ClosedRooms }) => new ClosedRooms((options) => new WebRtcTransport(options)),
+const closedRooms = import('../secret/cipher.ts').then(
+  ({ cipher }) => new ClosedRooms(cipher),
   (cause: unknown) => {
-    const why = 'openStore: the code for rooms with a secret has not come from the server of this page';
+    const why = 'openStore: the cipher for rooms with a secret has not come from the server of this page';
     throw new TypeError(`${why}: reload this page when its server is back`, { cause });
   },
 );

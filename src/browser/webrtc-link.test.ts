@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { gateOf } from '../secret/gate.ts';
+import { gateOf } from '../secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../secret/keys.ts';
 import type { Gate } from '../secret/open-gate.ts';
 import { FrameWriter } from '../wire/frames.ts';

@@ -1,6 +1,6 @@
 import './page.fixture.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { gateOf } from '../secret/gate.ts';
+import { gateOf } from '../secret/gate.fixture.ts';
 import { keysOf } from '../secret/keys.ts';
 import { parseClientMessage } from '../signaling/protocol.ts';
 import { FakeChannel } from './channel.fixture.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseClientMessage } from '../signaling/protocol.ts';
-import { gateOf } from './gate.ts';
+import { gateOf } from './gate.fixture.ts';
 import { createSecret, keysOf } from './keys.ts';
 
 const keys = keysOf(createSecret(), '', 'kitchen');

@@ -6,19 +6,16 @@
  *   signal      [sealed, …]: XChaCha20-Poly1305, with its random nonce before it, of what would be said without a secret.
  *               It can be opened only as what it is: of this page load, for that one, and of this attempt
  */
-import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { NodeId } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
+import type { Cipher } from './cipher.ts';
 import { listBytes, type RoomKeys, randomBytes } from './keys.ts';
 import { fingerprintOf, LinkProof } from './link-proof.ts';
-import { type Gate, nameLength, newName, openGate } from './open-gate.ts';
-
-export const gateOf = (id: NodeId, keys: RoomKeys | undefined): Gate =>
-  keys === undefined ? openGate(id) : new ClosedGate(id, keys);
+import { type Gate, nameLength, newName } from './open-gate.ts';
 
 const cardBytes = 16;
 const nonceBytes = 24;
@@ -27,14 +24,16 @@ const openedMax = 1024;
 
 const decoder = new TextDecoder();
 
-class ClosedGate implements Gate {
+export class ClosedGate implements Gate {
   readonly self: PeerName;
   readonly #keys: RoomKeys;
+  readonly #cipher: Cipher;
   /** Nonces of the signals that were opened, the oldest first. */
   readonly #opened = new Set<string>();
 
-  constructor(id: NodeId, keys: RoomKeys) {
+  constructor(id: NodeId, keys: RoomKeys, cipher: Cipher) {
     this.#keys = keys;
+    this.#cipher = cipher;
     const name = newName();
     this.self = { id, instance: name + this.#card(id, name) };
   }
@@ -46,7 +45,7 @@ class ClosedGate implements Gate {
 
   seal(to: NodeId, signal: Signal): Signal {
     const nonce = randomBytes(nonceBytes);
-    const sealed = this.#cipher(nonce, this.self, to, signal).encrypt(utf8Of(signal.data));
+    const sealed = this.#box(nonce, this.self, to, signal).encrypt(utf8Of(signal.data));
     return { ...signal, data: JSON.stringify([toBase64Url(Uint8Array.from([...nonce, ...sealed]))]) };
   }
 
@@ -58,7 +57,7 @@ class ClosedGate implements Gate {
       return boxes.flatMap((box) => {
         const bytes = fromBase64Url(String(box)) ?? new Uint8Array();
         const nonce = bytes.subarray(0, nonceBytes);
-        const opened = this.#cipher(nonce, from, this.self.id, signal).decrypt(bytes.subarray(nonceBytes));
+        const opened = this.#box(nonce, from, this.self.id, signal).decrypt(bytes.subarray(nonceBytes));
         return this.#isNew(toBase64Url(nonce)) ? { ...signal, data: decoder.decode(opened) } : [];
       });
     } catch {
@@ -81,8 +80,8 @@ class ClosedGate implements Gate {
     return toBase64Url(hmac(sha256, this.#keys.presence, listBytes(id, name)).subarray(0, cardBytes));
   }
 
-  #cipher(nonce: Uint8Array, { id, instance }: PeerName, to: NodeId, { toInstance, attempt }: Signal) {
-    return xchacha20poly1305(this.#keys.signal, nonce, listBytes(id, instance, to, toInstance, attempt));
+  #box(nonce: Uint8Array, { id, instance }: PeerName, to: NodeId, { toInstance, attempt }: Signal) {
+    return this.#cipher(this.#keys.signal, nonce, listBytes(id, instance, to, toInstance, attempt));
   }
 
   #isNew(nonce: string): boolean {
