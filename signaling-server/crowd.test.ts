@@ -67,33 +67,43 @@ class Hall {
   }
 }
 
-test('up to 16 clients all hear of each other, whether they are members or not', async () => {
+test('up to 12 clients all hear of each other, whether they are members or not', async () => {
   const hall = await Hall.open();
-  await hall.fill(15, 5);
-  const last = await hall.join(idOf(15), false);
-  expect(last).toEqual({ named: Array.from({ length: 15 }, (_, at) => idOf(at)), isPart: false });
-  for (const at of [0, 14]) expect(await hall.heard(idOf(at))).toEqual([`joined ${idOf(15)}`]);
+  await hall.fill(11, 5);
+  const last = await hall.join(idOf(11), false);
+  expect(last).toEqual({ named: Array.from({ length: 11 }, (_, at) => idOf(at)), isPart: false });
+  for (const at of [0, 10]) expect(await hall.heard(idOf(at))).toEqual([`joined ${idOf(11)}`]);
 });
 
-test('[SIG-13] a newcomer in a crowd gets the names of four members, who take turns, and nobody else hears of it', async () => {
+test('[SIG-13] when a room becomes a crowd, each client is welcomed again, with the names that it needs', async () => {
+  const hall = await Hall.open();
+  await hall.fill(12, 5);
+  await hall.join(idOf(12), false);
+  const [member, visitor] = [await hall.client(idOf(0)).hear(), await hall.client(idOf(11)).hear()];
+  expect(member).toMatchObject({ type: 'welcome', isPart: true, peers: [1, 2, 3, 4].map((at) => ({ id: idOf(at) })) });
+  expect(visitor.type === 'welcome' && [visitor.isPart, visitor.peers.length]).toEqual([true, 3]);
+});
+
+test('[SIG-13] a newcomer in a crowd gets the names of three members, who take turns, and nobody else hears of it', async () => {
   const hall = await Hall.open();
   await hall.fill(20, 8);
   const counts = new Map<string, number>();
-  for (let at = 20; at < 40; at++) {
+  for (let at = 20; at < 44; at++) {
     const { named, isPart } = await hall.join(idOf(at), false);
-    expect([named.length, isPart]).toEqual([4, true]);
+    expect([named.length, isPart]).toEqual([3, true]);
     for (const id of named) counts.set(id, (counts.get(id) ?? 0) + 1);
   }
-  expect([...counts].toSorted()).toEqual(Array.from({ length: 8 }, (_, at) => [idOf(at), 10]));
+  expect([...counts].toSorted()).toEqual(Array.from({ length: 8 }, (_, at) => [idOf(at), 9]));
   for (const id of hall.clients.keys()) expect(await hall.heard(id)).toEqual([]);
 });
 
-test('if a crowd has fewer than four members, a newcomer gets names of other clients, too', async () => {
+test('a newcomer in a crowd gets names of other clients only if there is no member', async () => {
   const hall = await Hall.open();
   await hall.fill(17, 1);
-  const { named } = await hall.join(idOf(17), false);
-  expect(named).toHaveLength(4);
-  expect(named[0]).toBe(idOf(0));
+  expect((await hall.join(idOf(17), false)).named).toEqual([idOf(0)]);
+  hall.client(idOf(0)).say({ type: 'ping', isMember: false });
+  await hall.client(idOf(0)).hear();
+  expect((await hall.join(idOf(18), false)).named).toHaveLength(3);
 });
 
 test('[SIG-13] members of a crowd hear of each other when they join, leave, or become members', async () => {

@@ -20,7 +20,7 @@ const schema = v.strictObject({
   rooms: bound(2_000, 1, 100_000),
   peersPerRoom: bound(500, 2, 1_000),
   /** In a room with more clients, only members of the ring know all others ([SIG-13]). */
-  crowdedAbove: bound(16, 4, 1_000),
+  crowdedAbove: bound(12, 4, 1_000),
   /** Joins of one room: per second in the long run, and at once. Each tab joins again every minute. */
   roomJoinsPerSecond: bound(50, 1, 100_000),
   roomJoinBurst: bound(512, 1, 100_000),

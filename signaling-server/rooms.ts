@@ -15,6 +15,8 @@ import { TokenBucket } from '../src/signaling/token-bucket.ts';
 export interface Delivery<Socket> {
   readonly to: Socket;
   readonly message: ServerMessage;
+  /** Of a welcome: the id of its receiver. */
+  readonly id?: string;
 }
 
 export interface Joining {
@@ -64,8 +66,8 @@ export interface RoomBounds {
   readonly roomJoinBurst: number;
 }
 
-/** So many peers are named to a newcomer in a crowd. */
-const namedAtOnce = 4;
+/** So many peers are named to a newcomer in a crowd: as many as it keeps, since each link is costly to make. */
+const namedAtOnce = 3;
 
 /** Unambiguous, since all ids have the same length. */
 const keptAs = (room: string, id: string): string => id + room;
@@ -130,10 +132,17 @@ export class Rooms<Socket> {
     this.#places.set(socket, { name, room, client });
 
     const isPart = this.#isCrowd(room) && { isPart: true };
-    const welcome: ServerMessage = { type: 'welcome', peers: this.#named(room, client), ...isPart };
+    const welcome = (to: Client<Socket>): Delivery<Socket> => ({
+      to: to.socket,
+      id: to.peer.id,
+      message: { type: 'welcome', peers: this.#named(room, to), ...isPart },
+    });
+    // If this join makes the room a crowd, all hear of it, so that they stop linking to each other.
+    const isFirst = before === undefined && room.clients.size === this.#bounds.crowdedAbove + 1;
+    const welcomes = (isFirst ? [...room.clients.values()] : [client]).map(welcome);
     const joined: ServerMessage = { type: 'joined', peer };
     const told = before === undefined ? this.#tell(room, client, joined) : this.turned(socket, joining.isMember);
-    return { ok: true, replaced: before?.socket, deliveries: [{ to: socket, message: welcome }, ...told] };
+    return { ok: true, replaced: before?.socket, deliveries: [...welcomes, ...told] };
   }
 
   /** The node has become a member of its ring, or is one no longer. In a crowd, it and the other members hear of each other. */
@@ -185,9 +194,10 @@ export class Rooms<Socket> {
     const known = this.#knowing(room, client);
     const missing = this.#isCrowd(room) ? namedAtOnce - known.length : 0;
     const others = [...room.clients.values()].filter((other) => other !== client && !known.includes(other));
-    // Members come first. Among equals, it is the turn of the one whose last turn is longest ago.
-    others.sort((a, b) => Number(b.isMember) - Number(a.isMember) || a.turn - b.turn);
-    const inTurn = others.slice(0, Math.max(0, missing));
+    // Other clients are named only if there is no member. It is the turn of those whose last turn is longest ago.
+    const hasMember = [...known, ...others].some(({ isMember }) => isMember);
+    const fit = others.filter(({ isMember }) => isMember || !hasMember);
+    const inTurn = fit.sort((a, b) => a.turn - b.turn).slice(0, Math.max(0, missing));
     for (const other of inTurn) other.turn = ++this.#turns;
     return [...known, ...inTurn].map(({ peer }) => peer);
   }

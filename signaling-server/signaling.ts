@@ -131,11 +131,11 @@ export class Signaling {
       this.#joins += 1;
       from.joined();
       joined.replaced?.end('replaced', closeCodes.replaced, 'replaced');
-      const iceServers = this.#turn && [credentialsOf(this.#turn, id)];
       this.#deliver(
-        joined.deliveries.map((each) =>
-          iceServers && each.message.type === 'welcome' ? { to: from, message: { ...each.message, iceServers } } : each,
-        ),
+        joined.deliveries.map(({ to, message, id }) => {
+          const iceServers = this.#turn && id !== undefined && [credentialsOf(this.#turn, id)];
+          return { to, message: iceServers && message.type === 'welcome' ? { ...message, iceServers } : message };
+        }),
       );
     } else if (joined.why === 'full') from.end('busy', closeCodes.busy, 'try again later');
     else if (joined.holder === undefined) from.end('taken', closeCodes.taken, 'taken');

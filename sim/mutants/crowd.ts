@@ -3,6 +3,18 @@ import type { Change, Mutant } from './mutant.ts';
 
 const changes: readonly Change[] = [
   {
+    name: 'in a crowd, newcomers do not believe the introducer',
+    file: 'crowd/crowd.ts',
+    find: 'this.isOn ||= isCrowd',
+    replace: 'this.isOn &&= isCrowd',
+  },
+  {
+    name: 'in a crowd, slow members are replaced',
+    file: 'crowd/hosting.ts',
+    find: 'wanted - this.#present()',
+    replace: 'wanted - this.#hosted.length',
+  },
+  {
     name: 'a crowd never ends',
     file: 'crowd/crowd.ts',
     find: 'this.isOn = now - this.#largeAt <',
@@ -17,7 +29,7 @@ const changes: readonly Change[] = [
   {
     name: 'in a crowd, a visitor never gives up a gateway',
     file: 'crowd/gateways.ts',
-    find: 'until < now && ',
+    find: 'until + grace < now && ',
     replace: 'until < 0 && ',
   },
   {

@@ -133,6 +133,8 @@ export class Story implements Observer {
         return `link to ${this.#words.node(input.peer)} is ${input.type === 'peer-up' ? 'up' : 'down'}`;
       case 'unlinked':
         return `there are ${this.#words.nodes(input.peers)}, says the introducer, and no link`;
+      case 'crowd':
+        return `the room is ${input.isCrowd ? 'a' : 'no'} crowd, says the introducer`;
       case 'hidden':
         return input.hidden ? 'is hidden' : 'is shown';
       case 'wake':

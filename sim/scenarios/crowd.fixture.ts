@@ -1,4 +1,4 @@
-/** A small crowd for scenarios: its limits are half of the standard ones. */
+/** A small crowd for scenarios: its limits are lower than the standard ones. */
 import { ringTimesOf } from '../../src/core/config.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';

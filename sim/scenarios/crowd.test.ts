@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { must } from './cluster.ts';
+import { Cluster, must } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
 
 const long = 'x'.repeat(100_000);
@@ -285,14 +285,34 @@ describe('members', () => {
     const crowd = new SmallCrowd();
     const before = crowd.members;
     const side = crowd.hosts.filter((_, at) => at % 2 === 0);
-    crowd.cut(side, crowd.except(...side));
-    crowd.until(() => crowd.members.length === 10, 'a fifth member on each side');
+    crowd.cut(side, crowd.except(...side), 'wall');
+    crowd.until(() => crowd.members.length === 10, 'a fifth member on each side', 90_000);
     crowd.heal();
     crowd.until(() => crowd.agreed(crowd.members), 'one ring');
     const owners = new Set(crowd.view(crowd.host(0)).ring.primaries.flat());
     expect([crowd.members.length, [...owners].filter((node) => !before.includes(crowd.of(node)))]).toEqual([10, []]);
     crowd.wait(20_000);
     expect(crowd.members.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
+  });
+
+  test('[CROWD-6] tabs that come all at once join only as far as they are called', () => {
+    const crowd = new Cluster(1, { join: 'auto' });
+    for (let tab = 0; tab < 40; tab++) crowd.world.after(20 * tab, () => crowd.world.start(crowd.world.addHost()));
+    // A busy member answers late, so no newcomer hears of the ring before the room is a crowd.
+    crowd.host(0).pause();
+    crowd.wait(1000);
+    crowd.host(0).resume();
+    crowd.wait(15_000);
+    const { members, ring } = crowd.view(crowd.host(0));
+    expect([members.length, ring.history]).toEqual([5, 6]);
+    expect(crowd.hosts.filter((host) => crowd.view(host).crowd?.gateways.length === 3)).toHaveLength(36);
+  });
+
+  test('[CROWD-6] members that are slow to answer are not replaced', () => {
+    const crowd = new SmallCrowd();
+    for (const host of crowd.members.slice(2)) host.pause();
+    crowd.wait(25_000);
+    expect(crowd.members).toHaveLength(8);
   });
 
   test('[CROWD-8] visitors that lose their network do not join', () => {

@@ -154,6 +154,7 @@ export class Recorder implements Observer {
         return this.#note(host, '', input.hidden ? 'is hidden' : 'is shown');
       case 'entries':
       case 'unlinked':
+      case 'crowd':
       case 'written':
       case 'read':
       case 'wake':

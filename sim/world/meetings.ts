@@ -7,13 +7,15 @@ import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 
 /** As in signaling-server/rooms.ts. */
-const namedAtOnce = 4;
+const namedAtOnce = 3;
 /** A node without any link asks for other names after so many ms, as in src/browser/webrtc.ts. */
 const askAgainMs = 8000;
+const rejoinMs = 30_000;
 
 interface Hall {
   readonly network: Pick<Network, 'meet' | 'linksOf'>;
   readonly plan: { readonly node: { readonly limits: { readonly crowdAbove: number } } };
+  readonly introducer: { readonly answers: boolean };
   live(): readonly Host[];
   after(delay: number, run: () => void): void;
 }
@@ -24,6 +26,8 @@ export class Meetings {
   readonly #hall: Hall;
   /** The nodes in the room. The one that was named longest ago comes first. */
   readonly #present = new Set<Host>();
+  /** The nodes that have heard that the room is a crowd. */
+  readonly #announced = new Set<Host>();
   readonly #named = new Map<Host, readonly Host[]>();
   /** The peers with which each node has hung up. */
   readonly #apart = new Map<NodeId, Set<NodeId>>();
@@ -44,12 +48,28 @@ export class Meetings {
     this.#name(host);
     if (!this.#isCrowd) return;
     this.hasBeenCrowd = true;
+    for (const other of [...this.#present]) this.#announce(other, other !== host);
     this.#askAgain(host, host.incarnation);
   }
 
   leave(host: Host): void {
     this.#present.delete(host);
     this.#named.delete(host);
+    this.#announced.delete(host);
+    if (this.#announced.size === 0 || this.#isCrowd) return;
+    // Clients hear that a crowd is over when they join again.
+    this.#hall.after(rejoinMs, () => {
+      for (const other of this.#isCrowd ? [] : this.#announced) other.feed({ type: 'crowd', isCrowd: false });
+      if (!this.#isCrowd) this.#announced.clear();
+    });
+  }
+
+  #announce(host: Host, namesAgain: boolean): void {
+    if (this.#announced.has(host) || !this.#hall.introducer.answers) return;
+    this.#announced.add(host);
+    if (namesAgain) this.#name(host);
+    host.feed({ type: 'crowd', isCrowd: true });
+    this.#askAgain(host, host.incarnation);
   }
 
   /** The nodes whose names this one has got. */
@@ -83,7 +103,8 @@ export class Meetings {
 
   #name(host: Host): void {
     const others = [...this.#present].filter((other) => other !== host);
-    const named = others.sort((a, b) => Number(b.isMember) - Number(a.isMember)).slice(0, namedAtOnce);
+    const members = others.filter(({ isMember }) => isMember);
+    const named = (members.length > 0 ? members : others).slice(0, namedAtOnce);
     for (const other of named) if (this.#present.delete(other)) this.#present.add(other);
     this.#named.set(host, named);
     for (const other of this.namedTo(host)) this.#hall.network.meet(host.id, other.id);

@@ -27,6 +27,8 @@ export function describeInput(input: Input): string {
       return `${input.type} ${shortName(input.peer)}`;
     case 'unlinked':
       return `unlinked ${input.peers.map(shortName).join(' ')}`;
+    case 'crowd':
+      return input.isCrowd ? 'crowd' : 'no crowd';
     case 'hidden':
       return input.hidden ? 'hidden' : 'shown';
     case 'wake':

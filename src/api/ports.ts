@@ -66,6 +66,8 @@ export interface TransportPort {
   signaling(): 'open' | 'connecting' | 'closed';
   /** Those of whom the introducer says that they are in the room, and to whom there is no link ([PUT-4]). */
   unlinked?(): readonly NodeId[];
+  /** Whether the room has so many tabs that the introducer names only some ([SIG-13]). */
+  isCrowd?(): boolean;
   /**
    * The transport's present problems, in words. Each is an alarm while it lasts: an introducer that can be reached refuses this
    * tab ([SIG-3]), or no link opens though other tabs are there ([NET-6]).

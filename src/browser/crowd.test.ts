@@ -12,7 +12,7 @@ vi.mock('./webrtc-link.ts', async () => ({ webRtcLinks: (await import('./room.fi
 const many = 1000;
 const newRooms = (): Rooms<HallSocket> =>
   new Rooms<HallSocket>({
-    ...{ rooms: many, peersPerRoom: many, crowdedAbove: 16, keptMs: many, keptIds: many },
+    ...{ rooms: many, peersPerRoom: many, crowdedAbove: 12, keptMs: many, keptIds: many },
     ...{ roomJoinsPerSecond: many, roomJoinBurst: many },
   });
 let rooms = newRooms();
@@ -174,7 +174,7 @@ async function openHall(visitors: number): Promise<{ members: Tab[]; guests: Tab
     const [guest] = open(1);
     if (!guest) throw new Error('it was opened');
     guests.push(guest);
-    guest.contacts = ids.filter((_, of) => of !== at % ids.length);
+    guest.contacts = [...ids, ...ids].slice(at % ids.length).slice(0, 3);
     await vi.advanceTimersByTimeAsync(1000);
   }
   await vi.advanceTimersByTimeAsync(5000);
@@ -191,7 +191,7 @@ test.each([
   for (const guest of guests.slice(12)) {
     expect([guest.isIntroduced, guest.linked.length, guest.linked.filter((id) => !ids.includes(id))]).toEqual([
       true,
-      4,
+      3,
       [],
     ]);
     expect(guest.ups.length).toBeLessThanOrEqual(8);
@@ -235,7 +235,7 @@ test('[CROWD-8] a guest whose contacts are all gone asks the introducer for othe
   if (!guest) throw new Error('there are guests');
   const gone = members.filter(({ id }) => guest.linked.includes(id));
   guest.contacts = [];
-  // Its last welcome has named just these four, and the next one is most of a minute away.
+  // Its last welcome has named just these three, and the next one is most of a minute away.
   for (const { transport } of gone) transport.stop();
   await vi.advanceTimersByTimeAsync(15_000);
   expect(guest.linked).toEqual(expect.arrayContaining(members.flatMap((tab) => (gone.includes(tab) ? [] : [tab.id]))));

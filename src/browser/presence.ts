@@ -7,7 +7,7 @@ import { limits } from '../core/limits.ts';
 import type { DirectPath } from './pair-world.ts';
 
 /** So many peers of a crowd are enough for a newcomer. */
-const enoughPeers = 4;
+const enoughPeers = 3;
 
 /** The node that chooses its peers. */
 export interface Seeker {

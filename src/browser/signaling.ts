@@ -216,7 +216,8 @@ export class SignalingClient {
     const message = typeof data === 'string' ? parseServerMessage(data) : undefined;
     if (message === undefined) return this.#events.rejected('signaling');
     if (message.type === 'welcome') {
-      this.#enter(socket);
+      // The server welcomes a client again when its room becomes a crowd.
+      if (socket !== this.#socket) this.#enter(socket);
       this.#events.welcome(message.peers, message.iceServers, message.isPart === true);
     } else if (socket !== this.#socket) this.#events.rejected('signaling');
     else if (message.type === 'joined') this.#events.joined(message.peer);
@@ -227,7 +228,7 @@ export class SignalingClient {
   }
 
   #enter(socket: WebSocket): void {
-    if (socket !== this.#socket) this.#socket?.close();
+    this.#socket?.close();
     this.#socket = socket;
     this.#next = undefined;
     this.#renewLater();

@@ -30,6 +30,7 @@ class Rooms {
 }
 
 class FakeTransport implements SecretTransport {
+  isCrowd = (): boolean => false;
   readonly secret: string;
   readonly linked = new Map<NodeId, FakeTransport>();
   readonly #rooms: Rooms;

@@ -133,6 +133,10 @@ export class SuccessiveTransport implements TransportPort {
     return this.#newest.transport.unlinked().filter((peer) => !this.#stageOf.has(peer));
   }
 
+  isCrowd(): boolean {
+    return this.#newest.transport.isCrowd();
+  }
+
   troubles(): ReturnType<SecretTransport['troubles']> {
     return this.#newest.transport.troubles();
   }

@@ -145,6 +145,10 @@ export class WebRtcTransport implements SecretTransport {
     });
   }
 
+  isCrowd(): boolean {
+    return this.#present.isPart;
+  }
+
   troubles(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined } {
     return { signaling: this.#signaling?.trouble?.message, 'no-links': this.#connectivity.alarm };
   }
@@ -231,6 +235,7 @@ export class WebRtcTransport implements SecretTransport {
     // This may be another server, which these peers have yet to join ([SIG-6]).
     for (const id of this.#present.room.keys()) if (!peers.some((peer) => peer.id === id)) this.#left(id, 'room');
     for (const peer of peers) this.#joined(peer, 'room');
+    this.#presenceChanged();
     this.#contact.changed();
   }
 
@@ -256,7 +261,7 @@ export class WebRtcTransport implements SecretTransport {
     const isKnown = this.signaling() === 'open' || Boolean(this.#signaling?.isAway && this.#tabs?.isAnswered);
     const open = [...this.#pairs.values()].filter((pair) => pair.open).map((pair) => pair.peer);
     const peers = [...new Set([...this.#present.all, ...open])];
-    return { isKnown, missing: missing.length, links: this.#neighbours().length, peers };
+    return { isKnown, missing: missing.length, links: this.#neighbours().length, peers, isCrowd: this.#present.isPart };
   }
 
   #joined(peer: PeerName, way: DirectPath): void {

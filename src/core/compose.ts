@@ -80,8 +80,9 @@ function composePeers(env: Environment) {
   const crowd = new Crowd(env);
   const gateways = new Gateways(env, crowd, detector);
   const residence = new Residence(env, membership, crowd, gateways);
-  const hosting = new Hosting(env, crowd, membership, detector);
+  const absences = new Absences(env, detector);
+  const hosting = new Hosting(env, crowd, membership, detector, absences);
   const links = new Links(env, { crowd, gateways, membership, residence, hosting });
-  const [absences, relay] = [new Absences(env, detector), new Relay(env, gateways, detector)];
+  const relay = new Relay(env, gateways, detector);
   return { membership, detector, absences, residence, crowd, gateways, links, relay };
 }

@@ -53,7 +53,7 @@ export const limits = {
   /** The most copies of a key that a ring is configured to ([CFG-1]). */
   copiesMax: 16,
   /** [CROWD-1] A room with visitors, and with more tabs than this, is a crowd. */
-  crowdAbove: 16,
+  crowdAbove: 12,
   /** [CROWD-6] A crowd has one member for so many visitors, and at most so many members. */
   visitorsEach: 16,
   membersMax: 16,

@@ -84,6 +84,8 @@ export class RingNode {
       case 'unlinked':
         this.#parts.env.unlinked = input.peers;
         return;
+      case 'crowd':
+        return this.#reactions.announced(input.isCrowd);
       case 'hidden':
         membership.announce(input.hidden);
         return;
@@ -203,13 +205,18 @@ export class RingNode {
   }
 
   #timer(timer: Timer): void {
-    const { env, detector, membership, watches, hints, scrub, sync } = this.#parts;
+    const { env, detector, membership, watches, hints, scrub, sync, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, loads: load } = this.#parts;
     const waiting = { put, get, inspect, load, event: membership };
-    const again = (ms: number): void => env.timers.at(env.now + ms, timer);
+    // Timers that repeat keep one beat, however late each fires: so a page at rest wakes once for all of them.
+    const { openedAt } = this.#reactions;
+    const beat = Math.floor((env.now - openedAt) / env.times.ping);
+    const again = (ms: number): void =>
+      env.timers.at(openedAt + beat * env.times.ping + Math.max(ms, env.times.ping), timer);
     switch (timer.kind) {
       case 'ping':
-        again(env.times.ping);
+        // A visitor that has all its gateways and no call has nothing to judge ([CROWD-7]).
+        again(env.times.ping * (env.calls.size === 0 && gateways.areAllUsable && beat % 2 === 0 ? 2 : 1));
         return this.#reactions.tick();
       case 'gossip':
         again(env.times.gossip);

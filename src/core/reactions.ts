@@ -13,6 +13,8 @@ import type { Opened, StoredEntries } from './storage.ts';
 const PERIODIC = ['ping', 'gossip', 'hints', 'sync', 'scrub', 'alive'] as const;
 
 export class Reactions {
+  /** When storage was first opened, in whole ms. */
+  openedAt = 0;
   readonly #parts: Subsystems;
   /** The requests to leave that are under way. */
   #leaving: number[] = [];
@@ -67,7 +69,7 @@ export class Reactions {
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive.partial ?? []);
     if (isFirst) uptime.opened(env.now, opened.alive);
-    if (isFirst) this.#parts.links.opened();
+    if (isFirst) this.openedAt = Math.floor(env.now);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     env.slices.begin('load', this.#load());
     puts.diskOpened();
@@ -145,7 +147,13 @@ export class Reactions {
     for (const part of [hints, sync, handOff, gets]) part.forget(peer);
   }
 
-  /** A peer has said whether the room is a crowd. */
+  /** The introducer has said whether the room is a crowd. */
+  announced(isCrowd: boolean): void {
+    this.#parts.links.announced(isCrowd);
+    this.#linksMayHaveChanged();
+  }
+
+  /** A peer has said it. */
   status(from: NodeId, status: MessageOf<'status'>): void {
     const { env, links } = this.#parts;
     links.receive(from, status);

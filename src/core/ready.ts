@@ -32,6 +32,8 @@ export type Input =
   | { readonly type: 'peer-down'; readonly peer: NodeId; readonly saidGoodbye?: boolean }
   /** The nodes that the introducer lists in the room, and that no link reaches ([PUT-4]). */
   | { readonly type: 'unlinked'; readonly peers: readonly NodeId[] }
+  /** The introducer has said whether the room is a crowd ([SIG-13]). */
+  | { readonly type: 'crowd'; readonly isCrowd: boolean }
   /** The page was hidden, or was shown ([MEM-4]). */
   | { readonly type: 'hidden'; readonly hidden: boolean }
   /** `wall`: the wall time in ms. The node's clock may stand still while its machine sleeps ([DEL-3]). */

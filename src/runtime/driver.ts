@@ -67,6 +67,7 @@ export class Driver {
   #node: Pick<RingNode, 'step'> | undefined;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
+  #isCrowd = false;
   #closing: Promise<void> | undefined;
 
   constructor({ ports, claim, bucket, node, fresh }: DriverHost, events: DriverEvents) {
@@ -223,6 +224,9 @@ export class Driver {
 
   #linksChanged(): void {
     this.#alarms.update(this.#transport.troubles?.() ?? {});
+    const isCrowd = this.#transport.isCrowd?.() ?? false;
+    if (isCrowd !== this.#isCrowd) this.#turns.feed({ type: 'crowd', isCrowd });
+    this.#isCrowd = isCrowd;
     const unlinked = this.#transport.unlinked?.() ?? [];
     if (unlinked.join() !== this.#unlinked.join()) this.#turns.feed({ type: 'unlinked', peers: unlinked });
     this.#unlinked = unlinked;

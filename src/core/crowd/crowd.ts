@@ -1,6 +1,6 @@
 /**
  * Whether the room is a crowd, and the words of linked nodes on it, from their `status` ([CROWD-1]). In a crowd, members link
- * to each other, and each visitor to a few members, its gateways. Members decide by the size of the room. Visitors believe them.
+ * to each other, and each visitor to a few members, its gateways. Members count the room, and visitors believe them.
  *
  *   hosting.ts    a member tells its visitors whom it reaches, spreads them, and calls some to join
  *   gateways.ts   a visitor chooses its gateways
@@ -31,19 +31,21 @@ export class Crowd {
   /** The numbers that each linked member has said of itself. */
   readonly #own = new Map<NodeId, Hosted | undefined>();
   #largeAt = Number.NEGATIVE_INFINITY;
+  #announcedAt: number | undefined;
 
   constructor(env: Environment) {
     this.#env = env;
   }
 
-  /** A visitor of a ring with many members most likely returns to a crowd. The first member that it meets says whether it does. */
-  opened(): void {
-    const { ring, self, limits, options } = this.#env;
-    this.isOn = options.join !== 'now' && !ring.members.has(self) && ring.members.size > limits.crowdAbove / 2;
+  /** The introducer says whether the room is a crowd. So newcomers know it before any link, and do not all join at once. */
+  announced(isCrowd: boolean): void {
+    const { now, ring, self } = this.#env;
+    this.#announcedAt = isCrowd ? now : undefined;
+    this.isOn ||= isCrowd && !ring.members.has(self);
   }
 
   receive(from: NodeId, { census, visit }: MessageOf<'status'>): void {
-    const { ring, self } = this.#env;
+    const { now, ring, self, times } = this.#env;
     const wasHost = this.hosts.delete(from);
     if (census) this.hosts.set(from, census);
     this.#own.set(
@@ -54,8 +56,10 @@ export class Crowd {
     if (visit) this.visits.set(from, visit);
     else this.visits.delete(from);
     if (ring.members.has(self)) return;
+    // A member may need a moment to count the room. One of an earlier build never does.
+    const isEarly = now - (this.#announcedAt ?? Number.NEGATIVE_INFINITY) < END.after * times.gossip;
     if (census) this.isOn = true;
-    else if (!visit && ring.members.has(from) && (wasHost || this.hosts.size === 0)) this.isOn = false;
+    else if (!visit && ring.members.has(from) && (wasHost || (this.hosts.size === 0 && !isEarly))) this.isOn = false;
   }
 
   lost(peer: NodeId): void {
@@ -66,11 +70,12 @@ export class Crowd {
   count(): void {
     const { now, self, ring, limits, times } = this.#env;
     if (!ring.members.has(self)) this.#largeAt = this.isOn ? now : Number.NEGATIVE_INFINITY;
-    if (!ring.members.has(self) || (!this.isOn && this.visits.size + this.hosts.size === 0)) return;
+    const isAnnounced = this.#announcedAt !== undefined && this.#env.linked().some((peer) => !ring.members.has(peer));
+    if (!ring.members.has(self) || (!this.isOn && !isAnnounced && this.visits.size + this.hosts.size === 0)) return;
     const { members, visitors } = sizeOf(this.hosted());
     const size = Math.max(members + visitors, this.#env.linked().length + 1);
     const least = limits.crowdAbove * (this.isOn || members > 1 ? END.share : 1);
-    if (size > least && visitors + this.visits.size > 0) this.#largeAt = now;
+    if (isAnnounced || (size > least && visitors + this.visits.size > 0)) this.#largeAt = now;
     this.isOn = now - this.#largeAt < END.after * times.gossip;
   }
 

@@ -41,8 +41,8 @@ export class Gateways {
     this.#detector = detector;
   }
 
-  opened(): void {
-    if (this.#crowd.isOn) this.#choosesAt = this.#env.now + PATIENCE.least * this.#env.times.gossip;
+  announced(): void {
+    this.#choosesAt = this.#env.now + PATIENCE.least * this.#env.times.gossip;
   }
 
   /** Takes the census of a member, before the crowd notes it. */
@@ -66,6 +66,10 @@ export class Gateways {
     this.#joinsBy = undefined;
     // The caller may be cut off from members that this visitor reaches.
     return this.routes.size < this.#crowd.membersMax;
+  }
+
+  get areAllUsable(): boolean {
+    return this.usable.length === GATEWAYS && this.#chosen.size === GATEWAYS && this.#joinsBy === undefined;
   }
 
   /** The members of the crowd and their visitors, as this visitor's home has told. */
@@ -110,9 +114,11 @@ export class Gateways {
   }
 
   #choose(): void {
-    const { now, ring } = this.#env;
+    const { now, ring, times } = this.#env;
     const { usable } = this;
-    const isDue = ([node, until]: [NodeId, number]): boolean => until < now && !usable.includes(node);
+    // A visitor that has a gateway is in no hurry.
+    const grace = usable.length > 0 ? (PATIENCE.most - this.#patience) * times.gossip : 0;
+    const isDue = ([node, until]: [NodeId, number]): boolean => until + grace < now && !usable.includes(node);
     const failed = [...this.#chosen].filter(isDue).map(([node]) => node);
     for (const node of failed) this.#failedAt.set(node, now);
     for (const node of this.#failedAt.keys()) if (!ring.members.has(node)) this.#failedAt.delete(node);
@@ -125,6 +131,8 @@ export class Gateways {
     const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
     const wanted = GATEWAYS + (this.#move || usable.length === 0 ? 1 : 0);
     const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
+    for (const node of this.#chosen.keys())
+      if (!chosen.includes(node) && !this.#detector.usable(node)) this.#failedAt.set(node, now);
     if (chosen.length > 0 || now >= this.#choosesAt) this.#fill(chosen, Math.min(wanted, ring.members.size));
     const until = (node: NodeId): number | undefined =>
       usable.includes(node) || failed.includes(node) ? undefined : this.#chosen.get(node);

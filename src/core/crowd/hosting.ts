@@ -6,6 +6,7 @@
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import type { Absences } from '../membership/absences.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { Census, Hosted } from '../message.ts';
@@ -15,7 +16,7 @@ import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 const TOLD_AT_ONCE = 8;
 /** A member keeps so many times its share of links, since each new link is costly. */
 const TOLERANCE = 1.05;
-/** In gossip intervals: between two rounds of moves, until a call, between the turns of members, and until a silent visitor is dropped. */
+/** In gossip intervals: between two rounds of moves, until a call, between the turns of members, and until a silent node counts as gone. */
 const WAIT = { move: 3, call: 4, turn: 6, silent: 30 };
 
 export class Hosting {
@@ -23,6 +24,7 @@ export class Hosting {
   readonly #crowd: Crowd;
   readonly #membership: Membership;
   readonly #detector: Detector;
+  readonly #absences: Absences;
   #hosted: readonly Hosted[] = [];
   /** The facts that visitors have to confirm, and their number. */
   #news = '';
@@ -33,10 +35,14 @@ export class Hosting {
   #request: Pick<Census, 'moveTo' | 'join'> = {};
   #remindedAt = 0;
   #movedAt = 0;
+  /** Since when each member has had no link. */
+  #unlinkedAt = new Map<NodeId, number>();
+  #calledAt = Number.NEGATIVE_INFINITY;
   /** Since when members are missing, in the ring of that hash. */
   #missing: { readonly since: number; readonly hash: string } | undefined;
 
-  constructor(env: Environment, crowd: Crowd, membership: Membership, detector: Detector) {
+  constructor(env: Environment, crowd: Crowd, membership: Membership, detector: Detector, absences: Absences) {
+    this.#absences = absences;
     this.#env = env;
     this.#crowd = crowd;
     this.#membership = membership;
@@ -49,6 +55,8 @@ export class Hosting {
 
   /** The census for a `status` to this peer. */
   censusFor(peer: NodeId): Census | undefined {
+    // A newcomer that heard no census at its first link would take the crowd for over.
+    if (!this.#crowd.isOn && !this.#env.ring.members.has(peer)) this.#crowd.count();
     if (!this.#isHost) return undefined;
     if (this.#hosted.length === 0) this.#hosted = this.#crowd.hosted();
     this.#told.add(peer);
@@ -131,29 +139,42 @@ export class Hosting {
 
   /** Members call in the order of their ids, and a change of the ring starts the turns again. So most often only one calls. */
   #call(): void {
-    const { now, self, times, out } = this.#env;
-    const { hash } = this.#env.ring;
+    const { now, self, ring, times, out } = this.#env;
     const called = this.#toCall();
-    if (called.length === 0 || this.#missing?.hash !== hash) this.#missing = { since: now, hash };
+    if (called.length === 0 || this.#missing?.hash !== ring.hash) this.#missing = { since: now, hash: ring.hash };
     const turn = this.#hosted.findIndex(([node]) => node === self);
-    if (now - this.#missing.since < (WAIT.call + turn * WAIT.turn) * times.gossip) return;
+    // The first members of a young ring are called without delay, but called visitors get time to join.
+    const isYoung = ring.members.size < ring.n + spareMembers && now - this.#calledAt > WAIT.turn * times.gossip;
+    const wait = ((isYoung ? 0 : WAIT.call) + turn * WAIT.turn) * times.gossip;
+    if (called.length === 0 || now - this.#missing.since < wait) return;
+    this.#calledAt = now;
     this.#missing = undefined;
     out.mark('visitor-called');
     this.#greet(called, { join: true });
   }
 
-  /** Visitors that have stayed fill the ring. Others join only while the members within reach are too few for their visitors. */
+  /** Visitors that have stayed fill the ring. Others join only while the present members are too few for their visitors. */
   #toCall(): NodeId[] {
     const { ring, limits } = this.#env;
     const { visits, membersMax } = this.#crowd;
-    const { members, visitors } = sizeOf(this.#hosted);
+    const { visitors } = sizeOf(this.#hosted);
     const wanted = Math.min(membersMax, Math.max(ring.n + spareMembers, Math.ceil(visitors / limits.visitorsEach)));
     const shown = this.#crowd.served().filter((node) => !this.#membership.isHidden(node));
     const [stayed = [], early = []] = ['stayed', 'early'].map((joins) =>
       shown.filter((node) => visits.get(node)?.joins === joins),
     );
-    const places = Math.max(0, wanted - members, Math.min(stayed.length, membersMax - ring.members.size));
+    const places = Math.max(0, wanted - this.#present(), Math.min(stayed.length, membersMax - ring.members.size));
     return [...stayed, ...early].slice(0, places);
+  }
+
+  /** Counts the members that have a link, or may only be slow to get one. More members would make a busy room busier. */
+  #present(): number {
+    const { now, self, ring, times } = this.#env;
+    const unlinked = [...ring.members.keys()].filter((node) => node !== self && !this.#env.linked().includes(node));
+    this.#unlinkedAt = new Map(unlinked.map((node) => [node, this.#unlinkedAt.get(node) ?? now]));
+    const isGone = ([node, since]: [NodeId, number]): boolean =>
+      this.#absences.hasSaidGoodbye(node) || now - since > WAIT.silent * times.gossip;
+    return ring.members.size - [...this.#unlinkedAt].filter(isGone).length;
   }
 
   #greet(peers: readonly NodeId[], request: Pick<Census, 'moveTo' | 'join'> = {}): void {

@@ -32,9 +32,9 @@ export class Links {
     this.#dialled = roles.membership.digest;
   }
 
-  opened(): void {
-    this.#roles.crowd.opened();
-    this.#roles.gateways.opened();
+  announced(isCrowd: boolean): void {
+    this.#roles.crowd.announced(isCrowd);
+    this.#roles.gateways.announced();
   }
 
   /** The part of a `status` to this peer that concerns a crowd. */

@@ -142,6 +142,8 @@ export class Residence {
     }
     this.#life = { kind: 'visiting', patience };
     this.#env.out.mark('visit');
+    // While a crowd gathers, its history changes faster than a busy disk takes it.
+    if (this.#isInCrowd) return this.#env.out.reply(request, { kind: 'done' });
     return this.#membership.asked(request, []);
   }
 
