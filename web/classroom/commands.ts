@@ -35,7 +35,8 @@ export const isViewCommand = (value: unknown): value is ViewCommand => has(value
 
 export function deedText(deed: Deed, names: Names): string {
   const who = msg(str`${names(giverOf(deed)).name} (teacher)`);
-  const tabs = 'nodes' in deed ? listed(deed.nodes.map((node) => names(node).name)) : '';
+  const named = 'nodes' in deed ? listed(deed.nodes.map((node) => names(node).name)) : '';
+  const tabs = 'isForAll' in deed && deed.isForAll ? msg('everybody else') : named;
   switch (deed.type) {
     case 'split':
       return msg(str`${who} split the room.`);

@@ -46,11 +46,34 @@ export function disc({ code, slot, state, isSelf }: SceneNode): SVGTemplateResul
     <text class="code" font-size=${size}>${code}</text>`;
 }
 
-/** The signs at the edge of a disc, drawn above all discs, because neighbours may be near. `side`: away from the name. */
-export function signs({ state }: SceneNode, stop: string | undefined, side: 'left' | 'right'): SVGTemplateResult {
+/** The most visitors that are drawn behind a member. The count on it says the rest. */
+const drawnMost = 27;
+
+/** A member's visitors as rows of small squares, on the side away from the ring. `angle`: of the member's seat, in radians. */
+export function crowd(visitors: number, angle: number): SVGTemplateResult[] {
+  return Array.from({ length: Math.min(visitors, drawnMost) }, (_, at) => {
+    const [row, place] = [Math.floor(at / 9), at % 9];
+    const radius = 26 + 5 * row;
+    // From the middle of the row to both sides.
+    const turn = angle + ((place % 2 === 0 ? place : -place - 1) * 2.6) / radius;
+    return svg`<rect class="guest" x=${radius * Math.sin(turn) - 1.75} y=${-radius * Math.cos(turn) - 1.75} width="3.5" height="3.5"/>`;
+  });
+}
+
+/**
+ * The signs at the edge of a disc, drawn above all discs, because neighbours may be near. `side`: away from the name.
+ * `isLow`: the disc is in the lower half of the ring, and has its visitors below it.
+ */
+export function signs(
+  { state, visitors }: SceneNode,
+  stop: string | undefined,
+  side: 'left' | 'right',
+  isLow = false,
+): SVGTemplateResult {
   const x = side === 'left' ? -16 : 16;
   const { sign, tone } = shapes[state];
   return svg`
     ${sign ? svg`<g class="badge" data-tone=${tone ?? 'soft'} transform="translate(${x} 16)"><circle r="8.500"/><path d=${sign}/></g>` : nothing}
+    ${visitors ? svg`<g class="served" transform="translate(0 ${isLow ? -20 : 20})"><rect x="-13" y="-7" width="26" height="14" rx="4"/><text>+${visitors}</text></g>` : nothing}
     ${stop === undefined ? nothing : svg`<g class="stop" transform="translate(${x} -16)"><circle r="9.500"/><text>${stop}</text></g>`}`;
 }

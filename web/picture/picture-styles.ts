@@ -55,6 +55,9 @@ export const pictureStyles = css`
   .badge { --tone: var(--ink-soft); }
   .badge[data-tone='warn'] { --tone: var(--warn); }
   .badge[data-tone='bad'] { --tone: var(--bad); }
+  .guest { fill: var(--node); }
+  .served rect { fill: var(--card); stroke: var(--line-strong); }
+  .served text { fill: var(--ink); font-size: 10px; font-weight: 700; text-anchor: middle; dominant-baseline: central; }
   .signs .stop circle { fill: var(--ink); }
   .signs .stop text { fill: var(--card); }
   .name { position: absolute; font-size: 12px; line-height: 15px; font-weight: 600; text-align: center; white-space: nowrap; pointer-events: none; }

@@ -28,7 +28,7 @@ import {
   takersOf,
   threadPath,
 } from './band.ts';
-import { disc, signs } from './disc.ts';
+import { crowd, disc, signs } from './disc.ts';
 import { drawFlights, flightAt } from './flights.ts';
 import { pictureStyles } from './picture-styles.ts';
 import { type Flight, isThere, type NodeState, type SceneKey, type SceneLink, type SceneNode } from './scene.ts';
@@ -173,7 +173,13 @@ export class Picture extends LitElement {
     if (width === 0 || height === 0) return nothing;
     const { nodes, owners, key } = this;
     const seated = nodes.map((node) => ({ id: node.id, name: node.name, note: noteOf(node) }));
-    this.#seating = seatingOf(seated, width, height, this.taken);
+    this.#seating = seatingOf(
+      seated,
+      width,
+      height,
+      this.taken,
+      nodes.some(({ visitors }) => visitors),
+    );
     const there = new Set(nodes.filter(isThere).map(({ id }) => id));
     const stopsOn = (walk: SceneKey) => stopsOf(walk, owners, (node) => there.has(node));
     const stops = key ? stopsOn(key) : [];
@@ -288,7 +294,8 @@ export class Picture extends LitElement {
     const entry = [this.#entry, this.node, this.nodes[0]?.id].find((id) => id !== undefined && seats.has(id));
     const isChosen = this.node === node.id;
     const state = stateWords()[node.state];
-    const label = [node.name, state, note === state ? '' : note, stop ? roleWords(stop) : ''].filter(
+    const served = node.visitors ? count(node.visitors, 'visitor') : '';
+    const label = [node.name, state, note === state ? '' : note, served, stop ? roleWords(stop) : ''].filter(
       (part) => part !== '',
     );
     const half = (radius / 20) * 28;
@@ -297,8 +304,8 @@ export class Picture extends LitElement {
     return html`<button class="node-place" data-node=${node.id} aria-label=${label.join(', ')} aria-pressed=${isChosen ? 'true' : 'false'}
         tabindex=${entry === node.id ? 0 : -1} .style=${box} @click=${() => this.#choose(node.id)}></button>
       <svg class="disc" viewBox="-28 -28 56 56" aria-hidden="true" data-slot=${node.slot} ?data-aside=${this.key !== undefined && (stop?.role ?? 'skipped') === 'skipped'}
-        .style=${box}>${disc(node)}</svg>
-      <svg class="signs" viewBox="-28 -28 56 56" aria-hidden="true" .style=${box}>${signs(node, stop && numbers[stop.role](stop), seat.x > 1 ? 'left' : 'right')}</svg>
+        .style=${box}>${crowd(node.visitors ?? 0, seat.angle)}${disc(node)}</svg>
+      <svg class="signs" viewBox="-28 -28 56 56" aria-hidden="true" .style=${box}>${signs(node, stop && numbers[stop.role](stop), seat.x > 1 ? 'left' : 'right', seat.y > 1)}</svg>
       ${this.#name(node, note, seat)}`;
   }
 

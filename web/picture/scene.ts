@@ -18,6 +18,8 @@ export interface SceneNode {
   readonly state: NodeState;
   /** A word or two below its name, such as "you" or "one way only". By default its state, unless it is up. */
   readonly note?: string;
+  /** In a crowd: the number of visitors that this member serves. */
+  readonly visitors?: number;
   /** The viewer's own node: its disc has a second ring. */
   readonly isSelf?: boolean;
 }

@@ -56,17 +56,29 @@ const lineHeight = 15;
 const gap = 8;
 /** Between a disc and the band. */
 const apart = 20;
+/** The room for visitors behind the discs. */
+const crowdRim = 14;
 const discs = { largest: 27, named: 17, smallest: 12 };
 
 /** Where names stand: above and below the discs; at their outer corners; beside them, if the picture is wide and low. */
 const placings = ['stacked', 'beside', 'level'] as const;
 type Placing = (typeof placings)[number] | 'none';
 
-/** Places the ring beside the taken area, and as far below it as needed, so that the area covers no node and no name. */
-export function seatingOf(nodes: readonly Seated[], width: number, height: number, taken = nothing): Seating {
+/**
+ * Places the ring beside the taken area, and as far below it as needed, so that the area covers no node and no name. In a crowd,
+ * visitors stand where the names would.
+ */
+export function seatingOf(
+  nodes: readonly Seated[],
+  width: number,
+  height: number,
+  taken = nothing,
+  isCrowd = false,
+): Seating {
   const from = (top: number): Seating => {
-    const seating = fitted(nodes, width, height - top);
-    return { ...seating, centre: seating.centre + top };
+    const rim = isCrowd ? crowdRim : 0;
+    const seating = fitted(nodes, width - 2 * rim, height - top - 2 * rim, isCrowd ? [] : placings);
+    return { ...seating, centre: seating.centre + top + rim };
   };
   for (let top = 0; top < taken.bottom; top += 12) {
     const seating = from(top);
@@ -90,9 +102,9 @@ function covers({ seats, disc, centre }: Seating, width: number, { left, right, 
 }
 
 /** Chooses the places of names that leave the largest ring; if names do not fit, there are none. */
-function fitted(nodes: readonly Seated[], width: number, height: number): Seating {
+function fitted(nodes: readonly Seated[], width: number, height: number, allowed: readonly Placing[]): Seating {
   const largest = Math.min(discs.largest, Math.max(discs.named, Math.min(width, height) / 18));
-  const named = placings.flatMap((placing) => {
+  const named = allowed.flatMap((placing) => {
     for (let disc = largest; disc >= discs.named; disc -= 2) {
       const seating = tried(nodes, width, height, disc, placing);
       if (seating.inner > Math.min(width, height) / 5.9 && !isCrowded(seating)) return [seating];

@@ -5,12 +5,12 @@ import type { NodeView } from '../../src/index.ts';
 import { duration } from '../durations.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import { isPresent, ownFirst } from '../state/reach.ts';
+import { crowdSize, isPresent, ownFirst } from '../state/reach.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
-import { ago, listed, milliseconds, share } from '../words.ts';
+import { ago, count, listed, milliseconds, share } from '../words.ts';
 import './outage-buttons.ts';
 import './own-node.ts';
 import './plan-question.ts';
@@ -126,7 +126,12 @@ export class Members extends LitElement {
   /** The visitors ([MEM-7]), and the closed tabs whose data this tab will hand over ([ID-2]). */
   #visitors({ view, names, authority }: OpenSession) {
     const { config } = view.ring;
-    const others = listed(view.visitors.map((id) => names(id).name));
+    const { crowd, self } = view;
+    const others = crowd ? '' : listed(view.visitors.map((id) => names(id).name));
+    const [guests, gateways] = [
+      count(crowdSize(view) ?? 0, 'visitor'),
+      listed(crowd?.gateways.map((id) => names(id).name) ?? []),
+    ];
     const probation = duration(config.probationMs);
     const closed = (who: string, seconds: number) =>
       seconds > 0
@@ -134,10 +139,16 @@ export class Members extends LitElement {
             str`${who} was closed. Unless it is opened again, another tab of this browser hands its data over in ${seconds} s.`,
           )
         : msg(str`${who} was closed. Another tab of this browser is handing its data over.`);
-    return html`${view.self.visits ? html`<p class="small" data-testid="visiting">${msg(str`This tab is a visitor. It reads and writes, and starts to store part of the data after ${probation}, or sooner if few members are left.`)}</p>` : nothing}
+    return html`${
+      crowd
+        ? html`<p class="small" data-testid="crowd">${msg(str`${guests} read and write through these tabs, and store no data. In the picture, they stand behind the tab that serves them.`)}
+        ${gateways ? msg(str`This tab is a visitor, linked to ${gateways}.`) : nothing}</p>`
+        : nothing
+    }
+      ${self.visits && !crowd ? html`<p class="small" data-testid="visiting">${msg(str`This tab is a visitor. It reads and writes, and starts to store part of the data after ${probation}, or sooner if few members are left.`)}</p>` : nothing}
       ${view.heirOf.map(({ node, inMs }) => html`<p class="small" data-testid="heir">${closed(names(node).name, Math.ceil(inMs / 1000))}</p>`)}
       ${others ? html`<p class="small" data-testid="visitors">${msg(str`Visitors, which do not store data yet: ${others}.`)}</p>` : nothing}
-      ${authority.mayCommand && (others || view.self.visits) ? html`<p><button class="compact" @click=${this.#letAllIn}>${msg('Let all tabs store data')}</button></p>` : nothing}`;
+      ${authority.mayCommand && !crowd && (others || self.visits) ? html`<p><button class="compact" @click=${this.#letAllIn}>${msg('Let all tabs store data')}</button></p>` : nothing}`;
   }
 
   #row(member: NodeView['members'][number], session: OpenSession, part: number) {

@@ -56,9 +56,9 @@ export class OutageButtons extends LitElement {
     const { session, node } = this;
     if (!session) return;
     await this.#answer();
-    const { self, members, visitors } = session.view;
+    const { self, members, visitors, crowd } = session.view;
     const others = [...members.map(({ id }) => id), ...visitors].filter((id) => id !== self.id);
-    this.failed = await untold(this, session.outages.begin(type, node ? [node] : others));
+    this.failed = await untold(this, session.outages.begin(type, node ? [node] : others, !node && crowd !== undefined));
     if (this.failed === undefined)
       announce(this, type === 'pause' ? msg('The tabs pause in a moment.') : msg('The tabs are killed in a moment.'));
   }

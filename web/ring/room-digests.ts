@@ -5,7 +5,7 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { those } from '../state/reach.ts';
+import { isRelayed, those } from '../state/reach.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 const everyMs = 2000;
@@ -85,6 +85,9 @@ export class RoomDigests implements ReactiveController {
 
   #reached(): NodeId[] {
     const { session } = this.#host;
-    return session ? [session.view.self.id, ...those('reached', session.view, session.cuts)] : [];
+    if (!session) return [];
+    const { view, cuts } = session;
+    // Only a linked node can be asked.
+    return [view.self.id, ...those('reached', view, cuts).filter((node) => !isRelayed(node, view))];
   }
 }

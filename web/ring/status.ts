@@ -2,7 +2,7 @@
 import { msg } from '@lit/localize';
 import type { NodeView } from '../../src/index.ts';
 import type { CutState } from '../state/cut-control.ts';
-import { linkOf, type Reach, reachOf } from '../state/reach.ts';
+import { isRelayed, linkOf, type Reach, reachOf } from '../state/reach.ts';
 import type { IconName } from '../theme/icons.ts';
 
 export interface Status {
@@ -34,6 +34,7 @@ export function statusOf(member: Member, view: NodeView, cuts: CutState): Status
 
 export const linkWord = (view: NodeView, id: string, cuts: CutState): string => {
   if (id === view.self.id) return msg('this tab');
+  if (isRelayed(id, view)) return msg('through another tab');
   return {
     ...{ open: msg('open'), connecting: msg('connecting'), silent: msg('no answer') },
     ...{ closed: msg('closed'), cut: msg('cut'), none: msg('none') },

@@ -20,6 +20,7 @@ import {
   type ReplicaState,
   type Store,
 } from '../../src/index.ts';
+import { crowdSize } from '../state/reach.ts';
 import { addersOf } from './adders.ts';
 import { type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
@@ -193,9 +194,12 @@ export class CartSession {
 
   /** How many other tabs may show the cart and write back before this one. */
   #before(): number {
-    const { self, members, visitors } = this.#store.view();
+    const view = this.#store.view();
+    const { self, members, visitors, crowd } = view;
     const visible = members.filter(({ status }) => status === 'up').map(({ id }) => id);
-    return [...visible, ...visitors].filter((id) => id < self.id).length;
+    // The visitors of a crowd do not know each other: they come after the members, each at a random place.
+    if (crowd && self.visits) return visible.length + Math.random() * (crowdSize(view) ?? 0);
+    return [...visible, ...(crowd ? [] : visitors)].filter((id) => id < self.id).length;
   }
 
   async #save(): Promise<void> {

@@ -64,14 +64,14 @@ export class CutControl {
     return !this.#mayCommand && (this.#split !== undefined || this.#lead !== undefined);
   }
 
-  state({ self, links, members }: NodeView): CutState {
+  state({ self, links, members, crowd }: NodeView): CutState {
     const left = new Set(members.filter(({ status }) => status === 'left').map(({ id }) => id));
     const cut = new Set(links.filter(({ state, peer }) => state === 'cut' && !left.has(peer)).map(({ peer }) => peer));
     return {
       cut,
       endsAt: cut.size > 0 ? this.#endsAt : undefined,
       splitting: this.#lead !== undefined,
-      isLate: this.#split !== undefined && !this.#split.halves.flat().includes(self.id),
+      isLate: this.#split !== undefined && !crowd && !this.#split.halves.flat().includes(self.id),
     };
   }
 
@@ -107,7 +107,12 @@ export class CutControl {
     const halves = apart
       ? ([all.filter((node) => !apart.includes(node)), apart] as const)
       : halve(keepersOf(view), all);
-    return this.#commands.tell({ type: 'split', halves, ...(seconds ? { seconds } : {}) });
+    return this.#commands.tell({
+      type: 'split',
+      halves,
+      ...(apart && view.crowd && { restFirst: true }),
+      ...(seconds ? { seconds } : {}),
+    });
   }
 
   /** Heals the links of this tab, and the whole room if it is split. */
@@ -169,12 +174,13 @@ export class CutControl {
   /** Places nodes that are new to the split on their sides. */
   #place(): void {
     if (!this.#split) return;
-    const { halves } = this.#split;
+    const { halves, restFirst } = this.#split;
+    const side = (node: NodeId): number => (restFirst ? Number(halves[1].includes(node)) : sideOf(halves, node));
     const view = this.#store.view();
     const news = others(view).filter((node) => !this.#placed.has(node));
     if (news.length === 0) return;
     for (const node of news) this.#placed.add(node);
-    const isNear = (node: NodeId): boolean => sideOf(halves, node) === sideOf(halves, view.self.id);
+    const isNear = (node: NodeId): boolean => side(node) === side(view.self.id);
     this.#store.faults.heal(news.filter(isNear));
     this.#store.faults.cut(news.filter((node) => !isNear(node)));
   }
@@ -186,8 +192,9 @@ function others(view: NodeView): NodeId[] {
 }
 
 /** The members that are present, also behind a cut. */
-function keepersOf({ self, members, links }: NodeView): NodeId[] {
+function keepersOf({ self, members, links, crowd }: NodeView): NodeId[] {
   const linked = new Set(links.filter(({ state }) => state === 'open' || state === 'cut').map(({ peer }) => peer));
+  for (const { id } of crowd?.members ?? []) linked.add(id);
   return members
     .filter(({ id, status }) => status !== 'left' && status !== 'out' && (id === self.id || linked.has(id)))
     .map(({ id }) => id);

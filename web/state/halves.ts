@@ -10,6 +10,8 @@ export const commandKey = `${commandKeys}partition`;
 export interface SplitCommand extends Command {
   readonly type: 'split';
   readonly halves: readonly [readonly NodeId[], readonly NodeId[]];
+  /** Whether all nodes that it does not name are on the first side. No tab knows all visitors of a crowd. */
+  readonly restFirst?: boolean;
   /** After this time each page heals its own side; undefined: until a tab heals the room. */
   readonly seconds?: number;
 }

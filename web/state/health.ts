@@ -8,7 +8,7 @@ import { type Names, nameMembers } from '../animals.ts';
 import { count, listed } from '../words.ts';
 import { alarmTitle } from './alarm-words.ts';
 import type { CutState } from './cut-control.ts';
-import { hasLeft, isPresent, nodesOf, type Reach, reachableOthers, those } from './reach.ts';
+import { crowdSize, hasLeft, isPresent, nodesOf, type Reach, reachableOthers, those } from './reach.ts';
 
 export interface Health {
   readonly level: 'good' | 'degraded' | 'bad';
@@ -85,10 +85,10 @@ function within(view: NodeView, cuts: CutState, members: number): string {
     : msg(str`${reachable} of ${members} tabs connected`);
 }
 
-/** A visitor already has a long sentence. */
-function visitors({ self, visitors }: NodeView, { cut }: CutState): string[] {
-  const there = visitors.filter((node) => !cut.has(node)).length;
-  return self.visits || there === 0 ? [] : [count(there, 'visitor')];
+/** Outside of a crowd, a visitor's own sentence is long enough. */
+function visitors(view: NodeView, { cut }: CutState): string[] {
+  const there = crowdSize(view) ?? (view.self.visits ? 0 : view.visitors.filter((node) => !cut.has(node)).length);
+  return there === 0 ? [] : [count(there, 'visitor')];
 }
 
 function links(view: NodeView, cuts: CutState, names: Names): string[] {

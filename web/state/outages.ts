@@ -3,13 +3,15 @@
  * and each page applies it to its own node. Invariant: a page that comes back does not follow the same command again.
  */
 import type { NodeId, Store } from '../../src/index.ts';
-import { type Authority, type Command, commandKeys, leadMs, RoomCommands } from './room-commands.ts';
+import { type Authority, type Command, commandKeys, giverOf, leadMs, RoomCommands } from './room-commands.ts';
 
 export type OutageKind = 'pause' | 'kill';
 
 export interface OutageCommand extends Command {
   readonly type: OutageKind;
   readonly nodes: readonly NodeId[];
+  /** Whether it is for all nodes but its giver. No tab knows all visitors of a crowd. */
+  readonly isForAll?: boolean;
 }
 
 /**
@@ -26,10 +28,12 @@ export class Outages {
   /** `followed`: ids of the commands that this page has followed, also before it was killed. `die` kills this page's node. */
   constructor(store: Store<unknown>, followed: Set<string>, die: () => void, authority?: Authority) {
     const begin = { pause: () => store.faults.pause(1000 * outageSeconds), kill: die };
-    const follow = ({ id, type, nodes, at }: OutageCommand, wasThere: boolean): void => {
+    const follow = (command: OutageCommand, wasThere: boolean): void => {
+      const { id, type, nodes, isForAll, at } = command;
+      const self = store.view().self.id;
       // A late command is ignored: the tabs on the other side of a cut do not stop when it is healed.
       const isOver = wasThere || at < performance.timeOrigin || Date.now() > at + 1000 * outageSeconds;
-      if (isOver || followed.has(id) || !nodes.includes(store.view().self.id)) return;
+      if (isOver || followed.has(id) || !(isForAll ? giverOf(command) !== self : nodes.includes(self))) return;
       followed.add(id);
       clearTimeout(this.#lead);
       this.#lead = setTimeout(begin[type], leadMs);
@@ -38,8 +42,8 @@ export class Outages {
   }
 
   /** Rejects if the command could not be stored. */
-  begin(type: OutageKind, nodes: readonly NodeId[]): Promise<void> {
-    return this.#commands.tell({ type, nodes });
+  begin(type: OutageKind, nodes: readonly NodeId[], isForAll = false): Promise<void> {
+    return this.#commands.tell({ type, nodes, ...(isForAll && { isForAll }) });
   }
 
   dispose(): void {

@@ -82,5 +82,13 @@ export const those = (reach: Reach, view: NodeView, cuts: CutState): NodeId[] =>
     .filter((member) => member.id !== view.self.id && reachOf(member, view, cuts) === reach)
     .map(({ id }) => id);
 
+/** The number of visitors in a crowd, with this tab if it is one; undefined in a smaller room. */
+export const crowdSize = ({ crowd }: NodeView): number | undefined =>
+  crowd?.members.reduce((sum, { visitors }) => sum + visitors, 0);
+
+/** Whether this tab reaches the member only through another tab. */
+export const isRelayed = (id: NodeId, { crowd, self }: NodeView): boolean =>
+  self.visits && crowd?.gateways.includes(id) === false && crowd.members.some((member) => member.id === id);
+
 /** The members this tab can talk to now, itself not counted. */
 export const reachableOthers = (view: NodeView, cuts: CutState): number => those('reached', view, cuts).length;
