@@ -30,7 +30,7 @@ export class Hall implements Observer {
     const node = { ...defaultOptions, times: { ...defaultTimes, probation: times.probation } };
     const plain = { zones: 10_000, weights: [1], diskLatency: 5, keysAtOnce: 0, mixed: false, someOnlyVisit: false };
     this.world = new World(
-      { ...makePlan(seed, 0, 0), ...plain, node, delay: 20, goodbye: 0 },
+      { ...makePlan(seed, 0, 0), ...plain, node, delay: 20, goodbye: 0, lastsDays: true },
       (of) => new RingNode(of),
     );
     this.clients = new Clients(this.world);

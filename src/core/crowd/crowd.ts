@@ -90,17 +90,18 @@ export class Crowd {
     return this.isOn && !this.#env.ring.members.has(this.#env.self);
   }
 
-  /** The usable visitors whose first gateway this member is. */
-  served(): NodeId[] {
-    const isServed = (node: NodeId): boolean => this.visits.get(node)?.gateways[0] === this.#env.self;
-    return this.#env.linked().filter((node) => isServed(node) && this.isGuest(node) && this.#env.isUsable(node));
+  /** The usable visitors whose gateway this member is. */
+  guests(): NodeId[] {
+    const isMine = (node: NodeId) => this.visits.get(node)?.gateways.includes(this.#env.self);
+    return this.#env.linked().filter((node) => isMine(node) && this.isGuest(node) && this.#env.isUsable(node));
   }
 
   /** This member, and the members of the crowd that it reaches, in the order of their ids. */
   hosted(): Hosted[] {
     const { self, ring } = this.#env;
+    const served = this.guests().filter((node) => this.visits.get(node)?.gateways[0] === self);
     return [...ring.members.keys()].flatMap((node): Hosted[] => {
-      if (node === self) return [[self, this.linksOf(self), this.served().length]];
+      if (node === self) return [[self, this.linksOf(self), served.length]];
       const row = this.#env.isUsable(node) && this.#own.get(node);
       return row ? [row] : [];
     });

@@ -17,7 +17,7 @@ const TOLD_AT_ONCE = 8;
 /** A member keeps so many times its share of links, since each new link is costly. */
 const TOLERANCE = 1.05;
 /** In gossip intervals: between two rounds of moves, until a call, between the turns of members, and until a silent node counts as gone. */
-const WAIT = { move: 3, call: 4, turn: 6, silent: 30 };
+const WAIT = { move: 3, call: 4, turn: 5, silent: 30 };
 
 export class Hosting {
   readonly #env: Environment;
@@ -142,7 +142,7 @@ export class Hosting {
     const { now, self, ring, times, out } = this.#env;
     const called = this.#toCall();
     if (called.length === 0 || this.#missing?.hash !== ring.hash) this.#missing = { since: now, hash: ring.hash };
-    const turn = this.#hosted.findIndex(([node]) => node === self);
+    const turn = this.#hosted.filter(([node, links]) => node < self && links > 0).length;
     // The first members of a young ring are called without delay, but called visitors get time to join.
     const isYoung = ring.members.size < ring.n + spareMembers && now - this.#calledAt > WAIT.turn * times.gossip;
     const wait = ((isYoung ? 0 : WAIT.call) + turn * WAIT.turn) * times.gossip;
@@ -159,7 +159,7 @@ export class Hosting {
     const { visits, membersMax } = this.#crowd;
     const { visitors } = sizeOf(this.#hosted);
     const wanted = Math.min(membersMax, Math.max(ring.n + spareMembers, Math.ceil(visitors / limits.visitorsEach)));
-    const shown = this.#crowd.served().filter((node) => !this.#membership.isHidden(node));
+    const shown = this.#crowd.guests().filter((node) => !this.#membership.isHidden(node));
     const [stayed = [], early = []] = ['stayed', 'early'].map((joins) =>
       shown.filter((node) => visits.get(node)?.joins === joins),
     );
