@@ -105,7 +105,12 @@ export default defineConfig({
         // Its address is what a browser knows it by.
         entryFileNames: ({ name }) => (name === 'service-worker' ? serviceWorker : 'assets/[name]-[hash].js'),
         // All else that the first script shares with later ones stays in it: in files of its own it would be larger.
-        codeSplitting: { groups: [{ name: 'lit', test: /node_modules.@?lit/ }] },
+        codeSplitting: {
+          groups: [
+            { name: 'lit', test: /node_modules.@?lit/ },
+            { name: 'page', tags: ['$initial'], test: (id) => !/workbox|service-worker/.test(id) },
+          ],
+        },
       },
     },
     // All of the page is there from the start, in all languages ([HOST-1]).
