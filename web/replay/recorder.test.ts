@@ -54,12 +54,12 @@ test('a split with more changes than fit still ends with its merge, in a link th
   expect(recording()).toBeUndefined();
   here.store.faults.heal();
   await noted(49);
+  await vi.waitFor(() => expect(recording()?.steps.at(-1)?.messages).toContainEqual([1, 0]), 10_000);
   const made = recording();
   const [eggs, honey] = [
     { item: 'eggs', quantity: 1 },
     { item: 'honey', quantity: 45 },
   ];
   expect(made?.steps.at(-1)).toMatchObject({ kind: 'merged', theirs: [eggs], lines: [eggs, honey] });
-  expect(made?.steps.at(-1)?.messages).toContainEqual([1, 0]);
   expect(made && (await unpack(await pack(made)))).toEqual({ recording: made });
 }, 60_000);
