@@ -87,7 +87,7 @@ export const cart = 'cart';
 export function record(lesson: Lesson): Recording {
   const stage = new Stage({ ...lesson, key: cart, names: cast });
   const { cluster } = stage;
-  const notes = new Notes(stage);
+  const notes = new LessonNotes(stage);
   const telling = { cluster, cast: stage.cast, step: notes.step };
   lesson.tell(telling);
   const owners = ownersOn(stage);
@@ -113,7 +113,7 @@ export const ownersOn = ({ cluster, words }: Stage): readonly string[] =>
   cluster.view(must(cluster.world.live()[0])).ring.owners.map((id) => words.node(id));
 
 /** Records the state at each change, and divides it into steps. */
-export class Notes {
+export class LessonNotes {
   readonly steps: Omit<LessonStep, 'rows' | 'messages'>[] = [];
   readonly #stage: Stage;
   readonly #hosts: readonly Host[];

@@ -29,7 +29,7 @@ const changes: readonly Change[] = [
   {
     name: 'in a crowd, a visitor never gives up a gateway',
     file: 'crowd/gateways.ts',
-    find: 'until + grace < now && ',
+    find: 'until + leeway < now && ',
     replace: 'until < 0 && ',
   },
   {

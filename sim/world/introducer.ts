@@ -21,7 +21,7 @@ const patience = 4000;
 const relaysAtOnce = 3;
 
 /** The room as the introducer needs it: which nodes live there, and a way to ask them. */
-export interface Room {
+interface Room {
   readonly now: number;
   readonly random: SeededRandom;
   readonly network: Pick<Network, 'meet' | 'met' | 'whole'>;

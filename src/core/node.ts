@@ -208,15 +208,11 @@ export class RingNode {
     const { env, detector, membership, watches, hints, scrub, sync, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, loads: load } = this.#parts;
     const waiting = { put, get, inspect, load, event: membership };
-    // Timers that repeat keep one beat, however late each fires: so a page at rest wakes once for all of them.
-    const { openedAt } = this.#reactions;
-    const beat = Math.floor((env.now - openedAt) / env.times.ping);
-    const again = (ms: number): void =>
-      env.timers.at(openedAt + beat * env.times.ping + Math.max(ms, env.times.ping), timer);
+    const again = (ms: number): void => env.timers.repeat(env.now, ms, timer);
     switch (timer.kind) {
       case 'ping':
         // A visitor that has all its gateways and no call has nothing to judge ([CROWD-7]).
-        again(env.times.ping * (env.calls.size === 0 && gateways.areAllUsable && beat % 2 === 0 ? 2 : 1));
+        again(env.calls.size === 0 && gateways.areAllUsable ? env.times.gossip : env.times.ping);
         return this.#reactions.tick();
       case 'gossip':
         again(env.times.gossip);

@@ -13,8 +13,6 @@ import type { Opened, StoredEntries } from './storage.ts';
 const PERIODIC = ['ping', 'gossip', 'hints', 'sync', 'scrub', 'alive'] as const;
 
 export class Reactions {
-  /** When storage was first opened, in whole ms. */
-  openedAt = 0;
   readonly #parts: Subsystems;
   /** The requests to leave that are under way. */
   #leaving: number[] = [];
@@ -69,7 +67,6 @@ export class Reactions {
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive.partial ?? []);
     if (isFirst) uptime.opened(env.now, opened.alive);
-    if (isFirst) this.openedAt = Math.floor(env.now);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     env.slices.begin('load', this.#load());
     puts.diskOpened();

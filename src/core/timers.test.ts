@@ -53,3 +53,17 @@ test('[REQ-1] deadlines for answers are put off by the time in which the node st
   expect(timers.due(64)).toBeUndefined();
   expect([70, 70, 70].map((now) => timers.due(now)?.kind)).toEqual(['end', 'probe', 'end']);
 });
+
+test('timers that repeat stay due together, though each fires late', () => {
+  const timers = new Timers();
+  timers.repeat(100, 500, { kind: 'ping' });
+  timers.repeat(100, 1000, { kind: 'gossip' });
+  const wakes: number[] = [];
+  while (wakes.length < 20) {
+    const now = timers.next + 7;
+    wakes.push(now);
+    for (let timer = timers.due(now); timer; timer = timers.due(now))
+      timers.repeat(now, timer.kind === 'ping' ? 500 : 1000, timer);
+  }
+  expect(wakes).toEqual(wakes.map((_, at) => 607 + 500 * at));
+});

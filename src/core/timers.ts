@@ -39,6 +39,7 @@ export class Timers {
   readonly #queue: Entry[] = [];
   /** The deadlines of each request, in the order of setting. */
   readonly #ofRequests = new Map<number, Entry[]>();
+  #origin: number | undefined;
 
   at(time: number, timer: Timer): void {
     const entry = { time, timer };
@@ -47,6 +48,15 @@ export class Timers {
     const entries = this.#ofRequests.get(timer.id);
     if (entries) entries.push(entry);
     else this.#ofRequests.set(timer.id, [entry]);
+  }
+
+  /**
+   * Sets a timer that repeats every so many ms. All such timers count from one moment, however late each fires: so a page at rest
+   * wakes once for all of them.
+   */
+  repeat(now: number, ms: number, timer: Timer): void {
+    this.#origin ??= Math.floor(now);
+    this.at(this.#origin + (Math.floor((now - this.#origin) / ms) + 1) * ms, timer);
   }
 
   /** The request has ended: its deadlines neither fire, nor slow down later ones. */

@@ -117,8 +117,8 @@ export class Gateways {
     const { now, ring, times } = this.#env;
     const { usable } = this;
     // A visitor that has a gateway is in no hurry.
-    const grace = usable.length > 0 ? (PATIENCE.most - this.#patience) * times.gossip : 0;
-    const isDue = ([node, until]: [NodeId, number]): boolean => until + grace < now && !usable.includes(node);
+    const leeway = usable.length > 0 ? (PATIENCE.most - this.#patience) * times.gossip : 0;
+    const isDue = ([node, until]: [NodeId, number]): boolean => until + leeway < now && !usable.includes(node);
     const failed = [...this.#chosen].filter(isDue).map(([node]) => node);
     for (const node of failed) this.#failedAt.set(node, now);
     for (const node of this.#failedAt.keys()) if (!ring.members.has(node)) this.#failedAt.delete(node);
