@@ -1,9 +1,11 @@
 /**
- * Describes a schema as plain data: types, keys, literals and bounds. If two descriptions are equal, the
+ * Describes a valibot schema as plain data: types, keys, literals and bounds. If two descriptions are equal, the
  * schemas accept the same values, except for differences in their functions. Invariant: no part of a schema is skipped;
  * an unknown part is an error.
  */
 
+/** Parts that do not affect which values are accepted. */
+const silent = new Set(['kind', 'reference', 'expects', 'async', 'message', 'standard', '~run', '~standard']);
 const telling = new Set([
   ...['type', 'entries', 'item', 'items', 'options', 'key', 'literal'],
   ...['wrapped', 'default', 'requirement', 'operation'],
@@ -14,9 +16,9 @@ export function describeSchema(schema: unknown): unknown {
   if (schema instanceof RegExp) return String(schema);
   if (typeof schema === 'function') return 'function';
   if (typeof schema !== 'object' || schema === null) return schema;
-  // A message has a field `type`, too, but that is a schema.
-  if (!('type' in schema) || typeof schema.type !== 'string') return inOrder(Object.entries(schema));
-  const told = Object.entries(schema).filter(([name]) => name !== 'run');
+  // A message may have a field `kind`, too, but that is a schema.
+  if (!('kind' in schema) || typeof schema.kind !== 'string') return inOrder(Object.entries(schema));
+  const told = Object.entries(schema).filter(([name]) => !silent.has(name));
   // The first part of a pipe is the schema itself.
   if ('pipe' in schema && Array.isArray(schema.pipe)) return { pipe: schema.pipe.map(describeSchema) };
   const parts = told.map(([name, part]): [string, unknown] => {

@@ -4,10 +4,10 @@
  */
 import 'fake-indexeddb/auto';
 import { createHash } from 'node:crypto';
+import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { IdbStorage } from '../src/browser/storage.ts';
 import { databaseHashes, databaseVersion } from '../src/browser/storage-version.ts';
-import * as v from '../src/schema/schema.ts';
 import { names } from '../src/wire/names.ts';
 import { schemaByType } from '../src/wire/schema.ts';
 import { storedSchemas } from '../src/wire/stored.ts';
@@ -79,9 +79,8 @@ describe('[NET-5] [STO-4] another hash comes of', () => {
 
   test('a field more in any message, or in an entry', () => {
     for (const [type, schema] of schemaByType) {
-      const later = v.object({ ...schema.entries, later: v.boolean() });
-      const pipe: unknown = Reflect.get(schema, 'pipe');
-      const changed = { ...messages, [type]: Array.isArray(pipe) ? v.pipe(later, ...pipe.slice(1)) : later };
+      const part = 'pipe' in schema ? schema.pipe[0] : schema;
+      const changed = { ...messages, [type]: { ...part, entries: { ...part.entries, later: v.boolean() } } };
       expect(hashOf(changed)).not.toBe(hashOf(messages));
     }
     const { entry } = storedSchemas;

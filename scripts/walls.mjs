@@ -84,7 +84,7 @@ export const walls = {
   'src/core/repair': { is: 'hints, comparing, handing over, forgetting', imports: ofTheCore, tests: [core] },
   'src/wire': {
     is: 'bytes ↔ messages, greetings, frames, context tokens; schemas of stored data',
-    imports: ['src/core', 'src/core/ring', 'src/core/version', 'src/schema'],
+    imports: ['src/core', 'src/core/ring', 'src/core/version', 'valibot'],
     tests: ['@msgpack/msgpack'],
   },
   'src/room-file': {
@@ -92,8 +92,7 @@ export const walls = {
     imports: ['src/api', 'src/core', 'src/core/version', 'src/store/many.ts', 'src/wire/token.ts'],
   },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
-  'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['src/schema'] },
-  'src/schema': { is: 'schemas, by which data from outside is checked', imports: [], tests: ['valibot', 'src/wire'] },
+  'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['valibot'] },
   'src/secret': {
     is: 'admission by a secret: keys, sealed signals, and the proof on a link',
     imports: ['src/core', 'src/signaling', 'src/wire/base64-url.ts', hashes, '@noble/ciphers'],
@@ -103,7 +102,7 @@ export const walls = {
     is: 'the ports in a browser: WebRTC, IndexedDB, Web Locks, the signaling client',
     imports: [
       ...['src/browser/webrtc*.ts', 'src/browser/storage*.ts'],
-      ...['src/api', 'src/core', 'src/runtime', 'src/signaling', 'src/secret', 'src/schema', hashes],
+      ...['src/api', 'src/core', 'src/runtime', 'src/signaling', 'src/secret', 'valibot', hashes],
     ],
     tests: [
       ...['src/testing', 'src/store', 'src/wire', core, 'idb', 'fake-indexeddb', 'node:fs'],

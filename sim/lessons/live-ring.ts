@@ -2,7 +2,7 @@
 import { Stage } from '../transcripts/stage.ts';
 import type { Host } from '../world/host.ts';
 import { textOf } from '../world/text.ts';
-import { cart, cast, completed, type LessonStep, Notes, ownersOn } from './recording.ts';
+import { cart, cast, completed, LessonNotes, type LessonStep, ownersOn } from './recording.ts';
 
 /** Simulated ms: for a write to be on all disks, and for all nodes to notice a cut. */
 const written = 20;
@@ -10,7 +10,7 @@ const noticed = 5000;
 
 export class LiveRing {
   readonly #stage = new Stage({ key: cart, names: cast });
-  readonly #notes = new Notes(this.#stage);
+  readonly #notes = new LessonNotes(this.#stage);
   /** The owner of each partition. */
   readonly owners = ownersOn(this.#stage);
 

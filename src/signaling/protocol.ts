@@ -3,7 +3,7 @@
  * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
  * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-5]).
  */
-import * as v from '../schema/schema.ts';
+import * as v from 'valibot';
 
 /** Close codes of the introducer that a tab understands. */
 export const closeCodes = {
@@ -93,9 +93,13 @@ export const parseTabMessage = (text: string): TabMessage | undefined => parseJs
 export const typeOf = (text: string): string | undefined => parseJson(typed, text)?.type;
 
 /** Undefined if the text is no JSON, or does not fit the schema. */
-export function parseJson<T>(schema: v.GenericSchema<T>, text: string): T | undefined {
+export function parseJson<Schema extends v.GenericSchema>(
+  schema: Schema,
+  text: string,
+): v.InferOutput<Schema> | undefined {
   try {
-    return v.parse(schema, JSON.parse(text));
+    const result = v.safeParse(schema, JSON.parse(text), { abortEarly: true });
+    return result.success ? result.output : undefined;
   } catch {
     return undefined;
   }

@@ -2,10 +2,9 @@
  * Converts between bytes and messages ([NET-3]). The invariant: `decode` never throws, and never allocates more
  * than a fixed multiple of what arrived. It returns a Message within all bounds, or the reason of a refusal.
  */
-
+import * as v from 'valibot';
 import { limits } from '../core/limits.ts';
 import type { Message } from '../core/message.ts';
-import * as v from '../schema/schema.ts';
 import { pack } from './pack.ts';
 import { type Rejected, rejected } from './rejected.ts';
 import { schemaByType, type WireMessage } from './schema.ts';
@@ -32,7 +31,9 @@ export function decode(bytes: Uint8Array, unsound: (events: number) => void = ()
 
 function parsed(type: string, raw: unknown): Message | undefined {
   const schema = schemaByType.get(type);
-  return schema && v.parse<Message>(schema, raw);
+  if (schema === undefined) return undefined;
+  const result = v.safeParse(schema, raw, { abortEarly: true, abortPipeEarly: true });
+  return result.success ? result.output : undefined;
 }
 
 /** A peer of another build may send events that no other node takes. Its history has those of all others, too. */

@@ -2,15 +2,14 @@
  * The question for a node's view, and its answer ([MON-3]): payloads between the ends of a link, beside the core's messages.
  * The invariant: an answer has at most 64 KiB and 1,000 members. A longer one is refused, and of a larger room a part is sent.
  */
-
+import * as v from 'valibot';
 import { utf8Of } from '../core/utf8.ts';
-import * as v from '../schema/schema.ts';
 import { counter, nodeId } from './terms.ts';
 
 const bytesMax = 65_536;
 const listMax = 1000;
 
-const listOf = <T>(item: v.GenericSchema<T>) => v.pipe(v.array(item), v.maxLength(listMax));
+const listOf = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.maxLength(listMax));
 const ms = v.pipe(v.number(), v.finite(), v.minValue(0));
 const link = v.picklist(['open', 'connecting', 'closed', 'cut']);
 const status = v.picklist(['up', 'suspect', 'unreachable', 'hidden', 'out']);
@@ -57,7 +56,8 @@ export function encodeDigest({ actor, members, hints, keys, p99, commits }: v.In
 export function decodePayload(bytes: Uint8Array): Payload | undefined {
   if (bytes.length > bytesMax) return undefined;
   try {
-    return v.parse(payload, JSON.parse(new TextDecoder().decode(bytes)));
+    const result = v.safeParse(payload, JSON.parse(new TextDecoder().decode(bytes)), { abortEarly: true });
+    return result.success ? result.output : undefined;
   } catch {
     return undefined;
   }

@@ -2,10 +2,9 @@
  * Mends histories from disks and from other builds ([RING-2]): invalid events are left out, and the rest stands. The
  * invariant: the result passes the schema of histories, so that each peer takes it, and equal histories give equal results.
  */
-
+import * as v from 'valibot';
 import { limits } from '../core/limits.ts';
 import { compareStamps, type MembershipHistory, type RingEvent } from '../core/ring/history.ts';
-import * as v from '../schema/schema.ts';
 import { nodeId, ringConfig, ringEvent, weight, zone } from './terms.ts';
 
 export interface SoundHistory {
@@ -14,12 +13,15 @@ export interface SoundHistory {
   readonly unsound: number;
 }
 
+/** Junk has as many issues as items: one is enough. */
+const first = { abortEarly: true, abortPipeEarly: true } as const;
+
 export function soundHistory(given: unknown): SoundHistory {
   if (!Array.isArray(given)) return { events: [], unsound: 1 };
   let mended = 0;
   const sound = given.flatMap((event, at) => {
-    const parsed = v.parse(ringEvent, event);
-    if (parsed) return [parsed];
+    const result = v.safeParse(ringEvent, event, first);
+    if (result.success) return [result.output];
     const checkpoint = at === 0 ? mendedCheckpoint(event) : undefined;
     if (checkpoint) mended += 1;
     return checkpoint ? [checkpoint] : [];
@@ -45,24 +47,25 @@ function inOrder(events: readonly RingEvent[]): RingEvent[] {
  * while it was a single node. The owners stay, and the members say their weights and zones when they are back.
  */
 function mendedCheckpoint(given: unknown): RingEvent | undefined {
-  const loose = v.parse(looseCheckpoint, given);
-  if (loose === undefined) return undefined;
-  const { config, ...rest } = Object(given);
-  return v.parse(ringEvent, {
+  const loose = v.safeParse(looseCheckpoint, given, first);
+  if (!loose.success) return undefined;
+  const { config, members, ...rest } = loose.output;
+  const checkpoint = {
     ...rest,
     ...(v.is(ringConfig, config) && { config }),
-    members: loose.members.map((member) => ({
+    members: members.map((member) => ({
       node: member.node,
       weight: v.is(weight, member.weight) ? member.weight : 1,
       zone: v.is(zone, member.zone) ? member.zone : member.node,
       ...(member.onProbation === true && { onProbation: true }),
     })),
-  });
+  };
+  const result = v.safeParse(ringEvent, checkpoint, first);
+  return result.success ? result.output : undefined;
 }
 
-const looseCheckpoint = v.object({
+const looseCheckpoint = v.looseObject({
   kind: v.literal('checkpoint'),
-  members: v.array(
-    v.object({ node: nodeId, weight: v.unknown(), zone: v.unknown(), onProbation: v.optional(v.unknown()) }),
-  ),
+  config: v.optional(v.unknown()),
+  members: v.array(v.looseObject({ node: nodeId, weight: v.unknown(), zone: v.unknown() })),
 });

@@ -3,10 +3,9 @@
  * ([STO-4]). They are upgraded when they are read, since a storage of one's own keeps them as plain data. The invariant:
  * all versions that nothing had replaced are there, and all that had been replaced or deleted are remembered.
  */
-
+import * as v from 'valibot';
 import type { Entry } from '../core/storage.ts';
 import { joinSeen, type Seen, seenOf, UNDATED } from '../core/version/seen.ts';
-import * as v from '../schema/schema.ts';
 import { dotsInOrder, inDotOrder, metadataEntries, nodeIds, vector } from './terms.ts';
 
 /** All writes of each actor up to a number, and single ones apart from those. */
@@ -29,9 +28,9 @@ export const seenOfContext = ({ vector, dots }: v.InferOutput<typeof earlierCont
 
 /** Undefined for anything else. */
 export function earlierEntry(stored: unknown): Entry | undefined {
-  const entry = v.parse(schema, stored);
-  if (entry === undefined) return undefined;
-  const { versions, hintFor, reapRecord } = entry;
+  const result = v.safeParse(schema, stored, { abortEarly: true, abortPipeEarly: true });
+  if (!result.success) return undefined;
+  const { versions, hintFor, reapRecord } = result.output;
   const { context, earlier } = reapRecord ?? {};
   const held = { vector: [], dots: versions.map(({ dot }) => dot) };
   const seen = [...versions.map((version) => version.context), context, earlier, held].reduce<Seen>(

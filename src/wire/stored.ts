@@ -3,10 +3,9 @@
  * the disk may have damaged it ([STO-4]). The invariant: data that passes is as the core wrote it, and other
  * data is lost. A change of any schema is a new version of the database: see src/browser/storage-upgrade.ts.
  */
-
+import * as v from 'valibot';
 import { bytesOf } from '../core/bytes.ts';
 import type { Alive, Entry } from '../core/storage.ts';
-import * as v from '../schema/schema.ts';
 import { earlierEntry } from './stored-earlier.ts';
 import { counter, history, isSound, key, nodeIds, partition, seen, uptime, versions, wallTime } from './terms.ts';
 
@@ -32,8 +31,13 @@ export const storedSchemas = {
 
 const { meta, entry, value } = storedSchemas;
 
+function soundOr<S extends v.GenericSchema>(schema: S, stored: unknown): v.InferOutput<S> | undefined {
+  const result = v.safeParse(schema, stored, { abortEarly: true, abortPipeEarly: true });
+  return result.success ? result.output : undefined;
+}
+
 /** Each is undefined for unsound data. An entry of an earlier build is upgraded as it is read. */
-export const soundEntry = (stored: unknown): Entry | undefined => v.parse(entry, stored) ?? earlierEntry(stored);
-export const soundValue = (stored: unknown): Uint8Array | undefined => v.parse(value, bytesOf(stored));
+export const soundEntry = (stored: unknown): Entry | undefined => soundOr(entry, stored) ?? earlierEntry(stored);
+export const soundValue = (stored: unknown): Uint8Array | undefined => soundOr(value, bytesOf(stored));
 export const isKey = (stored: unknown): stored is string => v.is(key, stored);
-export const soundAlive = (stored: unknown): Alive | undefined => v.parse(meta.alive, stored);
+export const soundAlive = (stored: unknown): Alive | undefined => soundOr(meta.alive, stored);

@@ -2,14 +2,13 @@
  * The parts of messages, as schemas. The invariant: every string, number and list has a
  * bound here, and lists that the core takes as sorted and unique are checked for that.
  */
-
+import * as v from 'valibot';
 import { boundsOf, isRingTime, type RingTimes } from '../core/config.ts';
 import { limits } from '../core/limits.ts';
 import { compareStamps } from '../core/ring/history.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';
-import * as v from '../schema/schema.ts';
 import { isWellFormed } from './text.ts';
 
 /**
@@ -63,7 +62,8 @@ export const leafCount = 256;
 const copies = below(limits.partitionsMax + 1);
 export const lease = below(86_400_001);
 
-export const listOf = <T>(item: v.GenericSchema<T>, max: number = listMax) => v.pipe(v.array(item), v.maxLength(max));
+export const listOf = <T extends v.GenericSchema>(item: T, max: number = listMax) =>
+  v.pipe(v.array(item), v.maxLength(max));
 
 export const nodeIds = listOf(nodeId, limits.partitionsMax);
 export const partitions = listOf(partition, limits.partitionsMax);

@@ -6,10 +6,9 @@
  *
  * Earlier builds made versions 1 to 3, of a vector and dots apart from it. They stay valid.
  */
-
+import * as v from 'valibot';
 import { positionOf } from '../core/ring/position.ts';
 import type { KeyContext } from '../core/version/state.ts';
-import * as v from '../schema/schema.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import { pack } from './pack.ts';
 import { earlierContext, seenOfContext } from './stored-earlier.ts';
@@ -25,7 +24,7 @@ const positionDigits = 16;
 const { vector, dots } = earlierContext.entries;
 const present = v.strictTuple([v.literal(4), v.string(), seen, dotsInOrder]);
 /** The items that follow, the node that answered first and names of writes, are ignored. */
-const earlier = v.tuple([v.picklist([1, 2, 3]), v.string(), vector, dots, v.string()]);
+const earlier = v.looseTuple([v.picklist([1, 2, 3]), v.string(), vector, dots, v.string()]);
 const schema = v.union([present, earlier]);
 
 const tagOf = (key: string): string => positionOf(key).slice(0, positionDigits);
@@ -37,9 +36,9 @@ export const encodeToken = (key: string, { seen, live }: KeyContext): string =>
 export function decodeToken(token: string, key: string): KeyContext | undefined {
   const bytes = token.length <= longest ? fromBase64Url(token) : undefined;
   if (bytes === undefined) return undefined;
-  const items = v.parse(schema, unpack(bytes));
-  if (items?.[1] !== tagOf(key)) return undefined;
-  const context = items[0] === 4 ? contextOf(items) : contextOfEarlier(items);
+  const result = v.safeParse(schema, unpack(bytes), { abortEarly: true, abortPipeEarly: true });
+  if (!result.success || result.output[1] !== tagOf(key)) return undefined;
+  const context = result.output[0] === 4 ? contextOf(result.output) : contextOfEarlier(result.output);
   return isSound(context) ? context : undefined;
 }
 
