@@ -169,6 +169,24 @@ describe('requests of a visitor', () => {
   });
 });
 
+test('[VER-8] whatever numbers a gateway says, its visitors keep running', () => {
+  const crowd = new SmallCrowd();
+  const { visitor } = crowd;
+  const home = crowd.homeOf(visitor);
+  const status = must(
+    crowd.sends('status').findLast(({ from, to }) => from === home.id && to === visitor.id),
+    'a status',
+  ).message;
+  for (const many of [4096, Number.MAX_SAFE_INTEGER]) {
+    const members = Array.from({ length: 4096 }, () => [home.id, many, many] as const);
+    crowd.world.lie(home.id, visitor.id, { ...status, census: { members } });
+  }
+  crowd.wait(3000);
+  expect(crowd.mark('refused lie: status')).toBe(1);
+  for (const host of crowd.members) crowd.world.stop(host, 'close');
+  crowd.until(() => crowd.members.length > 0, 'a new member');
+});
+
 describe('watchers', () => {
   function watched(visitors = 16) {
     const crowd = new SmallCrowd(visitors);
@@ -328,11 +346,12 @@ describe('members', () => {
     const crowd = new SmallCrowd(32);
     for (const host of crowd.members) crowd.world.stop(host, 'close');
     const isServed = (): boolean => {
-      expect(crowd.members.length).toBeLessThanOrEqual(8);
+      expect(crowd.members.length).toBeLessThanOrEqual(12);
       return crowd.members.length >= 5 && crowd.visitors.every((host) => crowd.gatewaysOf(host).length === 3);
     };
     for (let second = 0; second < 90 && !isServed(); second++) crowd.wait(1000);
     expect(isServed()).toBe(true);
+    crowd.until(() => crowd.members.length <= 8, 'the others to step down', 15_000);
     expect(crowd.put(crowd.visitor, 'cart', 'tea').quorum).toBe('met');
   });
 });

@@ -82,7 +82,7 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     hidden: false,
     leaves: false,
     uptime: longest,
-    census: { members: nodes.map((node) => [node, longest, longest]), confirm: longest, moveTo: nodeOf(1), join: true },
+    census: { members: nodes.map((node) => [node, 4096, 4096]), confirm: longest, moveTo: nodeOf(1), join: true },
   },
   relay: { type: 'relay', to: nodeOf(1), message: { type: 'listed', id: longest, partition: 0, more: false, entries } },
   history: { type: 'history', events: [folded, ...events] },

@@ -61,7 +61,7 @@ export interface StoreOptions<T> {
   weight?: number;
   /**
    * When this tab becomes a member, which owns part of the data ([MEM-7]). Until then it is a visitor, which reads, writes and watches.
-   * 'auto', the default: at once while the ring has few members, else after `probationMs`. 'now': at once. 'visit': only if there is no
+   * 'auto', the default: at once while the ring has few members, else after `probationMs`, up to 16 members. 'now': at once. 'visit': only if there is no
    * member, or none was within reach for `outAfterMs`.
    */
   join?: 'now' | 'auto' | 'visit';

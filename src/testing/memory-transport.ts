@@ -1,5 +1,5 @@
 /**
- * A TransportPort within one process: one hub is one room, and every node of it has a link to every other.
+ * A TransportPort within one process: one hub is one room, whose nodes are all linked until one hangs up.
  * Deterministic: whatever is sent in one turn arrives in microtasks, in the order of the sends,
  * control before bulk. For tests of the store, and for other hosts.
  */

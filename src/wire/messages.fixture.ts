@@ -217,7 +217,7 @@ const direct: { [T in Exclude<MessageType, 'relay'>]: fc.Arbitrary<MessageOf<T>>
       uptime: ms,
       census: fc.record(
         {
-          members: fc.array(fc.tuple(name, counter, counter)),
+          members: fc.array(fc.tuple(name, partition, partition)),
           confirm: counter,
           moveTo: name,
           join: fc.constant(true as const),

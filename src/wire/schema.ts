@@ -39,7 +39,9 @@ const duration = v.pipe(v.number(), v.minValue(0), v.maxValue(limits.timeMax));
 const leaves = listOf(leaf, leafCount);
 const keyOrNone = v.union([v.literal(''), key]);
 
-const hosted = v.strictTuple([nodeId, counter, counter]);
+/** No page has more links. */
+const links = v.pipe(counter, v.maxValue(4096));
+const hosted = v.strictTuple([nodeId, links, links]);
 
 const direct = {
   store: v.pipe(

@@ -32,6 +32,8 @@ export class Gateways {
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
   /** A returning visitor chooses no member before this time: the introducer names some that are there. */
   #choosesAt = 0;
+  /** When the room was last known to be no crowd. */
+  #smallAt = Number.NEGATIVE_INFINITY;
   /** After a call to join: until when this visitor waits for links to all members. */
   #joinsBy: number | undefined;
 
@@ -86,6 +88,7 @@ export class Gateways {
   }
 
   update(): void {
+    if (!this.#crowd.isOn) this.#smallAt = this.#env.now;
     if (this.#crowd.isVisitor) {
       this.usable = this.#usable();
       this.#choose();
@@ -174,7 +177,11 @@ export class Gateways {
   /** The links that this visitor does not need. Without a gateway it keeps those to other visitors, which may hear of a member. */
   toHangUp(): NodeId[] {
     if (!this.#hasFew) return [];
-    const isNeeded = (node: NodeId) => this.usable.length === 0 && !this.#env.ring.members.has(node);
+    const { now, ring, times } = this.#env;
+    // When a crowd begins, the gateways need a moment to hear of all members.
+    const isEarly = now - this.#smallAt < PATIENCE.least * times.gossip;
+    const isNeeded = (node: NodeId): boolean =>
+      ring.members.has(node) ? isEarly && !this.routes.has(node) : this.usable.length === 0;
     return this.#env.linked().filter((node) => !this.#chosen.has(node) && !isNeeded(node));
   }
 }

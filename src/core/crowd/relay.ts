@@ -40,7 +40,7 @@ export class Relay {
   route(send: Send): Send {
     const { to, message } = send;
     if (!isRelayed(message) || this.#detector.usable(to)) return send;
-    const via = this.#gateways.routes.get(to) ?? this.#back.get(to)?.via;
+    const via = this.#gateways.routes.get(to) ?? this.#back.get(to)?.via ?? this.#env.home;
     if (via === undefined) return send;
     if ('id' in message && !isAnswer(message) && this.#env.calls.purpose(message.id))
       this.#open.set(`${message.id} ${to}`, { id: message.id, via, send: { to, message } });

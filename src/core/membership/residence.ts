@@ -31,6 +31,8 @@ type Life =
 const inTurn = 3;
 /** A node that has been in the ring before gets so many gossip intervals to meet the members again. */
 const toMeet = 4;
+/** The most tabs that a signaling server admits to a room. */
+const largestCrowd = 1000;
 /** In ms. The longest pause before a node joins again that is out and back again and again. */
 const longestPause = 3_600_000;
 
@@ -199,7 +201,7 @@ export class Residence {
   #isFirstToJoin(): boolean {
     const { now, options, ring, random, times } = this.#env;
     const { members, visitors } = sizeOf(this.#gateways.hosted());
-    if (members > 0) this.#crowdSize = members + visitors;
+    if (members > 0) this.#crowdSize = Math.min(largestCrowd, members + visitors);
     const usable = this.#env.linked().filter((node) => this.#env.isUsable(node));
     const isForsaken = options.join !== 'visit' || ring.members.size === 0 || this.#isForsaken();
     if (!isForsaken || usable.length === 0 || usable.some((node) => ring.members.has(node)))
