@@ -25,7 +25,7 @@ async function openHall(cluster: Cluster): Promise<Tab[]> {
     for (const visitor of visitors) {
       const { links, crowd } = await visitor.view();
       const linked = links.filter(({ state }) => state === 'open').map(({ peer }) => peer);
-      expect([linked.length, linked.toSorted()]).toEqual([3, crowd?.gateways.toSorted()]);
+      expect([linked.length, linked.toSorted()]).toEqual([2, crowd?.gateways.toSorted()]);
     }
   }, 20_000);
   return visitors;
@@ -35,7 +35,7 @@ async function expectInAll({ tabs }: Cluster, item: string): Promise<void> {
   for (const { page } of tabs) await expect(page.getByTestId(`line-${item}`)).toBeVisible({ timeout: 40_000 });
 }
 
-test('[CROWD-2] [CROWD-4] visitors link to three members, are counted, and shop through a split and a closed home', async ({
+test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop through a split and a closed home', async ({
   cluster,
 }) => {
   const visitor = nth(await openHall(cluster), 0);

@@ -81,19 +81,19 @@ test('[SIG-13] when a room becomes a crowd, each client is welcomed again, with 
   await hall.join(idOf(12), false);
   const [member, visitor] = [await hall.client(idOf(0)).hear(), await hall.client(idOf(11)).hear()];
   expect(member).toMatchObject({ type: 'welcome', isPart: true, peers: [1, 2, 3, 4].map((at) => ({ id: idOf(at) })) });
-  expect(visitor.type === 'welcome' && [visitor.isPart, visitor.peers.length]).toEqual([true, 3]);
+  expect(visitor.type === 'welcome' && [visitor.isPart, visitor.peers.length]).toEqual([true, 2]);
 });
 
-test('[SIG-13] a newcomer in a crowd gets the names of three members, who take turns, and nobody else hears of it', async () => {
+test('[SIG-13] a newcomer in a crowd gets the names of two members, who take turns, and nobody else hears of it', async () => {
   const hall = await Hall.open();
   await hall.fill(20, 8);
   const counts = new Map<string, number>();
   for (let at = 20; at < 44; at++) {
     const { named, isPart } = await hall.join(idOf(at), false);
-    expect([named.length, isPart]).toEqual([3, true]);
+    expect([named.length, isPart]).toEqual([2, true]);
     for (const id of named) counts.set(id, (counts.get(id) ?? 0) + 1);
   }
-  expect([...counts].toSorted()).toEqual(Array.from({ length: 8 }, (_, at) => [idOf(at), 9]));
+  expect([...counts].toSorted()).toEqual(Array.from({ length: 8 }, (_, at) => [idOf(at), 6]));
   for (const id of hall.clients.keys()) expect(await hall.heard(id)).toEqual([]);
 });
 
@@ -103,7 +103,7 @@ test('a newcomer in a crowd gets names of other clients only if there is no memb
   expect((await hall.join(idOf(17), false)).named).toEqual([idOf(0)]);
   hall.client(idOf(0)).say({ type: 'ping', isMember: false });
   await hall.client(idOf(0)).hear();
-  expect((await hall.join(idOf(18), false)).named).toHaveLength(3);
+  expect((await hall.join(idOf(18), false)).named).toHaveLength(2);
 });
 
 test('[SIG-13] members of a crowd hear of each other when they join, leave, or become members', async () => {

@@ -67,7 +67,7 @@ export interface RoomBounds {
 }
 
 /** So many peers are named to a newcomer in a crowd: as many as it keeps, since each link is costly to make. */
-const namedAtOnce = 3;
+const namedAtOnce = 2;
 
 /** Unambiguous, since all ids have the same length. */
 const keptAs = (room: string, id: string): string => id + room;

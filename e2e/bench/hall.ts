@@ -51,7 +51,7 @@ function isLinked(tabs: number): boolean {
   if (!('tabring' in globalThis)) return false;
   const { self, members, crowd } = tabring.view();
   const present = members.filter(({ status }) => status !== 'left' && status !== 'out');
-  const hasGateways = !self.visits || tabs <= 12 || crowd?.gateways.length === 3;
+  const hasGateways = !self.visits || tabs <= 12 || crowd?.gateways.length === 2;
   return hasGateways && present.length >= 5 && present.every(({ status }) => status === 'up');
 }
 

@@ -1,5 +1,5 @@
 /**
- * A crowd at rest: each visitor has three gateways and no other link ([CROWD-2]), and reaches all members ([CROWD-3]). Members
+ * A crowd at rest: each visitor has its gateways and no other link ([CROWD-2]), and reaches all members ([CROWD-3]). Members
  * have about equal shares of the links ([CROWD-5]), and are no more than their bound ([CROWD-6]).
  */
 import type { CoreView } from '../../src/core/view.ts';
@@ -34,7 +34,7 @@ export function crowdFaults(world: World): { checker: string; text: string }[] {
   const found: { checker: string; text: string }[] = [];
   const say = (checker: string, { id }: Host, text: string) =>
     found.push({ checker, text: `${shortName(id)} ${text}` });
-  const needed = Math.min(3, members.length);
+  const needed = Math.min(world.plan.node.limits.gateways, members.length);
   for (const host of visitors) {
     const view = host.core?.view();
     const links = world.network.linksOf(host.id);

@@ -14,36 +14,36 @@ describe('links', () => {
       Array(12).fill([undefined, 11]),
     );
     crowd.arrive(1);
-    expect(crowd.visitors.map((host) => crowd.linksOf(host).length)).toEqual([3, 3, 3, 3, 3]);
+    expect(crowd.visitors.map((host) => crowd.linksOf(host).length)).toEqual([2, 2, 2, 2, 2]);
   });
 
   test('[CROWD-1] when a crowd has gone, its last visitor links to all members again', () => {
     const crowd = new SmallCrowd(0, { limits: { crowdAbove: 12 } });
     crowd.keepVisiting();
     crowd.arrive(8);
-    expect(crowd.linksOf(must(crowd.visitors[0], 'a visitor'))).toHaveLength(3);
+    expect(crowd.linksOf(must(crowd.visitors[0], 'a visitor'))).toHaveLength(2);
     for (const host of crowd.visitors.slice(1)) crowd.world.stop(host, 'close');
     crowd.until(() => crowd.world.live().every((host) => !crowd.view(host).crowd), 'the end of the crowd');
     crowd.until(() => crowd.agreed(), 'all links', 5000);
   });
 
-  test('[CROWD-2] members link to each other, and each visitor to three of them', () => {
+  test('[CROWD-2] members link to each other, and each visitor to two of them', () => {
     const crowd = new SmallCrowd();
     expect([crowd.members.length, crowd.agreed(crowd.members)]).toEqual([8, true]);
     for (const host of crowd.visitors)
-      expect(crowd.linksOf(host).map(({ isMember }) => isMember)).toEqual([true, true, true]);
+      expect(crowd.linksOf(host).map(({ isMember }) => isMember)).toEqual([true, true]);
     const served = crowd.view(crowd.visitor).crowd?.members.map(([, , visitors]) => visitors) ?? [];
     expect(served.reduce((sum, visitors) => sum + visitors, 0)).toBe(16);
   });
 
-  test('[CROWD-2] a visitor replaces gateways that it cannot reach, and never has more than four links', () => {
+  test('[CROWD-2] a visitor replaces gateways that it cannot reach, and never has more than three links', () => {
     const crowd = new SmallCrowd();
     const { visitor } = crowd;
     const before = crowd.gatewaysOf(visitor);
     crowd.cut([visitor], before);
     const isReplaced = (): boolean => {
-      expect(crowd.linksOf(visitor).length).toBeLessThanOrEqual(4);
-      return crowd.gatewaysOf(visitor).filter((host) => !before.includes(host)).length === 3;
+      expect(crowd.linksOf(visitor).length).toBeLessThanOrEqual(3);
+      return crowd.gatewaysOf(visitor).filter((host) => !before.includes(host)).length === 2;
     };
     crowd.until(isReplaced, 'other gateways', 30_000);
   });
@@ -54,9 +54,9 @@ describe('links', () => {
       const gone = crowd.homeOf(visitor);
       crowd.world.stop(gone, 'close');
       const kept = () => crowd.gatewaysOf(visitor).filter((host) => host !== gone);
-      crowd.until(() => kept().length === 3, 'a third gateway');
+      crowd.until(() => kept().length === 2, 'a second gateway');
       const zones = kept().map(({ zone }) => zone);
-      expect(zones.slice(0, 2)).not.toContain(zones[2]);
+      expect(zones[0]).not.toBe(zones[1]);
       crowd.world.start(gone);
       crowd.wait(10_000);
     }
@@ -70,11 +70,11 @@ describe('links', () => {
     crowd.world.start(member);
     crowd.wait(15_000);
     const links = crowd.members.map((host) => crowd.linksOf(host).length - 7);
-    expect([Math.min(...links), Math.max(...links)]).toEqual([9, 9]);
+    expect([Math.min(...links), Math.max(...links)]).toEqual([6, 6]);
   });
 
   test('[CROWD-7] at rest, a tab in a larger crowd sends no more messages', () => {
-    const crowd = new SmallCrowd(16);
+    const crowd = new SmallCrowd(24);
     const rates = () => {
       for (const host of crowd.visitors) crowd.watch(host, 'poll');
       crowd.wait(12_000);
@@ -85,7 +85,7 @@ describe('links', () => {
       return [ofMembers / crowd.members.length, (sent.length - ofMembers) / crowd.visitors.length];
     };
     const [member = 0, visitor = 0] = rates();
-    crowd.arrive(32);
+    crowd.arrive(24);
     const larger = rates();
     expect(larger[0]).toBeLessThan(1.1 * member);
     expect(larger[1]).toBeLessThan(visitor);
@@ -131,7 +131,7 @@ describe('requests of a visitor', () => {
     crowd.heal();
     crowd.until(() => crowd.view(visitor).keys === 0, 'the hand-over');
     for (const key of keys) expect(crowd.owners(key).map((host) => crowd.onDisk(host, key).length)).toEqual([1, 1, 1]);
-    expect(crowd.linksOf(visitor).length).toBeLessThanOrEqual(4);
+    expect(crowd.linksOf(visitor).length).toBeLessThanOrEqual(3);
   });
 
   test('[GET-9] ask old owners that only the new owner knows of', () => {
@@ -268,7 +268,7 @@ describe('watchers', () => {
     expect(crowd.sends('watch', since)).toEqual([]);
   });
 
-  test('[CROWD-9] a visitor hears from its other gateways that its home has crashed', () => {
+  test('[CROWD-9] a visitor hears from its other gateway that its home has crashed', () => {
     const { crowd, allHave, write } = watched(64);
     const home = crowd.homeOf(crowd.visitor);
     crowd.world.stop(home, 'crash');
@@ -323,7 +323,7 @@ describe('members', () => {
     crowd.wait(15_000);
     const { members, ring } = crowd.view(crowd.host(0));
     expect([members.length, ring.history]).toEqual([5, 6]);
-    expect(crowd.hosts.filter((host) => crowd.view(host).crowd?.gateways.length === 3)).toHaveLength(36);
+    expect(crowd.hosts.filter((host) => crowd.view(host).crowd?.gateways.length === 2)).toHaveLength(36);
   });
 
   test('[CROWD-6] members that are slow to answer are not replaced', () => {
@@ -339,7 +339,7 @@ describe('members', () => {
     crowd.wait(90_000);
     expect(crowd.members).toHaveLength(8);
     crowd.heal();
-    crowd.until(() => crowd.visitors.every((host) => crowd.gatewaysOf(host).length === 3), 'gateways', 5000);
+    crowd.until(() => crowd.visitors.every((host) => crowd.gatewaysOf(host).length === 2), 'gateways', 5000);
   });
 
   test('[CROWD-8] if all members close, a few visitors join, and the others find them', () => {
@@ -347,7 +347,7 @@ describe('members', () => {
     for (const host of crowd.members) crowd.world.stop(host, 'close');
     const isServed = (): boolean => {
       expect(crowd.members.length).toBeLessThanOrEqual(12);
-      return crowd.members.length >= 5 && crowd.visitors.every((host) => crowd.gatewaysOf(host).length === 3);
+      return crowd.members.length >= 5 && crowd.visitors.every((host) => crowd.gatewaysOf(host).length === 2);
     };
     for (let second = 0; second < 90 && !isServed(); second++) crowd.wait(1000);
     expect(isServed()).toBe(true);

@@ -7,7 +7,7 @@ import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 
 /** As in signaling-server/rooms.ts. */
-const namedAtOnce = 3;
+const namedAtOnce = 2;
 /** A node without any link asks for other names after so many ms, as in src/browser/webrtc.ts. */
 const askAgainMs = 8000;
 const rejoinMs = 30_000;

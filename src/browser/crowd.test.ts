@@ -93,7 +93,10 @@ class Tab {
   }
 
   needs(contacts: readonly string[]): void {
-    this.transport.dial(contacts, { isMember: false, hangUp: this.linked.filter((peer) => !contacts.includes(peer)) });
+    const others = this.linked.filter((peer) => !contacts.includes(peer));
+    // As the core does, a guest keeps a link until it has one that it wants.
+    const hangUp = contacts.length > 0 && others.length === this.linked.length ? [] : others;
+    this.transport.dial(contacts, { isMember: false, hangUp });
   }
 
   get linked(): string[] {
@@ -174,7 +177,7 @@ async function openHall(visitors: number): Promise<{ members: Tab[]; guests: Tab
     const [guest] = open(1);
     if (!guest) throw new Error('it was opened');
     guests.push(guest);
-    guest.contacts = [...ids, ...ids].slice(at % ids.length).slice(0, 3);
+    guest.contacts = [...ids, ...ids].slice(at % ids.length).slice(0, 2);
     await vi.advanceTimersByTimeAsync(1000);
   }
   await vi.advanceTimersByTimeAsync(5000);
@@ -191,7 +194,7 @@ test.each([
   for (const guest of guests.slice(12)) {
     expect([guest.isIntroduced, guest.linked.length, guest.linked.filter((id) => !ids.includes(id))]).toEqual([
       true,
-      3,
+      2,
       [],
     ]);
     expect(guest.ups.length).toBeLessThanOrEqual(8);
@@ -235,8 +238,8 @@ test('[CROWD-8] a guest whose contacts are all gone asks the introducer for othe
   if (!guest) throw new Error('there are guests');
   const gone = members.filter(({ id }) => guest.linked.includes(id));
   guest.contacts = [];
-  // Its last welcome has named just these three, and the next one is most of a minute away.
+  // Its last welcome has named just these two, and the next one is most of a minute away.
   for (const { transport } of gone) transport.stop();
   await vi.advanceTimersByTimeAsync(15_000);
-  expect(guest.linked).toEqual(expect.arrayContaining(members.flatMap((tab) => (gone.includes(tab) ? [] : [tab.id]))));
+  expect(members.filter((tab) => !gone.includes(tab) && guest.linked.includes(tab.id))).not.toEqual([]);
 });

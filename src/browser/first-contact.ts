@@ -54,12 +54,14 @@ export class FirstContact {
     if (isKnown)
       this.#timer ??= setTimeout(() => {
         this.changed(1);
-        this.#timer = setTimeout(
-          () => this.changed(0),
-          (this.#look().isCrowd ? aloneInCrowdMs : aloneMs) - introductionMs,
-        );
+        this.#timer = setTimeout(() => this.#goOnAlone(), aloneMs - introductionMs);
       }, introductionMs);
     if ((isKnown && missing === 0) || links >= enough) this.#resolve(peers);
+  }
+
+  #goOnAlone(): void {
+    if (this.#look().isCrowd) this.#timer = setTimeout(() => this.changed(0), aloneInCrowdMs - aloneMs);
+    else this.changed(0);
   }
 
   stop(): void {

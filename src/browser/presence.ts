@@ -6,9 +6,6 @@ import type { NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { DirectPath } from './pair-world.ts';
 
-/** So many peers of a crowd are enough for a newcomer. */
-const enoughPeers = 3;
-
 /** The node that chooses its peers. */
 export interface Seeker {
   readonly self: NodeId;
@@ -49,6 +46,6 @@ export class Presence {
     // The introducer spreads newcomers over members. Among tabs of this browser, each chooses those whose ids follow its own.
     const order = (peer: NodeId): number =>
       4 * (pair(peer)?.failures ?? 0) + (this.room.has(peer) ? 0 : 2) + (peer > self ? 0 : 1);
-    return new Set(met.sort((a, b) => order(a) - order(b) || (a < b ? -1 : 1)).slice(0, enoughPeers));
+    return new Set(met.sort((a, b) => order(a) - order(b) || (a < b ? -1 : 1)).slice(0, limits.gateways));
   }
 }

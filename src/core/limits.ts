@@ -54,6 +54,8 @@ export const limits = {
   copiesMax: 16,
   /** [CROWD-1] A room with visitors, and with more tabs than this, is a crowd. */
   crowdAbove: 12,
+  /** [CROWD-2] The members to which a visitor in a crowd links: one serves, and one takes over without a pause. */
+  gateways: 2,
   /** [CROWD-6] A crowd has one member for so many visitors, and at most so many members. */
   visitorsEach: 16,
   membersMax: 16,

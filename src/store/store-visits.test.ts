@@ -25,12 +25,12 @@ test('[MEM-7] a hundred visitors write three keys each and go: all is read, and 
   await until(() => opened.every((store) => store.view().hints.held === 0));
 });
 
-test('[CROWD-3] a visitor in a crowd uses the whole store through three links, and its trace names the owners', async () => {
+test('[CROWD-3] a visitor in a crowd uses the whole store through two links, and its trace names the owners', async () => {
   const { opened, a: member } = await ring(14);
   const visitor = opened.at(-1) ?? nobody();
   const linked = () => visitor.view().links.flatMap(({ peer, state }) => (state === 'open' ? [peer] : []));
   const served = () => visitor.view().crowd?.members.reduce((sum, { visitors }) => sum + visitors, 0);
-  await until(() => linked().length === 3 && served() === 9);
+  await until(() => linked().length === 2 && served() === 9);
   const keys = Array.from({ length: 50 }, (_, at) => `key ${at}`);
   const key =
     keys.find((each) => primariesOf(visitor, each).filter((node) => !linked().includes(node)).length === 2) ?? '';

@@ -42,7 +42,11 @@ export function measure(tabs: number, seed: number, say: (line: string) => void 
   const writes = hall.judge();
   const { members, visitors, world } = hall;
   const memberLinks = Math.max(...members.map(({ id }) => world.network.linksOf(id).length));
-  const links = { visitorLinks: visitorLinks(), memberLinks, share: (3 * visitors.length) / members.length };
+  const links = {
+    visitorLinks: visitorLinks(),
+    memberLinks,
+    share: (world.plan.node.limits.gateways * visitors.length) / members.length,
+  };
   return { tabs, members: members.length, ...links, idle, ownerMessages, lateMs, writes, violations: world.violations };
 }
 

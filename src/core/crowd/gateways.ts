@@ -6,12 +6,11 @@
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import { limits } from '../limits.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { Census, Hosted } from '../message.ts';
 import type { Crowd } from './crowd.ts';
 
-/** One gateway serves, a second takes over without a pause, and a third is there while the first is being replaced. */
-const GATEWAYS = 3;
 /** In gossip intervals, the time for a link. It grows while links fail, since a busy device only gets busier by new tries. */
 const PATIENCE = { least: 4, most: 16 };
 /** How many of the nodes that are out are dialled. The others dial when they are back, or the introducer lists them. */
@@ -55,7 +54,7 @@ export class Gateways {
     for (const [node] of this.#hostedBy(from))
       if (this.usable.includes(node) && !members.some(([other]) => other === node)) this.#detector.doubt(node);
     if (join) this.#joinsBy ??= now + PATIENCE.least * times.gossip;
-    if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < GATEWAYS) return;
+    if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < limits.gateways) return;
     this.#move = { from, to: moveTo };
     this.#chosen.set(moveTo, this.#deadline);
   }
@@ -71,7 +70,9 @@ export class Gateways {
   }
 
   get areAllUsable(): boolean {
-    return this.usable.length === GATEWAYS && this.#chosen.size === GATEWAYS && this.#joinsBy === undefined;
+    return (
+      this.usable.length === limits.gateways && this.#chosen.size === limits.gateways && this.#joinsBy === undefined
+    );
   }
 
   /** The members of the crowd and their visitors, as this visitor's home has told. */
@@ -109,7 +110,7 @@ export class Gateways {
     const move = this.#move && isGood(this.#move.to) ? this.#move : undefined;
     if (move) this.#move = undefined;
     const before = this.usable.map((node) => (node === move?.from ? move.to : node));
-    const good = [...new Set([...before, ...this.#env.linked()])].filter(isGood).slice(0, GATEWAYS);
+    const good = [...new Set([...before, ...this.#env.linked()])].filter(isGood).slice(0, limits.gateways);
     // A member that is cut off from most others is no home.
     const most = Math.max(...good.map((node) => this.#hostedBy(node).length));
     const isApart = (node: NodeId): number => Number(2 * this.#hostedBy(node).length <= most);
@@ -126,13 +127,13 @@ export class Gateways {
     for (const node of failed) this.#failedAt.set(node, now);
     for (const node of this.#failedAt.keys()) if (!ring.members.has(node)) this.#failedAt.delete(node);
     if (failed.length > 0) this.#patience = Math.min(PATIENCE.most, 2 * this.#patience);
-    else if (usable.length === GATEWAYS) this.#patience = PATIENCE.least;
+    else if (usable.length === limits.gateways) this.#patience = PATIENCE.least;
 
     const isOpen = (node: NodeId): boolean => ring.members.has(node) && this.#failedAt.get(node) !== now;
-    if (this.#move && (!isOpen(this.#move.to) || usable.length < GATEWAYS)) this.#move = undefined;
+    if (this.#move && (!isOpen(this.#move.to) || usable.length < limits.gateways)) this.#move = undefined;
     const isNew = (node: NodeId): boolean => this.#detector.usable(node) && !this.#chosen.has(node);
     const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
-    const wanted = GATEWAYS + (this.#move || usable.length === 0 ? 1 : 0);
+    const wanted = limits.gateways + (this.#move || usable.length === 0 ? 1 : 0);
     const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
     for (const node of this.#chosen.keys())
       if (!chosen.includes(node) && !this.#detector.usable(node)) this.#failedAt.set(node, now);
