@@ -33,14 +33,14 @@ test('a tab that resumes a node takes back the name of the tab before', async ()
 });
 
 test('a new name keeps those of the latest other tabs', async () => {
-  const { people, stored } = await opened(Array.from({ length: 300 }, (_, at) => [`node${at}`, 'Name', at]));
+  const { people, stored } = await opened(Array.from({ length: 600 }, (_, at) => [`node${at}`, 'Name', at]));
   people.rename(' Ada ');
   const [namings] = await stored();
-  expect(namings).toHaveLength(200);
+  expect(namings).toHaveLength(500);
   expect(namings).toEqual(
     expect.arrayContaining([
       [a, 'Ada', expect.any(Number)],
-      ['node299', 'Name', 299],
+      ['node599', 'Name', 599],
     ]),
   );
 });

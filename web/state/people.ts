@@ -12,8 +12,8 @@ export const peopleKey = `${commandKeys}people`;
 /** An empty name takes an earlier one back. `at` is wall time. */
 type Naming = readonly [node: NodeId, name: string, at: number];
 
-/** Older names are dropped, so that the value stays small. */
-const mostNames = 200;
+/** Older names are dropped, so that the value stays small. A room has no more tabs by default. */
+const mostNames = 500;
 
 export class People {
   /** The name of this tab; '' if it has none. */
