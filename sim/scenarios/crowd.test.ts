@@ -326,6 +326,22 @@ describe('members', () => {
     expect(crowd.hosts.filter((host) => crowd.view(host).crowd?.gateways.length === 2)).toHaveLength(36);
   });
 
+  test('[CROWD-11] tabs that founded rings while the introducer was away become visitors when they meet the crowd', () => {
+    const crowd = new SmallCrowd(0, { limits: { membersMax: 16 } });
+    crowd.keepVisiting();
+    crowd.arrive(8);
+    const before = crowd.members.length;
+    crowd.world.introducer.mood = 'gone';
+    const strays = [1, 2, 3].map(() => crowd.world.addHost());
+    for (const host of strays) crowd.world.start(host);
+    crowd.wait(500);
+    for (const [at, host] of strays.entries()) crowd.put(host, `key${at}`, 'tea');
+    expect(crowd.members).toHaveLength(before + 3);
+    crowd.world.introducer.mood = 'honest';
+    crowd.until(() => strays.every((host) => !host.isMember && crowd.linksOf(host).length === 2), 'gateways', 20_000);
+    expect(strays.map((_, at) => crowd.read(crowd.host(0), `key${at}`))).toEqual([['tea'], ['tea'], ['tea']]);
+  });
+
   test('[CROWD-6] members that are slow to answer are not replaced', () => {
     const crowd = new SmallCrowd();
     for (const host of crowd.members.slice(2)) host.pause();

@@ -56,6 +56,8 @@ export class Residence {
   #changesAt: number | undefined;
   /** The number of tabs in the crowd, when this visitor last knew it. */
   #crowdSize = 0;
+  /** Whether this node is a member because it has founded a ring. */
+  #hasFounded = false;
 
   constructor(env: Environment, membership: Membership, crowd: Crowd, gateways: Gateways) {
     this.#env = env;
@@ -168,6 +170,7 @@ export class Residence {
     if (known && this.#stepsDown()) this.#membership.say([{ kind: 'leave', node: self }]);
     else if (known?.onProbation && this.#joinsForGood) this.#membership.say(this.#entering());
     if (known) return;
+    this.#hasFounded = false;
     this.#changesAt = undefined;
     this.#outSince = this.#env.now;
     const life = { kind: 'visiting', patience: toMeet * this.#env.times.gossip } as const;
@@ -216,6 +219,9 @@ export class Residence {
   #stepsDown(): boolean {
     const { now, self, ring, times } = this.#env;
     if (!this.#isInCrowd) return false;
+    // A new founder without visitors, beside many members, could not reach the crowd in time ([CROWD-11]).
+    const isSpare = ring.members.get(self)?.onProbation && ring.members.size > ring.n + spareMembers;
+    if (this.#hasFounded && isSpare && this.#crowd.guests().length === 0) return true;
     const present = [...ring.members].filter(([node]) => this.#env.isUsable(node));
     const place = present
       .sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation))
@@ -274,6 +280,7 @@ export class Residence {
     if (this.#membership.history.length === 0) {
       facts.push({ kind: 'found', partitions: options.partitions, ...options.replication });
       out.mark('found');
+      this.#hasFounded = true;
     }
     const onProbation = this.#joinsForGood ? {} : ({ onProbation: true } as const);
     facts.push({ kind: 'join', node: self, weight: options.weight, zone: options.zone || self, ...onProbation });
