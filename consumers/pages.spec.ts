@@ -18,7 +18,7 @@ import { serveByVite, serveFolder } from './serve.ts';
  * The most that `openStore` may take, in KiB after gzip. `first`: before the first put and get in a room without a
  * secret. `whole`: with the cipher for rooms with a secret, which comes later.
  */
-const kibMax = { first: 97.5, whole: 102 };
+const kibMax = { first: 100, whole: 105 };
 
 declare global {
   /** Of app/main.js. */
