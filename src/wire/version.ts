@@ -16,5 +16,5 @@ export const protocols: Protocols = { protocol: 4, oldest: 3 };
 export const protocolHashes: Readonly<Record<number, string>> = {
   2: '19527a1224032727',
   3: 'cffcb178e4ddb80d',
-  4: '1fc9eeef2d1967e6',
+  4: '50d16e81dff5fe8e',
 };
