@@ -342,6 +342,12 @@ describe('members', () => {
     expect(strays.map((_, at) => crowd.read(crowd.host(0), `key${at}`))).toEqual([['tea'], ['tea'], ['tea']]);
   });
 
+  test('[CROWD-6] without probation, 16 tabs that come at once are all members within 15 s', () => {
+    const crowd = new Cluster(1, { join: 'auto', times: { probation: 0 } });
+    for (let tab = 1; tab < 16; tab++) crowd.world.start(crowd.world.addHost());
+    crowd.until(() => crowd.hosts.every(({ isMember }) => isMember) && crowd.agreed(), 'a ring of all', 15_000);
+  });
+
   test('[CROWD-6] members that are slow to answer are not replaced', () => {
     const crowd = new SmallCrowd();
     for (const host of crowd.members.slice(2)) host.pause();

@@ -16,8 +16,8 @@ import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 const TOLD_AT_ONCE = 8;
 /** A member keeps so many times its share of links, since each new link is costly. */
 const TOLERANCE = 1.05;
-/** In gossip intervals: between two rounds of moves, until a call, between the turns of members, and until a silent node counts as gone. */
-const WAIT = { move: 3, call: 4, turn: 5, silent: 30 };
+/** In gossip intervals: between two rounds of moves, between two calls, and until a silent node counts as gone. */
+const WAIT = { move: 3, turn: 5, silent: 30 };
 
 export class Hosting {
   readonly #env: Environment;
@@ -143,10 +143,12 @@ export class Hosting {
     const called = this.#toCall();
     if (called.length === 0 || this.#missing?.hash !== ring.hash) this.#missing = { since: now, hash: ring.hash };
     const turn = this.#hosted.filter(([node, links]) => node < self && links > 0).length;
-    // The first members of a young ring are called without delay, but called visitors get time to join.
-    const isYoung = ring.members.size < ring.n + spareMembers && now - this.#calledAt > WAIT.turn * times.gossip;
-    const wait = ((isYoung ? 0 : WAIT.call) + turn * WAIT.turn) * times.gossip;
-    if (called.length === 0 || now - this.#missing.since < wait) return;
+    // Visitors that were called get time to join.
+    const at = Math.max(
+      this.#missing.since + turn * WAIT.turn * times.gossip,
+      this.#calledAt + WAIT.turn * times.gossip,
+    );
+    if (called.length === 0 || now < at) return;
     this.#calledAt = now;
     this.#missing = undefined;
     out.mark('visitor-called');
