@@ -78,8 +78,8 @@ export const reads: readonly Mutant[] = [
   {
     name: 'a long value is asked for at one holder only',
     file: 'coordinator/loads.ts',
-    find: '.find((node) => !before.includes(node) && this.#env.isUsable(node))',
-    replace: '.find((node) => before.length === 0 && this.#env.isUsable(node))',
+    find: '!before.includes(node)',
+    replace: 'before.length === 0',
     test: 'sim/scenarios/large-values.test.ts',
   },
   {

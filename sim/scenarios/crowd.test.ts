@@ -27,6 +27,15 @@ describe('links', () => {
     crowd.until(() => crowd.agreed(), 'all links', 5000);
   });
 
+  test('[CROWD-1] a newcomer knows of the crowd from the introducer, before it has a link', () => {
+    const crowd = new SmallCrowd();
+    const newcomer = crowd.world.addHost();
+    for (const host of crowd.members) host.pause();
+    crowd.world.start(newcomer);
+    crowd.wait(1000);
+    expect(crowd.view(newcomer).crowd?.gateways).toBeDefined();
+  });
+
   test('[CROWD-2] members link to each other, and each visitor to two of them', () => {
     const crowd = new SmallCrowd();
     expect([crowd.members.length, crowd.agreed(crowd.members)]).toEqual([8, true]);
@@ -134,17 +143,17 @@ describe('requests of a visitor', () => {
     expect(crowd.linksOf(visitor).length).toBeLessThanOrEqual(3);
   });
 
-  test('[GET-9] ask old owners that only the new owner knows of', () => {
+  test('[GET-9] ask old owners that only the new owner knows of, also for long values', () => {
     const crowd = new SmallCrowd(16, { replication: { n: 1, r: 1, w: 1 } });
     const { visitor } = crowd;
-    const key = crowd.keyFarFrom(visitor);
-    const owner = must(crowd.owners(key)[0], 'an owner');
-    crowd.put(visitor, key, 'tea');
-    // No disk takes the hand-over.
-    for (const host of crowd.members) if (host !== owner) host.disk.latency = 2000;
+    const owner = must(crowd.owners(crowd.keyFarFrom(visitor))[0], 'an owner');
+    const keys = Array.from({ length: 800 }, (_, at) => `key${at}`).filter((key) => crowd.owners(key)[0] === owner);
+    for (const key of keys) crowd.put(owner, key, long);
+    // The hand-over is long, and no disk takes it.
+    for (const host of crowd.members) if (host !== owner) host.disk.latency = 20_000;
     crowd.ask(owner, { kind: 'leave' });
     crowd.until(() => crowd.status(visitor, owner) === 'left', 'the visitor to hear of it');
-    expect(crowd.read(visitor, key)).toEqual(['tea']);
+    expect(keys.filter((key) => crowd.read(visitor, key)[0] !== long)).toEqual([]);
   });
 
   test('[CROWD-9] under way go on through another gateway when theirs closes', () => {
@@ -269,10 +278,11 @@ describe('watchers', () => {
   });
 
   test('[CROWD-9] a visitor hears from its other gateway that its home has crashed', () => {
-    const { crowd, allHave, write } = watched(64);
+    const { crowd, allHave, write } = watched(96);
     const home = crowd.homeOf(crowd.visitor);
     crowd.world.stop(home, 'crash');
     crowd.until(() => crowd.members.every((host) => crowd.status(host, home) !== 'up'), 'the members to notice');
+    crowd.until(() => crowd.visitors.every((host) => !crowd.gatewaysOf(host).includes(home)), 'its visitors', 2000);
     write('tea', must(crowd.members[0], 'a member'));
     crowd.until(allHave('tea'), 'all watchers', 2000);
   });

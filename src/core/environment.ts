@@ -175,6 +175,11 @@ export class Environment {
     return node === this.self || detector.usable(node) || gateways.routes.has(node);
   }
 
+  /** A visitor of a crowd also reads from former members: they have links to all gateways while they hand their data over. */
+  isReadable(node: NodeId): boolean {
+    return this.isUsable(node) || (this.crowd.isVisitor && this.ring.known.has(node) && !this.ring.members.has(node));
+  }
+
   /** Usable nodes that are no primaries of the partition but may hold data of it ([XFER-1]). */
   holders(partition: Partition): readonly NodeId[] {
     const { primaries } = this.preference(partition);

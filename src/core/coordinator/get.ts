@@ -99,11 +99,9 @@ export class Gets implements CallOwner {
   }
 
   #askHolders(get: Get, holders: readonly NodeId[]): void {
-    const { ring } = this.#env;
     for (const node of holders) {
-      // A former member has links to all gateways while it hands its data over.
-      const isReached = this.#env.isUsable(node) || (ring.known.has(node) && !ring.members.has(node));
-      const target = isReached && get.fanout.add({ node, primary: false, hintFor: [], isFormer: true });
+      const target =
+        this.#env.isReadable(node) && get.fanout.add({ node, primary: false, hintFor: [], isFormer: true });
       if (target) this.#ask(get, target);
     }
   }

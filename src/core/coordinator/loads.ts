@@ -93,7 +93,7 @@ export class Loads implements CallOwner {
     for (const version of missing) {
       const name = dotName(version.dot);
       const before = tried.get(name) ?? [];
-      const holder = answers.holdersOf(version).find((node) => !before.includes(node) && this.#env.isUsable(node));
+      const holder = answers.holdersOf(version).find((node) => !before.includes(node) && this.#env.isReadable(node));
       bytes += version.size;
       if (holder === undefined || bytes > readBytes) continue;
       tried.set(name, [...before, holder]);
