@@ -67,3 +67,16 @@ test('timers that repeat stay due together, though each fires late', () => {
   }
   expect(wakes).toEqual(wakes.map((_, at) => 607 + 500 * at));
 });
+
+test('[REQ-3] a page that wakes once a second is late by the same time, whenever its timers began', () => {
+  const timers = new Timers();
+  timers.repeat(0, 500, { kind: 'ping' });
+  const lates = [900, 1900, 2900].map((now) => {
+    const late = now - timers.next;
+    timers.postponeAnswers(late);
+    timers.due(now);
+    timers.repeat(now, 500, { kind: 'ping' });
+    return late;
+  });
+  expect(lates).toEqual([400, 500, 500]);
+});
