@@ -15,10 +15,9 @@ async function host(cluster: Cluster, url: string): Promise<Tab> {
 
 const hasPantry = async (tab: Tab): Promise<void> => expect((await tab.get('pantry')).values).toEqual(['saffron']);
 
-test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', async ({
-  cluster,
-  server,
-}) => {
+test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', {
+  tag: '@thorough',
+}, async ({ cluster, server }) => {
   const first = await host(cluster, server.url);
   const link = await invitation(first);
   expect(link).toMatch(/\?s=[\w-]{43}$/);

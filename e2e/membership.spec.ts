@@ -42,9 +42,9 @@ test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly th
   expect(missing).toMatchObject({ values: [], found: 'never' });
 });
 
-test('[XFER-1] [RING-4] through six joins and two leaves, every key is readable, and ends on its owners alone', async ({
-  cluster,
-}) => {
+test('[XFER-1] [RING-4] through six joins and two leaves, every key is readable, and ends on its owners alone', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
   test.setTimeout(180_000);
   const [writer] = await cluster.open(2);
   await cluster.agreed();

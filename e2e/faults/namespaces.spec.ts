@@ -101,23 +101,25 @@ test(
     }),
 );
 
-test('[MEM-3] networks: one loses packets in both directions: at one in ten, the others do not call it dead', ({
-  surviveApart,
-}) =>
-  surviveApart(async (networks, { cluster, tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
-    const lose = (share: number) =>
-      networks.drop([
-        { from: 0, share },
-        { to: 0, share },
-      ]);
-    await lose(30);
-    await carts.progress(5, others);
-    await lose(10);
-    await seen(cluster, others, [victim], ['up']);
-    expect(await takenForDead(others, [victim], carts.progress(15, others))).toBeLessThan(0.1);
-    await networks.drop([]);
-  }));
+test(
+  '[MEM-3] networks: one loses packets in both directions: at one in ten, the others do not call it dead',
+  { tag: '@thorough' },
+  ({ surviveApart }) =>
+    surviveApart(async (networks, { cluster, tabs, carts }) => {
+      const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+      const lose = (share: number) =>
+        networks.drop([
+          { from: 0, share },
+          { to: 0, share },
+        ]);
+      await lose(30);
+      await carts.progress(5, others);
+      await lose(10);
+      await seen(cluster, others, [victim], ['up']);
+      expect(await takenForDead(others, [victim], carts.progress(15, others))).toBeLessThan(0.1);
+      await networks.drop([]);
+    }),
+);
 
 test(
   '[MEM-3] [HINT-1] networks: a cable is pulled and put back, again and again',
