@@ -68,7 +68,7 @@ export class Timers {
 
   /** The node stood still for so many ms: peers that owe an answer get so much more time. */
   postponeAnswers(ms: number): void {
-    // Timers that repeat begin anew. Else a hidden page, which wakes once a second, could be late by almost a second each time.
+    // Timers that repeat begin again. Else a hidden page, which wakes once a second, could be late by almost a second each time.
     this.#origin = undefined;
     for (const entry of this.#queue) if (AWAIT_ANSWERS.has(entry.timer.kind)) entry.time += ms;
     this.#queue.sort((a, b) => b.time - a.time);
