@@ -12,7 +12,7 @@ export interface NodeName {
   readonly name: string;
   /** Whether a person has typed the name. */
   readonly isTyped?: boolean;
-  /** What the node is, if it is no real tab. */
+  /** If the node is not a real tab, this says what kind of node it is. */
   readonly note?: string;
   /** "OT47 · Otter 47" */
   readonly label: string;

@@ -1,4 +1,4 @@
-/** What goes wrong in a lecture hall. Each trouble begins when it is called, and returns its end. */
+/** The faults of a lecture hall. When the caller calls one, the fault begins, and the caller gets a function that ends it. */
 import { cut } from '../../faults/cuts.ts';
 import type { Host } from '../../world/host.ts';
 import type { Hall } from './hall.ts';
