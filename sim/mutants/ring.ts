@@ -100,6 +100,13 @@ export const ring: readonly Mutant[] = [
     test: 'sim/scenarios/membership.test.ts',
   },
   {
+    name: 'a node has left although only other leavers know',
+    file: 'membership/membership.ts',
+    find: 'told.some((peer) => !this.isLeaving(peer))',
+    replace: 'told.length > 0',
+    test: 'sim/scenarios/last-members.test.ts',
+  },
+  {
     name: 'the last member leaves although a node could take over',
     file: 'reactions.ts',
     find: '!isAwaited && isAlone &&',

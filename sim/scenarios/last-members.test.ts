@@ -137,3 +137,17 @@ test('[MEM-7] tabs that only visit become members in the end if the only member 
   cluster.wait(20_000);
   expect(cluster.read(other, 'key')).toEqual(['value']);
 });
+
+test('[XFER-8] leavers that have only told each other stay until the other linked nodes know', () => {
+  const cluster = new Cluster(5);
+  const [quick, slow] = [cluster.hosts.slice(0, 3), cluster.hosts.slice(3)];
+  // Hidden tabs are not suspected during the cut.
+  for (const host of slow) host.feed({ type: 'hidden', hidden: true });
+  cluster.wait(1000);
+  cluster.cut(quick, slow);
+  for (const host of cluster.hosts) cluster.world.leave(host);
+  cluster.wait(3000);
+  expect(quick.map(({ state }) => state)).toEqual(['up', 'up', 'up']);
+  cluster.heal();
+  cluster.until(() => cluster.hosts.every(({ state }) => state === 'gone'), 'all to leave', 60_000);
+});

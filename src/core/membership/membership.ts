@@ -230,9 +230,15 @@ export class Membership {
     this.holdings.lost(peer, this.#ring.members.has(peer) || this.#ring.out.has(peer));
   }
 
-  /** Whether enough linked peers are known to have this node's history on disk: two, or one in a ring of one member. */
+  /**
+   * Whether enough linked peers are known to have this node's history on disk: two, or one in a ring of one member. If all
+   * of them leave as well, none may pass it on. Then each usable peer must have it ([XFER-8]).
+   */
   get isTold(): boolean {
-    return this.#env.linked().filter((peer) => this.#hasStored(peer)).length >= (this.ring.members.size > 1 ? 2 : 1);
+    const told = this.#env.linked().filter((peer) => this.#hasStored(peer));
+    if (told.length < (this.ring.members.size > 1 ? 2 : 1)) return false;
+    const isUntold = (peer: NodeId): boolean => this.#env.isUsable(peer) && !this.agrees(peer);
+    return told.some((peer) => !this.isLeaving(peer)) || !this.#env.peers().some(isUntold);
   }
 
   /** Whether all linked peers have the same history as this node. */
