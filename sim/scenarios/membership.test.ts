@@ -296,6 +296,19 @@ describe('failure detection', () => {
     cluster.until(() => cluster.status(a, hidden) === 'up', 'the page to be shown', 500);
   });
 
+  test('[MEM-30] two hidden tabs ping each other less often, and a visible tab pings them as before', () => {
+    const cluster = new Cluster(3);
+    const [shown, a, b] = [cluster.host(0), cluster.host(1), cluster.host(2)];
+    for (const host of [a, b]) host.feed({ type: 'hidden', hidden: true });
+    cluster.wait(5000);
+    const since = cluster.world.now;
+    cluster.wait(40_000);
+    const pings = (...pair: Host[]): number =>
+      cluster.sends('ping', since).filter(({ from, to }) => pair.every(({ id }) => id === from || id === to)).length;
+    expect([pings(shown, a), pings(shown, b), pings(a, b)]).toEqual([40, 40, 10]);
+    expect(cluster.mark('suspect')).toBe(0);
+  });
+
   test('[MEM-4] does not suspect a hidden tab whose timers come a second late', () => {
     const cluster = new Cluster(3);
     const [a, hidden] = [cluster.host(0), cluster.host(1)];

@@ -226,13 +226,17 @@ export class Detector {
     peer.turnAt = now + (this.#turnTicks(node) + (self < node ? -LEAD : GRACE)) * times.ping;
   }
 
-  /** The links between a member and its visitors take turns without a bound, so that a larger crowd sends it no more ([CROWD-7]). */
+  /**
+   * The links between a member and its visitors take turns without a bound, so that a larger crowd sends it no more ([CROWD-7]).
+   * Two hidden tabs rest longer, since no user waits for their verdicts ([MEM-30]).
+   */
   #turnTicks(node: NodeId): number {
-    const { crowd, self } = this.#env;
+    const { crowd, self, times } = this.#env;
     const ticks = (links: number): number => Math.max(TURN.least, Math.ceil(links * TURN.perLink));
     if (crowd.isGuest(node)) return ticks(crowd.linksOf(self));
     if (crowd.isVisitor) return ticks(this.usable(node) ? crowd.linksOf(node) : 0);
-    return Math.min(TURN.most, ticks(this.#env.peers().length));
+    const isUnseen = this.#isHidden(self) && this.#isHidden(node) && this.usable(node);
+    return Math.min(TURN.most, ticks(this.#env.peers().length) * (isUnseen ? times.hiddenFactor : 1));
   }
 
   /** Another node has lost the peer: it is pinged at once, and has only one tick to answer. */
