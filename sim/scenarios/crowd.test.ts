@@ -352,6 +352,19 @@ describe('members', () => {
     expect(strays.map((_, at) => crowd.read(crowd.host(0), `key${at}`))).toEqual([['tea'], ['tea'], ['tea']]);
   });
 
+  test('[CROWD-12] a newcomer that reaches none of the named members waits for other names, and founds no ring', () => {
+    const crowd = new SmallCrowd();
+    const newcomer = crowd.world.addHost();
+    crowd.cut([newcomer], crowd.members, 'wall');
+    const founded = crowd.mark('found');
+    crowd.world.start(newcomer);
+    const named = crowd.world.meetings.namedTo(newcomer);
+    crowd.heal();
+    crowd.cut([newcomer], named, 'wall');
+    crowd.until(() => newcomer.joined, 'the newcomer to open', 30_000);
+    expect([named.length, crowd.mark('found'), newcomer.isMember]).toEqual([2, founded, false]);
+  });
+
   test('[CROWD-6] without probation, 16 tabs that come at once are all members within 15 s', () => {
     const crowd = new Cluster(1, { join: 'auto', times: { probation: 0 } });
     for (let tab = 1; tab < 16; tab++) crowd.world.start(crowd.world.addHost());

@@ -4,7 +4,7 @@ import { type Delivery, Rooms } from '../../signaling-server/rooms.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { parseClientMessage } from '../signaling/protocol.ts';
 import { FakeChannel } from './channel.fixture.ts';
-import { heal, network } from './room.fixture.ts';
+import { cut, heal, network } from './room.fixture.ts';
 import { WebRtcTransport } from './webrtc.ts';
 
 vi.mock('./webrtc-link.ts', async () => ({ webRtcLinks: (await import('./room.fixture.ts')).roomLinks }));
@@ -242,4 +242,18 @@ test('[CROWD-8] a guest whose contacts are all gone asks the introducer for othe
   for (const { transport } of gone) transport.stop();
   await vi.advanceTimersByTimeAsync(15_000);
   expect(members.filter((tab) => !gone.includes(tab) && guest.linked.includes(tab.id))).not.toEqual([]);
+});
+
+test('[CROWD-12] a newcomer that reaches none of the named members asks for other names', async () => {
+  const { members } = await openHall(20);
+  const [newcomer] = open(1);
+  if (!newcomer) throw new Error('one tab');
+  await vi.advanceTimersByTimeAsync(25);
+  const named = new Set(newcomer.transport.unlinked?.());
+  cut((...pair) => !pair.includes(newcomer.id) || !pair.some((id) => named.has(id)), 'there');
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect([named.size, newcomer.linked, newcomer.isIntroduced]).toEqual([2, [], false]);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(members.filter(({ id }) => newcomer.linked.includes(id))).not.toEqual([]);
+  expect(newcomer.isIntroduced).toBe(true);
 });

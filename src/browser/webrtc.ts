@@ -39,8 +39,11 @@ export interface WebRtcOptions extends IceOptions, Pick<Place, 'room'> {
 /** Peers that are remembered, with strangers that came and went. */
 const pairsMax = 256;
 
-/** In ms. If a node in a crowd has lost all its links, it asks the introducer for other names so often. */
-const askAgainMs = 8000;
+/**
+ * In ms. If a node in a crowd has no link, it asks the introducer for other names so often. A newcomer waits longer:
+ * while hundreds arrive, links are slow, and new names end the tries that are under way.
+ */
+const askAgainMs = { known: 8000, newcomer: 20_000 };
 
 interface Running {
   readonly gate: Gate;
@@ -302,11 +305,11 @@ export class WebRtcTransport implements SecretTransport {
     this.#running?.handlers.changed();
   }
 
-  /** All members that this node knows may be gone ([CROWD-8]). */
+  /** All members that this node knows may be gone ([CROWD-8]), or out of its reach ([CROWD-12]). */
   #askAgainIfAlone(): void {
-    const isAlone = this.#present.isPart && this.#dialled.size > 0 && this.#neighbours().length === 0;
-    if (isAlone && !this.#leaving.signal.aborted)
-      this.#asking ??= setInterval(() => this.#signaling?.renew(), askAgainMs);
+    const isAlone = this.#present.isPart && this.#neighbours().length === 0;
+    const ms = this.#dialled.size > 0 ? askAgainMs.known : askAgainMs.newcomer;
+    if (isAlone && !this.#leaving.signal.aborted) this.#asking ??= setInterval(() => this.#signaling?.renew(), ms);
     else {
       clearInterval(this.#asking);
       this.#asking = undefined;
