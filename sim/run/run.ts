@@ -94,8 +94,8 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
 
   if (isLarge(plan.nodes)) openLarge(world);
   else setUp(world);
-  // Opening a large ring takes more steps than most runs have.
-  const begunAt = isLarge(plan.nodes) ? world.steps : 0;
+  // Opening a ring of tens of nodes takes more steps than most runs have.
+  const begunAt = isLarge(plan.nodes) || world.steps > plan.events / 2 ? world.steps : 0;
   for (const workload of workloads.values()) workload.setup?.();
   for (const workload of workloads.values()) workload.start();
   faults.begin();
