@@ -36,8 +36,8 @@ export const ring: readonly Mutant[] = [
   {
     name: 'a preference list has a node twice',
     file: 'ring/preference.ts',
-    find: 'if (!stops.has(node)) meet(node);',
-    replace: 'if (!stops.has(node) || (primaries < wanted && (stops.get(node) ?? 0) < steps.length)) meet(node);',
+    find: 'isLate || stops.has(node) ?',
+    replace: 'isLate || (stops.has(node) && (primaries >= wanted || stops.get(node) === steps.length)) ?',
     seed: 2,
   },
   {

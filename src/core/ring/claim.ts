@@ -108,6 +108,9 @@ export class Claim {
     for (const claimant of claimants) {
       claimant.surplus = claimant.partitions.size - (this.#owners.length * claimant.weight) / weights;
     }
+    // A founder has no choice, and its first put waits for this.
+    const [only, other] = claimants;
+    if (only && !other) for (const partition of this.#free) this.#give(partition, only);
     for (;;) {
       const most = claimants.reduce((max, { surplus }) => Math.max(max, surplus), Number.NEGATIVE_INFINITY);
       const least = claimants.reduce((min, { surplus }) => Math.min(min, surplus), Number.POSITIVE_INFINITY);

@@ -22,6 +22,11 @@ function ringOf(owners: string, zones: Readonly<Record<NodeId, string>> = {}, id
 const show = (steps: readonly WalkStep[]) =>
   steps.map(({ node, role, reason }) => `${node} ${role}${reason ? `: ${reason}` : ''}`);
 
+function listOf(...where: Parameters<typeof preferenceOf>) {
+  const { primaries, fallbacks } = preferenceOf(...where);
+  return { primaries, fallbacks };
+}
+
 describe('the walk', () => {
   test('[RING-3] goes from the owner clockwise, around the end of the table', () => {
     expect(show(walk(ringOf('abcde'), 3))).toEqual(['d primary', 'e primary', 'a primary', 'b fallback', 'c fallback']);
@@ -66,18 +71,18 @@ describe('the walk', () => {
       'b primary',
       'c fallback',
     ]);
-    expect(preferenceOf(ringOf('adbc', zones), 0).primaries).toEqual(['a', 'd', 'b']);
+    expect(listOf(ringOf('adbc', zones), 0).primaries).toEqual(['a', 'd', 'b']);
   });
 
   test('[RING-3] in one zone is a plain walk', () => {
-    expect(preferenceOf(ringOf('abcd', { a: 'x', b: 'x', c: 'x', d: 'x' }), 1)).toEqual({
+    expect(listOf(ringOf('abcd', { a: 'x', b: 'x', c: 'x', d: 'x' }), 1)).toEqual({
       primaries: ['b', 'c', 'd'],
       fallbacks: ['a'],
     });
   });
 
   test('[RING-3] does not wait for the zone of a member that owns nothing', () => {
-    expect(preferenceOf(ringOf('abcd', { z: 'far' }, 'z'), 0)).toEqual({
+    expect(listOf(ringOf('abcd', { z: 'far' }, 'z'), 0)).toEqual({
       primaries: ['a', 'b', 'c'],
       fallbacks: ['d', 'z'],
     });
@@ -104,18 +109,18 @@ describe('the walk', () => {
       'd fallback',
     ]);
     const all = ringOf('abcde');
-    expect(preferenceOf(late(all, ...'abcde'), 1)).toEqual(preferenceOf(all, 1));
+    expect(listOf(late(all, ...'abcde'), 1)).toEqual(listOf(all, 1));
     // d and e are on probation, but their zones have no other node.
     const zones = { a: 'x', b: 'x', c: 'x', d: 'y', e: 'z' };
-    expect(preferenceOf(late(ringOf('abcde', zones), 'b', 'd', 'e'), 1)).toEqual({
+    expect(listOf(late(ringOf('abcde', zones), 'b', 'd', 'e'), 1)).toEqual({
       primaries: ['c', 'd', 'e'],
       fallbacks: ['a', 'b'],
     });
   });
 
   test('with fewer members than N, N is their number; with none the list is empty', () => {
-    expect(preferenceOf(ringOf('abab'), 1)).toEqual({ primaries: ['b', 'a'], fallbacks: [] });
-    expect(preferenceOf(ringOf('aaaa'), 1)).toEqual({ primaries: ['a'], fallbacks: [] });
+    expect(listOf(ringOf('abab'), 1)).toEqual({ primaries: ['b', 'a'], fallbacks: [] });
+    expect(listOf(ringOf('aaaa'), 1)).toEqual({ primaries: ['a'], fallbacks: [] });
     expect(walk(foldHistory([]), 0)).toEqual([]);
   });
 });

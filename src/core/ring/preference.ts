@@ -23,6 +23,8 @@ export interface Preference {
 /** The lists of a ring that are known so far: a memo of pure functions. */
 interface Lists {
   readonly preferences: (Preference | undefined)[];
+  /** The members that wait for the second round of a walk: those on probation, unless all are. */
+  readonly late: ReadonlySet<NodeId>;
   /** The partitions of which each node is a primary, in order. */
   partitions: ReadonlyMap<NodeId, readonly Partition[]> | undefined;
 }
@@ -35,26 +37,39 @@ const memo = new WeakMap<Ring, Lists>();
 function listsOf(ring: Ring): Lists {
   const known = memo.get(ring);
   if (known) return known;
-  const lists: Lists = { preferences: [], partitions: undefined };
+  const late = [...ring.members].flatMap(([node, { onProbation }]) => (onProbation ? [node] : []));
+  const lists: Lists = {
+    preferences: ring.owners.map(() => undefined),
+    late: new Set(late.length < ring.members.size ? late : []),
+    partitions: undefined,
+  };
   memo.set(ring, lists);
   return lists;
 }
 
-/** The fallbacks are all other members. They are seldom needed, and found only then. */
 export function preferenceOf(ring: Ring, partition: Partition): Preference {
   const { preferences } = listsOf(ring);
-  const known = preferences[partition];
-  if (known) return known;
-  let fallbacks: readonly NodeId[] | undefined;
-  const preference = {
-    primaries: nodes(walk(ring, partition, true), 'primary'),
-    get fallbacks() {
-      fallbacks ??= nodes(walk(ring, partition), 'fallback');
-      return fallbacks;
-    },
-  };
-  preferences[partition] = preference;
-  return preference;
+  preferences[partition] ??= new PreferenceList(ring, partition);
+  return preferences[partition];
+}
+
+class PreferenceList implements Preference {
+  readonly primaries: readonly NodeId[];
+  readonly #ring: Ring;
+  readonly #partition: Partition;
+  #fallbacks: readonly NodeId[] | undefined;
+
+  constructor(ring: Ring, partition: Partition) {
+    this.#ring = ring;
+    this.#partition = partition;
+    this.primaries = nodes(walk(ring, partition, true), 'primary');
+  }
+
+  /** All other members. They are seldom needed, and found only then. */
+  get fallbacks(): readonly NodeId[] {
+    this.#fallbacks ??= nodes(walk(this.#ring, this.#partition), 'fallback');
+    return this.#fallbacks;
+  }
 }
 
 const nodes = (steps: readonly WalkStep[], role: WalkStep['role']): readonly NodeId[] =>
@@ -96,22 +111,16 @@ export function movesBetween(before: Ring, after: Ring): Moves {
 }
 
 const isSkip = (step: WalkStep | undefined, node: NodeId): boolean => step?.role === 'skipped' && step.node === node;
-/** The nodes that are passed over in each round: first those on probation, unless all are. */
-function roundsOf({ members }: Ring): ReadonlySet<NodeId>[] {
-  const late = new Set([...members].flatMap(([node, { onProbation }]) => (onProbation ? [node] : [])));
-  return late.size > 0 && late.size < members.size ? [late, new Set()] : [new Set()];
-}
 
-/** The owners clockwise from the partition. An owner that waits for the second round is named once in the first. */
-function* stopsFrom(ring: Ring, partition: Partition): Generator<{ node: NodeId; isLate: boolean }> {
-  const passed = new Set<NodeId>();
-  for (const late of roundsOf(ring)) {
-    for (let i = 0; i < ring.partitions; i++) {
-      const node = ring.owners[(partition + i) % ring.partitions] ?? '';
-      const isLate = late.has(node);
-      if (!isLate || !passed.has(node)) yield { node, isLate };
-      passed.add(node);
-    }
+/** Stops at the owners clockwise from the partition. An owner that waits for the second round is one stop in the first. */
+function goRound(ring: Ring, from: Partition, isDone: () => boolean, stop: (node: NodeId, isLate: boolean) => void) {
+  const { partitions, owners } = ring;
+  const { late } = listsOf(ring);
+  const unnamed = new Set(late);
+  for (let at = 0; at < partitions * (late.size > 0 ? 2 : 1) && !isDone(); at++) {
+    const node = owners[(from + at) % partitions] ?? '';
+    const isLate = at < partitions && late.has(node);
+    if (!isLate || unnamed.delete(node)) stop(node, isLate);
   }
 }
 
@@ -148,16 +157,13 @@ export function walk(ring: Ring, partition: Partition, primariesOnly = false): r
     }
   };
 
-  const skip = (node: NodeId, reason: string) => {
-    if (primaries < wanted && !isSkip(steps.at(-1), node)) steps.push({ node, role: 'skipped', reason });
+  const skip = (node: NodeId) => {
+    if (primaries >= wanted || isSkip(steps.at(-1), node)) return;
+    const reason = stops.has(node) ? `same node as stop ${stops.get(node)}` : 'on probation';
+    steps.push({ node, role: 'skipped', reason });
   };
   const isDone = () => stops.size >= ring.members.size || (primariesOnly && primaries >= wanted);
-  for (const { node, isLate } of stopsFrom(ring, partition)) {
-    if (isDone()) break;
-    if (isLate) skip(node, 'on probation');
-    else if (!stops.has(node)) meet(node);
-    else skip(node, `same node as stop ${stops.get(node)}`);
-  }
+  goRound(ring, partition, isDone, (node, isLate) => (isLate || stops.has(node) ? skip(node) : meet(node)));
   // A member whose weight is too small for a partition of its own is the last resort.
   for (const node of ring.members.keys()) if (!isDone() && !stops.has(node)) meet(node);
   return steps;
