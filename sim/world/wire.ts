@@ -39,6 +39,6 @@ export class Wire {
 function freeze<T>(value: T): T {
   // Bytes cannot be frozen.
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return value;
-  for (const part of Object.values(value)) freeze(part);
+  for (const part of Array.isArray(value) ? value : Object.values(value)) freeze(part);
   return Object.freeze(value);
 }

@@ -97,11 +97,11 @@ function write(data: unknown): void {
     writeSize(data.length, 0x90, 16, [0, 0xdc, 0xdd]);
     for (const item of data) write(item);
   } else if (typeof data === 'object' && data !== null) {
-    const entries = Object.entries(data);
-    writeSize(entries.length, 0x80, 16, [0, 0xde, 0xdf]);
-    for (const [name, value] of entries) {
+    const names = Object.keys(data);
+    writeSize(names.length, 0x80, 16, [0, 0xde, 0xdf]);
+    for (const name of names) {
       writeText(shortOf(name));
-      write(value);
+      write(Reflect.get(data, name));
     }
   } else writeByte(0xc0);
 }
