@@ -2,10 +2,10 @@
  * Tabring beside its floor and beside y-webrtc: the same works in the same browser, in turns. Each tab is a device of
  * its own.
  */
+import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
-import { aliases } from '../../../scripts/simple-peer/aliases.mjs';
 import { startServer } from '../../../signaling-server/server.ts';
 import { quantiles, row } from '../figures.ts';
 import { Devices } from './devices.ts';
@@ -17,7 +17,7 @@ const here = fileURLToPath(new URL('.', import.meta.url));
 interface Store {
   readonly name: string;
   readonly script: string;
-  /** For Tabring: the checkout whose source is measured. */
+  /** For Tabring: the checkout whose package is built and measured. */
   readonly checkout?: string;
   readonly keys: number;
 }
@@ -42,14 +42,15 @@ const storesOf = (beside: string | undefined): Store[] => [
 
 /** The scripts of a store's page, by their paths. */
 async function scriptsOf({ name, script, checkout }: Store): Promise<[string, Uint8Array][]> {
-  const source = (file: string): string => join(checkout ?? '', 'src', file);
+  if (checkout) execFileSync(process.execPath, ['scripts/build-lib.mjs'], { cwd: checkout });
+  const built = (file: string): string => join(checkout ?? '', 'lib/src', file);
   const ofCheckout: Plugin = {
     name: 'checkout',
-    setup: ({ onResolve }) => onResolve({ filter: /\/src\/index\.ts$/ }, () => ({ path: source('index.ts') })),
+    setup: ({ onResolve }) => onResolve({ filter: /\/src\/index\.ts$/ }, () => ({ path: built('index.js') })),
   };
   const { outputFiles } = await build({
-    entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': source('browser/clock-worker.ts') }) },
-    ...(checkout && { alias: aliases, plugins: [ofCheckout] }),
+    entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': built('browser/clock-worker.js') }) },
+    ...(checkout && { plugins: [ofCheckout] }),
     ...{ outdir: `/${name}`, write: false, bundle: true, splitting: true, format: 'esm', minify: true },
   });
   return outputFiles.map(({ path, contents }) => [path, contents]);
