@@ -34,7 +34,13 @@ test('[GET-1] a version that one replica has replaced is not shown because anoth
   expect(answers.missing).toEqual([]);
 });
 
-test('[GET-4] nor is a version that the session has seen replaced', () => {
+test('[GET-4] a version that the session has seen deleted is not shown, though a stale replica has it', () => {
+  const answers = new Answers({ seen: finding(['a', 'b']).seen, live: [] });
+  answers.add('p', finding(['a', 'c'], told('a', value), told('c', value)));
+  expect(shown(answers)).toEqual(['c']);
+});
+
+test('[GET-4] a replaced version is shown only while no answer has the replacement that the session has seen', () => {
   const session = { seen: finding(['a', 'b']).seen, live: [{ dot: ['b', 1] as const }] };
   const answers = new Answers(session);
   answers.add('p', finding(['a'], told('a')));
