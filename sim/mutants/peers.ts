@@ -43,7 +43,7 @@ export const peers: readonly Mutant[] = [
     file: 'membership/absences.ts',
     find: 'if (message.agrees) this.#questions.get(node)?.waitsFor.delete(from);',
     replace: 'if (message.agrees) this.#questions.get(node)?.waitsFor.clear();',
-    seed: 5,
+    seed: 15,
     needs: { times: { outAfter: 4000 }, faults: ['crash', 'halves'] },
   },
   {
@@ -109,6 +109,7 @@ export const peers: readonly Mutant[] = [
     file: 'membership/residence.ts',
     find: ' || (!isPausing && this.#hasStayed);',
     replace: ';',
+    seed: 2,
     needs: { node: { join: 'auto' }, nodes: 8 },
   },
   {

@@ -7,19 +7,21 @@ export const puts: readonly Mutant[] = [
     file: 'coordinator/put.ts',
     find: 'new Tally(Math.min(w || env.ring.w, env.copies))',
     replace: 'new Tally(Math.max(1, Math.min(w || env.ring.w, env.copies) - 1))',
+    seed: 2,
   },
   {
     name: 'a hinted ack counts as durable',
     file: 'coordinator/quorum.ts',
     find: 'filter(({ primary, strict }) => primary && strict)',
     replace: 'filter(({ strict }) => strict)',
-    seed: 4,
+    seed: 1,
   },
   {
     name: 'a relaxed ack counts as durable',
     file: 'coordinator/quorum.ts',
     find: 'filter(({ primary, strict }) => primary && strict)',
     replace: 'filter(({ primary }) => primary)',
+    seed: 2,
     needs: { node: { durability: 'one-strict' } },
   },
   {
@@ -60,6 +62,7 @@ export const puts: readonly Mutant[] = [
     file: 'coordinator/put.ts',
     find: "isUnknown ? 'unknown' : 'storage';",
     replace: "'siblings';",
+    seed: 32,
   },
   {
     name: 'a put ends with the copy of a stand-in while owners are about to have it',
@@ -80,7 +83,7 @@ export const puts: readonly Mutant[] = [
     file: 'coordinator/quorum.ts',
     find: "if (policy === 'accept' || !outcome.ok",
     replace: 'if (!outcome.ok',
-    seed: 1,
+    seed: 2,
   },
   {
     name: 'a node that wakes ends its requests before it reads their answers',

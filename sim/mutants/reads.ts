@@ -26,6 +26,7 @@ export const reads: readonly Mutant[] = [
     file: 'coordinator/get.ts',
     find: '!mayLack(get) && answers.coversSession)',
     replace: '!mayLack(get))',
+    seed: 2,
   },
   {
     name: 'a get that fails its session says that all is well',
@@ -88,12 +89,14 @@ export const reads: readonly Mutant[] = [
     find: "const confirm = reason === 'hint' || reason === 'sync';",
     replace:
       "const confirm = reason === 'hint' || reason === 'sync'; if (reason === 'repair') this.#replica.drop(key);",
+    seed: 2,
   },
   {
     name: 'a lease is not renewed',
     file: 'coordinator/watch.ts',
     find: 'this.renew();\n    this.#env.timers',
     replace: 'this.#env.timers',
+    seed: 2,
   },
   {
     name: 'a renewed lease brings no news',

@@ -14,19 +14,21 @@ export const repair: readonly Mutant[] = [
     file: 'repair/hints.ts',
     find: 'if (!lacks(state, entry)) this.#delivered',
     replace: 'if (state) this.#delivered',
+    seed: 9,
   },
   {
     name: 'a hint for two is deleted after the first',
     file: 'repair/hints.ts',
     find: 'if (rest.length > 0) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key);',
     replace: 'if (rest.length >= 0) this.#replica.drop(key);',
-    seed: 3,
+    seed: 6,
   },
   {
     name: 'a hint for a second owner forgets the first',
     file: 'replica/replica.ts',
     find: 'known : [...new Set([...known, ...hintFor])];',
     replace: 'known : hintFor;',
+    seed: 2,
   },
   {
     name: 'the scan delivers no hints',
@@ -68,6 +70,7 @@ export const repair: readonly Mutant[] = [
     file: 'repair/hand-off.ts',
     find: 'return primaries.length > 0 && missing.length === 0;',
     replace: 'return primaries.length > missing.length;',
+    seed: 2,
   },
   {
     name: 'a leaver does not wait for W',
@@ -138,7 +141,7 @@ export const repair: readonly Mutant[] = [
     file: 'repair/sync.ts',
     find: 'const open = new Set([...foreign, ...',
     replace: 'const open = new Set([...foreign.slice(foreign.length), ...',
-    seed: 3,
+    seed: 1,
   },
   {
     name: 'a peer that refuses a copy is taken to have it',
@@ -153,6 +156,7 @@ export const repair: readonly Mutant[] = [
     file: 'repair/sync.ts',
     find: 'listed.stored && lacks(this.#replica.state(listed.key), listed)',
     replace: 'listed.stored && this.#replica.held(listed.key) === undefined',
+    seed: 2,
   },
   {
     name: 'a listing that is cut does not say so',

@@ -45,6 +45,7 @@ export const ring: readonly Mutant[] = [
     file: 'ring/preference.ts',
     find: 'if (primaries < wanted && zoneStop !== undefined && zoneStops.size < ring.zones) {',
     replace: 'if (primaries < 0 && zoneStop !== undefined) {',
+    seed: 2,
     needs: { plan: { zones: 2 } },
   },
   {
@@ -89,7 +90,7 @@ export const ring: readonly Mutant[] = [
     file: 'reactions.ts',
     find: 'if (!isLast && !(isTold && handOff.hasHandedOverAll)) return;',
     replace: 'if (!isLast && !isTold) return;',
-    seed: 20,
+    seed: 1,
     needs: { faults: ['leave'] },
   },
   {

@@ -20,8 +20,7 @@ export const storage: readonly Mutant[] = [
     file: 'replica/replica.ts',
     find: 'const write = this.committing(key, strict);',
     replace: 'const write = this.uncommitted(key);',
-    seed: 2,
-    needs: { plan: { mixed: true } },
+    test: 'sim/scenarios/durability.test.ts',
   },
   {
     name: 'a strict store is committed relaxed',
@@ -42,7 +41,7 @@ export const storage: readonly Mutant[] = [
     file: 'replica/key-index.ts',
     find: 'this.#revisions.set(partition, this.revision(partition) + 1);',
     replace: '',
-    seed: 2,
+    seed: 14,
   },
   {
     name: 'a refused write is not undone',
@@ -57,14 +56,14 @@ export const storage: readonly Mutant[] = [
     file: 'replica/key-index.ts',
     find: 'states.every(',
     replace: 'states.slice(0, 1).every(',
-    seed: 5,
-    needs: { faults: ['slow-disk', 'join', 'leave'], plan: { diskLatency: 40 } },
+    test: 'src/core/replica/replica.test.ts',
   },
   {
     name: 'values are evicted before they are on disk',
     file: 'replica/values.ts',
     find: 'if (this.#isUnderWay(cached)) continue;',
     replace: '',
+    seed: 2,
     needs: { limits: { cacheBytes: 400 } },
   },
   {
@@ -92,6 +91,7 @@ export const storage: readonly Mutant[] = [
     file: 'replica/entry-loader.ts',
     find: 'if (!this.#early.has(key)) this.#load(key, entry);',
     replace: 'this.#load(key, entry);',
+    seed: 2,
     needs: { plan: { keysAtOnce: 1, diskLatency: 40 }, faults: ['reload', 'crash', 'closed-database'] },
   },
   {

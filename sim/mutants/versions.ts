@@ -60,6 +60,7 @@ export const versions: readonly Mutant[] = [
     file: 'version/seen.ts',
     find: 'first > end + 1) joined.push',
     replace: 'first > end + 2) joined.push',
+    seed: 7,
   },
   {
     name: 'deleted keys are left out of the Merkle trees',
@@ -85,6 +86,7 @@ export const versions: readonly Mutant[] = [
     file: 'coordinator/writer.ts',
     find: 'if ((spansOf(seen, this.actor).at(-1) ?? 0) > ',
     replace: 'if (-1 > ',
+    seed: 14,
     needs: { events: 1000, lies: ['dots', 'contexts'] },
   },
 ];

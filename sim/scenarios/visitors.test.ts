@@ -90,9 +90,10 @@ describe('a visitor', () => {
   test('[MEM-25] becomes a member when one is gone, and only one of several visitors', () => {
     const cluster = room();
     const visitors = [cluster.join(), cluster.join(), cluster.join()];
-    // The links are so slow that each visitor would join before it hears of another one.
-    cluster.world.network.delay = 250;
-    cluster.crash(cluster.host(4));
+    // All notice the end at once. The links are so slow that each visitor would join before it hears of another one.
+    cluster.wait(2000);
+    cluster.world.network.delay = 400;
+    cluster.world.stop(cluster.host(4), 'close');
     cluster.until(() => visitors.some((host) => isMember(cluster, host)), 'one to come in');
     cluster.wait(5000);
     expect(visitors.filter((host) => isMember(cluster, host))).toHaveLength(1);

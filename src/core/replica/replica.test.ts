@@ -179,6 +179,15 @@ test('[STO-2] a key that is written all the time drops only values that may stil
   }
 });
 
+test('[STO-2] a value that comes back while its key is being dropped is written again', () => {
+  const elder = version('a', 1);
+  replica.ended(store(versions(elder)), true, 0);
+  replica.drop('cart');
+  batch();
+  replica.store('cart', versions(elder), [], true);
+  expect(batch()?.writes).toMatchObject([{ values: [[elder.dot, value]] }]);
+});
+
 test('[STO-3] a value that was read stays in memory while a write that stores it again is under way', () => {
   replica = new Replica(out, { ...limits, cacheBytes: 0 });
   open(replica, opened());
