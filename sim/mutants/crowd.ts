@@ -140,6 +140,12 @@ const changes: readonly Change[] = [
     find: 'stayed.length >= this.#crowd.membersMax',
     replace: 'stayed.length < 0',
   },
+  {
+    name: 'in a crowd, a newcomer without a link founds a ring at once',
+    file: 'membership/residence.ts',
+    find: '(isCrowd && linked.length === 0)',
+    replace: 'false',
+  },
 ];
 
 export const crowd: readonly Mutant[] = changes.map((change) => ({ ...change, test: 'sim/scenarios/crowd.test.ts' }));

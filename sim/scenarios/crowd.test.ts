@@ -365,6 +365,17 @@ describe('members', () => {
     expect([named.length, crowd.mark('found'), newcomer.isMember]).toEqual([2, founded, false]);
   });
 
+  test('[CROWD-13] a newcomer whose members are silent waits long for them, and then opens alone', () => {
+    const crowd = new SmallCrowd();
+    const [newcomer, founded] = [crowd.world.addHost(), crowd.mark('found')];
+    crowd.world.start(newcomer);
+    crowd.cut([newcomer], crowd.members, 'filter');
+    crowd.wait(40_000);
+    expect([crowd.mark('found'), newcomer.joined]).toEqual([founded, false]);
+    crowd.until(() => newcomer.joined, 'the newcomer to open alone', 15_000);
+    expect(crowd.mark('found')).toBe(founded + 1);
+  });
+
   test('[CROWD-6] without probation, 16 tabs that come at once are all members within 15 s', () => {
     const crowd = new Cluster(1, { join: 'auto', times: { probation: 0 } });
     for (let tab = 1; tab < 16; tab++) crowd.world.start(crowd.world.addHost());

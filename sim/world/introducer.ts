@@ -15,9 +15,8 @@ import type { SeededRandom } from './random.ts';
 
 export type IntroducerMood = 'honest' | 'gone' | 'grey' | 'lying';
 
-/** In ms, as in browser/first-contact.ts: how long a newcomer waits for all its links, and in a crowd for the first one. */
+/** A newcomer does not wait for links that take longer, in ms (see browser/webrtc.ts). */
 const patience = 4000;
-const aloneInCrowd = 60_000;
 /** How many neighbours are asked to pass on an offer, see browser/introductions.ts. */
 const relaysAtOnce = 3;
 
@@ -25,8 +24,8 @@ const relaysAtOnce = 3;
 interface Room {
   readonly now: number;
   readonly random: SeededRandom;
-  readonly network: Pick<Network, 'meet' | 'met' | 'whole' | 'linksOf'>;
-  readonly meetings: Pick<Meetings, 'namedTo' | 'isCrowd'>;
+  readonly network: Pick<Network, 'meet' | 'met' | 'whole'>;
+  readonly meetings: Pick<Meetings, 'namedTo'>;
   live(): readonly Host[];
   after(delay: number, run: () => void): void;
   ask(host: Host, request: ClientRequest, then: (reply: ClientReply) => void): void;
@@ -124,14 +123,12 @@ export class Introducer {
   }
 
   #meet(host: Host, incarnation: number, present: readonly NodeId[], until: number): void {
-    const { network, now, meetings } = this.#room;
+    const { network, now } = this.#room;
     const there = new Set(this.#room.live().map(({ id }) => id));
     const unlinked = present.filter((peer) => this.#isShown(peer, there) && !network.met(host.id, peer));
     // After a link has told the newcomer who the members are, it waits for no other node ([MEM-8]).
     const isTold = host.dial.size > 0 && present.some((peer) => network.met(host.id, peer));
-    const isAlone = meetings.isCrowd && network.linksOf(host.id).length === 0;
-    const isOver = now >= until + (isAlone ? aloneInCrowd - patience : 0);
-    if (isOver || !unlinked.some((peer) => !isTold || host.dial.has(peer))) {
+    if (now >= until || !unlinked.some((peer) => !isTold || host.dial.has(peer))) {
       this.#shows(host, unlinked);
       this.#join(host);
       return;

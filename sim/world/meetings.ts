@@ -38,7 +38,7 @@ export class Meetings {
     this.#hall = hall;
   }
 
-  get isCrowd(): boolean {
+  get #isCrowd(): boolean {
     return this.#present.size > this.#hall.plan.node.limits.crowdAbove;
   }
 
@@ -46,7 +46,7 @@ export class Meetings {
     this.#present.add(host);
     this.#apart.delete(host.id);
     this.#name(host);
-    if (!this.isCrowd) return;
+    if (!this.#isCrowd) return;
     this.hasBeenCrowd = true;
     for (const other of [...this.#present]) this.#announce(other, other !== host);
     this.#askAgain(host, host.incarnation);
@@ -56,11 +56,11 @@ export class Meetings {
     this.#present.delete(host);
     this.#named.delete(host);
     this.#announced.delete(host);
-    if (this.#announced.size === 0 || this.isCrowd) return;
+    if (this.#announced.size === 0 || this.#isCrowd) return;
     // Clients hear that a crowd is over when they join again.
     this.#hall.after(rejoinMs, () => {
-      for (const other of this.isCrowd ? [] : this.#announced) other.feed({ type: 'crowd', isCrowd: false });
-      if (!this.isCrowd) this.#announced.clear();
+      for (const other of this.#isCrowd ? [] : this.#announced) other.feed({ type: 'crowd', isCrowd: false });
+      if (!this.#isCrowd) this.#announced.clear();
     });
   }
 
@@ -75,13 +75,13 @@ export class Meetings {
   /** The nodes whose names this one has got. */
   namedTo(host: Host): readonly Host[] {
     const others = this.#hall.live().filter((other) => other !== host);
-    if (!this.isCrowd) return others;
+    if (!this.#isCrowd) return others;
     return others.filter((other) => (host.isMember && other.isMember) || this.#named.get(host)?.includes(other));
   }
 
   /** The node has become a member: it meets all that it hears of. */
   turned(host: Host): void {
-    if (!this.isCrowd && !this.#apart.has(host.id)) return;
+    if (!this.#isCrowd && !this.#apart.has(host.id)) return;
     this.#apart.delete(host.id);
     for (const other of this.namedTo(host)) this.#hall.network.meet(host.id, other.id);
   }
@@ -96,7 +96,7 @@ export class Meetings {
   /** Whether the first node wants a link to the second. */
   seeks(host: Host, other: Host): boolean {
     const isAlone = (): boolean => this.#hall.network.linksOf(host.id).length === 0;
-    if (!this.isCrowd) return !this.#apart.get(host.id)?.has(other.id) || isAlone();
+    if (!this.#isCrowd) return !this.#apart.get(host.id)?.has(other.id) || isAlone();
     if (host.isMember && other.isMember) return true;
     return this.#named.get(host)?.includes(other) === true && (host.dial.size === 0 || isAlone());
   }

@@ -252,8 +252,7 @@ test('[CROWD-12] a newcomer that reaches none of the named members asks for othe
   const named = new Set(newcomer.transport.unlinked?.());
   cut((...pair) => !pair.includes(newcomer.id) || !pair.some((id) => named.has(id)), 'there');
   await vi.advanceTimersByTimeAsync(10_000);
-  expect([named.size, newcomer.linked, newcomer.isIntroduced]).toEqual([2, [], false]);
+  expect([named.size, newcomer.linked]).toEqual([2, []]);
   await vi.advanceTimersByTimeAsync(20_000);
   expect(members.filter(({ id }) => newcomer.linked.includes(id))).not.toEqual([]);
-  expect(newcomer.isIntroduced).toBe(true);
 });

@@ -12,7 +12,6 @@ export interface Contacts {
   /** How many peers still need a link first. */
   readonly missing: number;
   readonly links: number;
-  readonly isCrowd?: boolean;
   /** All peers that are there. */
   readonly peers: readonly NodeId[];
 }
@@ -24,8 +23,6 @@ const introductionMs = 4000;
  * than a living peer takes with three tries, and shorter than a presence may be stale. After that, the tab works alone.
  */
 const aloneMs = 15_000;
-/** In ms. In a crowd, links take long while hundreds arrive, and each ring that is founded apart slows them further. */
-const aloneInCrowdMs = 60_000;
 
 export class FirstContact {
   readonly introduced: Promise<readonly NodeId[]>;
@@ -54,14 +51,9 @@ export class FirstContact {
     if (isKnown)
       this.#timer ??= setTimeout(() => {
         this.changed(1);
-        this.#timer = setTimeout(() => this.#goOnAlone(), aloneMs - introductionMs);
+        this.#timer = setTimeout(() => this.changed(0), aloneMs - introductionMs);
       }, introductionMs);
     if ((isKnown && missing === 0) || links >= enough) this.#resolve(peers);
-  }
-
-  #goOnAlone(): void {
-    if (this.#look().isCrowd) this.#timer = setTimeout(() => this.changed(0), aloneInCrowdMs - aloneMs);
-    else this.changed(0);
   }
 
   stop(): void {

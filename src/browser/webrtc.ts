@@ -264,7 +264,7 @@ export class WebRtcTransport implements SecretTransport {
     const isKnown = this.signaling() === 'open' || Boolean(this.#signaling?.isAway && this.#tabs?.isAnswered);
     const open = [...this.#pairs.values()].filter((pair) => pair.open).map((pair) => pair.peer);
     const peers = [...new Set([...this.#present.all, ...open])];
-    return { isKnown, missing: missing.length, links: this.#neighbours().length, peers, isCrowd: this.#present.isPart };
+    return { isKnown, missing: missing.length, links: this.#neighbours().length, peers };
   }
 
   #joined(peer: PeerName, way: DirectPath): void {

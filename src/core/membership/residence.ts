@@ -31,6 +31,8 @@ type Life =
 const inTurn = 3;
 /** A node that has been in the ring before gets so many gossip intervals to meet the members again. */
 const toMeet = 4;
+/** In ms. In a crowd, a newcomer waits so much longer for a history: all members would link to a ring apart ([CROWD-13]). */
+const forCrowdMs = 45_000;
 /** The most tabs that a signaling server admits to a room. */
 const largestCrowd = 1000;
 /** In ms. The longest pause before a node joins again that is out and back again and again. */
@@ -130,8 +132,9 @@ export class Residence {
   #joining({ request, until }: Life & { kind: 'joining' }): void {
     const { now, times } = this.#env;
     const { isMember, history } = this.#membership;
-    const waits = history.length === 0 && this.#env.linked().some((peer) => !this.#membership.yields(peer));
-    if (!isMember && waits && now < until) return;
+    const [linked, isCrowd] = [this.#env.linked(), this.#crowd.isOn];
+    const mayHear = linked.some((peer) => !this.#membership.yields(peer)) || (isCrowd && linked.length === 0);
+    if (history.length === 0 && mayHear && now < until + (isCrowd ? forCrowdMs : 0)) return;
     if (isMember) {
       this.#life = { kind: 'member' };
       return this.#membership.asked(request, this.#resuming());
