@@ -85,12 +85,15 @@ const reason = await Namespaces.unavailable();
 if (reason !== undefined) throw new Error(reason);
 await withPage(values.page, 120_000 + rounds * (cutMs + 2 * healMs), async (_, folder, dist) => {
   await using networks = await Namespaces.create(4, dist);
-  await using devices = new AsyncDisposableStack();
+  const devices: Device[] = [];
+  // Node 20 and 22 have no AsyncDisposableStack.
+  const close = async (): Promise<void> => void (await Promise.all(devices.map(({ context }) => context.close())));
+  await using _closing = { [Symbol.asyncDispose]: close };
   const pages: Page[] = [];
   for (let at = 0; at < 4; at++) {
     const args = [`--unsafely-treat-insecure-origin-as-secure=${networks.url}`];
     const device = await Device.start(join(folder, `${at}`), { program: await networks.browserOf(at), args });
-    devices.use(device);
+    devices.push(device);
     // The compiler adds calls of this function to code that is sent to a page.
     await device.context.addInitScript('globalThis.__name = (value) => value');
     await device.context.addInitScript(keepLinks);
