@@ -258,6 +258,11 @@ export class RingNode {
     return viewOf(this.#parts);
   }
 
+  /** As in `view`, without the work for all else: a store looks each second. */
+  get alarms(): CoreView['alarms'] {
+    return this.#parts.alarms.raised;
+  }
+
   explain(key: string): Explanation {
     return explanationOf(this.#parts, key);
   }

@@ -94,7 +94,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#news = new StoreNews(deadlines, {
       membership: () => !this.closed.aborted && this.emit('membership'),
       alarm: (alarm) => this.emit('alarm', alarm),
-      alarms: () => (this.#node === undefined ? [] : this.view().alarms),
+      alarms: () => (this.#node ? this.#alarmTimes.onWall([...this.#driver.alarms(), ...this.#node.alarms]) : []),
     });
     bindMethods(this);
   }
