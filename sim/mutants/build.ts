@@ -1,14 +1,19 @@
 /** Builds the core with a planted bug in memory, and loads it. The simulator and its checkers stay as they are. */
-import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import type { NodeOptions } from '../../src/core/config.ts';
 import type { Core, CreateCore } from '../world/host.ts';
-import { type Change, plant } from './mutant.ts';
+import { anchored, corePath, coreSources, plant } from './anchor.ts';
+import type { Change } from './mutant.ts';
 
-export const corePath = fileURLToPath(new URL('../../src/core/', import.meta.url));
+/** The changes as they apply to the core of today. */
+function placed(changes: readonly Change[]): Change[] {
+  const sources = coreSources();
+  return changes.map((change) => anchored(change, sources));
+}
 
 /** A plugin for builds and test runs: plants the bugs while the sources are loaded. */
-export function planting(changes: readonly Change[]): Plugin {
+export function planting(given: readonly Change[]): Plugin {
+  const changes = placed(given);
   return {
     name: 'plant',
     enforce: 'pre',
@@ -30,7 +35,7 @@ export async function changedCore(...changes: readonly Change[]): Promise<Create
   const [output] = Array.isArray(result) ? result : [result];
   if (output === undefined || !('output' in output)) throw new Error('nothing was built');
   const [{ code, moduleIds }] = output.output;
-  const missed = changes.find(({ file }) => !moduleIds.includes(`${corePath}${file}`));
+  const missed = placed(changes).find(({ file }) => !moduleIds.includes(`${corePath}${file}`));
   if (missed) throw new Error(`'${missed.name}': ${missed.file} is no part of the core`);
   const built: unknown = await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`);
   if (!isCore(built)) throw new Error('what was built is no core');

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { changedCore, corePath } from './build.ts';
+import { anchored, coreSources, plant } from './anchor.ts';
+import { changedCore } from './build.ts';
 import { hunt } from './hunt.ts';
 import { mutants } from './list.ts';
-import { plant } from './mutant.ts';
 
 test('a mutant is an error if its text is missing, or is there twice', () => {
   const mutant = { name: 'none', file: 'x.ts', find: 'one', replace: 'two' };
@@ -12,9 +12,30 @@ test('a mutant is an error if its text is missing, or is there twice', () => {
   expect(() => plant(mutant, 'one and one')).toThrow('2 times');
 });
 
+const bug = { name: 'late', file: 'a.ts', find: 'if (isDue(now, until)) end(now);', replace: 'if (until) end(now);' };
+
+test.each([
+  ['formatted again', 'a.ts', 'if (\n  isDue(\n    now,\n    until,\n  )\n)\n  end(now);', 'if (until) end(now);'],
+  ['renamed', 'a.ts', 'if (isOver(time, until)) end(time);', 'if (until) end(time);'],
+  ['moved', 'b.ts', 'begin(); if (isDue(now, until)) end(now);', 'begin(); if (until) end(now);'],
+])('a bug finds its place in code that was %s', (_, file, text, planted) => {
+  const change = anchored(bug, new Map([[file, text]]));
+  expect([change.file, plant(change, text)]).toEqual([file, planted]);
+});
+
+test.each([
+  ['has other logic', 'if (isOver(time, until)) end(later);', '0 times'],
+  ['is there twice', 'if (isOver(time, until)) end(time); if (isPast(time, until)) end(time);', '2 times'],
+])('a bug has no place in code that %s', (_, text, times) => {
+  expect(() => anchored(bug, new Map([['a.ts', text]]))).toThrow(times);
+});
+
+const sources = coreSources();
+
 test.each(mutants)('there is a place to plant: $name', async (mutant) => {
-  const text = await readFile(`${corePath}${mutant.file}`, 'utf8');
-  expect(plant(mutant, text)).not.toBe(text);
+  const change = anchored(mutant, sources);
+  const text = sources.get(change.file) ?? '';
+  expect(plant(change, text)).not.toBe(text);
   if (mutant.test) await expect(readFile(mutant.test, 'utf8')).resolves.toContain('test(');
 });
 

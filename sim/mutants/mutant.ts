@@ -1,12 +1,11 @@
 /**
- * A planted bug: a small change of the core's text, such as a programmer might make. Invariant: if its text is not
- * found exactly once, that is an error, and never a pass.
+ * A planted bug: a small change of the core's text, such as a programmer might make. anchor.ts finds its place.
  */
 import type { FaultKind, LieKind, Plan } from '../world/plan.ts';
 
 export interface Change {
   readonly name: string;
-  /** Below src/core. */
+  /** Below src/core. If the code has moved, it is looked for in the other files. */
   readonly file: string;
   readonly find: string;
   readonly replace: string;
@@ -37,11 +36,4 @@ export interface Needs {
   readonly node?: Partial<Omit<Plan['node'], 'limits' | 'times'>>;
   readonly limits?: Partial<Plan['node']['limits']>;
   readonly times?: Partial<Plan['node']['times']>;
-}
-
-/** Changes the source text, or throws. */
-export function plant({ name, file, find, replace }: Change, text: string): string {
-  const parts = text.split(find);
-  if (parts.length !== 2) throw new Error(`'${name}': its text is ${parts.length - 1} times in ${file}`);
-  return parts.join(replace);
 }
