@@ -49,8 +49,8 @@ export class BoundsChecker implements Observer {
 
   #state(host: Host, key: string, { seen, live }: KeyState): void {
     const alive = new Set(live.map(({ dot }) => dot[0]));
-    // Some writers are dated too late, and a node may have counted less time than has passed.
-    const now = Math.min(this.#world.now / 1000, Math.max(...seen.map(([, at]) => at)));
+    // Some writers are dated too late. A node that is often opened again counts far less time than has passed.
+    const now = Math.min(host.disk.uptime / 1000, Math.max(...seen.map(([, at]) => at)));
     // Writers of the last minute, and those of live versions, stay.
     const old = seen.filter(([writer, at]) => at < now - 120 && !alive.has(writer));
     const most = Math.max(0, this.#limits.writersMax - (seen.length - old.length));

@@ -272,6 +272,11 @@ export class Disk {
     return this.#completed.history;
   }
 
+  /** How many ms the room had run when the node last noted that. */
+  get uptime(): number {
+    return this.#completed.alive?.uptime ?? 0;
+  }
+
   #close(): void {
     this.#opening += 1;
     this.#isOpen = false;
