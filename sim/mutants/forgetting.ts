@@ -38,6 +38,13 @@ export const forgetting: readonly Mutant[] = [
     needs: { times: { reapMemory: 20000, day: 5000, alive: 1000 } },
   },
   {
+    name: 'a surplus of writers stays until the next write',
+    file: 'reactions.ts',
+    find: 'forgetting.trim();',
+    replace: '',
+    test: 'sim/scenarios/many-writers.test.ts',
+  },
+  {
     name: 'a key remembers any number of writers',
     file: 'replica/replica.ts',
     find: 'this.limits.writersMax, this.#second());\n    if (seen === merged.seen)',

@@ -203,18 +203,23 @@ function restsAgain(world: World, reasons: () => readonly Unsettled[]): boolean 
 /**
  * [L4] After all replicas are equal and all requests have ended, no state flows. The exception: if two rooms have
  * become one, some nodes may forget a write a day later than others ([DEL-2]), and it flows once more. This can happen
- * on each day for which a write is remembered.
+ * on each day for which a write is remembered. And for a while, nodes whose times differ keep other writers of a key
+ * that has too many ([VER-15]).
  */
 function quiet(world: World): void {
   const sent = (): number => world.live().reduce((sum, host) => sum + (host.core?.view().repair.sent ?? 0), 0);
   const { reapMemory, day, syncInterval } = world.plan.node.times;
   const days = Math.ceil(reapMemory / day) + 1;
+  const until = world.now + bounds.rest;
+  const hasSurplus = ({ disk }: Host): boolean =>
+    [...disk.keys()].some((key) => (disk.entry(key)?.seen.length ?? 0) > world.plan.node.limits.writersMax);
   for (let tries = 1; ; tries++) {
     const [before, forgotten] = [sent(), world.marks.get('forgotten')];
     world.pass(2 * syncInterval);
     const states = sent() - before;
     if (states === 0) return;
     if (tries <= days && world.marks.get('forgotten') !== forgotten) continue;
+    if (world.now < until && world.live().some(hasSurplus)) continue;
     return world.report('L4', `${states} states were sent between equal replicas`);
   }
 }

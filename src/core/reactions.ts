@@ -256,8 +256,9 @@ export class Reactions {
 
   /** Compares with all peers that share partitions with this node. */
   compareAll(): void {
-    const { env, replica, handOff, sync, answers } = this.#parts;
+    const { env, replica, handOff, sync, answers, forgetting } = this.#parts;
     answers.sweep();
+    forgetting.trim();
     if (replica.isRefusing) {
       // If the disk takes this write, what it has refused is asked for in the same round.
       this.noteAlive();
