@@ -264,3 +264,13 @@ describe('[DEL-8] a member that claims more running time', () => {
     cluster.settle();
   });
 });
+
+test('[VER-8] a node that has handed over a made-up write of its own does not use its dot', () => {
+  const cluster = new Cluster(5);
+  const { first, outsider } = cluster.roles('cart');
+  tell(cluster, outsider, [version([cluster.view(outsider).self.actor, 1], 'made up')]);
+  cluster.until(() => cluster.onDisk(first, 'cart').length > 0, 'the hand-over');
+  cluster.until(() => outsider.disk.entry('cart') === undefined, 'the drop');
+  cluster.put(outsider, 'cart', 'true', { w: 3 });
+  expect(cluster.read(first, 'cart', 3).toSorted()).toEqual(['made up', 'true']);
+});

@@ -135,7 +135,7 @@ export class RingNode {
   }
 
   #asked(from: NodeId, message: Exclude<Message, Answer | MessageOf<'relay'>>): void {
-    const { env, replica, loader, answers, watches, syncAnswers, sync, inspections } = this.#parts;
+    const { env, replica, loader, answers, watches, syncAnswers, sync, inspections, writer } = this.#parts;
     switch (message.type) {
       case 'store':
       case 'fetch':
@@ -143,8 +143,11 @@ export class RingNode {
       case 'watch': {
         const take = (): void => {
           answers.receive(from, message);
+          if (message.type !== 'store') return;
+          // This node may hand the key over, and then not know what it has heard ([VER-8]).
+          writer.hears(message.key, message.seen);
           // Anti-entropy may have asked for it.
-          if (message.type === 'store' && message.reason === 'sync') sync.received(from, message.key);
+          if (message.reason === 'sync') sync.received(from, message.key);
         };
         return replica.isOpen ? take() : loader.whenKnown(message.key, take);
       }
