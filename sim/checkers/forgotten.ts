@@ -6,6 +6,7 @@
  * destroyed.
  */
 import { dotName } from '../../src/core/ids.ts';
+import type { Input, Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
@@ -30,15 +31,24 @@ export class ForgottenChecker implements Observer {
   readonly #world: World;
   /** The state of each key on each disk. There are hundreds of disks, and few have a given key. */
   readonly #states = new Map<string, Map<Host, KeyState>>();
+  /** The keys that nodes have given up since their last commit. The disk may have refused that, and taken the next write. */
+  readonly #dropped = new Set<string>();
 
   constructor(world: World) {
     this.#world = world;
   }
 
+  stepped(host: Host, _input: Input, { writes }: Ready): void {
+    for (const write of writes?.writes ?? [])
+      if (write.kind === 'key' && !write.entry) this.#dropped.add(`${host.id} ${write.key}`);
+  }
+
   committed(host: Host, { writes }: WriteBatch): void {
     // A key that is given up may come back in the same batch, as a hint.
     const givenUp = new Set(writes.flatMap((write) => (write.kind === 'key' && !write.entry ? [write.key] : [])));
-    for (const write of writes) if (write.kind === 'key') this.#becomes(host, write.key, givenUp.has(write.key));
+    for (const write of writes)
+      if (write.kind === 'key')
+        this.#becomes(host, write.key, this.#dropped.delete(`${host.id} ${write.key}`) || givenUp.has(write.key));
   }
 
   losing(host: Host, before: boolean): void {
