@@ -27,6 +27,23 @@ test('[S3] a version that is discarded, and that nothing replaces, is found', ()
   expect(changes(false)).toEqual(['S3']);
 });
 
+test('[S3] a node that writes a key twice in the step of a refusal discards nothing', () => {
+  const { world, hosts } = strangers(1);
+  const [host] = hosts;
+  const one = versionOf(world, written(world, 'ok'), ['a', 1]);
+  const two = versionOf(world, written(world, 'ok'), ['a', 2]);
+  const checker = new VersionsChecker(world);
+  checker.stepped(host, { type: 'wake' }, ready({ writes: batch(1, [one]) }));
+  const [first, both] = [batch(2, [one]), batch(2, [one, two])];
+  // Observers see a step when it is over: the core has the result of both writes.
+  const message = { type: 'store', id: 1, key: 'k', hintFor: [], reason: 'sync', strict: true } as const;
+  const state = { seen: [['a', 0, [1, 2]]], live: [one, two] } as const;
+  host.core?.step(host.localNow, { type: 'message', from: 'b', message: { ...message, ...state } });
+  const writes = { ...both, writes: [...first.writes, ...both.writes] };
+  checker.stepped(host, { type: 'write-failed', id: 1 }, ready({ writes }));
+  expect(found(world)).toEqual([]);
+});
+
 test('[S3] a put that claims more than its writer has seen is found', () => {
   const claims = (isSeen: boolean) => {
     const { world, hosts } = strangers(1);

@@ -33,12 +33,13 @@ export class VersionsChecker implements Observer {
       this.#states.set(host, new Map(host.disk.entriesAfter('')));
       this.#writes.set(host, new Map());
     }
+    const keys = ready.writes?.writes.flatMap((write) => (write.kind === 'key' ? [write.key] : [])) ?? [];
     if (input.type === 'write-failed') {
+      // If this step writes the key again, the core's state is the one after that, and not the one that it went back to.
       for (const key of this.#writes.get(host)?.get(input.id) ?? [])
-        this.#states.get(host)?.set(key, host.core?.state(key) ?? nothing);
+        this.#states.get(host)?.set(key, keys.includes(key) ? nothing : (host.core?.state(key) ?? nothing));
     }
     if (input.type === 'written') this.#writes.get(host)?.delete(input.id);
-    const keys = ready.writes?.writes.flatMap((write) => (write.kind === 'key' ? [write.key] : [])) ?? [];
     if (ready.writes) this.#writes.get(host)?.set(ready.writes.id, keys);
     for (const write of ready.writes?.writes ?? []) {
       if (write.kind !== 'key') continue;
