@@ -4,7 +4,6 @@ import type { TransportPort } from '../api/ports.ts';
 import type { CoreView } from '../core/view.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { Space } from '../runtime/quota.ts';
-import type { AlarmTimes } from './alarm-times.ts';
 import { inMs } from './ring-config.ts';
 
 /** `updates`: how many have not ended. */
@@ -12,7 +11,7 @@ export function nodeView(
   core: CoreView,
   driver: Driver,
   transport: TransportPort,
-  times: AlarmTimes,
+  alarms: NodeView['alarms'],
   updates: number,
   heirOf: NodeView['heirOf'],
 ): NodeView {
@@ -34,7 +33,7 @@ export function nodeView(
     heirOf,
     storage: storageView(driver.quota.space, now),
     rejected: { ...transport.rejected() },
-    alarms: times.onWall([...driver.alarms(), ...core.alarms]),
+    alarms,
   };
 }
 

@@ -94,7 +94,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#news = new StoreNews(deadlines, {
       membership: () => !this.closed.aborted && this.emit('membership'),
       alarm: (alarm) => this.emit('alarm', alarm),
-      alarms: () => (this.#node ? this.#alarmTimes.onWall([...this.#driver.alarms(), ...this.#node.alarms]) : []),
+      alarms: () => this.#alarms(),
     });
     bindMethods(this);
   }
@@ -251,7 +251,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   view(): NodeView {
     const core = this.#opened().view();
     const heirOf = this.#heirs?.list(core.ring.times.heirAfter) ?? [];
-    return nodeView(core, this.#driver, this.#host.ports.transport, this.#alarmTimes, this.#updates.tasks, heirOf);
+    return nodeView(core, this.#driver, this.#host.ports.transport, this.#alarms(), this.#updates.tasks, heirOf);
   }
 
   readonly ask: Store<T>['ask'] = async (node) =>
@@ -336,6 +336,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   #given(options: CallOptions): Given<CallOptions> {
     return givenOptions(options, this.#opened().env.ring.n);
+  }
+
+  #alarms(): NodeView['alarms'] {
+    return this.#node ? this.#alarmTimes.onWall([...this.#driver.alarms(), ...this.#node.alarms]) : [];
   }
 
   #opened(): RingNode {
