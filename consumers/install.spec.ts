@@ -41,7 +41,7 @@ const imports = `Promise.all(['tabring', 'tabring/testing', 'tabring/sim'].map((
 for (const version of ['10', '11'])
   for (const [source, specOf] of Object.entries({ 'a git repository': committed, 'the packed file': tarball })) {
     // For a repository, npm installs all that the build needs, which takes a minute.
-    const isThorough = version === '11' && specOf === committed;
+    const isThorough = specOf === committed;
     test(`npm ${version} installs the package from ${source}`, { tag: isThorough ? '@thorough' : [] }, async ({
       empty,
     }) => {
