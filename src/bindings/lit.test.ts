@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { json } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { union } from '../reconcile/union.ts';
+import { nextTask } from '../runtime/next-task.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { KeyController, StoreController } from './lit.ts';
@@ -68,7 +69,7 @@ test('the controllers of a component follow the room and the key that it names',
   const { store } = opening;
   component.disconnect();
   component.connect();
-  await new Promise((resolve) => setTimeout(resolve));
+  await nextTask();
   expect(opening.store === store).toBe(true);
   expect(list.value).toBe(value);
 
@@ -78,7 +79,8 @@ test('the controllers of a component follow the room and the key that it names',
   component.room = 'garden';
   component.requestUpdate();
   await vi.waitFor(() => expect(opening.store !== store && list.state === 'ready').toBe(true));
-  await expect(store?.get('list')).rejects.toThrow(ClosedError);
+  // A store closes in a later task, and the next one may be ready before that.
+  await vi.waitFor(() => expect(store?.get('list')).rejects.toThrow(ClosedError));
   const last = opening.store;
   component.disconnect();
   await vi.waitFor(() => expect(last?.get('list')).rejects.toThrow(ClosedError));

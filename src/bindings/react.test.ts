@@ -101,7 +101,7 @@ test('another room, and another codec, is another store', async () => {
   expect(app.returned[0]).toMatchObject({ state: 'opening', store: undefined });
   await until(() => expect(app.now().state).toBe('ready'));
   expect(app.now().store === store).toBe(false);
-  await expect(store?.get('list')).rejects.toThrow(ClosedError);
+  await vi.waitFor(() => expect(store?.get('list')).rejects.toThrow(ClosedError));
   ports.garden = portsOf();
   await show({ room: 'garden', isText: true });
   await until(() => expect(app.now().state).toBe('ready'));
