@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
 import { leafOf, positionOf } from '../../src/core/ring/position.ts';
 import { Cluster } from './cluster.ts';
 
@@ -183,4 +184,21 @@ describe('a comparison', () => {
     cluster.settle();
     expect(cluster.view(b).keys).toBe(keys.length);
   });
+});
+
+test('[AE-1] [CFG-1] a comparison without an answer ends by the timeout that holds now', () => {
+  const times = { ...defaultTimes, requestTimeout: 60_000, suspectAfter: 60_000 };
+  const cluster = new Cluster(2, { times });
+  const [first, second] = [cluster.host(0), cluster.host(1)];
+  cluster.settle();
+  const since = cluster.world.now + 2000;
+  cluster.wait(2000);
+  cluster.cut([second], [first], 'filter', true);
+  cluster.until(() => cluster.sends('compared', since).length > 0, 'an answer to be lost');
+  cluster.wait(100);
+  cluster.heal();
+  const config = { n: 3, r: 2, w: 2, times: ringTimesOf({ ...times, requestTimeout: 1000 }) };
+  cluster.answer(first, { kind: 'configure', config });
+  cluster.wait(2000);
+  expect(cluster.mark('sync-interrupted')).toBe(1);
 });

@@ -173,3 +173,15 @@ describe('with one copy of each key', () => {
     expect(missing.filter((key) => cluster.get(cluster.host(0), key).quorum === 'under')).toEqual([]);
   });
 });
+
+test('[GET-7] a new owner trusts a miss as soon as a cut ends in which the word of a peer was lost', () => {
+  const cluster = new Cluster(3, { replication: one, times: { gossip: 600_000, outAfter: 0 } });
+  const [owner, peer] = [cluster.host(0), cluster.host(1)];
+  cluster.cut([peer], [owner], 'filter', true);
+  cluster.world.stop(cluster.host(2), 'close');
+  cluster.answer(owner, { kind: 'remove', node: cluster.host(2).id });
+  cluster.wait(10_000);
+  cluster.heal();
+  cluster.wait(5000);
+  expect(many.filter((key) => cluster.get(owner, key).quorum === 'under')).toEqual([]);
+});

@@ -77,7 +77,6 @@ export class RingNode {
         return this.#parts.env.found(input.id, input.found);
       case 'peer-up':
         detector.up(input.peer);
-        membership.greet(input.peer);
         return this.#reactions.peerUsable(input.peer);
       case 'peer-down':
         return this.#reactions.peerDown(input.peer, input.saidGoodbye === true);
@@ -208,7 +207,7 @@ export class RingNode {
   }
 
   #timer(timer: Timer): void {
-    const { env, detector, membership, watches, hints, scrub, sync, gateways } = this.#parts;
+    const { env, detector, membership, watches, hints, scrub, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, loads: load } = this.#parts;
     const waiting = { put, get, inspect, load, event: membership };
     const again = (ms: number): void => env.timers.repeat(env.now, ms, timer);
@@ -243,8 +242,6 @@ export class RingNode {
         return env.timers.at(scrub.tick(), timer);
       case 'slice':
         return env.slices.due();
-      case 'session':
-        return sync.late(timer.peer, timer.session);
       default:
         timer satisfies never;
     }

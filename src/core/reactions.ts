@@ -107,9 +107,10 @@ export class Reactions {
     replica.ended(write, complete, env.now);
   }
 
-  /** A link has come up, or carries answers again. */
+  /** A link has come up, or carries answers again. The peer may have missed any `status` until now. */
   peerUsable(peer: NodeId): void {
-    const { env, hints, sync, watches } = this.#parts;
+    const { env, membership, hints, sync, watches } = this.#parts;
+    membership.greet(peer);
     env.out.notice({ kind: 'membership' });
     if (env.crowd.isGuest(peer)) return;
     this.#linksMayHaveChanged();

@@ -24,8 +24,7 @@ export type Timer =
   | { readonly kind: 'sync' }
   | { readonly kind: 'alive' }
   | { readonly kind: 'scrub' }
-  | { readonly kind: 'slice' }
-  | { readonly kind: 'session'; readonly peer: NodeId; readonly session: number };
+  | { readonly kind: 'slice' };
 
 const AWAIT_ANSWERS: ReadonlySet<Timer['kind']> = new Set(['hedge', 'end', 'probe']);
 

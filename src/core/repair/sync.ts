@@ -79,6 +79,7 @@ export class Sync implements CallOwner {
   /** Begins the comparisons that are due. A partition to hand over does not wait for a pause. */
   tick(): void {
     const { now } = this.#env;
+    for (const session of this.#sessions.values()) this.#dropIfSilent(session);
     for (const peer of this.#handOff.uncovered()) if (!this.#backoff.holds(peer)) this.#due.set(peer, now);
     for (const peer of [...this.#due.keys()]) {
       // When a peer comes within reach again, it is due again.
@@ -105,7 +106,7 @@ export class Sync implements CallOwner {
   }
 
   #begin(peer: NodeId): void {
-    const { now, out, timers, calls, times } = this.#env;
+    const { now, out, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.isUsable(peer) || !this.#replica.isOpen) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
     this.#due.delete(peer);
@@ -121,7 +122,6 @@ export class Sync implements CallOwner {
       ...{ type: 'compare', id: session.id, uptime: this.#env.uptime, roots, strict },
       ...this.#handOff.partial(partitions),
     });
-    timers.at(now + times.requestTimeout, { kind: 'session', peer, session: session.id });
   }
 
   /** Whether this node does not own the partition, and will drop what the peer has. */
@@ -130,15 +130,9 @@ export class Sync implements CallOwner {
   }
 
   /** If a peer is silent, its session is dropped, and begun again later. */
-  late(peer: NodeId, id: number): void {
-    const { now, timers, times, out } = this.#env;
-    const session = this.#sessions.get(peer);
-    if (session?.id !== id) return;
-    const until = session.heardAt + patienceFor(this.#sender.bytesTo(peer) + session.wanted.bytes, times);
-    if (now < until) {
-      timers.at(Math.min(until, now + times.requestTimeout), { kind: 'session', peer, session: id });
-      return;
-    }
+  #dropIfSilent({ peer, heardAt, wanted }: Comparison): void {
+    const { now, times, out } = this.#env;
+    if (now < heardAt + patienceFor(this.#sender.bytesTo(peer) + wanted.bytes, times)) return;
     this.#close(peer);
     this.#due.set(peer, now);
     out.mark('sync-interrupted');
