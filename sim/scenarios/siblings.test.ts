@@ -79,6 +79,18 @@ describe('a key with many siblings', () => {
     expect(cluster.read(b, 'cart', 3)).toEqual(['all']);
   });
 
+  test('[VER-6] that has refused a put refuses its message again, even after the siblings were merged', () => {
+    const cluster = new Cluster(2, { replication: { n: 1, r: 1, w: 1 }, limits: { siblingsMax: 2 } });
+    const [[owner], [other]] = [cluster.owners('cart'), cluster.others('cart')] as [[Host], [Host]];
+    for (const value of ['apple', 'pear']) cluster.put(owner, 'cart', value);
+    expect(cluster.outcome(cluster.begin(other, 'cart', 'plum'))).toMatchObject({ ok: false, error: 'siblings' });
+    const refused = must(cluster.sends('store').at(-1), 'the refused message');
+    cluster.put(owner, 'cart', 'both', cluster.get(owner, 'cart'));
+    cluster.world.network.send(other.id, owner.id, refused.message);
+    cluster.wait(1000);
+    expect(cluster.read(other, 'cart')).toEqual(['both']);
+  });
+
   test('[VER-6] of 540, written apart, is read whole by any node, and one put with the context merges them', () => {
     const cluster = new Cluster(6);
     apart(cluster, 90, (writer, at) => `${writer}.${at}`);

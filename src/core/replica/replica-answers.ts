@@ -18,6 +18,9 @@ type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load' | 'watch'>;
 /** Bytes that a hint takes on disk beside its values, roughly. */
 const hintOverhead = 256;
 
+/** A message is repeated within seconds, if at all. */
+const refusalsKept = 256;
+
 /** Equal states have equal names. */
 const names = new WeakMap<KeyState, string>();
 
@@ -35,6 +38,8 @@ export class ReplicaAnswers {
   readonly #leases: Leases;
   /** For each write under way, the `store` messages that it completes. */
   readonly #waiting = new Map<number, { readonly to: NodeId; readonly id: number }[]>();
+  /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
+  #crowdedOut: readonly string[] = [];
 
   /** `isWhole`: whether this node lacks nothing of a partition ([XFER-1]). */
   constructor(env: Environment, replica: Replica, values: ValueReader, isWhole: (partition: Partition) => boolean) {
@@ -72,7 +77,7 @@ export class ReplicaAnswers {
       out.send(from, { type: 'refused', id, why: 'seen' });
       return;
     }
-    if (reason === 'put' && this.#replica.isCrowded(key, state)) {
+    if (reason === 'put' && this.#isCrowdedOut(from, message, state)) {
       out.send(from, { type: 'refused', id, why: 'siblings' });
       return;
     }
@@ -88,6 +93,13 @@ export class ReplicaAnswers {
     out.send(from, { type: 'stored', id, strict }, write);
     if (write !== undefined) this.#await(write, from, id);
     if (this.#replica.entryOf(key) !== before) this.notify(key);
+  }
+
+  #isCrowdedOut(from: NodeId, { id, key }: MessageOf<'store'>, put: KeyState): boolean {
+    if (this.#crowdedOut.length > 0 && this.#crowdedOut.includes(`${from} ${id}`)) return true;
+    if (!this.#replica.isCrowded(key, put)) return false;
+    this.#crowdedOut = [`${from} ${id}`, ...this.#crowdedOut].slice(0, refusalsKept);
+    return true;
   }
 
   /** Hints for other nodes' clients are bounded ([HINT-1]). Hints for this node's own clients are not. */
