@@ -12,8 +12,8 @@ export const forgetting: readonly Mutant[] = [
   {
     name: 'nothing is ever forgotten',
     file: 'repair/forgetting.ts',
-    find: 'if (day > this.#day) {',
-    replace: 'if (day < this.#day) {',
+    find: 'if (oldest !== this.#oldest) {',
+    replace: 'if (oldest === this.#oldest) {',
     test: 'sim/scenarios/forgetting.test.ts',
   },
   {

@@ -12,7 +12,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'an ack for less than the hint deletes it',
     file: 'repair/hints.ts',
-    find: 'if (!lacks(state, entry)) this.#delivered',
+    find: 'if (merge(state, entry) === state) this.#delivered',
     replace: 'if (state) this.#delivered',
     seed: 9,
   },

@@ -3,7 +3,7 @@
  * them ([DEL-2], [DEL-3]). These rooms have short days.
  */
 import { describe, expect, test } from 'vitest';
-import { defaultTimes } from '../../src/core/config.ts';
+import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
 import { covers } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { type Asked, Cluster, must, type Setup, valuesOf } from './cluster.ts';
@@ -54,6 +54,16 @@ describe('a deletion', () => {
       siblings: [],
       context: { seen: [], live: [] },
     });
+  });
+
+  test('[DEL-2] [CFG-1] is forgotten at once if the ring gets a shorter time for remembering', () => {
+    const cluster = new Cluster(3, short({ times: { reapMemory: 20 * day } }));
+    deleted(cluster);
+    cluster.until(() => cluster.world.now > 3 * day + 1000, 'the fourth day to begin');
+    const shorter = { ...ringTimesOf(cluster.view(cluster.host(0)).ring.times), reapMemory: 1000 };
+    cluster.answer(cluster.host(0), { kind: 'configure', config: { n: 3, r: 2, w: 2, times: shorter } });
+    cluster.wait(2000);
+    expect(ownersRemember(cluster)).toEqual([false, false, false]);
   });
 
   test('[DEL-2] is remembered after a restart', () => {
@@ -247,6 +257,47 @@ describe('the time of the room', () => {
     cluster.until(() => cluster.agreed(), 'one ring');
     cluster.wait(day);
     expect(cluster.hosts.map((host) => remembers(host))).toEqual([true, true, true]);
+  });
+
+  test('[DEL-2] does not shorten it if the younger tab crashes as soon as it has noted the older time', () => {
+    const cluster = new Cluster(1, short());
+    cluster.wait(5 * day);
+    const younger = cluster.world.addHost();
+    cluster.isolate(younger, 'wall');
+    cluster.world.start(younger);
+    cluster.until(() => younger.joined, 'it to found a room of its own');
+    cluster.put(younger, 'cart', undefined, cluster.put(younger, 'cart', 'apple'));
+    cluster.heal();
+    cluster.world.network.slow(younger.id, cluster.host(0).id, 100);
+    cluster.until(() => younger.disk.uptime > 5 * day, 'it to note the older time');
+    cluster.world.stop(younger, 'crash');
+    cluster.restart(younger);
+    cluster.wait(day);
+    expect(cluster.hosts.map((host) => remembers(host))).toEqual([true, true]);
+  });
+
+  test('[DEL-2] [HINT-1] does not shorten it for a hint whose owner has heard of the older time first', () => {
+    const cluster = new Cluster(1, short({ replication: { n: 1, r: 1, w: 1 } }));
+    cluster.wait(5 * day);
+    const [older, owner, keeper] = [cluster.host(0), cluster.world.addHost(), cluster.world.addHost()];
+    cluster.isolate(older, 'wall');
+    for (const host of [owner, keeper]) {
+      cluster.world.start(host);
+      cluster.until(() => host.joined, 'it to be in the younger room');
+    }
+    cluster.wait(2000);
+    cluster.isolate(keeper, 'wall');
+    cluster.world.network.sever(owner.id, keeper.id);
+    for (const key of keysOf(30)) cluster.put(keeper, key, undefined);
+    cluster.heal();
+    cluster.isolate(keeper, 'wall');
+    cluster.until(() => cluster.agreed([older, owner]), 'the owner to be in the older room');
+    cluster.heal();
+    cluster.cut([keeper], [older], 'wall');
+    cluster.until(() => cluster.view(keeper).hints.held === 0, 'the hints to be delivered');
+    cluster.heal();
+    cluster.settle();
+    expect(keysOf(30).filter((key) => !ownersRemember(cluster, key).includes(true))).toEqual([]);
   });
 
   test('[DEL-2] is known to a tab that was closed before it had joined, and opens again offline', () => {

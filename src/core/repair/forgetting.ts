@@ -12,8 +12,8 @@ const noJump = { from: Number.POSITIVE_INFINITY, by: 0 };
 export class Forgetting {
   readonly #env: Environment;
   readonly #replica: Replica;
-  /** The day by which this node has forgotten, or is about to. */
-  #day = Number.NEGATIVE_INFINITY;
+  /** The second before which this node has forgotten, or is about to. It moves each day, and with `reapMemory` ([CFG-1]). */
+  #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
 
@@ -22,14 +22,9 @@ export class Forgetting {
     this.#replica = replica;
   }
 
-  /** Storage was opened. */
+  /** Storage was opened, or takes writes again after it may have refused to forget something. */
   clear(): void {
-    this.#day = Number.NEGATIVE_INFINITY;
-  }
-
-  /** The disk takes writes again: it may have refused to forget something. */
-  again(): void {
-    this.#day = Number.NEGATIVE_INFINITY;
+    this.#oldest = undefined;
   }
 
   /**
@@ -38,15 +33,17 @@ export class Forgetting {
    */
   jumped(from: number, by: number): void {
     this.#jump = { from: Math.min(from, this.#jump.from), by: this.#jump.by + by };
+    this.catchUp();
   }
 
   /** Begins to forget what is due today. Returns whether that is done. */
   catchUp(): boolean {
     const { day, times, slices } = this.#env;
     if (!this.#replica.isOpen) return false;
-    if (day > this.#day) {
-      this.#day = day;
-      slices.begin('forget', this.#forget(((day - Math.ceil(times.reapMemory / times.day)) * times.day) / 1000));
+    const oldest = ((day - Math.ceil(times.reapMemory / times.day)) * times.day) / 1000;
+    if (oldest !== this.#oldest) {
+      this.#oldest = oldest;
+      slices.begin('forget', this.#forget(oldest));
     }
     return !slices.isUnderWay('forget');
   }

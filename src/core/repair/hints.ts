@@ -13,7 +13,7 @@ import type { NodeId, Partition } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
 import type { SlicedWork } from '../slices.ts';
-import { lacks } from '../version/state.ts';
+import { merge } from '../version/state.ts';
 import type { Backoff } from './backoff.ts';
 import { type SentCopy, WindowedSender } from './windowed-sender.ts';
 
@@ -88,8 +88,8 @@ export class Hints implements CallOwner {
     this.#reassign(key);
     const entry = this.#replica.held(key)?.entry;
     if (entry?.hintFor.includes(owner)) {
-      if (!lacks(state, entry)) this.#delivered(key, owner, entry.hintFor);
-      // The hint has changed meanwhile.
+      if (merge(state, entry) === state) this.#delivered(key, owner, entry.hintFor);
+      // The hint has changed meanwhile, if only in its dates: by the earlier ones the owner would forget too soon ([DEL-2]).
       else this.#sender.send(key, owner, true);
     }
     this.#pump(owner);
