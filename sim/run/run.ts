@@ -213,12 +213,15 @@ function quiet(world: World): void {
   const until = world.now + bounds.rest;
   const hasSurplus = ({ disk }: Host): boolean =>
     [...disk.keys()].some((key) => (disk.entry(key)?.seen.length ?? 0) > world.plan.node.limits.writersMax);
+  // A write flows in the comparison after it was forgotten, which may fall into the next try.
+  const forgotten = [undefined, world.marks.get('forgotten')];
   for (let tries = 1; ; tries++) {
-    const [before, forgotten] = [sent(), world.marks.get('forgotten')];
+    const before = sent();
     world.pass(2 * syncInterval);
     const states = sent() - before;
     if (states === 0) return;
-    if (tries <= days && world.marks.get('forgotten') !== forgotten) continue;
+    forgotten.push(world.marks.get('forgotten'));
+    if (tries <= days + 1 && forgotten.at(-1) !== forgotten.at(-3)) continue;
     if (world.now < until && world.live().some(hasSurplus)) continue;
     return world.report('L4', `${states} states were sent between equal replicas`);
   }
