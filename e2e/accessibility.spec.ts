@@ -45,8 +45,8 @@ async function missedByTab(page: Page): Promise<string[]> {
   return walk.evaluate(({ left }) => [...left].map((one) => `${one.localName} ${one.ariaLabel ?? one.textContent}`));
 }
 
-/** A shop and rings of all kinds. The other scenes add little. */
-const shown = new Set(['merged', 'ring-states', 'ring-requests', 'settings-refused']);
+/** A shop and a ring. The other scenes add little. */
+const shown = new Set(['merged', 'ring-states']);
 
 for (const scene of Object.keys(fixtures)) {
   test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, {

@@ -143,7 +143,9 @@ test('[NET-2] [MEM-5] two tabs whose network is gone for long lose nothing, and 
   await cluster.expectHeld(carts);
 });
 
-test('one press splits the whole room, also for later tabs, and one Heal unites it', async ({ cluster }) => {
+test('one press splits the whole room, also for later tabs, and one Heal unites it', { tag: '@thorough' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const { page } = nth(tabs, 0);

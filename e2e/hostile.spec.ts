@@ -169,10 +169,9 @@ function sendRaw(tab: Tab, frames: readonly (readonly number[])[]): Promise<void
   }, frames);
 }
 
-test('[SIG-2] a client that sends rubbish to the introducer loses its connection, and affects no other', async ({
-  cluster,
-  server,
-}) => {
+test('[SIG-2] a client that sends rubbish to the introducer loses its connection, and affects no other', {
+  tag: '@thorough',
+}, async ({ cluster, server }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   await nth(tabs, 0).put('bystander', 'safe');

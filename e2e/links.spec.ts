@@ -53,7 +53,9 @@ test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', {
   await expect(viewpoint).toContainText('none: all tabs answer', { timeout: 15_000 });
 });
 
-test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', async ({ cluster }) => {
+test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', { tag: '@thorough' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const [{ page }, silent, other] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];

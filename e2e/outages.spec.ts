@@ -32,9 +32,9 @@ test('one press kills all other tabs of the room, and each comes back as the sam
   expect((await cluster.all((tab) => tab.view())).map(({ self }) => self.id).toSorted()).toEqual(cluster.ids);
 });
 
-test('one press pauses a tab: the others go on without it, and it does its waiting work afterwards', async ({
-  cluster,
-}) => {
+test('one press pauses a tab: the others go on without it, and it does its waiting work afterwards', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const [{ page }, { page: paused }] = [nth(tabs, 0), nth(tabs, 1)];

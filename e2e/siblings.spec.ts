@@ -51,9 +51,9 @@ test('[VER-2] two writers at once with contexts from gets leave at most two sibl
   expect(values.some((value) => last.some((other) => other === value))).toBe(true);
 });
 
-test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 100 until it has read', async ({
-  cluster,
-}) => {
+test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 100 until it has read', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
   const [writer] = await cluster.open(3);
   if (writer === undefined) throw new Error('a writer');
   await cluster.agreed();

@@ -100,9 +100,9 @@ for (const count of [2, 5]) {
   });
 }
 
-test('[SIG-3] a page of an origin that the server does not know hears that it is refused, and why', async ({
-  browser,
-}) => {
+test('[SIG-3] a page of an origin that the server does not know hears that it is refused, and why', {
+  tag: '@thorough',
+}, async ({ browser }) => {
   const elsewhere = await startServer({ dist });
   // The test is not about the connections that this server allows to its own page.
   const page = await browser.newPage({ bypassCSP: true });

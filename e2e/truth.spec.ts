@@ -85,7 +85,9 @@ test('[XFER-1] a change is shown as saved even after all owners of the cart have
   await expect(receipt).toContainText('Saved on 1 tab');
 });
 
-test('[XFER-1] a cart in two browsers stays saved while two more tabs join at once', async ({ cluster }) => {
+test('[XFER-1] a cart in two browsers stays saved while two more tabs join at once', { tag: '@thorough' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const { page } = nth(tabs, 0);
@@ -209,7 +211,7 @@ test('receipts, and changes by other tabs, are announced', async ({ cluster }) =
   await expect(mine.getByRole('status')).toContainText('In another tab: Honey removed.');
 });
 
-test('on a phone each press of Add shows its receipt without scrolling', async ({ cluster }) => {
+test('on a phone each press of Add shows its receipt without scrolling', { tag: '@thorough' }, async ({ cluster }) => {
   const { page } = nth(await cluster.open(2), 0);
   await cluster.agreed();
   await page.setViewportSize({ width: 390, height: 844 });
@@ -293,8 +295,8 @@ test('news do not disturb a user who types a quantity, and a wrong quantity is r
 
 /** Pages on which the pressed control goes away. */
 const [pages, otherPages] = [
-  ['merged', 'removed', 'ring-states', 'settings-applied'],
-  ['unsaved', 'failed', 'alone', 'late-return', 'ring-isolated'],
+  ['merged', 'ring-states'],
+  ['removed', 'settings-applied', 'unsaved', 'failed', 'alone', 'late-return', 'ring-isolated'],
 ];
 for (const name of [...pages, ...otherPages]) {
   const tag = pages.includes(name) ? [] : '@thorough';

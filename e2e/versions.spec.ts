@@ -76,10 +76,9 @@ const putAlone = async (tab: Tab, key: string, value: unknown): Promise<void> =>
 const many = 50;
 
 for (const release of [firstRelease, lastRelease] as const)
-  test(`[NET-5] [STO-4] a tab of ${release} and a new one work apart, and unite when the old one is reloaded`, async ({
-    cluster,
-    openBuild,
-  }) => {
+  test(`[NET-5] [STO-4] a tab of ${release} and a new one work apart, and unite when the old one is reloaded`, {
+    tag: release === firstRelease ? '@thorough' : [],
+  }, async ({ cluster, openBuild }) => {
     const old = await openBuild(release);
     await old.page.evaluate(() => {
       const { add, emptyMap } = library.addWinsMap;

@@ -71,7 +71,9 @@ test('[ID-2] a tab that is opened again in time has its node, and an heir that i
   await cluster.expectHeld(keys);
 });
 
-test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and owns nothing', async ({ cluster }) => {
+test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and owns nothing', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
   await cluster.open(5);
   await cluster.agreed();
   const [member] = cluster.tabs;
