@@ -71,6 +71,35 @@ test('a write that is lost with a leaver is found, unless the leaver was the las
   expect(found(world)).toEqual(['leave']);
 });
 
+test.each([1, 2])('a leaver with W = %i may take a write that the other disk has lost only if W is 1', (w) => {
+  const { world, write, version, checker, hosts } = answered([0, 1], [0, 1]);
+  const [leaver, heir = leaver] = hosts;
+  write.receipt = receipt({ durable: 2 });
+  write.excused = false;
+  const { core } = leaver;
+  const view = { ...core?.view(), members: [{ status: 'up' }, { status: 'up' }], ring: { n: 3, r: 1, w } };
+  Object.assign(core ?? {}, { view: () => view });
+  checker.stepped(
+    leaver,
+    { type: 'wake' },
+    ready({ writes: { id: 1, strict: true, writes: [{ kind: 'history', history: [] }] } }),
+  );
+  for (const host of [leaver, heir]) {
+    host.disk.open();
+    host.disk.write(batch(1, [version]), () => undefined);
+  }
+  world.pass(1000);
+  for (const [host, loss] of [
+    [heir, 'wiped'],
+    [leaver, 'handed-over'],
+  ] as const) {
+    checker.losing(host, true, loss);
+    host.disk.wipe();
+    checker.losing(host, false, loss);
+  }
+  expect(found(world)).toEqual(w === 1 ? [] : ['leave']);
+});
+
 test('[S7] a power cut may take a write only if no disk still promises to keep it', () => {
   for (const before of ['wiped', 'power-cut'] as const) {
     const { world, write, version, checker, hosts } = answered([0], [0], { durable: 1 });

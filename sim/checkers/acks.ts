@@ -8,8 +8,8 @@
  *   strictly.
  * - A power cut may take a write if no other disk holds it at that moment, and if no primary committed it strictly, or
  *   the only one that did has lost its disk before.
- * - A node that leaves must have handed over everything, but with W = 1 perhaps to only one other. Only the last node
- *   of its ring takes everything with it, also if members that were removed still run.
+ * - A node that leaves must have handed over everything, but with W = 1 perhaps only to the disk that was destroyed. Only
+ *   the last node of its ring takes everything with it, also if members that were removed still run.
  *
  * A liar may take more ([VER-8]). A write is excused if fewer than W honest nodes have acknowledged it, if a liar
  * coordinated it, or if a liar has said that it was replaced: nodes that have heard this need not store it.
@@ -41,6 +41,8 @@ const hostsCounted = 50;
 export class AcksChecker implements Observer {
   readonly #world: World;
   #onLosingDisk: readonly WriteOperation[] = [];
+  /** Writes that the destroyed disk has lost. */
+  readonly #destroyed = new Set<WriteOperation>();
   /** Writes that each host has committed relaxed. Its next strict commit makes them durable. */
   readonly #relaxed = new Map<Host, WriteOperation[]>();
   /** By host and key, the sightings that the host has committed, until it loses data. */
@@ -185,7 +187,14 @@ export class AcksChecker implements Observer {
       const isDurable = [...write.strictlyBy].some((node) => write.keptBy.has(node));
       write.keptBy.delete(host.id);
       if (loss !== 'rotten') this.#forgetRelaxed(host, write);
-      if (!this.#isOnSomeDisk(write, host)) this.#excuse(write, loss, isDurable, this.#isLast(host));
+      if (loss !== 'power-cut' && loss !== 'handed-over') this.#destroyed.add(write);
+      if (this.#isOnSomeDisk(write, host)) continue;
+      this.#excuse(
+        write,
+        loss,
+        isDurable,
+        this.#isLast(host) || (this.#destroyed.has(write) && this.#handsToOne(host)),
+      );
     }
   }
 
@@ -195,11 +204,16 @@ export class AcksChecker implements Observer {
     return this.#rings.get(host)?.members === 0 && others.every(({ id }) => !this.#world.network.whole(host.id, id));
   }
 
-  #excuse(write: WriteOperation, loss: Loss, isDurable: boolean, isLast = false): void {
+  #handsToOne(leaver: Host): boolean {
+    const ring = this.#rings.get(leaver);
+    return ring !== undefined && Math.min(ring.w, ring.members) === 1;
+  }
+
+  #excuse(write: WriteOperation, loss: Loss, isDurable: boolean, mayLeaveWithIt = false): void {
     if (write.excused) return;
     if (loss === 'handed-over') {
       // Without a receipt, no client was promised anything.
-      if (isLast) write.excused = true;
+      if (mayLeaveWithIt) write.excused = true;
       else if (write.receipt && !this.#world.hosts.some((host) => isOn(host, write)))
         this.#world.report('leave', `write ${write.index} of ${write.key} left with the node`);
       return;
