@@ -16,7 +16,7 @@ import { LiesChecker } from '../checkers/lies.ts';
 import { LostChecker } from '../checkers/lost.ts';
 import { ReadsChecker } from '../checkers/reads.ts';
 import { RingsChecker } from '../checkers/ring.ts';
-import { type Unsettled, unsettled } from '../checkers/settled.ts';
+import { type Unsettled, unsettled, withSurplus } from '../checkers/settled.ts';
 import { ValuesChecker } from '../checkers/values.ts';
 import { VersionsChecker } from '../checkers/versions.ts';
 import { WatchesChecker } from '../checkers/watches.ts';
@@ -223,6 +223,7 @@ function quiet(world: World): void {
     forgotten.push(world.marks.get('forgotten'));
     if (tries <= days + 1 && forgotten.at(-1) !== forgotten.at(-3)) continue;
     if (world.now < until && world.live().some(hasSurplus)) continue;
+    if (world.live().some((host) => withSurplus(host, world.plan.node.limits.writersMax).length > 0)) return;
     return world.report('L4', `${states} states were sent between equal replicas`);
   }
 }
