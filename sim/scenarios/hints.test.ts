@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Times } from '../../src/core/config.ts';
 import type { Host } from '../world/host.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, must } from './cluster.ts';
 
 /** The third owner is down, and its stand-in holds a write for it. */
 function hintHeld(times: Partial<Times> = {}) {
@@ -15,6 +15,24 @@ function hintHeld(times: Partial<Times> = {}) {
 }
 
 describe('a hint', () => {
+  test('[HINT-1] [VER-13] that was sent without a lost value stays if the value is back before the ack', () => {
+    const { cluster, first, third, spare } = hintHeld();
+    const put = must(
+      cluster.sends('store').find(({ to }) => to === spare.id),
+      'the put',
+    );
+    cluster.crash(spare);
+    for (let tries = 0; tries < 100 && !spare.disk.hasLost('cart'); tries++) spare.disk.rot();
+    cluster.cut([third], cluster.except(third, spare), 'wall');
+    cluster.world.network.slow(third.id, spare.id, 300);
+    cluster.world.start(third);
+    cluster.world.start(spare);
+    cluster.until(() => cluster.sends('store').some(({ message }) => message.reason === 'hint'), 'the hint to leave');
+    cluster.world.network.send(first.id, spare.id, put.message);
+    cluster.wait(10_000);
+    expect(cluster.onDisk(third, 'cart')).toEqual(cluster.onDisk(first, 'cart'));
+  });
+
   test('[HINT-1] is delivered as soon as the owner is back, and deleted then', () => {
     const { cluster, third, spare } = hintHeld({ hintScan: 1e9 });
     cluster.restart(third);

@@ -70,6 +70,8 @@ export interface SentCopy {
   readonly to: NodeId;
   /** The state that the peer knows once it has stored the copy. */
   readonly state: KeyState;
+  /** Whether it has left without a value that could not be read. Then the peer knows less. */
+  isPart?: true;
   /** The ids of its messages that are not acknowledged yet. */
   readonly left: Set<number>;
   /** When the copy is given up without an answer. */
@@ -121,7 +123,7 @@ export class WindowedSender {
     const state = this.#replica.state(key);
     const underWay = this.#windows.get(to) ?? new SendWindow<SentCopy>(window);
     const bytes = sizeOf(state.live);
-    const copy = { key, to, state, left: new Set<number>(), until: now + patienceFor(underWay.bytes + bytes, times) };
+    const copy: SentCopy = { key, to, state, left: new Set(), until: now + patienceFor(underWay.bytes + bytes, times) };
     underWay.add(copy, bytes);
     this.#windows.set(to, underWay);
     const nextId = (): number => {
@@ -130,7 +132,7 @@ export class WindowedSender {
       this.#copies.set(id, copy);
       return id;
     };
-    this.#sender.send(key, to, { nextId, reason, strict }, known);
+    this.#sender.send(key, to, { nextId, reason, strict }, known, () => (copy.isPart = true));
   }
 
   /** The peer has answered. Returns the copy if all of it is acknowledged, or some is refused. */
