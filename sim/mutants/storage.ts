@@ -46,7 +46,7 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a refused write is not undone',
     file: 'replica/key-index.ts',
-    find: 'this.#set(key, onDisk);',
+    find: 'this.#set(key, isSame && textOf(entry) === textOf(onDisk) ? entry : onDisk);',
     replace: '',
     seed: 20,
     needs: { faults: ['write-error', 'full-disk'] },

@@ -245,14 +245,20 @@ describe('the time of the room', () => {
     cluster.until(() => owners.every((host) => !keys.some((key) => remembers(host, key))), 'them to forget', 6 * day);
   });
 
-  test('[DEL-2] does not shorten the memory of a deletion if the room is united with an older one', () => {
-    const cluster = new Cluster(2, short());
+  /** A tab has founded a room of its own beside one of five days, and has deleted the cart. */
+  function foundedApart(older: number, setup: Setup = {}) {
+    const cluster = new Cluster(older, short(setup));
     cluster.wait(5 * day);
     const younger = cluster.world.addHost();
-    cluster.cut([younger], cluster.hosts.slice(0, 2), 'wall');
+    cluster.isolate(younger, 'wall');
     cluster.world.start(younger);
     cluster.until(() => younger.joined, 'it to found a room of its own');
     cluster.put(younger, 'cart', undefined, cluster.put(younger, 'cart', 'apple'));
+    return { cluster, younger };
+  }
+
+  test('[DEL-2] does not shorten the memory of a deletion if the room is united with an older one', () => {
+    const { cluster } = foundedApart(2);
     cluster.heal();
     cluster.until(() => cluster.agreed(), 'one ring');
     cluster.wait(day);
@@ -260,13 +266,7 @@ describe('the time of the room', () => {
   });
 
   test('[DEL-2] does not shorten it if the younger tab crashes as soon as it has noted the older time', () => {
-    const cluster = new Cluster(1, short());
-    cluster.wait(5 * day);
-    const younger = cluster.world.addHost();
-    cluster.isolate(younger, 'wall');
-    cluster.world.start(younger);
-    cluster.until(() => younger.joined, 'it to found a room of its own');
-    cluster.put(younger, 'cart', undefined, cluster.put(younger, 'cart', 'apple'));
+    const { cluster, younger } = foundedApart(1);
     cluster.heal();
     cluster.world.network.slow(younger.id, cluster.host(0).id, 100);
     cluster.until(() => younger.disk.uptime > 5 * day, 'it to note the older time');
@@ -274,6 +274,29 @@ describe('the time of the room', () => {
     cluster.restart(younger);
     cluster.wait(day);
     expect(cluster.hosts.map((host) => remembers(host))).toEqual([true, true]);
+  });
+
+  test('[DEL-2] [STO-2] does not shorten it if the disk of the younger tab is full at that moment', () => {
+    const { cluster, younger } = foundedApart(1, { times: { reapMemory: 7 * day } });
+    younger.disk.full = true;
+    cluster.heal();
+    cluster.until(() => remembers(cluster.host(0)), 'the older tab to have the deletion');
+    cluster.crash(younger);
+    cluster.wait(5 * day);
+    expect(remembers(cluster.host(0))).toBe(true);
+  });
+
+  test('[DEL-2] [STO-2] does not shorten it if its database is opened again before it has the new dates', () => {
+    const { cluster, younger } = foundedApart(1);
+    younger.disk.full = true;
+    cluster.heal();
+    cluster.world.network.slow(younger.id, cluster.host(0).id, 100);
+    cluster.until(() => cluster.arrivals('status').some(({ to }) => to === younger.id), 'it to hear the older time');
+    cluster.wait(50);
+    younger.loseDisk('closed');
+    younger.disk.full = false;
+    cluster.wait(day);
+    expect(remembers(younger)).toBe(true);
   });
 
   test('[DEL-2] [HINT-1] does not shorten it for a hint whose owner has heard of the older time first', () => {

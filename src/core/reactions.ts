@@ -102,6 +102,7 @@ export class Reactions {
   writeEnded(write: number, complete: boolean): void {
     const { env, membership, answers, replica, forgetting } = this.#parts;
     if (complete && replica.isRefusing) forgetting.clear();
+    if (complete) forgetting.written(write);
     membership.ended(write, complete);
     answers.ended(write, complete);
     replica.ended(write, complete, env.now);
@@ -183,8 +184,9 @@ export class Reactions {
     const jump = uptime.learnt(ms, env.now, env.dayOf(ms) > env.day ? 0 : env.times.alive);
     if (jump === undefined) return;
     const isLong = env.uptime - before > env.times.day;
-    // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
     forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, Math.floor(jump / 1000));
+    // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
+    forgetting.catchUp();
     this.noteAlive();
   }
 

@@ -16,15 +16,23 @@ export class Forgetting {
   #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
+  /** A jump by which the entries were dated, until the last write of them is on disk. */
+  #unstored: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
   constructor(env: Environment, replica: Replica) {
     this.#env = env;
     this.#replica = replica;
   }
 
-  /** Storage was opened, or takes writes again after it may have refused to forget something. */
+  /** Storage was opened, or takes writes again after it may have refused to forget or to date something. */
   clear(): void {
     this.#oldest = undefined;
+    if (this.#unstored) this.jumped(this.#unstored.from, this.#unstored.by);
+    this.#unstored = undefined;
+  }
+
+  written(write: number): void {
+    if (this.#unstored && write >= this.#unstored.write) this.#unstored = undefined;
   }
 
   /**
@@ -33,7 +41,6 @@ export class Forgetting {
    */
   jumped(from: number, by: number): void {
     this.#jump = { from: Math.min(from, this.#jump.from), by: this.#jump.by + by };
-    this.catchUp();
   }
 
   /** Begins to forget what is due today. Returns whether that is done. */
@@ -63,10 +70,12 @@ export class Forgetting {
   *#forget(oldest: number): SlicedWork {
     const jump = this.#jump;
     if (jump.from < Number.POSITIVE_INFINITY || jump.by * 1000 > this.#env.times.day) {
+      let write: number | undefined;
       for (const [key] of this.#replica.keys()) {
-        this.#replica.date(key, this.#env.second, jump);
+        write = this.#replica.date(key, this.#env.second, jump) ?? write;
         yield;
       }
+      if (write !== undefined) this.#unstored = { ...jump, write };
       if (this.#jump === jump) this.#jump = noJump;
     }
     this.#replica.oldest = oldest;

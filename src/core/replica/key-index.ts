@@ -251,7 +251,9 @@ export class KeyIndex {
       const entry = this.entryOf(key);
       if (entry) undone.push([key, entry]);
       for (const { dot } of entry?.live ?? []) this.#values.refused(key, dot);
-      this.#set(key, onDisk);
+      // Later dates promise nothing, and so may stay in memory: by the earlier ones the key would be forgotten too soon ([DEL-2]).
+      const isSame = entry && onDisk?.live === entry.live && onDisk.hintFor === entry.hintFor;
+      this.#set(key, isSame && textOf(entry) === textOf(onDisk) ? entry : onDisk);
     }
     this.#writes.delete(write);
     return undone;

@@ -143,7 +143,7 @@ export class Replica extends KeyIndex {
   }
 
   /** Corrects the seconds at which writes were seen. Undated ones and those after `from` become `now`; all others move by `by`. */
-  date(key: string, now: number, { from, by } = { from: Number.POSITIVE_INFINITY, by: 0 }): void {
+  date(key: string, now: number, { from, by } = { from: Number.POSITIVE_INFINITY, by: 0 }): number | undefined {
     const before = this.entryOf(key);
     const dated = ([actor, at, spans]: Sighting): Sighting => [
       actor,
@@ -151,8 +151,8 @@ export class Replica extends KeyIndex {
       spans,
     ];
     const seen = before?.seen.map(dated);
-    if (!before || !seen?.some(([, at], place) => at !== before.seen[place]?.[1])) return;
-    this.apply(key, { ...before, seen }, [], false);
+    if (!before || !seen?.some(([, at], place) => at !== before.seen[place]?.[1])) return undefined;
+    return this.apply(key, { ...before, seen }, [], false);
   }
 
   /** The versions of the key whose values are in memory. */
