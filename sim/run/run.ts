@@ -217,13 +217,15 @@ function quiet(world: World): void {
   const forgotten = [undefined, world.marks.get('forgotten')];
   for (let tries = 1; ; tries++) {
     const before = sent();
+    const waits = world.now < until && world.live().some(hasSurplus);
+    const mayDiffer = world.live().some((host) => withSurplus(host, world.plan.node.limits.writersMax).length > 0);
     world.pass(2 * syncInterval);
     const states = sent() - before;
     if (states === 0) return;
     forgotten.push(world.marks.get('forgotten'));
     if (tries <= days + 1 && forgotten.at(-1) !== forgotten.at(-3)) continue;
-    if (world.now < until && world.live().some(hasSurplus)) continue;
-    if (world.live().some((host) => withSurplus(host, world.plan.node.limits.writersMax).length > 0)) return;
+    if (waits) continue;
+    if (mayDiffer) return;
     return world.report('L4', `${states} states were sent between equal replicas`);
   }
 }
@@ -274,6 +276,12 @@ function cure(world: World, reasons: () => readonly Unsettled[]): void {
   rest(world, reasons);
 }
 
+/** A checkpoint from the other side of a cut may have dropped the leave of a node that is gone. Then that node is out, and missed. */
+function awaitsLeaver(world: World, { core }: Host): boolean {
+  const out = core?.view().members.filter(({ status }) => status === 'out') ?? [];
+  return world.marks.has('checkpoint') && out.some(({ id }) => world.host(id)?.state === 'gone');
+}
+
 /** At the end, reads each key with R = N through two nodes, as an application would. */
 function lastReads(world: World, workloads: readonly Workload[], lost: LostChecker): void {
   for (const key of [...world.log.keys()]) {
@@ -294,7 +302,7 @@ function lastReads(world: World, workloads: readonly Workload[], lost: LostCheck
         const isGone = isSingle ? isMissed || isLost || world.marks.has('write failed') : isMissed && isLost;
         // A member that a liar has invented may have anything.
         const isMadeUp = world.plan.liars !== undefined && isMissed;
-        if (quorum === 'under' && !isGone && !isMadeUp)
+        if (quorum === 'under' && !isGone && !isMadeUp && !awaitsLeaver(world, host))
           world.report('L2', `${where} of ${key} is under quorum, with nothing amiss`);
         lost.judge(key, siblings, where);
         for (const workload of workloads) if (workload.keys.includes(key)) workload.check?.(key, siblings, where);

@@ -4,6 +4,7 @@
  *
  * Events that all members have may be folded into a checkpoint, which then is the first event. An event that turns up later with
  * an earlier stamp is dropped: its node finds that it is no member, and says it again. Of two checkpoints, the later one counts.
+ * A leaver that is gone by then cannot say it again: it is out until it is removed.
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { type RingTimes, ringTimeNames } from '../config.ts';
