@@ -73,6 +73,22 @@ async function show(page: Page, scene: string): Promise<void> {
   await page.clock.runFor(5000);
 }
 
+/** Some parts follow a new width a frame later. The clock of the tests stands in for `requestAnimationFrame`, but not for an observer. */
+async function settledHeight(): Promise<number> {
+  const root = document.documentElement;
+  const heights: number[] = [];
+  while (heights.length < 3 || new Set(heights.slice(-3)).size > 1) {
+    if (heights.length > 100) throw new Error(`the height of the page does not settle: ${heights.slice(-3)}`);
+    const frame = await new Promise<ResizeObserver>((resolve) =>
+      new ResizeObserver((_, it) => resolve(it)).observe(root),
+    );
+    frame.disconnect();
+    await new Promise((resolve) => setTimeout(resolve));
+    heights.push(root.scrollHeight);
+  }
+  return root.scrollHeight;
+}
+
 /**
  * The phone is as high as the page, and a whole number of pixels. Otherwise, parts that stick to the edge of the window
  * would be drawn by themselves, and their own edges would differ from run to run.
@@ -83,7 +99,7 @@ async function setLook(page: Page, look: keyof typeof looks): Promise<void> {
   await page.locator('tb-shop .bar').evaluateAll((bars: HTMLElement[]) => {
     for (const bar of bars) bar.style.position = 'static';
   });
-  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  const height = await page.evaluate(settledHeight);
   await page.setViewportSize({ width: looks.phone.width, height: Math.ceil(height / 4) * 4 });
 }
 
