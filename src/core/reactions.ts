@@ -102,7 +102,6 @@ export class Reactions {
   writeEnded(write: number, complete: boolean): void {
     const { env, membership, answers, replica, forgetting } = this.#parts;
     if (complete && replica.isRefusing) forgetting.clear();
-    if (complete) forgetting.written(write);
     membership.ended(write, complete);
     answers.ended(write, complete);
     replica.ended(write, complete, env.now);

@@ -16,8 +16,8 @@ export class Forgetting {
   #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
-  /** A jump by which the entries were dated, until the last write of them is on disk. */
-  #unstored: { readonly from: number; readonly by: number; readonly write: number } | undefined;
+  /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
+  #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
   constructor(env: Environment, replica: Replica) {
     this.#env = env;
@@ -27,12 +27,8 @@ export class Forgetting {
   /** Storage was opened, or takes writes again after it may have refused to forget or to date something. */
   clear(): void {
     this.#oldest = undefined;
-    if (this.#unstored) this.jumped(this.#unstored.from, this.#unstored.by);
-    this.#unstored = undefined;
-  }
-
-  written(write: number): void {
-    if (this.#unstored && write >= this.#unstored.write) this.#unstored = undefined;
+    if (this.#dated && this.#dated.write > this.#replica.lastWritten) this.jumped(this.#dated.from, this.#dated.by);
+    this.#dated = undefined;
   }
 
   /**
@@ -75,7 +71,7 @@ export class Forgetting {
         write = this.#replica.date(key, this.#env.second, jump) ?? write;
         yield;
       }
-      if (write !== undefined) this.#unstored = { ...jump, write };
+      if (write !== undefined) this.#dated = { ...jump, write };
       if (this.#jump === jump) this.#jump = noJump;
     }
     this.#replica.oldest = oldest;

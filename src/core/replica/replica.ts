@@ -26,6 +26,8 @@ export class Replica extends KeyIndex {
   readonly losses = new Losses();
   /** Whether the disk has refused the last write. */
   isRefusing = false;
+  /** The last write that the disk has taken. */
+  lastWritten = 0;
   /** By key, writes that the disk has refused lately ([STO-2]), the oldest first: other nodes may have it. */
   readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
   /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
@@ -183,6 +185,7 @@ export class Replica extends KeyIndex {
   /** A write is on disk, or the disk has refused it. */
   ended(write: number, complete: boolean, now: number): void {
     this.isRefusing = !complete;
+    if (complete) this.lastWritten = write;
     if (complete) this.written(write);
     else for (const [key, believed] of this.failed(write)) this.#refused(key, believed, now);
   }
