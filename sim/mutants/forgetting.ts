@@ -56,7 +56,7 @@ export const forgetting: readonly Mutant[] = [
     file: 'uptime.ts',
     find: 'this.#bornAt += ms;',
     replace: '',
-    test: 'sim/scenarios/forgetting.test.ts',
+    test: 'sim/scenarios/room-time.test.ts',
   },
   {
     name: 'no time passes for an absent node',

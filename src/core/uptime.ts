@@ -3,7 +3,7 @@
  * while any node runs. If a node finds that others are ahead, it goes on from their time, as a Lamport clock does. So the
  * memory of an absent node grows old as well, but not while all nodes are away ([DEL-2]). The invariant: wall time orders
  * nothing. It only tells whether the node was away for long.
- * Scenarios: sim/scenarios/forgetting.test.ts.
+ * Scenarios: sim/scenarios/room-time.test.ts.
  */
 import { limits } from './limits.ts';
 import type { Alive } from './storage.ts';

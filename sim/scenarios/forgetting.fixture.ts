@@ -1,0 +1,23 @@
+/** Rooms with short days, and keys that are deleted in them. */
+import type { Host } from '../world/host.ts';
+import { type Cluster, must, type Setup } from './cluster.ts';
+
+export const day = 10_000;
+const times = { day, reapMemory: 2 * day, alive: 1000, outAfter: 0 };
+export const short = (setup: Setup = {}): Setup => ({ ...setup, times: { ...times, ...setup.times } });
+
+export const keysOf = (count: number): string[] => Array.from({ length: count }, (_, i) => `key${i}`);
+export const remembers = (host: Host, key = 'cart'): boolean => host.disk.entry(key) !== undefined;
+export const ownersRemember = (cluster: Cluster, key = 'cart'): boolean[] =>
+  cluster.owners(key).map((host) => remembers(host, key));
+
+/** Deletes the key at all its owners, by a client that has read it. */
+export const erase = (cluster: Cluster, host: Host, key = 'cart') =>
+  cluster.put(host, key, undefined, { ...cluster.get(host, key), w: 3 });
+
+/** Writes the key to all its owners, and deletes it. */
+export function deleted(cluster: Cluster, key = 'cart'): void {
+  const host = must(cluster.owners(key)[0], 'an owner');
+  cluster.put(host, key, 'apple', { w: 3 });
+  erase(cluster, host, key);
+}
