@@ -4,7 +4,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect } from '@playwright/test';
-import { skip } from '../e2e/fixtures.ts';
+import { skip } from '../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../scripts/newer-node.mjs';
 import { type TabRing, test as withRing } from '../src/testing/playwright.ts';
 import { emptyFolder, environment, run } from './empty.ts';

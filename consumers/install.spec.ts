@@ -2,7 +2,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
-import { skip } from '../e2e/fixtures.ts';
+import { skip } from '../e2e/support/fixtures.ts';
 import { emptyFolder, run } from './empty.ts';
 import { project, root, tarball } from './pack.ts';
 

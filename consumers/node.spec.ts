@@ -10,7 +10,7 @@ import { checkPackage, createPackageFromTarballData, type Problem } from '@areth
 import { expect, test } from '@playwright/test';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
-import { launchOptions } from '../e2e/launch.ts';
+import { launchOptions } from '../e2e/support/launch.ts';
 import { project, root, tarball } from './pack.ts';
 import { serveByVite } from './serve.ts';
 

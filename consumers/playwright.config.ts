@@ -3,7 +3,7 @@
  * the tag `@thorough` run with THOROUGH=1.
  */
 import { defineConfig } from '@playwright/test';
-import { launchOptions } from '../e2e/launch.ts';
+import { launchOptions } from '../e2e/support/launch.ts';
 
 export default defineConfig({
   testDir: '.',

@@ -3,11 +3,11 @@
  * while the network is gone for so long that the browser gives the links up.
  */
 import { type CDPSession, expect, type Page } from '@playwright/test';
-import { audit, editCarts, readCarts, reconcilerScript } from './carts.ts';
-import { type Cluster, nth } from './cluster.ts';
-import { figure, test } from './fixtures.ts';
-import { keepLinks } from './page-scripts.ts';
-import type { Tab } from './tab.ts';
+import { audit, editCarts, readCarts, reconcilerScript } from './support/carts.ts';
+import { type Cluster, nth } from './support/cluster.ts';
+import { figure, test } from './support/fixtures.ts';
+import { keepLinks } from './support/page-scripts.ts';
+import type { Tab } from './support/tab.ts';
 
 const carts = Array.from({ length: 10 }, (_, at) => `basket/${at}`);
 const editsOfASide = 100;

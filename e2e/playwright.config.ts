@@ -3,14 +3,14 @@
  * Tests with the tag `@thorough` take long, and a shorter test has the same subject: they run with THOROUGH=1.
  */
 import { defineConfig } from '@playwright/test';
-import { launchOptions } from './launch.ts';
+import { launchOptions } from './support/launch.ts';
 
 export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
-  snapshotPathTemplate: '{testDir}/scenes/{arg}{ext}',
+  snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
   outputDir: '../test-results/e2e',
-  globalSetup: './build-page.ts',
+  globalSetup: './support/build-page.ts',
   ...(process.env.THOROUGH !== '1' && { grepInvert: /@thorough/ }),
   workers: 2,
   retries: 0,

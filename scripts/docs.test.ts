@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtIns, byName, declarationsIn, filesIn, read, root } from './declarations.ts';
 
-const folders = ['src', 'sim', 'web', 'signaling-server', 'cli', 'e2e', 'consumers', 'scripts'];
+const folders = ['src', 'sim', 'web', 'signaling-server', 'cli', 'e2e', 'bench', 'consumers', 'scripts'];
 const pages = ['README.md', 'CONTRIBUTING.md', ...filesIn('docs', /\.md$/), ...filesIn('sim', /\.md$/)];
 const code = folders.flatMap((folder) => filesIn(folder, /\.(ts|mjs)$/));
 

@@ -73,7 +73,7 @@ export function provideNewerNode() {
 }
 
 /**
- * Packages with the programs that e2e/faults/namespaces.ts, disk-image.ts, e2e/webkit/, e2e/turn.ts and e2e/proxies.ts
+ * Packages with the programs that namespaces.ts, disk-image.ts, webkit.ts, turn.ts and proxies.ts in e2e/support
  * call.
  */
 const tools = {

@@ -1,6 +1,6 @@
 /** The proxies of docs/OPERATION.md, with real programs in front of two signaling servers. */
 import { afterEach, expect, test } from 'vitest';
-import { ask, lackOf, type ProxyName, startProxy } from '../e2e/proxies.ts';
+import { ask, lackOf, type ProxyName, startProxy } from '../e2e/support/proxies.ts';
 import { type RunningServer, startServer } from '../signaling-server/server.ts';
 import { TestClient } from '../signaling-server/test-client.ts';
 

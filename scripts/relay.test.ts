@@ -1,6 +1,6 @@
 /** Nodes outside of a browser, with the relay that the signaling server names. */
 import { expect, test } from 'vitest';
-import { Turn } from '../e2e/turn.ts';
+import { Turn } from '../e2e/support/turn.ts';
 import { startServer } from '../signaling-server/server.ts';
 import { json } from '../src/index.ts';
 import { openNode } from '../src/node/open-node.ts';

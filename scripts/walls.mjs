@@ -328,6 +328,7 @@ export const walls = {
     tests: ['scripts/build-cli.mjs', 'vite'],
   },
   'e2e/**': { is: 'tests in real tabs', imports: 'anything' },
+  'bench/**': { is: 'benchmarks in real tabs', imports: 'anything' },
   'consumers/**': { is: 'tests of the packed package', imports: 'anything' },
   'docs/.vitepress/**': { is: 'the docs site', imports: 'anything' },
   'scripts/**': { is: 'set-up, and the checks of this repository', imports: 'anything' },

@@ -187,7 +187,7 @@ describe('the table of walls', () => {
   it('has a row for every folder, and no other', () => {
     const inTree = (file: string): boolean =>
       Object.keys(walls).some((name) => name.endsWith('/**') && file.startsWith(name.slice(0, -2)));
-    const folders = ['src', 'sim', 'web', 'signaling-server', 'cli', 'e2e', 'scripts'].flatMap((name) =>
+    const folders = ['src', 'sim', 'web', 'signaling-server', 'cli', 'e2e', 'bench', 'scripts'].flatMap((name) =>
       readdirSync(join(root, name), { recursive: true, encoding: 'utf8' })
         .filter((file) => /\.(ts|mjs)$/.test(file))
         .map((file) => posix.join(name, file)),

@@ -1,9 +1,9 @@
 /** Clocks that are wrong, or jump, while carts are edited everywhere. No order depends on them ([VER-2]). */
 import { expect } from '@playwright/test';
-import { nth } from '../cluster.ts';
-import { test } from './fixtures.ts';
-import { seen, sees } from './links.ts';
-import { survive } from './survive.ts';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/faults/fixtures.ts';
+import { seen, sees } from '../support/faults/links.ts';
+import { survive } from '../support/faults/survive.ts';
 
 const minutes = 60_000;
 const years = 365 * 24 * 60 * minutes;

@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import { cp, rm } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
-import { type Cluster, nth } from '../cluster.ts';
-import type { Tab } from '../tab.ts';
-import { breakableDisks } from './disks.ts';
-import { test } from './fixtures.ts';
-import { survive } from './survive.ts';
+import { type Cluster, nth } from '../support/cluster.ts';
+import { breakableDisks } from '../support/faults/disks.ts';
+import { test } from '../support/faults/fixtures.ts';
+import { survive } from '../support/faults/survive.ts';
+import type { Tab } from '../support/tab.ts';
 
 /** A tab whose disk takes nothing may refuse an edit in place of a receipt. */
 const refusal = /StorageError/;

@@ -1,9 +1,19 @@
 /** Links that carry nothing, or in one direction only, or late, or twice, while tabs edit carts everywhere. */
 import { expect } from '@playwright/test';
-import { nth } from '../cluster.ts';
-import { test } from '../fixtures.ts';
-import { between, everyLink, faultBetween, faultTowards, seen, sees, silent, takenForDead, touched } from './links.ts';
-import { survive } from './survive.ts';
+import { nth } from '../support/cluster.ts';
+import {
+  between,
+  everyLink,
+  faultBetween,
+  faultTowards,
+  seen,
+  sees,
+  silent,
+  takenForDead,
+  touched,
+} from '../support/faults/links.ts';
+import { survive } from '../support/faults/survive.ts';
+import { test } from '../support/fixtures.ts';
 
 test('[MEM-5] [AE-1] halves: neither side hears of the other', { tag: '@thorough' }, ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {

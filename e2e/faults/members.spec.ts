@@ -1,9 +1,9 @@
 /** Tabs come, go, and are removed or duplicated, in a ring that has other troubles as well. */
 import { expect } from '@playwright/test';
-import { nth } from '../cluster.ts';
-import { test } from './fixtures.ts';
-import { between, everyLink, faultBetween, seen, silent } from './links.ts';
-import { survive } from './survive.ts';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/faults/fixtures.ts';
+import { between, everyLink, faultBetween, seen, silent } from '../support/faults/links.ts';
+import { survive } from '../support/faults/survive.ts';
 
 test('[ID-1] [VER-1] a tab is duplicated with its session, and both edit', { tag: '@thorough' }, ({ cluster }) =>
   survive(cluster, { tabs: 3 }, async ({ tabs, carts }) => {

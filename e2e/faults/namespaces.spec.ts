@@ -3,12 +3,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { Cluster, nth } from '../cluster.ts';
-import { test as base, pageFolder, skip } from '../fixtures.ts';
-import { Device } from './device.ts';
-import { seen, sees, takenForDead } from './links.ts';
-import { Namespaces } from './namespaces.ts';
-import { type Story, survive } from './survive.ts';
+import { Cluster, nth } from '../support/cluster.ts';
+import { Device } from '../support/faults/device.ts';
+import { seen, sees, takenForDead } from '../support/faults/links.ts';
+import { Namespaces } from '../support/faults/namespaces.ts';
+import { type Story, survive } from '../support/faults/survive.ts';
+import { test as base, pageFolder, skip } from '../support/fixtures.ts';
 
 const count = 4;
 

@@ -1,10 +1,10 @@
 /** Networks that mix, delay or drop packets, while carts are edited everywhere. */
 import { expect } from '@playwright/test';
-import { nth } from '../cluster.ts';
-import { test } from './fixtures.ts';
-import { seen } from './links.ts';
-import { Networks } from './network.ts';
-import { survive } from './survive.ts';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/faults/fixtures.ts';
+import { seen } from '../support/faults/links.ts';
+import { Networks } from '../support/faults/network.ts';
+import { survive } from '../support/faults/survive.ts';
 
 test('[NET-1] packets come late and out of order', { tag: '@thorough' }, ({ cluster }) => {
   const networks = new Networks();

@@ -9,12 +9,12 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { type Cluster, nth } from '../cluster.ts';
-import { figure, skip } from '../fixtures.ts';
-import type { Tab } from '../tab.ts';
-import type { Device } from './device.ts';
-import { DiskImage } from './disk-image.ts';
-import { test } from './fixtures.ts';
+import { type Cluster, nth } from '../support/cluster.ts';
+import type { Device } from '../support/faults/device.ts';
+import { DiskImage } from '../support/faults/disk-image.ts';
+import { test } from '../support/faults/fixtures.ts';
+import { figure, skip } from '../support/fixtures.ts';
+import type { Tab } from '../support/tab.ts';
 
 const replicas = 3;
 const cuts = Number(process.env.CUTS ?? 1);

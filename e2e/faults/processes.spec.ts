@@ -1,12 +1,12 @@
 /** Tabs and browsers that stop, stall, die and come back, while tabs edit carts everywhere. */
 import { expect } from '@playwright/test';
-import { nth } from '../cluster.ts';
-import { Tab } from '../tab.ts';
-import { test } from './fixtures.ts';
-import { hideable } from './lifecycle.ts';
-import { seen, sees } from './links.ts';
-import { rendererOf, stopProcess } from './processes.ts';
-import { survive } from './survive.ts';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/faults/fixtures.ts';
+import { hideable } from '../support/faults/lifecycle.ts';
+import { seen, sees } from '../support/faults/links.ts';
+import { rendererOf, stopProcess } from '../support/faults/processes.ts';
+import { survive } from '../support/faults/survive.ts';
+import { Tab } from '../support/tab.ts';
 
 for (const [seconds, what] of [
   [3, 'the others go on without it'],

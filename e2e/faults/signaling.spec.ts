@@ -1,10 +1,10 @@
 /** An introducer that is gone, says nothing, or lies, while tabs edit carts everywhere, and links break. */
 import { expect } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
-import { nth } from '../cluster.ts';
-import { pageFolder, test } from '../fixtures.ts';
-import { Introducer } from './introducer.ts';
-import { type Ring, survive } from './survive.ts';
+import { nth } from '../support/cluster.ts';
+import { Introducer } from '../support/faults/introducer.ts';
+import { type Ring, survive } from '../support/faults/survive.ts';
+import { pageFolder, test } from '../support/fixtures.ts';
 
 /** Ends each connection of a tab. The other tabs give it a new link. */
 async function breakAndMend(ring: Ring): Promise<void> {

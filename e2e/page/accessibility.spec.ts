@@ -1,0 +1,86 @@
+/** The page's scenes for people who use no mouse, have the page read out, choose its colours, or want no motion. */
+import { expect, type Page } from '@playwright/test';
+import { fixtures } from '../../web/fixtures/fixtures.ts';
+import { problemsOf } from '../support/accessibility.ts';
+import { test } from '../support/fixtures.ts';
+
+async function show(page: Page, address: string, scene: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`${address}/#/states/${scene}`);
+  await expect(page.locator(`tb-gallery[data-shown="${scene}"]`)).toBeAttached();
+}
+
+/** Presses Tab until the end of the page. Returns the controls that Tab should reach, and did not. */
+async function missedByTab(page: Page): Promise<string[]> {
+  const walk = await page.evaluateHandle(() => {
+    const below = (root: ParentNode): HTMLElement[] =>
+      [...root.querySelectorAll<HTMLElement>('*')].flatMap((one) => [
+        one,
+        ...(one.shadowRoot ? below(one.shadowRoot) : []),
+      ]);
+    const left = new Set(
+      below(document).filter(
+        (one) =>
+          one.matches('a[href], button, input, select, summary, [tabindex]') &&
+          one.tabIndex >= 0 &&
+          !one.matches(':disabled') &&
+          one.checkVisibility({ visibilityProperty: true }),
+      ),
+    );
+    let first: Element | undefined;
+    /** Whether Tab goes on: the focus is on the page, and not back where it began. */
+    const goOn = (): boolean => {
+      let element = document.activeElement;
+      while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
+      if (element === null || element === document.body || element === first) return false;
+      first ??= element;
+      if (element instanceof HTMLElement) left.delete(element);
+      return true;
+    };
+    return { goOn, left };
+  });
+  // A scene may have moved the focus.
+  await page.locator('button.skip').focus();
+  while (await walk.evaluate(({ goOn }) => goOn())) await page.keyboard.press('Tab');
+  return walk.evaluate(({ left }) => [...left].map((one) => `${one.localName} ${one.ariaLabel ?? one.textContent}`));
+}
+
+/** A shop and a ring. The other scenes add little. */
+const shown = new Set(['merged', 'ring-states']);
+
+for (const scene of Object.keys(fixtures)) {
+  test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, {
+    tag: shown.has(scene) ? [] : '@thorough',
+  }, async ({ page, server }) => {
+    await show(page, server.url, scene);
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme });
+      await page.setViewportSize(colorScheme === 'light' ? { width: 1280, height: 800 } : { width: 390, height: 844 });
+      expect(await problemsOf(page)).toEqual([]);
+    }
+    expect(await missedByTab(page)).toEqual([]);
+  });
+}
+
+test('with reduced motion a change waits at its first step; in forced colours its messages stand out', async ({
+  page,
+  server,
+}) => {
+  await page.emulateMedia({ forcedColors: 'active' });
+  await show(page, server.url, 'ring-write');
+  const steps = page.getByTestId('life').getByRole('listitem');
+  await expect(steps).toHaveCount(6);
+  await expect(steps.first()).toHaveAttribute('aria-current', 'step');
+  await page.getByRole('group', { name: 'Change' }).getByRole('button', { name: 'Next' }).click();
+  await expect(steps.nth(1)).toHaveAttribute('aria-current', 'step');
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  const colors = await page
+    .locator('tb-picture canvas i')
+    .evaluateAll((inks) => inks.map((ink) => [ink.className, getComputedStyle(ink).color]));
+  const { paper, ...inks } = Object.fromEntries(colors);
+  expect(Object.keys(inks)).toHaveLength(4);
+  for (const [ink, color] of Object.entries(inks)) expect(color, ink).not.toBe(paper);
+  // If the legend explains something by a mark alone, the mark must still be visible.
+  const mark = page.locator('tb-ring .legend i').first();
+  await expect(mark).not.toHaveCSS('background-color', paper);
+});

@@ -1,0 +1,58 @@
+/** The page in German: chosen in its header or wished for by the browser, with the store left as it is. */
+import { expect } from '@playwright/test';
+import { problemsOf } from '../support/accessibility.ts';
+import { test } from '../support/fixtures.ts';
+
+test('German applies at once, everywhere and for the next visit, and the store stays open', async ({
+  page,
+  server,
+}) => {
+  await page.goto(server.url);
+  await page.getByRole('button', { name: 'Add Sourdough' }).click();
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
+  const opened = await page.evaluateHandle(() => globalThis.tabring);
+
+  await page.getByRole('button', { name: 'Deutsch' }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  await expect(page.getByRole('button', { name: 'English' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Dein Warenkorb' })).toBeVisible();
+  await expect(page.getByTestId('line-loaf')).toContainText('Brot');
+  await expect(page.getByTestId('receipt')).toContainText('Gespeichert auf 1 Tab');
+  await expect(page.getByTestId('total')).toHaveText(/^4,80\s€$/);
+  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await expect(page.getByTestId('walk')).toContainText('im Uhrzeigersinn');
+  await page.getByRole('link', { name: 'Lektionen' }).click();
+  await page.getByRole('link', { name: 'Was, wenn ein Besitzer fehlt?' }).click();
+  await expect(page.getByTestId('sentence')).toContainText('Ameise, Biene und Coyote besitzen den Warenkorb');
+  expect(await problemsOf(page)).toEqual([]);
+  expect(await opened.evaluate((store) => store === globalThis.tabring)).toBe(true);
+
+  await page.reload();
+  await expect(page.getByTestId('sentence')).toContainText('Ameise');
+  await expect(page).toHaveTitle('Lektionen · Tabring');
+  await page.getByRole('button', { name: 'English' }).click();
+  await expect(page.getByTestId('sentence')).toContainText('Ant, Bee and Cat own the cart');
+});
+
+test('a browser that prefers German shows German, and the mirrored gallery runs from right to left', async ({
+  browser,
+  server,
+}) => {
+  const context = await browser.newContext({ locale: 'de-AT' });
+  const page = await context.newPage();
+  await page.goto(`${server.url}/#/states/three-tabs`);
+  await expect(page.getByRole('heading', { name: 'Dein Warenkorb' })).toBeVisible();
+  await page.goto(`${server.url}/#/states/three-tabs?mirrored`);
+  await expect(page.locator('html')).toHaveAttribute('dir', 'rtl');
+  await expect(page.getByRole('heading', { name: 'Yóóür çárt' })).toBeVisible();
+  for (const scene of ['three-tabs', 'ring-states', 'settings-preview']) {
+    await page.goto(`${server.url}/#/states/${scene}?mirrored`);
+    await expect(page.locator(`tb-gallery[data-shown="${scene}"]`)).toBeAttached();
+    for (const width of [1280, 360]) {
+      await page.setViewportSize({ width, height: 740 });
+      const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+      await expect.poll(excess, `pixels that ${scene} is too wide at ${width} px`).toBeLessThanOrEqual(0);
+    }
+  }
+  await context.close();
+});

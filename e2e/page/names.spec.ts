@@ -1,0 +1,34 @@
+/** The names that people give to their tabs. */
+import { expect } from '@playwright/test';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/fixtures.ts';
+
+test('what a person adds appears with the name and a short highlight; the name is text, and goes with the tab', async ({
+  cluster,
+}) => {
+  const tabs = await cluster.open(2);
+  await cluster.agreed();
+  const [named, { page }] = [nth(tabs, 0), nth(tabs, 1)];
+  const field = named.page.getByRole('textbox', { name: 'Your name' });
+  await field.pressSequentially('<b>Ada</b> and a long tail');
+  await field.press('Enter');
+  const name = '<b>Ada</b> and a';
+  await named.page.getByRole('button', { name: 'Add Honey' }).click();
+  const line = page.getByTestId('line-honey');
+  const highlights = () => line.evaluate((line) => line.getAnimations().length);
+  await expect.poll(highlights, { intervals: [50] }).toBe(1);
+  await expect(line).toContainText(`added by ${name}`);
+  await expect(page.getByRole('status').filter({ hasText: 'In another tab: 1 Honey' })).toBeAttached();
+  await expect.poll(highlights).toBe(0);
+  expect(JSON.stringify(await named.get('cart/main'))).not.toContain('Ada');
+
+  await named.page.reload();
+  await expect(field).toHaveValue(name);
+  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await expect(page.locator('tb-picture')).toContainText(name);
+  // The next tab of that browser is the same node, and another person.
+  const context = named.page.context();
+  await cluster.closeTab(named);
+  expect((await cluster.openIn(context)).id).toBe(named.id);
+  await expect(page.locator('tb-picture')).not.toContainText('Ada');
+});

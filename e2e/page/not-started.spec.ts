@@ -1,0 +1,54 @@
+/** The page if its script does not run. */
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { expect } from '@playwright/test';
+import { pageFolder, test } from '../support/fixtures.ts';
+
+const source = fileURLToPath(new URL('../..', import.meta.url));
+
+for (const [what, folder] of [
+  ['the built page', pageFolder],
+  ['its source', () => source],
+] as const) {
+  test(`${what}, opened from the disk, says at once what to do, in both languages`, async ({ page }) => {
+    await page.goto(pathToFileURL(join(folder(), 'index.html')).href);
+    await expect(page.getByText('run npm start in Tabring’s folder instead')).toBeVisible({ timeout: 1000 });
+    await expect(page.getByText('im Ordner von Tabring npm start auf')).toBeVisible({ timeout: 1000 });
+    await expect(page.getByText('This browser is too old')).toBeHidden();
+  });
+}
+
+test('if only the script is missing, the page says so after a while', async ({ page, server }) => {
+  await page.route('**/*.js', (route) => route.abort());
+  await page.goto(server.url);
+  const message = page.getByText('Tabring has not started');
+  await expect(message).toBeHidden();
+  await page.evaluate(() => {
+    for (const animation of document.getAnimations()) animation.finish();
+  });
+  await expect(message).toBeVisible();
+});
+
+test('a page that starts never shows this message', async ({ page, server }) => {
+  await page.addInitScript(() => {
+    const look = () => {
+      const message = document.querySelector('.not-started');
+      if (message?.checkVisibility({ visibilityProperty: true })) Object.assign(globalThis, { flashed: true });
+      requestAnimationFrame(look);
+    };
+    look();
+  });
+  await page.goto(server.url);
+  await expect(page.getByTestId('health')).toBeVisible();
+  expect(await page.evaluate(() => 'flashed' in globalThis)).toBe(false);
+  await expect(page.locator('.not-started')).toHaveCount(0);
+});
+
+test('without JavaScript, the page asks for it at once', async ({ browser, server }) => {
+  const context = await browser.newContext({ javaScriptEnabled: false });
+  const page = await context.newPage();
+  await page.goto(server.url);
+  await expect(page.getByText('It needs JavaScript')).toBeVisible({ timeout: 2000 });
+  await expect(page.getByText('Es braucht JavaScript')).toBeVisible({ timeout: 2000 });
+  await context.close();
+});

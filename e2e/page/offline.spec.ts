@@ -1,0 +1,100 @@
+/** The page without its server, and a newer build of it ([HOST-2]). */
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { startServer } from '../../signaling-server/server.ts';
+import { figure, pageFolder, test } from '../support/fixtures.ts';
+
+const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
+const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
+const idOf = (page: Page) => page.evaluate(() => globalThis.tabring.view().self.id);
+
+test('[HOST-2] a page that is reloaded without its server is the same node with its cart, and works on', async ({
+  browser,
+  page,
+  server,
+}) => {
+  await page.goto(server.url);
+  await add(page, 'Sourdough');
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
+  const node = await idOf(page);
+  const invitation = await page.locator('tb-invite').evaluate((invite) => String(Reflect.get(invite, 'link')));
+  expect(await isKept(page)).toBe(true);
+  await server.close();
+
+  const from = performance.now();
+  await page.reload();
+  await expect(page.getByTestId('line-loaf')).toBeVisible();
+  await add(page, 'Sourdough');
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
+  figure(
+    `without its server the page was loaded, and had saved a change, after ${Math.round(performance.now() - from)} ms`,
+  );
+  expect(await idOf(page)).toBe(node);
+  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await expect(page.getByTestId('walk')).toContainText('owner');
+  await page.getByRole('link', { name: 'Lessons' }).click();
+  await page.getByRole('link', { name: 'Which tabs hold a key?' }).click();
+  await expect(page.getByTestId('sentence')).toContainText('Five open tabs');
+  await page.getByRole('button', { name: 'Deutsch' }).click();
+  await expect(page.getByTestId('sentence')).toContainText('Fünf');
+
+  const again = await startServer({ dist: pageFolder(), port: server.port });
+  const other = await browser.newPage();
+  try {
+    await other.goto(invitation);
+    await expect(other.getByTestId('health')).toContainText('2 tabs connected', { timeout: 40_000 });
+    await expect(other.getByTestId('line-loaf').getByRole('spinbutton')).toHaveValue('2');
+  } finally {
+    await other.close();
+    await again.close();
+  }
+});
+
+/** Another build: the same page with another title. */
+async function newerBuild(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'tabring-newer-'));
+  await cp(pageFolder(), folder, { recursive: true });
+  const change = async (name: string, from: string | RegExp, to: string) => {
+    const path = join(folder, name);
+    const text = await readFile(path, 'utf8');
+    expect(text).toMatch(from);
+    await writeFile(path, text.replace(from, to));
+  };
+  await change('index.html', '<head>', '<head><meta name="build" content="newer">');
+  await change('service-worker.js', /(?<="index\.html","revision":")\w+/, 'newer');
+  return folder;
+}
+
+test('[HOST-5] a newer build waits until the user asks for it, and the other tabs keep theirs', async ({
+  context,
+  server,
+}) => {
+  const mark = (page: Page) => page.locator('meta[name=build]');
+  const [page, other] = [await context.newPage(), await context.newPage()];
+  await page.goto(server.url);
+  await expect(page.getByTestId('health')).toHaveText('Only you');
+  expect(await isKept(page)).toBe(true);
+  await other.goto(page.url());
+  await expect(other.getByTestId('health')).toContainText('2 tabs');
+  await server.close();
+  const folder = await newerBuild();
+  const newer = await startServer({ dist: folder, port: server.port });
+  try {
+    await page.reload();
+    const notice = page.getByTestId('newer-page');
+    await expect(notice).toContainText('A newer version');
+    await expect(mark(page)).toHaveCount(0);
+    await notice.getByRole('button', { name: 'Reload' }).click();
+    await expect(mark(page)).toHaveCount(1);
+    await expect(notice).toBeHidden();
+    await expect(other.getByTestId('newer-page')).toBeVisible();
+    await expect(mark(other)).toHaveCount(0);
+    await add(other, 'Sourdough');
+    await expect(page.getByTestId('line-loaf')).toBeVisible();
+  } finally {
+    await newer.close();
+    await rm(folder, { recursive: true });
+  }
+});

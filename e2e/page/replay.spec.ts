@@ -1,0 +1,50 @@
+/** A link that replays a split and its merge. */
+import { expect } from '@playwright/test';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/fixtures.ts';
+
+test('a link replays a split and its merge in another browser, by a slider; a cut or damaged link says which it is', async ({
+  cluster,
+  page: reader,
+}) => {
+  const tabs = await cluster.open(2);
+  await cluster.agreed();
+  const [{ page }, other] = [nth(tabs, 0), nth(tabs, 1)];
+  await page.getByRole('button', { name: 'Add Honey' }).click();
+  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await page.getByRole('button', { name: 'Split in two halves' }).click();
+  await page.getByRole('link', { name: 'Shop', exact: true }).click();
+  for (const { page } of tabs) await expect(page.getByTestId('cut-banner')).toContainText('cut off from');
+  await page.getByRole('button', { name: 'Add Lemons' }).click();
+  await other.page.getByRole('button', { name: 'Add Eggs' }).click();
+  for (const { page } of tabs) await expect(page.getByTestId('receipt')).toContainText('Saved here only');
+  await page.getByRole('button', { name: 'Reconnect' }).click();
+  await expect(page.getByTestId('line-eggs')).toBeVisible();
+  await expect(page.getByTestId('replay-offer')).toBeInViewport();
+  await page.getByRole('link', { name: 'Replay the split' }).click();
+  await expect(page.getByRole('slider')).toHaveAttribute('max', '4');
+  const link = page.url();
+
+  await reader.goto(link);
+  const steps = [
+    ['share one cart', ['Honey'], ['Honey']],
+    ['The network is cut', ['Honey'], ['Honey']],
+    ['The cart changes', ['Honey', 'Lemons'], []],
+    ['The network is back', ['Honey', 'Lemons'], ['Eggs', 'Honey']],
+    ['the changes of both', ['Eggs', 'Honey', 'Lemons'], ['Eggs', 'Honey', 'Lemons']],
+  ] as const;
+  for (const [sentence, ...sides] of steps) {
+    await expect(reader.getByTestId('told')).toContainText(sentence);
+    for (const [side, items] of sides.entries())
+      await expect(reader.getByTestId(`side-${side}`).getByRole('listitem')).toHaveText(
+        items.map((item) => `1 × ${item}`),
+      );
+    await reader.getByRole('slider', { name: 'Time' }).press('ArrowRight');
+  }
+  expect(await reader.evaluate(() => indexedDB.databases())).toEqual([]);
+
+  await reader.goto(link.slice(0, -30));
+  await expect(reader.getByRole('alert')).toContainText('The link was cut short');
+  await reader.goto(link.slice(0, -30) + 'A'.repeat(30));
+  await expect(reader.getByRole('alert')).toContainText('The link was changed on its way');
+});

@@ -1,0 +1,401 @@
+/** The page of the ring: which tab keeps what, and what a write has done. */
+import { expect, type Page } from '@playwright/test';
+import type { TraceEvent } from '../../src/index.ts';
+import type { Picture } from '../../web/picture/picture.ts';
+import { nth } from '../support/cluster.ts';
+import { test } from '../support/fixtures.ts';
+import { nameOf, type Tab } from '../support/tab.ts';
+
+const addHoney = (page: Page) => page.getByRole('button', { name: 'Add Honey' }).click();
+const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
+
+test('the ring fits one screen, and its address keeps the selection after a reload and Back', async ({ cluster }) => {
+  const tabs = await cluster.open(4);
+  await cluster.agreed();
+  const { page, id } = nth(tabs, 0);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await addHoney(page);
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
+  await openRing(page);
+  const excess = () =>
+    page.evaluate(() => {
+      const { scrollWidth, scrollHeight } = document.documentElement;
+      return [scrollWidth - innerWidth, scrollHeight - innerHeight];
+    });
+  await expect(page.getByTestId('walk')).toContainText('1 version');
+  expect(await excess()).toEqual([0, 0]);
+
+  // The picture numbers the owners in the order of the store.
+  const nodes = page.getByRole('group', { name: 'Tabs' });
+  const owners = (await nth(tabs, 0).owners(['cart/main']))[0] ?? [];
+  expect(owners).toHaveLength(3);
+  for (const [at, owner] of owners.entries()) {
+    await expect(nodes.locator(`[data-node="${owner}"]`)).toHaveAccessibleName(new RegExp(`keeps copy ${at + 1}$`));
+  }
+  const spare = tabs.find((tab) => !owners.includes(tab.id));
+  await expect(nodes.locator(`[data-node="${spare?.id}"]`)).toHaveAccessibleName(/up(, you)?$/);
+
+  // The chosen view is in the address, too, but adds no step to the browser's history.
+  const walk = page.getByRole('group', { name: 'Walk' });
+  await walk.getByRole('button', { name: 'Next' }).click();
+  await page.getByRole('button', { name: 'All owners' }).click();
+  await page.reload();
+  await expect(page.getByRole('button', { name: 'All owners', pressed: true })).toBeVisible();
+  await expect(page.getByTestId('walk-stop')).toContainText('From partition');
+
+  // A line of the picture leads to the details of that link.
+  await page.locator('tb-picture .grip').first().dispatchEvent('click');
+  await expect(page.getByRole('link', { name: 'Links' })).toHaveAttribute('aria-current', 'true');
+  await page.goBack();
+
+  // Arrow keys go round the ring, from this tab's node on.
+  const self = nodes.locator(`[data-node="${id}"]`);
+  await self.focus();
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  const chosen = nodes.getByRole('button', { pressed: true });
+  await expect(chosen).toBeFocused();
+  await expect(chosen).not.toHaveAccessibleName(/you/);
+  const name = (await chosen.getAttribute('aria-label')) ?? '';
+  await expect(page.getByTestId('chosen-node')).toContainText('open');
+  await page.reload();
+  await expect(chosen).toHaveAccessibleName(name);
+  await expect(page.getByTestId('chosen-node')).toBeVisible();
+  await page.goBack();
+  await expect(chosen).toHaveCount(0);
+  await expect(page.getByTestId('walk')).toContainText('cart/main');
+});
+
+test('@thorough [RING-3] for twenty keys, the picture, the table and the store name the same owners', async ({
+  cluster,
+}) => {
+  // Three tabs of one browser are one zone.
+  await cluster.open(3, { together: true });
+  await cluster.open(1);
+  await cluster.agreed();
+  const tab = nth(cluster.tabs, 0);
+  const { page } = tab;
+  await openRing(page);
+  const keys = Array.from({ length: 20 }, (_, at) => `key ${at}`);
+  const owners = await tab.owners(keys);
+  const drawn = () =>
+    page.locator('tb-picture [data-node]').evaluateAll((all) =>
+      all
+        .map((node) => ({ id: node.getAttribute('data-node'), label: node.getAttribute('aria-label') ?? '' }))
+        .map(({ id, label }) => ({ id, name: label.split(',')[0], copy: Number(/keeps copy (\d)$/.exec(label)?.[1]) }))
+        .filter(({ copy }) => copy > 0)
+        .toSorted((a, b) => a.copy - b.copy),
+    );
+  const rows = page
+    .getByTestId('walk')
+    .locator('tbody tr')
+    .filter({ has: page.locator('.stop:not(.none)') });
+  const look = async (key: string) => {
+    await page.evaluate((key) => {
+      location.hash = location.hash.replace(/\?.*|$/, `?key=${encodeURIComponent(key)}`);
+    }, key);
+    await expect(page.getByTestId('walk')).toContainText(`${key} is at`);
+  };
+  for (const [at, key] of keys.entries()) {
+    await look(key);
+    const shown = await drawn();
+    expect(shown.map(({ id }) => id)).toEqual(owners[at]);
+    const named = await rows.locator('th').allTextContents();
+    expect(named.map((text) => text.split(' · ')[1]?.trim())).toEqual(shown.map(({ name }) => name));
+  }
+
+  // Arrow keys go along the walk of a key, stop by stop, and a button goes back. Each stop has its reason, and the
+  // picture shows the walk up to it.
+  const walks = await Promise.all(keys.map(async (key) => ({ key, walk: (await tab.explain(key)).walk })));
+  const passing = walks.find(({ walk }) => walk.some(({ role }) => role === 'skipped'));
+  if (!passing) throw new Error('a key whose walk passes a node over');
+  const { key, walk } = passing;
+  await look(key);
+  const stops = walk.slice(0, walk.findLastIndex(({ role }) => role === 'primary') + 1);
+  const bar = page.getByRole('group', { name: 'Walk' });
+  const said = page.getByTestId('walk-stop');
+  await bar.getByRole('button', { name: 'Next' }).press('Enter');
+  await expect(said).toContainText('From partition');
+  const told: string[] = [];
+  let met = 0;
+  for (const { role } of stops) {
+    if (role === 'primary') met += 1;
+    await page.keyboard.press('ArrowRight');
+    await expect(said).toContainText(`${told.length + 1} of ${stops.length}`);
+    await expect(said).toContainText(
+      role === 'primary' ? `is owner ${met} of 3` : 'is skipped for now: same browser as copy',
+    );
+    expect(await drawn()).toHaveLength(met);
+    told.push((await said.textContent()) ?? '');
+  }
+  for (const before of told.slice(0, -1).reverse()) {
+    await bar.getByRole('button', { name: 'Back' }).click();
+    await expect(said).toHaveText(before);
+  }
+  expect(await drawn()).toHaveLength(stops[0]?.role === 'primary' ? 1 : 0);
+});
+
+test('[RING-4] before a weight changes or a tab leaves, the page predicts what moves, within two points', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
+  const [first, tab] = await cluster.open(5);
+  if (!first || !tab) throw new Error('five tabs');
+  await cluster.agreed();
+  const { page, id } = tab;
+  const keys = await tab.keyOfEachPartition();
+  await first.putAll(keys.map((key) => [key, key]));
+  await openRing(page);
+  const nodes = page.getByRole('group', { name: 'Tabs' });
+  await nodes.locator(`[data-node="${id}"]`).click();
+
+  const kept = async () => {
+    await cluster.expectHeld(keys);
+    return cluster.all(async (tab) => [tab.id, new Set((await tab.held()).map(({ key }) => key))] as const);
+  };
+  /** For each node, how many percentage points the predicted share is above the real one. */
+  const errors = async (before: Awaited<ReturnType<typeof kept>>, effects: string) => {
+    const said = new Map([...effects.matchAll(/(\d+)% to (\w+ \d+)/g)].map(([, part, name]) => [name, Number(part)]));
+    expect(said.size).toBeGreaterThan(0);
+    const had = new Map(before);
+    return (await kept()).map(([node, has]) => {
+      const gained = keys.filter((key) => has.has(key) && !had.get(node)?.has(key)).length;
+      return Math.abs((said.get(names.get(node)) ?? 0) - (100 * gained) / keys.length);
+    });
+  };
+  const names = new Map(
+    await nodes
+      .locator('[data-node]')
+      .evaluateAll((all) =>
+        all.map((node) => [node.getAttribute('data-node') ?? '', node.ariaLabel?.split(',')[0]] as const),
+      ),
+  );
+  const effects = page.locator('tb-plan').getByTestId('effects');
+
+  const atFirst = await kept();
+  await page.getByRole('combobox', { name: 'Weight' }).selectOption('2');
+  const heavier = await effects.innerText();
+  await page.getByRole('button', { name: 'Yes, change it' }).click();
+  const weight = async () => (await first.view()).members.find((member) => member.id === id)?.weight;
+  await expect.poll(weight, { timeout: 20_000 }).toBe(2);
+  expect(Math.max(...(await errors(atFirst, heavier)))).toBeLessThanOrEqual(2);
+
+  const heavy = await kept();
+  await page.getByRole('button', { name: 'Leave the ring' }).click();
+  const gone = await effects.innerText();
+  await page.getByRole('button', { name: 'Yes, leave' }).press('Enter');
+  await expect(page.getByTestId('health')).toContainText('has left the room', { timeout: 20_000 });
+  cluster.forget(tab);
+  expect(Math.max(...(await errors(heavy, gone)))).toBeLessThanOrEqual(2);
+  // The tab has left the ring, and can join it again.
+  await expect(page.getByRole('button', { name: 'Split in two halves' })).toHaveCount(0);
+  await page.getByTestId('left').getByRole('button', { name: 'Reload' }).click();
+  await expect(page.getByTestId('health')).toContainText('5 tabs connected');
+});
+
+test('the legend explains the marks in the picture, and no others', async ({ page, server }) => {
+  for (const [scene, seen, said] of [
+    ['ring-three', ['all'], []],
+    ['visitors', ['all', 'some'], ['an owner is away']],
+    ['ring-away', ['some', 'stand-ins'], ['an owner is away', 'all owners are away']],
+  ] as const) {
+    await page.goto(`${server.url}/#/states/${scene}`);
+    await expect(page.locator(`tb-gallery[data-shown="${scene}"]`)).toBeAttached();
+    const band = page.locator('tb-picture .health');
+    const healths = () => band.evaluateAll((all) => all.map((run) => run.getAttribute('data-health')));
+    await expect.poll(async () => [...new Set(await healths())].toSorted()).toEqual(seen);
+    await expect(page.locator('tb-ring .legend span')).toHaveText(said);
+  }
+});
+
+test('[RING-3] the ring names the rules by which a walk skips tabs', async ({ page, server }) => {
+  await page.goto(`${server.url}/#/states/ring-walk`);
+  const ring = page.getByRole('region', { name: 'The ring', exact: true });
+  await expect(ring).toContainText('is stored by 3 tabs, clockwise: other browsers first');
+  await expect(page.getByTestId('walk').getByRole('row', { name: 'skipped for now' })).toContainText(
+    'same browser as copy 1',
+  );
+});
+
+test('a closed tab cannot be chosen to be cut off, paused or killed', async ({ page, server }) => {
+  await page.goto(`${server.url}/#/states/visitors`);
+  const rows = page.getByTestId('members').locator('tr[data-node]');
+  const kill = page.getByTestId('members').getByRole('button', { name: 'Kill for 15 s' });
+  await rows.nth(1).getByRole('button').first().click();
+  await expect(kill).toBeVisible();
+  await rows.filter({ hasText: 'tab closed' }).getByRole('button').first().click();
+  await expect(page.getByTestId('chosen-node')).toContainText('Last heard');
+  await expect(rows.filter({ hasText: 'tab closed' })).toHaveAttribute('aria-current', 'true');
+  await expect(kill).toHaveCount(0);
+});
+
+test('in a window of 1280 names cover neither nodes, nor each other, nor the title: 3, 8, 16 and 24 nodes', async ({
+  page,
+  server,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto(`${server.url}/#/states/ring-twenty-four`);
+  const picture = page.locator('tb-picture');
+  await expect(picture.locator('.name')).toHaveCount(24);
+  const all = await picture.evaluateHandle((picture: Picture) => picture.nodes);
+  for (const count of [24, 16, 8, 3]) {
+    const drawn = await picture.evaluate(
+      async (picture: Picture, { all, count }) => {
+        picture.nodes = all.slice(0, count);
+        await picture.updateComplete;
+        const boxOf = (element: Element): DOMRect => {
+          const range = document.createRange();
+          range.selectNodeContents(element);
+          return range.getBoundingClientRect();
+        };
+        const card = picture.closest('.card');
+        const names = [...picture.renderRoot.querySelectorAll('.name')].map(boxOf);
+        const texts = [...names, ...[...(card?.querySelectorAll('.title > *') ?? [])].map(boxOf)];
+        const discs = [...picture.renderRoot.querySelectorAll('.disc .face')].map((disc) =>
+          disc.getBoundingClientRect(),
+        );
+        const doMeet = (a: DOMRect, b: DOMRect): boolean =>
+          a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+        /** The distance from the disc's edge to the text. */
+        const gap = (text: DOMRect, { x, y, width }: DOMRect): number => {
+          const [middle, down] = [x + width / 2, y + width / 2];
+          const aside = Math.max(text.left - middle, middle - text.right, 0);
+          return Math.hypot(aside, Math.max(text.top - down, down - text.bottom, 0)) - width / 2;
+        };
+        const room = card?.getBoundingClientRect() ?? new DOMRect();
+        return {
+          names: names.length,
+          covered: texts.filter((text) => texts.some((other) => other !== text && doMeet(text, other))).length,
+          gap: Math.min(...texts.flatMap((text) => discs.map((disc) => gap(text, disc)))),
+          outside: [...names, ...discs].filter(
+            (box) => box.left < room.left || box.right > room.right || box.top < room.top || box.bottom > room.bottom,
+          ).length,
+        };
+      },
+      { all, count },
+    );
+    expect(drawn).toEqual({ names: count, covered: 0, gap: expect.any(Number), outside: 0 });
+    expect(drawn.gap, `${count} nodes`).toBeGreaterThan(0);
+  }
+});
+
+/** Records what the store of this tab reports from now on. */
+const overhear = ({ page }: Tab) =>
+  page.evaluateHandle(() => {
+    const events: TraceEvent[] = [];
+    void (async () => {
+      for await (const event of tabring.trace()) events.push(event);
+    })();
+    return events;
+  });
+
+test('the ring shows the write of the receipt, even if another tab has written since', async ({ cluster }) => {
+  await cluster.open(3);
+  await cluster.agreed();
+  const [{ page }, other] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
+  await addHoney(page);
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
+  await other.page.getByRole('button', { name: 'Add Lemons' }).click();
+  await expect(page.getByTestId('line-lemon')).toBeVisible();
+  await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
+  const steps = page.getByTestId('life').getByRole('listitem');
+  await expect(steps.first()).toContainText('This tab saves cart/main');
+  await other.page.getByRole('button', { name: 'Add Lemons' }).click();
+  await page.getByRole('link', { name: 'Watch the last change by any tab' }).click();
+  await expect(steps.first()).toContainText('sends a new version');
+});
+
+test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
+  const tabs = await cluster.open(5);
+  await cluster.agreed();
+  const [owners = []] = await nth(tabs, 0).owners(['cart/main']);
+  const keepers = tabs.filter((tab) => owners.includes(tab.id));
+  const [{ page, id }, other] = [nth(keepers, 0), nth(keepers, 1)];
+  const names = new Map(await cluster.all(async (tab) => [tab.id, await nameOf(tab.page)] as const));
+  const heard = await cluster.all(async (tab) => [tab.id, await overhear(tab)] as const);
+  await addHoney(page);
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
+  await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
+  const steps = page.getByTestId('life').getByRole('listitem');
+  await expect(steps.filter({ hasText: 'has it on disk' })).toHaveCount(2);
+
+  // The page shows all events of the writer in their order, and no others. Each node that has the write on disk, by
+  // these events, reports that itself.
+  const traces = new Map(
+    await Promise.all(heard.map(async ([tab, events]) => [tab, await events.jsonValue()] as const)),
+  );
+  const own = traces.get(id)?.filter(({ key }) => key === 'cart/main') ?? [];
+  const put = own.find(({ kind, name }) => kind === 'asked' && name === 'put');
+  const told = own.filter(
+    ({ request, name }) => request === put?.request && ['put', 'store', 'write', 'stored'].includes(name),
+  );
+  const [dot = ''] = told.find(({ kind }) => kind === 'committed')?.dots ?? [];
+  const sayings: Partial<Record<TraceEvent['kind'], (event: TraceEvent) => string>> = {
+    asked: () => 'This tab saves cart/main',
+    sent: ({ to }) => names.get(to) ?? '',
+    committed: () => 'It is on the disk of this tab',
+    received: ({ from }) => `${names.get(from)} has it on disk`,
+    answered: () => 'Done: it is on 2 disks',
+  };
+  const texts = await steps.allTextContents();
+  const found = told.map((event) => texts.findIndex((text) => text.includes(sayings[event.kind]?.(event) ?? '?')));
+  expect(found).toEqual(found.toSorted((a, b) => a - b));
+  expect(new Set(found)).toEqual(new Set(texts.keys()));
+  for (const { from } of told.filter(({ kind }) => kind === 'received')) {
+    const there = traces.get(from)?.filter(({ key }) => key === 'cart/main') ?? [];
+    const committed = there.findIndex(({ kind, dots }) => kind === 'committed' && dots.includes(dot));
+    expect(committed).toBeGreaterThan(-1);
+    expect(there.findIndex(({ kind, name }) => kind === 'sent' && name === 'stored')).toBeGreaterThan(committed);
+  }
+
+  // The replay started by itself, and stays at its last step.
+  await expect(steps.last()).toHaveAttribute('aria-current', 'step', { timeout: 10_000 });
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+
+  // If the ring is shown during the write, the replay also shows when the other nodes reported their commits.
+  await page.getByRole('button', { name: 'Save it again' }).click();
+  for (const keeper of keepers.filter((tab) => tab.id !== id)) {
+    const committed = steps.filter({ hasText: `It is on the disk of ${names.get(keeper.id)}` });
+    await expect(committed).toHaveCount(1);
+  }
+
+  // Of another tab's write, this tab sees only the messages that it gets.
+  await page.getByRole('link', { name: 'Watch the last change by any tab' }).click();
+  await openRing(other.page);
+  await other.page.getByRole('button', { name: 'Save it again' }).click();
+  await expect(steps.first()).toContainText('sends a new version');
+  await expect(steps).toHaveCount(3);
+  await expect(other.page.getByTestId('life').getByRole('listitem').first()).toContainText('This tab saves');
+
+  // A tab that does not keep the key sends it to the owners itself. The answer of the last owner may come after the receipt.
+  const stranger = nth(
+    tabs.filter((tab) => !owners.includes(tab.id)),
+    0,
+  );
+  await openRing(stranger.page);
+  await stranger.page.getByRole('button', { name: 'Save it again' }).click();
+  const life = stranger.page.getByTestId('life').getByRole('listitem');
+  await expect(life.filter({ hasText: /Done: it is on [23] disks$/ })).toHaveCount(1);
+});
+
+test('[AE-1] the ring shows how two tabs found the keys that one of them lacked, and then equal copies', {
+  tag: '@thorough',
+}, async ({ cluster }) => {
+  const tabs = await cluster.open(2);
+  await cluster.agreed();
+  const [{ page }, other] = [nth(tabs, 0), nth(tabs, 1)];
+  await openRing(page);
+  await page.getByRole('link', { name: 'Links', exact: true }).click();
+  await expect(page.getByTestId('compared')).toContainText('All copies were equal');
+  await cluster.cut([nth(tabs, 0)], [other]);
+  expect((await other.put('tea', 1)).quorum).toBe('under');
+  await cluster.heal();
+  const trees = page.getByTestId('trees');
+  await expect(trees.getByRole('listitem')).toHaveText('tea⟵');
+  await expect(trees).toContainText(await nameOf(other.page));
+  await expect(page.getByTestId('compared')).toContainText('All copies were equal');
+  await expect(trees).toBeVisible();
+  // The last difference is older than the last comparison.
+  await expect(page.getByTestId('differed')).toContainText('ago.');
+});

@@ -1,0 +1,82 @@
+/** A crowd of real tabs. Its server calls more than five tabs a crowd, so that eight are enough; `npm run bench:hall` has sixty. */
+import { expect } from '@playwright/test';
+import { startServer } from '../../signaling-server/server.ts';
+import { type Cluster, nth } from '../support/cluster.ts';
+import { test as base, pageFolder } from '../support/fixtures.ts';
+import type { Tab } from '../support/tab.ts';
+
+const test = base.extend({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
+  server: async ({}, use) => {
+    const server = await startServer({ dist: pageFolder(), limits: { crowdedAbove: 5 } });
+    await use(server);
+    await server.close();
+  },
+});
+
+const press = ({ page }: Tab, name: string) => page.getByRole('button', { name }).click();
+const show = ({ page }: Tab, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();
+
+async function openHall(cluster: Cluster): Promise<Tab[]> {
+  await cluster.open(5);
+  await cluster.agreed();
+  const visitors = await cluster.open(3);
+  await cluster.until(async () => {
+    for (const visitor of visitors) {
+      const { links, crowd } = await visitor.view();
+      const linked = links.filter(({ state }) => state === 'open').map(({ peer }) => peer);
+      expect([linked.length, linked.toSorted()]).toEqual([2, crowd?.gateways.toSorted()]);
+    }
+  }, 20_000);
+  return visitors;
+}
+
+async function expectInAll({ tabs }: Cluster, item: string): Promise<void> {
+  for (const { page } of tabs) await expect(page.getByTestId(`line-${item}`)).toBeVisible({ timeout: 40_000 });
+}
+
+test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop through a split and a closed home', async ({
+  cluster,
+}) => {
+  const visitor = nth(await openHall(cluster), 0);
+  await press(visitor, 'Add Honey');
+  await expectInAll(cluster, 'honey');
+  await show(visitor, 'Ring');
+  await expect(visitor.page.getByTestId('health')).toContainText('Connected to 5 tabs as a visitor; 3 visitors');
+  await expect(visitor.page.locator('tb-picture .guest')).toHaveCount(3);
+
+  await press(visitor, 'Split in two halves');
+  await show(visitor, 'Shop');
+  for (const { page } of cluster.tabs) await expect(page.getByTestId('cut-banner')).toContainText('cut off from');
+  const cut = (await visitor.view()).links.filter(({ state }) => state === 'cut').map(({ peer }) => peer);
+  const farSide = cluster.tabs.filter(({ id }) => cut.includes(id));
+  const far = nth(farSide, 0);
+  await Promise.all([press(visitor, 'Add Lemons'), press(far, 'Add Eggs')]);
+  for (const { page } of [visitor, far]) await expect(page.getByTestId('receipt')).toContainText('Saved');
+  await expect(far.page.getByTestId('line-lemon')).toBeHidden();
+  await press(visitor, 'Reconnect');
+  for (const item of ['lemon', 'eggs']) await expectInAll(cluster, item);
+
+  const [home] = (await visitor.view()).crowd?.gateways ?? [];
+  await cluster.closeTab(
+    nth(
+      cluster.tabs.filter(({ id }) => id === home),
+      0,
+    ),
+  );
+  await press(nth(cluster.tabs, 0), 'Add Basil');
+  await expectInAll(cluster, 'basil');
+});
+
+test('one press of a visitor kills all other tabs, also visitors that it does not know', { tag: '@thorough' }, async ({
+  cluster,
+}) => {
+  const visitor = nth(await openHall(cluster), 0);
+  await show(visitor, 'Ring');
+  await press(visitor, 'Kill others');
+  for (const { page } of cluster.tabs.filter((tab) => tab !== visitor))
+    await expect(page.getByTestId('killed')).toBeVisible();
+  await show(visitor, 'Shop');
+  await press(visitor, 'Add Honey');
+  await expectInAll(cluster, 'honey');
+});

@@ -1,0 +1,159 @@
+/** Which node a tab is: for duplicated and reloaded tabs, and if storage is wiped under a running tab. */
+import { expect } from '@playwright/test';
+import { nth } from '../support/cluster.ts';
+import { figure, test } from '../support/fixtures.ts';
+import type { Tab } from '../support/tab.ts';
+
+declare global {
+  /** The content of the tab's sessionStorage when its page began. */
+  var inherited: readonly string[];
+}
+
+/** The dots of each of these keys, as their replicas hold them. */
+async function dotsOf(tab: Tab, keys: readonly string[]): Promise<string[]> {
+  const states = await Promise.all(keys.map((key) => tab.inspect(key)));
+  return [...new Set(states.flat().flatMap(({ versions }) => versions.map(({ dot }) => dot)))];
+}
+
+const actorOf = (dot: string): string => dot.slice(0, dot.lastIndexOf(':'));
+
+test('[ID-1] [VER-1] a tab opened by a tab, with a copy of its session, is a node of its own', async ({ cluster }) => {
+  const [original] = await cluster.open(1, {
+    scripts: [
+      () => {
+        globalThis.inherited = Object.values(sessionStorage);
+      },
+    ],
+  });
+  if (original === undefined) throw new Error('a tab');
+  const opened = original.page.context().waitForEvent('page');
+  await original.page.evaluate(() => {
+    window.open(location.href);
+  });
+  const copy = await cluster.adopt(await opened);
+  expect(await copy.page.evaluate(() => inherited)).toContain(original.id);
+  expect(copy.id).not.toBe(original.id);
+  await cluster.agreed();
+
+  const keys = Array.from({ length: 40 }, (_, at) => `both write ${at}`);
+  await Promise.all(cluster.tabs.map((tab) => tab.putAll(keys.map((key) => [key, tab.id]))));
+  const actors = new Set((await cluster.all((tab) => tab.view())).map(({ self }) => self.actor));
+  expect(actors.size).toBe(2);
+  for (const key of keys) expect(new Set((await dotsOf(original, [key])).map(actorOf))).toEqual(actors);
+  for (const { values } of await copy.getAll(keys)) expect(values.toSorted()).toEqual(cluster.ids);
+});
+
+test('[VER-1] after each opening, a tab writes under another name, and replaces its earlier writes', async ({
+  cluster,
+}) => {
+  let [tab] = await cluster.open(1);
+  if (tab === undefined) throw new Error('a tab');
+  const dots: string[] = [];
+  const write = async (tab: Tab, value: string): Promise<void> => {
+    const { context } = await tab.get('key');
+    await tab.put('key', value, { context });
+    const got = await tab.get('key');
+    expect(got.values).toEqual([value]);
+    dots.push(...got.dots);
+  };
+  await write(tab, 'load 0');
+  for (let load = 1; load <= 5; load++) {
+    cluster.forget(tab);
+    await tab.page.reload();
+    tab = await cluster.adopt(tab.page);
+    await write(tab, `load ${load}`);
+  }
+  const context = tab.page.context();
+  await cluster.crash(tab);
+  const again = await cluster.openIn(context);
+  expect(again.id).toBe(tab.id);
+  expect((await again.get('key')).values).toEqual(['load 5']);
+  await write(again, 'after the crash');
+  expect(new Set(dots.map(actorOf)).size).toBe(7);
+  const [replica] = await again.inspect('key');
+  expect(Object.keys(replica?.versions[0]?.seen ?? {}).toSorted()).toEqual(dots.map(actorOf).toSorted());
+});
+
+test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epoch', async ({ cluster }) => {
+  const [tab] = await cluster.open(1);
+  if (tab === undefined) throw new Error('a tab');
+  await tab.put('key', 'before');
+  cluster.forget(tab);
+  await tab.page.reload();
+  const again = await cluster.adopt(tab.page);
+  expect(again.id).toBe(tab.id);
+  expect(again.epoch).toBeGreaterThan(tab.epoch);
+  const got = await again.get('key');
+  expect(got.values).toEqual(['before']);
+  await again.put('key', 'after', { context: got.context });
+  expect((await again.get('key')).values).toEqual(['after']);
+});
+
+test('[STO-2] [VER-3] if storage is wiped under a running tab, it opens a new store, and no acknowledged write is lost', {
+  tag: '@thorough',
+}, async ({ cluster, server }) => {
+  const tabs = await cluster.open(4);
+  await cluster.agreed();
+  const victim = nth(tabs, 1);
+  const keys = Array.from({ length: 60 }, (_, at) => `key ${at}`);
+  await victim.putAll(keys.map((key) => [key, key]));
+  await cluster.expectHeld(keys);
+  const dots = await dotsOf(victim, keys);
+  const [key = ''] = keys;
+  const [actor] = (await dotsOf(victim, [key])).map(actorOf);
+
+  const session = await victim.page.context().newCDPSession(victim.page);
+  const from = performance.now();
+  await session.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'all' });
+  for (const tab of tabs) {
+    expect((await tab.getAll(keys)).map(({ values }) => values)).toEqual(keys.map((key) => [key]));
+  }
+  // A tab that has opened its storage again writes under another name.
+  await cluster.until(async () => {
+    const { context } = await victim.get(key);
+    await victim.put(key, key, { context });
+    const actors = (await dotsOf(victim, [key])).map(actorOf);
+    expect(actors).toHaveLength(1);
+    expect(actors).not.toContain(actor);
+  }, 10_000);
+  await cluster.expectHeld(keys);
+  await cluster.until(() => cluster.expectReplicasEqual(keys), 20_000);
+  figure(`the wiped tab had its replicas again ${Math.round(performance.now() - from)} ms after the wipe`);
+
+  const more = keys.map((key) => `${key} after`);
+  for (const receipt of await victim.putAll(more.map((key) => [key, key]))) expect(receipt.quorum).toBe('met');
+  expect((await dotsOf(victim, more)).filter((dot) => dots.includes(dot))).toEqual([]);
+  await cluster.expectHeld([...keys, ...more]);
+  for (const tab of tabs) {
+    const got = await tab.getAll([...keys, ...more]);
+    expect(got.map(({ values }) => values)).toEqual([...keys, ...more].map((key) => [key]));
+  }
+});
+
+test('[ID-1] [STO-6] no tab takes the node of another open tab, even after site data was cleared', async ({
+  cluster,
+  server,
+}) => {
+  const [tab] = await cluster.open(1);
+  if (tab === undefined) throw new Error('a tab');
+  const context = tab.page.context();
+  const session = await context.newCDPSession(tab.page);
+  for (const time of ['once', 'twice']) {
+    await session.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'all' });
+    await cluster.until(async () => {
+      await tab.put(time, time);
+      const { alarms } = await tab.view();
+      expect(alarms.map(({ code }) => code)).toEqual(['storage-cleared']);
+    }, 10_000);
+  }
+  const other = await cluster.openIn(context);
+  expect(other.id).not.toBe(tab.id);
+  await cluster.agreed();
+  await other.put('cart', 'tea');
+  expect((await tab.get('cart')).values).toEqual(['tea']);
+  // A reloaded page has its node back, and what it stored.
+  cluster.forget(tab);
+  await tab.page.reload();
+  expect((await cluster.adopt(tab.page)).id).toBe(tab.id);
+  await cluster.agreed();
+});

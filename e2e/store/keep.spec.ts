@@ -1,0 +1,80 @@
+/** A kept node ("tabring keep") and real tabs in one room. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { expect } from '@playwright/test';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { figure, skip, test } from '../support/fixtures.ts';
+import type { Tab } from '../support/tab.ts';
+
+/** Starts the command, and resolves when its node is a member. The link is not among its arguments. */
+async function keep(node: string, link: string, data: string): Promise<ChildProcess> {
+  const parameters = ['--import', 'tsx', 'cli/main.ts', 'keep', '--data', data];
+  const child = spawn(node, parameters, {
+    env: { ...process.env, TABRING_LINK: link },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  for await (const line of createInterface(child.stdout)) if (/members up/.test(line)) return child;
+  throw new Error('the kept node has ended');
+}
+
+async function kill(child: ChildProcess): Promise<void> {
+  const ended = once(child, 'exit');
+  child.kill('SIGKILL');
+  await ended;
+}
+
+/** Resolves when a node other than the tab's has a copy of each key. */
+const copied = (tab: Tab, keys: readonly string[]): Promise<void> =>
+  expect(async () => {
+    for (const key of keys) {
+      const others = (await tab.inspect(key)).filter(({ node, versions }) => node !== tab.id && versions.length > 0);
+      expect(others.length, key).toBeGreaterThan(0);
+    }
+  }).toPass();
+
+test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', { tag: '@thorough' }, async ({
+  cluster,
+}) => {
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  const data = await mkdtemp(join(tmpdir(), 'tabring-'));
+  const values = async (tab: Tab, keys: readonly string[]) => (await tab.getAll(keys)).map(({ values }) => values);
+  const write = (tab: Tab, keys: readonly string[]) => tab.putAll(keys.map((key) => [key, key]));
+  const [before, after] = ['before', 'after'].map((when) => Array.from({ length: 30 }, (_, at) => `${when} ${at}`));
+  if (before === undefined || after === undefined) throw new Error('there are both');
+
+  const [first] = await cluster.open(1);
+  await write(first, before);
+  let kept = await keep(node, cluster.address, data);
+  try {
+    await copied(first, before);
+    await cluster.crash(first);
+    await kill(kept);
+    const from = performance.now();
+    kept = await keep(node, cluster.address, data);
+    figure(`a kept node was back ${Math.round(performance.now() - from)} ms after it was started`);
+
+    // Another browser, with nothing stored.
+    const [second] = await cluster.open(1);
+    expect(await values(second, before)).toEqual(before.map((key) => [key]));
+    await write(second, after);
+    await kill(kept);
+    expect(await values(second, [...before, ...after])).toEqual([...before, ...after].map((key) => [key]));
+    kept = await keep(node, cluster.address, data);
+    await copied(second, after);
+    await cluster.crash(second);
+
+    const [third] = await cluster.open(1);
+    expect(await values(third, [...before, ...after])).toEqual([...before, ...after].map((key) => [key]));
+    const ended = once(kept, 'exit');
+    kept.kill('SIGTERM');
+    expect(await ended).toEqual([0, null]);
+  } finally {
+    kept.kill('SIGKILL');
+    await rm(data, { recursive: true, force: true });
+  }
+});

@@ -1,0 +1,37 @@
+/** Starts Chromium for all tests and benchmarks: the one that was found, without extra output. */
+import { findChromium } from '../../scripts/chromium.mjs';
+
+function found(): string {
+  const path = findChromium();
+  if (path === undefined) throw new Error('no Chromium found: run "npm test", or set CHROMIUM to its path');
+  return path;
+}
+
+/**
+ * Features that are switched off: those of the address bar, which give each window two more renderers, and those of
+ * Playwright's own list.
+ */
+const disabledFeatures = [
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'HttpsUpgrades',
+  'MediaRouter',
+  'OptimizationHints',
+  'Translate',
+];
+
+/** Also switches these features off. Chromium obeys only the last such list, so there must be one. */
+export const launchOptionsWithout = (...features: readonly string[]) => ({
+  executablePath: found(),
+  args: [
+    ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
+    '--no-first-run',
+    '--disable-quic',
+    `--disable-features=${[...disabledFeatures, ...features]}`,
+  ],
+});
+
+export const launchOptions = launchOptionsWithout();

@@ -1,0 +1,75 @@
+/** A relay on loopback with the settings of docs/OPERATION.md, if coturn is installed. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { credentialsOf, type TurnOptions } from '../../signaling-server/turn.ts';
+import { freePort } from './free-port.ts';
+import { fileInManual, withChanges } from './manual.ts';
+
+const program = 'turnserver';
+const secret = 'known to both servers';
+
+export class Turn {
+  /** For a signaling server that gives credentials to tabs. */
+  readonly options: TurnOptions;
+  readonly #process: ChildProcess;
+  readonly #folder: string;
+
+  private constructor(process: ChildProcess, folder: string, options: TurnOptions) {
+    this.#process = process;
+    this.#folder = folder;
+    this.options = options;
+  }
+
+  /** For a page that has credentials. */
+  get server(): RTCIceServer {
+    const { urls, ...credentials } = credentialsOf(this.options, 'aaaaaaaaaaaa');
+    return { urls: [...urls], ...credentials };
+  }
+
+  /** Why this machine can run none; undefined if it can. */
+  static unavailable(): string | undefined {
+    const { error } = spawnSync(program, ['--version']);
+    return error && `coturn is not installed (${error.message})`;
+  }
+
+  static async start(): Promise<Turn> {
+    const folder = await mkdtemp(join(tmpdir(), 'tabring-turn-'));
+    const port = await freePort();
+    const file = join(folder, 'config');
+    await writeFile(file, withChanges(fileInManual('/etc/turnserver.conf'), { SECRET: secret }));
+    const process = spawn(
+      program,
+      [
+        ...['-c', file, '--no-tls', '--no-dtls', '--allow-loopback-peers'],
+        ...['--listening-ip', '127.0.0.1', '--relay-ip', '127.0.0.1', '--listening-port', String(port)],
+        ...['--userdb', join(folder, 'users'), '--pidfile', join(folder, 'pid')],
+        ...['--log-file', 'stdout', '--simple-log'],
+      ],
+      { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] },
+    );
+    const turn = new Turn(process, folder, { urls: [`turn:127.0.0.1:${port}?transport=udp`], secret });
+    await turn.#isUp();
+    return turn;
+  }
+
+  async #isUp(): Promise<void> {
+    let said = '';
+    // By default, the end of the loop would close the stream to which the program still writes.
+    const output = this.#process.stdout?.iterator({ destroyOnReturn: false }) ?? [];
+    for await (const text of output) {
+      said += text;
+      if (said.includes('Total General servers')) break;
+    }
+    this.#process.stdout?.resume();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    const ended = once(this.#process, 'exit');
+    this.#process.kill();
+    await ended;
+    await rm(this.#folder, { recursive: true, force: true });
+  }
+}
