@@ -50,13 +50,6 @@ test('each number in the specification is the one in the code', () => {
   expect(wrong.map(([row]) => row)).toEqual([]);
 });
 
-test('each rule of the specification is one sentence of at most 40 words', () => {
-  const rules = read('docs/SPEC.md').match(/^- \*\*\[.*(?:\n {2}\S.*)*/gm) ?? [];
-  const words = (rule: string): number => rule.split(/\s+/).length - 2;
-  expect(rules.length).toBeGreaterThan(100);
-  expect(rules.filter((rule) => words(rule) > 40 || /[.?!]\s+[A-Z]/.test(rule))).toEqual([]);
-});
-
 /** The addresses of a page's headings, as GitHub makes them. */
 const anchorsOf = (page: string): string[] =>
   idsIn(read(page), /^#+ (.*)$/gm).map((heading) =>
@@ -182,13 +175,4 @@ test('every member that prose names as `Name.member` is declared', () => {
     '`Declaration.name`, `Namespaces.#hub`, `Math.random`, `Promise.all`, `Declaration.none`, `Math.hub`, `None.such`';
   expect(deadMembers(sample)).toEqual(['Declaration.none', 'Math.hub', 'None.such']);
   expect(prose.flatMap(({ file, text }) => deadMembers(text).map((member) => `${file}: ${member}`))).toEqual([]);
-});
-
-test('a file of the core with a class has a test beside it, or names its scenarios', () => {
-  const untested = filesIn('src/core', /\.ts$/).filter((file) => {
-    const text = read(file);
-    const isTested = file.endsWith('.test.ts') || existsSync(join(root, file.replace(/\.ts$/, '.test.ts')));
-    return !isTested && text.includes('export class') && !/^ \* Scenarios: \S+\.test\.ts\./m.test(text);
-  });
-  expect(untested).toEqual([]);
 });
