@@ -11,7 +11,7 @@ export default defineConfig({
       {
         test: {
           name: 'edges',
-          include: ['{src,signaling-server,cli,web,scripts}/**/*.test.ts'],
+          include: ['{src,signaling-server,cli,web,integration,stress,checks,scripts}/**/*.test.ts'],
           exclude: ['src/core/**'],
           testTimeout: 30_000,
         },

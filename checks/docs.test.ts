@@ -6,16 +6,16 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtIns, byName, declarationsIn, filesIn, read, root } from './declarations.ts';
+import { codeFolders } from './walls.mjs';
 
-const folders = ['src', 'sim', 'web', 'signaling-server', 'cli', 'e2e', 'bench', 'consumers', 'scripts'];
 const pages = ['README.md', 'CONTRIBUTING.md', ...filesIn('docs', /\.md$/), ...filesIn('sim', /\.md$/)];
-const code = folders.flatMap((folder) => filesIn(folder, /\.(ts|mjs)$/));
+const code = codeFolders.flatMap((folder) => filesIn(folder, /\.(ts|mjs)$/));
 
 const idsIn = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, id = '']) => id);
 
 test('every rule that code and docs name is in the specification', () => {
   const rules = idsIn(read('docs/SPEC.md'), /^- \*\*\[([A-Z]+-\d+)\]\*\* /gm);
-  const files = [...pages, ...code].filter((file) => !file.startsWith('scripts/'));
+  const files = [...pages, ...code].filter((file) => !file.startsWith('checks/'));
   const named = new Set(files.flatMap((file) => idsIn(read(file), /\[([A-Z]+-\d+)\]/g)));
   expect(rules.length).toBeGreaterThan(40);
   expect(new Set(rules).size).toBe(rules.length);
@@ -110,7 +110,10 @@ const prose = [...pages, ...code].map((file) => ({ file, text: proseOf(file).rep
 const spansIn = (text: string): string[] => idsIn(text, /`([^`\n]+)`/g);
 
 const topFiles = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isFile());
-const files = [...topFiles.map(({ name }) => name), ...[...folders, 'docs'].flatMap((name) => filesIn(name, /\.\w+$/))];
+const files = [
+  ...topFiles.map(({ name }) => name),
+  ...[...codeFolders, 'docs'].flatMap((name) => filesIn(name, /\.\w+$/)),
+];
 const inFolders = new Set(files.flatMap((file) => file.split('/').map((_, at, parts) => parts.slice(0, at).join('/'))));
 /** Folders that a build makes, which a clone does not have. */
 const made = ['dist', 'lib'];
@@ -136,7 +139,7 @@ function deadPaths(text: string): string[] {
   const named = idsIn(text, pathPattern).flatMap(expand);
   const tokens = spansIn(text).flatMap((span) => span.split(/\s+/));
   const marked = tokens.filter(
-    (token) => /^[\w-]+(\/[\w-]+)*\/$/.test(token) || folders.includes(token.split('/')[0] ?? ''),
+    (token) => /^[\w-]+(\/[\w-]+)*\/$/.test(token) || codeFolders.includes(token.split('/')[0] ?? ''),
   );
   const inside = marked.filter((token) => !/\.\w+$/.test(token)).map((token) => token.replace(/\/(\*\*)?$/, ''));
   return [
@@ -147,12 +150,12 @@ function deadPaths(text: string): string[] {
 
 test('every path that prose names is there', () => {
   const sample =
-    '`scripts/*.test.ts`, `src/{api,wire}/`, docs.test.ts, `no/such/`, `scripts/{docs,none}.test.ts`, nowhere.ts';
-  expect(deadPaths(sample)).toEqual(['scripts/none.test.ts', 'nowhere.ts', 'no/such']);
+    '`checks/*.test.ts`, `src/{api,wire}/`, docs.test.ts, `no/such/`, `checks/{docs,none}.test.ts`, nowhere.ts';
+  expect(deadPaths(sample)).toEqual(['checks/none.test.ts', 'nowhere.ts', 'no/such']);
   expect(prose.flatMap(({ file, text }) => deadPaths(text).map((path) => `${file}: ${path}`))).toEqual([]);
 });
 
-const declared = byName(declarationsIn(...folders));
+const declared = byName(declarationsIn(...codeFolders));
 const standard = byName(builtIns());
 
 /** Whether a declaration of this name has the member, or inherits it. Our own types hide the built-in ones. */

@@ -1,5 +1,5 @@
 /**
- * The declarations of the code, for the checks of prose and names. They are read from the text, which the formatter
+ * The declarations of the code, for the checks of the docs. They are read from the text, which the formatter
  * keeps in one shape: a declaration begins a line, its members are indented by two, and a brace ends it.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -20,7 +20,6 @@ export const filesIn = (folder: string, ending: RegExp): string[] =>
 export interface Declaration {
   readonly name: string;
   readonly file: string;
-  readonly isExported: boolean;
   readonly kind: string;
   readonly members: readonly string[];
   /** The types that it extends. */
@@ -28,7 +27,7 @@ export interface Declaration {
 }
 
 const declared =
-  /^(export )?(?:default )?(?:declare )?(?:abstract |async )?(class|interface|type|function|const|let|var)\*? (\w+)(.*?)$/gm;
+  /^(?:export )?(?:default )?(?:declare )?(?:abstract |async )?(class|interface|type|function|const|let|var)\*? (\w+)(.*?)$/gm;
 const modifiers = '(?:(?:readonly|static|override|abstract|async|get|set|declare) )*';
 const memberAt = (indent: number): RegExp =>
   new RegExp(`^ {${indent}}${modifiers}\\*?(#?\\w+)\\??(?:[:(<=;!]| =)`, 'gm');
@@ -38,12 +37,11 @@ export function declarationsOf(file: string, indent = 2): Declaration[] {
   const member = memberAt(indent);
   const text = read(file);
   return [...text.matchAll(declared)].map((match) => {
-    const [line, isExported, kind = '', name = '', rest = ''] = match;
+    const [line, kind = '', name = '', rest = ''] = match;
     const [body = ''] = /^(?:\n(?:[ )>].*)?(?=\n|$))*/.exec(text.slice(match.index + line.length)) ?? [];
     return {
       name,
       file,
-      isExported: isExported !== undefined,
       kind,
       members: [...body.matchAll(member)].map(([, each = '']) => each),
       bases: (/ extends ([\w, ]+)/.exec(rest)?.[1] ?? '').split(/, | implements |[ {]/).filter((each) => each !== ''),
@@ -54,12 +52,6 @@ export function declarationsOf(file: string, indent = 2): Declaration[] {
 /** The declarations in the files of these folders, without tests. */
 export const declarationsIn = (...folders: string[]): Declaration[] =>
   folders.flatMap((folder) => filesIn(folder, /(?<!\.test|\.spec|\.d)\.ts$/)).flatMap((file) => declarationsOf(file));
-
-/** The classes, interfaces and types that other files may use. */
-export const exportedTypesIn = (...folders: string[]): Declaration[] =>
-  declarationsIn(...folders).filter(
-    ({ isExported, kind }) => isExported && ['class', 'interface', 'type'].includes(kind),
-  );
 
 export function byName(declarations: readonly Declaration[]): Map<string, Declaration[]> {
   const named = new Map<string, Declaration[]>();

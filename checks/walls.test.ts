@@ -9,7 +9,7 @@ import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isFile, isPackage, linterRules, parse, rulesFile } from './build-walls.mjs';
-import { walls } from './walls.mjs';
+import { codeFolders, walls } from './walls.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -138,8 +138,7 @@ const contents = new Map<string, string[]>();
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'tabring-walls-'));
-  for (const name of ['scripts/pure-core.grit', 'package.json', rulesFile])
-    cpSync(join(root, name), join(folder, name));
+  for (const name of ['checks/pure-core.grit', 'package.json', rulesFile]) cpSync(join(root, name), join(folder, name));
   const config = JSON.parse(readFileSync(join(root, 'biome.json'), 'utf8'));
   writeFileSync(join(folder, 'biome.json'), JSON.stringify({ ...config, vcs: { enabled: false } }));
   for (const { file, lines } of planted) contents.set(file, [...(contents.get(file) ?? []), ...lines]);
@@ -187,7 +186,7 @@ describe('the table of walls', () => {
   it('has a row for every folder, and no other', () => {
     const inTree = (file: string): boolean =>
       Object.keys(walls).some((name) => name.endsWith('/**') && file.startsWith(name.slice(0, -2)));
-    const folders = ['src', 'sim', 'web', 'signaling-server', 'cli', 'e2e', 'bench', 'scripts'].flatMap((name) =>
+    const folders = codeFolders.flatMap((name) =>
       readdirSync(join(root, name), { recursive: true, encoding: 'utf8' })
         .filter((file) => /\.(ts|mjs)$/.test(file))
         .map((file) => posix.join(name, file)),

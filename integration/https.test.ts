@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { get } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, test } from 'vitest';
+import { root } from '../checks/declarations.ts';
 import { certificateIfAsked } from '../signaling-server/certificate.ts';
 import { startServer } from '../signaling-server/server.ts';
 import { TestClient } from '../signaling-server/test-client.ts';
-import { root } from './declarations.ts';
 
 const ends: (() => unknown)[] = [];
 

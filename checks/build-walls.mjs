@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { hostGlobals, reserved, walls } from './walls.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-export const rulesFile = 'scripts/walls.jsonc';
+export const rulesFile = 'checks/walls.jsonc';
 
 /**
  * The files of a row or target: a whole tree, a folder's own files, or files with certain names.
@@ -88,7 +88,7 @@ function ruleOfRow(name) {
   const imports = walls[name]?.imports ?? [];
   if (imports === 'anything') return [];
   const group = patternsOf(folder, [...imports, name]);
-  const rules = restricted(group, `${name} imports only its own files and: ${listed(imports)}. See scripts/walls.mjs.`);
+  const rules = restricted(group, `${name} imports only its own files and: ${listed(imports)}. See checks/walls.mjs.`);
   return [{ includes: files.map((file) => `${folder}/${file}`), linter: { rules } }];
 }
 
@@ -100,7 +100,7 @@ function ruleOfTests(name) {
   const group = patternsOf(name, [...targets, name, ...rowsOfFiles(name)]);
   const rules = restricted(
     group,
-    `Tests of ${name} import only its files and: ${listed(targets)}. See scripts/walls.mjs.`,
+    `Tests of ${name} import only its files and: ${listed(targets)}. See checks/walls.mjs.`,
   );
   return [{ includes: [`${name}/*.{test,contract,fixture}.ts`], linter: { rules } }];
 }
@@ -120,7 +120,7 @@ export function linterRules() {
   const packages = reserved.flatMap((name) => [name, `${name}/**`]);
   const everywhere = restricted(
     packages,
-    `${reserved.join(' and ')} are imported by one place each. See scripts/walls.mjs.`,
+    `${reserved.join(' and ')} are imported by one place each. See checks/walls.mjs.`,
   );
   const overrides = [ruleOfGlobals(), ...names.flatMap(ruleOfRow), ...names.flatMap(ruleOfTests)];
   const lines = overrides.map((override) => `    ${JSON.stringify(override)}`).join(',\n');

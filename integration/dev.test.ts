@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { root } from './declarations.ts';
+import { root } from '../checks/declarations.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {

@@ -4,9 +4,9 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { codeFolders } from './walls.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folders = ['src', 'sim', 'signaling-server', 'cli', 'e2e', 'web', 'scripts'];
 
 /** Each rule, and whether it is built. */
 const rules = new Map(
@@ -18,7 +18,7 @@ if (rules.size === 0) throw new Error('docs/SPEC.md lists no rules of the form "
 
 const titled = new Set();
 const unknown = [];
-for (const folder of folders) {
+for (const folder of codeFolders) {
   for (const file of readdirSync(`${root}/${folder}`, { recursive: true, encoding: 'utf8' })) {
     if (!/(\.test|\.spec|[.-]contract)\.ts$/.test(file) || file.includes('node_modules')) continue;
     const text = readFileSync(`${root}/${folder}/${file}`, 'utf8');

@@ -331,8 +331,16 @@ export const walls = {
   'bench/**': { is: 'benchmarks in real tabs', imports: 'anything' },
   'consumers/**': { is: 'tests of the packed package', imports: 'anything' },
   'docs/.vitepress/**': { is: 'the docs site', imports: 'anything' },
-  'scripts/**': { is: 'set-up, and the checks of this repository', imports: 'anything' },
+  'integration/**': { is: 'tests with real processes and programs, without a browser', imports: 'anything' },
+  'stress/**': { is: 'fuzzers, and the siege of the signaling server', imports: 'anything' },
+  'checks/**': { is: 'checks of this repository: imports, formats, rules and docs', imports: 'anything' },
+  'scripts/**': { is: 'set-up, builds, and the runner of all tests', imports: 'anything' },
 };
+
+/** The folders at the top of the repository that have code. */
+export const codeFolders = [...new Set(Object.keys(walls).map((name) => name.replace(/\/.*/, '')))].filter(
+  (folder) => folder !== 'docs',
+);
 
 /** Only rows that name one of these may import it. `anything` does not include them. */
 export const reserved = ['simple-peer', 'idb'];
