@@ -9,7 +9,7 @@ import { type Node, SyntaxKind } from 'typescript/unstable/ast';
 import { API } from 'typescript/unstable/sync';
 import { beforeAll, expect, test } from 'vitest';
 import { oldestBrowsers, supportedBrowsers } from '../src/api/browsers.ts';
-import { recent } from '../src/store/needs.ts';
+import { recent } from '../src/store/required-features.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 

@@ -6,10 +6,10 @@ import 'fake-indexeddb/auto';
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { IdbStorage } from '../src/browser/storage.ts';
-import { databaseHashes, databaseVersion } from '../src/browser/storage-version.ts';
-import { names } from '../src/wire/names.ts';
+import { IdbStorage } from '../src/browser/indexeddb/storage.ts';
+import { databaseHashes, databaseVersion } from '../src/browser/indexeddb/version.ts';
 import { schemaByType } from '../src/wire/schema.ts';
+import { names } from '../src/wire/short-field-names.ts';
 import { storedSchemas } from '../src/wire/stored.ts';
 import { protocolHashes, protocols } from '../src/wire/version.ts';
 import { describeSchema } from './describe-schema.ts';
@@ -50,9 +50,9 @@ test('[NET-5] the messages are those of this protocol', () => {
 test('[STO-4] what is stored is what this version of the database holds', async () => {
   const hash = hashOf({ stores: await objectStores(), ...storedSchemas });
   const todo =
-    `What a node stores is not what version ${databaseVersion} of the database holds. In src/browser/storage-version.ts ` +
+    `What a node stores is not what version ${databaseVersion} of the database holds. In src/browser/indexeddb/version.ts ` +
     `raise the number, unless no build with it has been released, record its hash '${hash}', and write an upgrade from ` +
-    'the version before in src/browser/storage-upgrade.ts.';
+    'the version before in src/browser/indexeddb/upgrade.ts.';
   expect(databaseHashes[databaseVersion], todo).toBe(hash);
   expect(Math.max(...Object.keys(databaseHashes).map(Number))).toBe(databaseVersion);
 });

@@ -13,6 +13,19 @@
 const core = 'src/core/**';
 const ofTheCore = ['src/core', 'src/core/ring', 'src/core/version', 'src/core/replica'];
 const hashes = '@noble/hashes';
+const browserParts = ['src/browser/webrtc', 'src/browser/signaling', 'src/browser/indexeddb', 'src/browser/identity'];
+const browserTests = [
+  'src/browser',
+  hashes,
+  ...browserParts,
+  'src/testing',
+  'src/store',
+  'src/wire',
+  core,
+  'idb',
+  'fake-indexeddb',
+  'node:fs',
+];
 const cluster = 'sim/scenarios/cluster.ts';
 
 /** @type {Readonly<Record<string, Wall>>} */
@@ -28,8 +41,16 @@ export const walls = {
     tests: ['node:vm'],
   },
   'src/store': {
-    is: 'the public API: promises and sessions around a node',
-    imports: ['src/api', core, 'src/wire/{text,token}.ts', 'src/runtime', 'src/secret', 'src/browser/ports.ts'],
+    is: 'what an application calls: `openStore` and the methods of a store, which turn into requests to src/runtime',
+    imports: [
+      'src/api',
+      'src/async',
+      core,
+      'src/wire/{text,token}.ts',
+      'src/runtime',
+      'src/secret',
+      'src/browser/ports.ts',
+    ],
     tests: [
       ...['src/testing', 'src/wire', 'src/signaling', '@msgpack/msgpack', 'node:inspector/promises'],
       'e2e/builds/recording.ts',
@@ -37,7 +58,7 @@ export const walls = {
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
-    imports: ['src/api', 'src/runtime', 'src/store/open-store.ts'],
+    imports: ['src/api', 'src/async', 'src/store/open-store.ts'],
     tests: ['src/bindings/{react,lit}.ts', 'src/reconcile', 'src/store', 'src/testing', 'lit', 'react', 'react-dom'],
   },
   'src/bindings/{react,lit}.ts': {
@@ -45,10 +66,11 @@ export const walls = {
     imports: ['src/api', 'src/bindings', 'react', 'lit'],
   },
   'src/runtime': {
-    is: 'the driver, and other code that a store needs in any host',
-    imports: ['src/api', core, 'src/wire'],
+    is: 'what keeps a node running between the core and its ports, whether or not the application calls a method',
+    imports: ['src/api', 'src/async', core, 'src/wire'],
     tests: ['src/testing', '@msgpack/msgpack'],
   },
+  'src/async': { is: 'abort signals, timeouts and tasks: it knows nothing of the store', imports: [] },
   'src/core': {
     is: "names, configuration and messages of the core, and what a node's parts share",
     imports: ['src/core/ring', 'src/core/version', 'pure-rand', hashes],
@@ -89,9 +111,9 @@ export const walls = {
   },
   'src/room-file': {
     is: 'a room as a file, and back',
-    imports: ['src/api', 'src/core', 'src/core/version', 'src/store/many.ts', 'src/wire/token.ts'],
+    imports: ['src/api', 'src/core', 'src/core/version', 'src/store/bulk-requests.ts', 'src/wire/token.ts'],
   },
-  'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
+  'src/reconcile': { is: 'union, add-wins map, last write wins', imports: ['src/runtime/random-id.ts'] },
   'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['valibot'] },
   'src/secret': {
     is: 'admission by a secret: keys, sealed signals, and the proof on a link',
@@ -99,34 +121,70 @@ export const walls = {
     tests: ['node:crypto'],
   },
   'src/browser': {
-    is: 'the ports in a browser: WebRTC, IndexedDB, Web Locks, the signaling client',
-    imports: [
-      ...['src/browser/webrtc*.ts', 'src/browser/storage*.ts'],
-      ...['src/api', 'src/core', 'src/runtime', 'src/signaling', 'src/secret', 'valibot', hashes],
-    ],
-    tests: [
-      ...['src/testing', 'src/store', 'src/wire', core, 'idb', 'fake-indexeddb', 'node:fs'],
-      ...['e2e/builds/databases.ts', 'e2e/builds/recording.ts', 'signaling-server/rooms.ts'],
-    ],
+    is: 'the host of a store in a page: it puts the ports together from the folders below, and has the clock',
+    imports: [...browserParts, 'src/api', 'src/async', 'src/core', 'src/runtime', 'src/secret'],
+    tests: browserTests,
   },
-  'src/browser/webrtc*.ts': {
-    is: 'links by WebRTC',
+  'src/browser/webrtc': {
+    is: 'links to peers, by WebRTC',
     imports: [
-      ...['src/browser', 'src/api', 'src/core', 'src/wire/frames.ts', 'src/signaling', 'src/secret'],
+      'src/browser/signaling',
+      'src/browser/identity/namespace.ts',
+      'src/api',
+      'src/core',
+      'src/wire/frames.ts',
+      'src/signaling',
+      'src/secret',
       'simple-peer',
     ],
+    tests: [...browserTests, 'signaling-server/rooms.ts'],
   },
-  'src/browser/storage*.ts': {
+  'src/browser/signaling': {
+    is: 'the routes between tabs that have no link yet: the signaling server, tabs of this browser, other peers',
+    imports: [
+      'src/browser/webrtc/link-payloads.ts',
+      'src/browser/webrtc/link-state.ts',
+      'src/api',
+      'src/core',
+      'src/signaling',
+      'src/secret',
+      'valibot',
+    ],
+    tests: browserTests,
+  },
+  'src/browser/indexeddb': {
     is: 'the disk, by IndexedDB',
-    imports: ['src/api', core, 'src/runtime', 'src/wire/stored.ts', 'idb'],
+    imports: ['src/api', 'src/async', core, 'src/runtime', 'src/wire/stored.ts', 'idb'],
+    tests: [...browserTests, 'e2e/builds/databases.ts', 'e2e/builds/recording.ts'],
   },
-  'src/links': { is: 'invitations as people pass them on, and the room of a link', imports: [] },
+  'src/browser/identity': {
+    is: 'which node a tab is: the names of databases, and the locks on them',
+    imports: [
+      'src/browser/indexeddb',
+      'src/api',
+      'src/async',
+      'src/core',
+      'src/runtime',
+      'src/secret',
+      'valibot',
+      hashes,
+    ],
+    tests: browserTests,
+  },
+  'src/invitations': { is: 'invitations as people pass them on, and the room of a link', imports: [] },
   'src/node': {
     is: 'a node outside of a browser: ports that Node lacks',
     imports: [
-      ...['src/links', 'src/api', 'src/runtime', 'src/browser/{rooms,webrtc-link}.ts', 'src/store/open-store.ts'],
       ...[
-        'src/browser/storage-version.ts',
+        'src/invitations',
+        'src/api',
+        'src/runtime',
+        'src/browser/rooms.ts',
+        'src/browser/webrtc/connection.ts',
+        'src/store/open-store.ts',
+      ],
+      ...[
+        'src/browser/indexeddb/version.ts',
         'src/core',
         'src/testing/memory-storage.ts',
         'node-datachannel',
@@ -199,13 +257,13 @@ export const walls = {
   },
   web: {
     is: 'shared by the whole page: router, words, languages, animals',
-    imports: ['src/index.ts', 'src/links', 'lit', '@lit/localize'],
+    imports: ['src/index.ts', 'src/invitations', 'lit', '@lit/localize'],
     tests: ['sim/lessons', 'web/fixtures', 'web/learn', 'node:fs', 'node:path', 'vite'],
   },
   'web/{app,main,extras}.ts': {
     is: 'the page',
     imports: [
-      ...['src/index.ts', 'src/links', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring'],
+      ...['src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring'],
       ...[
         'web/fixtures',
         'web/learn',
@@ -286,7 +344,7 @@ export const walls = {
   'web/ring': {
     is: 'the ring, its members and settings',
     imports: [
-      ...['src/index.ts', 'src/links', 'web', 'web/theme', 'web/state', 'web/shell', 'web/picture'],
+      ...['src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'web/shell', 'web/picture'],
       ...['web/ring/ring-after.ts', 'lit', '@lit/localize', 'uplot'],
     ],
     tests: ['web/fixtures', 'src/core/ring'],
@@ -324,7 +382,7 @@ export const walls = {
   },
   cli: {
     is: 'for Node: the command `tabring`, and the plugin `tabring/vite`',
-    imports: ['signaling-server', 'src/index.ts', 'src/links', 'src/node', 'package.json', 'node:*'],
+    imports: ['signaling-server', 'src/index.ts', 'src/invitations', 'src/node', 'package.json', 'node:*'],
     tests: ['scripts/build-cli.mjs', 'vite'],
   },
   'e2e/**': { is: 'tests in real tabs', imports: 'anything' },

@@ -3,7 +3,7 @@ import { text as textOf } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { SignalingError, type Store } from '../src/index.ts';
-import { nameOfRoom } from '../src/links/room-link.ts';
+import { nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { linksIn, readInvitation } from '../src/node/invitation.ts';
 import { fileOf, type KeepOptions, keepRoom } from '../src/node/keep-room.ts';
 import { dataFolder, everyMs, type KeptStatus, stateOf, writeStatus } from './kept-status.ts';

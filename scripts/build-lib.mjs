@@ -18,7 +18,7 @@ const { status } = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc
 if (status !== 0) process.exit(1);
 
 buildSimplePeer('lib/src/browser/simple-peer.js');
-const user = 'lib/src/browser/webrtc-link.js';
+const user = 'lib/src/browser/webrtc/connection.js';
 const parts = readFileSync(user, 'utf8').split(`'${simplePeer}'`);
 if (parts.length !== 2) throw new Error(`${user} does not import ${simplePeer} once`);
 writeFileSync(user, parts.join(`'./simple-peer.js'`));

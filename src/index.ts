@@ -19,7 +19,6 @@ export type {
   WaitsFor,
 } from './api/api.ts';
 export { json } from './api/codec.ts';
-export type { NodeDigest } from './api/digest.ts';
 export {
   ClosedError,
   ContextError,
@@ -35,6 +34,7 @@ export {
   UnsupportedError,
   ValueTooLargeError,
 } from './api/errors.ts';
+export type { NodeDigest } from './api/node-digest.ts';
 export type { ClockPort, KnownLink, Ports, StoragePort, TransportHandlers, TransportPort } from './api/ports.ts';
 export { StorageFailure } from './api/ports.ts';
 export type { ReplicaState } from './api/replica-state.ts';
@@ -46,15 +46,15 @@ export type {
   KeysOptions,
   PutEntry,
   RequestOptions,
-} from './api/requests.ts';
+} from './api/request-options.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
+export { createEditor } from './reconcile/editor.ts';
 export * as lastWriteWins from './reconcile/last-write-wins.ts';
 export * as union from './reconcile/union.ts';
 export type { FileSource } from './room-file/lines.ts';
 export { exportRoom, importRoom, type LineOutcome, type RoomExport } from './room-file/room-file.ts';
-export { createEditor } from './runtime/editor.ts';
 export { timerClock } from './runtime/timer-clock.ts';
 export { createSecret } from './secret/keys.ts';
 export { openStore } from './store/open-store.ts';

@@ -2,7 +2,7 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { createSecret } from '../src/index.ts';
-import { isClosed, nameOfRoom } from '../src/links/room-link.ts';
+import { isClosed, nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { enterRoom, invitationTo, secretOf, secretReplaced } from './room-secrets.ts';
 import { cutShort, formatRoute, newRoom, parseRoute, type RingRoute, type RoomRoute, type Route } from './router.ts';
 import { alarms, newAlarms } from './shell/alarms.ts';

@@ -1,5 +1,5 @@
 /** The name that the user has typed. It is stored for this tab alone: a reload keeps it, and another tab has none. */
-import { tidied } from '../src/links/names.ts';
+import { tidied } from '../src/invitations/room-names.ts';
 
 const entry = 'tabring/own-name';
 

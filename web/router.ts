@@ -7,9 +7,9 @@
  *   #/r/kitchen/cart/main               a room without a secret
  */
 import { msg, str } from '@lit/localize';
-import { decode, decodeAll, nameIn, segmentOf, tidied } from '../src/links/names.ts';
-import { isClosed, longestRoom, readRoom, roomIn, type WrongRoom } from '../src/links/room-link.ts';
-import { ownPartOf } from '../src/links/shared-link.ts';
+import { isClosed, longestRoom, readRoom, roomIn, type WrongRoom } from '../src/invitations/invitation-url.ts';
+import { ownPartOf } from '../src/invitations/pasted-invitation.ts';
+import { decode, decodeAll, nameIn, segmentOf, tidied } from '../src/invitations/room-names.ts';
 
 export type Route =
   /** The first visit, which makes a room. */
@@ -235,6 +235,6 @@ export function newRoom(random: (bytes: Uint8Array<ArrayBuffer>) => Uint8Array):
   const bytes = random(new Uint8Array(2 + tailLength));
   const pick = (from: readonly string[], at: number) => from[(bytes[at] ?? 0) % from.length] ?? '';
   const tail = Array.from(bytes.slice(2), (byte) => letters[byte % letters.length] ?? '').join('');
-  // src/links/room-link.ts reads links by this form.
+  // src/invitations/invitation-url.ts reads links by this form.
   return `~${pick(adjectives, 0)}-${pick(places, 1)}-${tail}`;
 }

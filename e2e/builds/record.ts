@@ -12,7 +12,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import type { IdbStorage } from '../../src/browser/storage.ts';
+import type { IdbStorage } from '../../src/browser/indexeddb/storage.ts';
 import type { ClockPort, ReplicaState, Store, StoreOptions, Versions } from '../../src/index.ts';
 import type { MemoryHub } from '../../src/testing/index.ts';
 import { readDatabases } from './databases.ts';
@@ -28,7 +28,7 @@ interface Build {
 
 const [, , checkout = '', build = ''] = process.argv;
 const partOf = (path: string) => import(pathToFileURL(resolve(checkout, path)).href);
-const parts = ['src/index.ts', 'src/browser/storage.ts', 'src/testing/index.ts'].map(partOf);
+const parts = ['src/index.ts', 'src/browser/indexeddb/storage.ts', 'src/testing/index.ts'].map(partOf);
 const {
   openStore,
   json,

@@ -3,7 +3,7 @@
 import { encode } from '@msgpack/msgpack';
 import { test as base, expect, type Page } from '@playwright/test';
 import type { RunningServer } from '../../signaling-server/server.ts';
-import { databaseVersion } from '../../src/browser/storage-version.ts';
+import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
 import { addWinsMap, type NodeView } from '../../src/index.ts';
 import { readDatabases, writeDatabases } from '../builds/databases.ts';
 import { type BuildName, buildAll, firstRelease, lastRelease } from '../builds/other-builds.ts';

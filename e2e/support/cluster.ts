@@ -3,7 +3,7 @@
  * wait for a state that all tabs report, with a time limit.
  */
 import { type Browser, type BrowserContext, expect, type Page } from '@playwright/test';
-import { placeOf } from '../../src/browser/place.ts';
+import { placeOf } from '../../src/browser/identity/namespace.ts';
 import { type OpenOptions, TabRing } from '../../src/testing/playwright.ts';
 import { Tab } from './tab.ts';
 

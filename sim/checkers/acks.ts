@@ -15,8 +15,8 @@
  * coordinated it, or if a liar has said that it was replaced: nodes that have heard this need not store it.
  */
 
+import type { ClientReply } from '../../src/core/client-requests.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { ClientReply } from '../../src/core/requests.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Sighting } from '../../src/core/version/seen.ts';
 import type { CoreView } from '../../src/core/view.ts';

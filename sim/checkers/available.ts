@@ -3,8 +3,9 @@
  * accepts puts under quorum, none is refused for lack of other nodes. No node refuses a put for lack of storage while
  * its own disk takes writes.
  */
+
+import type { ClientReply } from '../../src/core/client-requests.ts';
 import type { Input } from '../../src/core/ready.ts';
-import type { ClientReply } from '../../src/core/requests.ts';
 import type { Clients } from '../load/clients.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { GetOutcome } from '../../src/core/client-requests.ts';
 import type { Dot } from '../../src/core/ids.ts';
-import type { GetOutcome } from '../../src/core/requests.ts';
 import { seenOf } from '../../src/core/version/seen.ts';
 import { nothingTracked } from '../world/operation-log.ts';
 import { bytesOf } from '../world/text.ts';

@@ -5,7 +5,7 @@
  *   before (monotonic-reads), or what replaced it. If it shows a write, it shows no less than its writer had seen
  *   (writes-follow-reads).
  */
-import type { ClientReply } from '../../src/core/requests.ts';
+import type { ClientReply } from '../../src/core/client-requests.ts';
 import type { Observer } from '../world/observer.ts';
 import { isSeen, type ReadOperation, type WriteOperation } from '../world/operation-log.ts';
 import { covers } from '../world/oracle.ts';

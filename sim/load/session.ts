@@ -3,8 +3,9 @@
  * makes them. Invariant: if the tab ends before an operation is answered, the operation is `unknown`: it may have been
  * applied.
  */
+
+import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
 import type { PutError } from '../../src/core/message.ts';
-import type { ClientReply, GetOutcome } from '../../src/core/requests.ts';
 import { merge } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import {

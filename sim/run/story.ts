@@ -6,10 +6,11 @@
  * or more, one line sums them up. After the run, each violation is told again, with all operations on its key.
  * Invariant: a story does not change its run.
  */
+
+import type { ClientReply } from '../../src/core/client-requests.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready, Send } from '../../src/core/ready.ts';
-import type { ClientReply } from '../../src/core/requests.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

@@ -3,12 +3,13 @@
  * condition holds. Invariant: a scenario depends only on its seed. A broken assertion, or a message that the codec
  * refuses, ends it.
  */
+
+import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/client-requests.ts';
 import { defaultOptions, defaultTimes, type NodeOptions, type Times } from '../../src/core/config.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Limits } from '../../src/core/limits.ts';
 import type { Message, MessageOf, MessageType, PutOutcome } from '../../src/core/message.ts';
 import { RingNode } from '../../src/core/node.ts';
-import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/requests.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import {
   type KeyContext,

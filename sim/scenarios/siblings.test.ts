@@ -2,7 +2,7 @@
  * Versions of a key that stand side by side, few or many. States of any size travel, the large ones in parts ([VER-4]).
  */
 import { describe, expect, test } from 'vitest';
-import type { GetOutcome } from '../../src/core/requests.ts';
+import type { GetOutcome } from '../../src/core/client-requests.ts';
 import { sizeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';

@@ -5,7 +5,7 @@ import type { Message } from '../../src/core/message.ts';
 import { checkpoint } from '../../src/core/ring/fold.ts';
 import { digestOf, type RingEvent, type Stamp } from '../../src/core/ring/history.ts';
 import { decode, encode, isSendable } from '../../src/wire/codec.ts';
-import { soundHistory } from '../../src/wire/sound-history.ts';
+import { soundHistory } from '../../src/wire/valid-history.ts';
 import { Cluster } from '../scenarios/cluster.ts';
 import type { Host } from './host.ts';
 

@@ -2,16 +2,17 @@
  * One simulated tab: a core, and the duties of a driver in src/core/ready.ts. Invariant: the core takes steps only
  * while the host is up. After a pause, the host handles all waiting inputs in order.
  */
+
+import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../src/core/config.ts';
 import { HeldSends } from '../../src/core/held-sends.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../src/core/ready.ts';
-import type { ClientReply, ClientRequest } from '../../src/core/requests.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from '../../src/core/storage.ts';
-import { soundHistory } from '../../src/wire/sound-history.ts';
 import { soundEntry } from '../../src/wire/stored.ts';
+import { soundHistory } from '../../src/wire/valid-history.ts';
 import { isAlike } from './alike.ts';
 import { Disk } from './disk.ts';
 import { HostClock } from './host-clock.ts';

@@ -5,8 +5,9 @@
  * A grey introducer accepts connections and never answers. A lying one tells a newcomer that the room is empty, or
  * names nodes that do not exist, and real ones twice. It still relays messages.
  */
+
+import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeId } from '../../src/core/ids.ts';
-import type { ClientReply, ClientRequest } from '../../src/core/requests.ts';
 import type { Host } from './host.ts';
 import type { Meetings } from './meetings.ts';
 import { shortName } from './names.ts';
@@ -15,7 +16,7 @@ import type { SeededRandom } from './random.ts';
 
 export type IntroducerMood = 'honest' | 'gone' | 'grey' | 'lying';
 
-/** A newcomer does not wait for links that take longer, in ms (see browser/webrtc.ts). */
+/** A newcomer does not wait for links that take longer, in ms (see src/browser/webrtc/bootstrap.ts). */
 const patience = 4000;
 /** How many neighbours are asked to pass on an offer, see browser/introductions.ts. */
 const relaysAtOnce = 3;

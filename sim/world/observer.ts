@@ -1,6 +1,7 @@
 /** The events of a simulated world, for checkers, clients and traces. Observers hear of each event at once. */
+
+import type { ClientReply } from '../../src/core/client-requests.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { ClientReply } from '../../src/core/requests.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Host } from './host.ts';
 import type { ReadOperation, WriteOperation } from './operation-log.ts';

@@ -2,9 +2,10 @@
  * The vocabulary of the transcripts: messages, requests and stored data in words. Invariant: equal things have equal
  * words, whatever the random ids of the run, and every kind of message and request has some.
  */
+
+import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/client-requests.ts';
 import type { Actor, Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message, MessageOf, PutOutcome, Told } from '../../src/core/message.ts';
-import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/requests.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Write } from '../../src/core/storage.ts';
 import type { Seen } from '../../src/core/version/seen.ts';

@@ -2,10 +2,11 @@
  * A simulated room: hosts, the network between them, one clock, and the requests of clients. Invariant: everything
  * happens in an event of the heap or in a call from one, and all chance is from `random`.
  */
+
+import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { ClientReply, ClientRequest } from '../../src/core/requests.ts';
 import type { Opened } from '../../src/core/storage.ts';
 import type { Backup } from './disk.ts';
 import { EventHeap } from './events.ts';

@@ -3,12 +3,20 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
-import type { NodeDigest } from './digest.ts';
 import type { FaultInjection } from './faults.ts';
+import type { NodeDigest } from './node-digest.ts';
 import type { Latency, NodeView, Placement, RingConfig } from './node-view.ts';
 import type { Ports } from './ports.ts';
 import type { ReplicaState } from './replica-state.ts';
-import type { Context, KeyCopy, KeyListing, KeyOutcome, KeysOptions, PutEntry, RequestOptions } from './requests.ts';
+import type {
+  Context,
+  KeyCopy,
+  KeyListing,
+  KeyOutcome,
+  KeysOptions,
+  PutEntry,
+  RequestOptions,
+} from './request-options.ts';
 import type { TraceEvent } from './trace.ts';
 
 export type {

@@ -4,9 +4,9 @@
  * that is mounted again at once, as by React's StrictMode and by hot reload, finds it as it was.
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
-import { nextTask } from '../runtime/next-task.ts';
-import { onAbort } from '../runtime/on-abort.ts';
-import { tell } from '../runtime/tell.ts';
+import { tell } from '../async/call-listener.ts';
+import { nextTask } from '../async/next-task.ts';
+import { onAbort } from '../async/on-abort.ts';
 import { openStore } from '../store/open-store.ts';
 
 /** The options of `openStore`, without `signal`: the store closes when no component uses it any more. */

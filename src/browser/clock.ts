@@ -5,7 +5,7 @@
  * as well, and after that they ring when it is late. The invariant: the timer that runs is due no later than the alarm.
  */
 import type { ClockPort } from '../api/ports.ts';
-import { nextTask } from '../runtime/next-task.ts';
+import { nextTask } from '../async/next-task.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
 
 /** Starts a timer that replaces any other, and calls `ring` when it is due. */

@@ -5,9 +5,9 @@
 import { expect, test, vi } from 'vitest';
 import { createSecret } from '../secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
+import { FakeLocks, fakeStorage } from './identity/profile.fixture.ts';
 import { signaling } from './page.fixture.ts';
-import { FakeLocks, fakeStorage } from './profile.fixture.ts';
-import { SuccessiveTransport } from './successive-transport.ts';
+import { SuccessiveTransport } from './webrtc/rotating-transport.ts';
 
 /** `answers`: how many more times the database of places can be opened. Later openings get no answer. */
 const places = vi.hoisted(() => ({ answers: Number.POSITIVE_INFINITY, whenSilent: () => {} }));

@@ -6,7 +6,7 @@ import { json } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import { FakeLocks, fakeStorage } from './profile.fixture.ts';
+import { FakeLocks, fakeStorage } from './identity/profile.fixture.ts';
 
 const bucket = {
   estimate: async () => ({ usage: 1_000_000, quota: 1_000_000_000 }),

@@ -4,11 +4,10 @@
  */
 import type { StoreOptions } from '../api/api.ts';
 import type { Ports } from '../api/ports.ts';
+import { abortable } from '../async/abortable.ts';
 import type { NodeId } from '../core/ids.ts';
-import { abortable } from '../runtime/abortable.ts';
 import { type Estates, type NodeClaim, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
-import { abandoned, inherit } from './estates.ts';
 import {
   browserEdges,
   type ClaimedNode,
@@ -17,12 +16,13 @@ import {
   holdAgain,
   isHistoryFree,
   profileOf,
-} from './identity.ts';
-import { remember } from './notes.ts';
-import { placeOf } from './place.ts';
+} from './identity/identity.ts';
+import { placeOf } from './identity/namespace.ts';
+import { abandoned, inherit } from './identity/orphans.ts';
+import { remember } from './identity/web-storage.ts';
+import { IdbStorage } from './indexeddb/storage.ts';
 import type { Room } from './room.ts';
 import { roomsOf } from './rooms.ts';
-import { IdbStorage } from './storage.ts';
 
 /** TypeError if the browser lacks a feature that is needed. */
 export async function browserHost(options: StoreOptions<unknown>): Promise<StoreHost> {

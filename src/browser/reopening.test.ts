@@ -101,7 +101,7 @@ test('[API-11] a prerendered page is in no room, and opens its store when it is 
 
 test('[SIG-3] a tab whose database opens slowly does not count as refused', async () => {
   vi.useFakeTimers();
-  const { SignalingClient } = await import('./signaling.ts');
+  const { SignalingClient } = await import('./signaling/client.ts');
   /** Like the real introducer, it closes a socket that has not joined within 5 s. */
   class Impatient extends EventTarget {
     static readonly OPEN = 1;

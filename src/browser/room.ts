@@ -1,8 +1,8 @@
 /** A room as a store's host sees it: its place on this device, and its transports. */
 import type { StoreOptions } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
-import type { Place } from './place.ts';
-import type { WebRtcOptions } from './webrtc.ts';
+import type { Place } from './identity/namespace.ts';
+import type { WebRtcOptions } from './webrtc/transport.ts';
 
 export type RoomOptions = StoreOptions<unknown> & Pick<WebRtcOptions, 'natives'>;
 export type Token = WebRtcOptions['token'];

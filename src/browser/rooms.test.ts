@@ -6,8 +6,8 @@ import { expect, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { createSecret } from '../secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
-import { FakeChannel } from './channel.fixture.ts';
 import { edges, signaling } from './page.fixture.ts';
+import { FakeChannel } from './signaling/channel.fixture.ts';
 
 const value = Uint8Array.of(1, 2, 3);
 

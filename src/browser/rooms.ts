@@ -2,10 +2,11 @@
  * Chooses between rooms with and without a secret. The cipher of the former is a part of its own, for which other rooms
  * do not wait. It is asked for as soon as the store is loaded, since the page's server may be away later ([HOST-1]).
  */
-import { ClosedRooms } from './closed-rooms.ts';
-import { placeOf } from './place.ts';
+
+import { placeOf } from './identity/namespace.ts';
 import type { RoomOptions, Rooms } from './room.ts';
-import { WebRtcTransport } from './webrtc.ts';
+import { ClosedRooms } from './secret-rooms.ts';
+import { WebRtcTransport } from './webrtc/transport.ts';
 
 const openRooms: Rooms = {
   find: async (options) => ({ place: placeOf(options), transport: (token) => openRooms.transportOf(options, token) }),

@@ -3,6 +3,7 @@
  * part that takes it. Events that concern several parts go to reactions.ts. The invariant: no input is offered to two parts.
  */
 import { type Answer, isAnswer } from './calls.ts';
+import type { ClientRequest } from './client-requests.ts';
 import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import type { Environment } from './environment.ts';
@@ -10,7 +11,6 @@ import type { NodeId, Partition } from './ids.ts';
 import type { Message, MessageOf } from './message.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready } from './ready.ts';
-import type { ClientRequest } from './requests.ts';
 import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
 import { type CoreView, type Explanation, explanationOf, type Held, heldBy, viewOf } from './view.ts';

@@ -2,10 +2,11 @@
  * Gathers the effects of one step; `take` hands them over as a Ready. All writes of a step form one
  * batch, so `writeId` is known before the batch is closed and a message can wait for it.
  */
+
+import type { ClientReply } from './client-requests.ts';
 import type { NodeId } from './ids.ts';
 import type { Message } from './message.ts';
 import type { Notice, Ready, Send } from './ready.ts';
-import type { ClientReply } from './requests.ts';
 import type { Read, Write } from './storage.ts';
 
 const noEffects = () => ({

@@ -11,9 +11,10 @@
  * 3. answer each of `reads`, in any order: from the next storage if this one is lost before;
  * 4. hand `replies` to their askers, keep links to the nodes in `dial`, and call with `wake` at `wakeAt` at the latest.
  */
+
+import type { ClientReply, ClientRequest } from './client-requests.ts';
 import type { Dot, NodeId } from './ids.ts';
 import type { Message } from './message.ts';
-import type { ClientReply, ClientRequest } from './requests.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from './storage.ts';
 
 /** One input of `step`. */

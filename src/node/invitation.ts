@@ -2,9 +2,10 @@
  * Reads an invitation as a user passes it to a program: a link, with the text around it
  * in a message. No browser opens it first, so the address of its page is read here, too.
  */
-import { decodeAll } from '../links/names.ts';
-import { isClosed, longestRoom, type RoomOfLink, roomIn, type WrongRoom } from '../links/room-link.ts';
-import { ownPartOf } from '../links/shared-link.ts';
+
+import { isClosed, longestRoom, type RoomOfLink, roomIn, type WrongRoom } from '../invitations/invitation-url.ts';
+import { ownPartOf } from '../invitations/pasted-invitation.ts';
+import { decodeAll } from '../invitations/room-names.ts';
 
 export interface Invitation extends RoomOfLink {
   /** The page that the link opens. */

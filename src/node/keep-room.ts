@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Store } from '../api/api.ts';
-import { nameOfRoom } from '../links/room-link.ts';
+import { nameOfRoom } from '../invitations/invitation-url.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import { type OpenNodeOptions, openNode } from './open-node.ts';
 import { sqliteOfNode } from './sqlite.ts';

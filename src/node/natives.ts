@@ -3,7 +3,7 @@
  * come from. The signaling server lets clients in by that page ([SIG-5]), and a node comes from the page of its invitation.
  */
 import { WebSocket } from 'ws';
-import type { Natives } from '../browser/webrtc-link.ts';
+import type { Natives } from '../browser/webrtc/connection.ts';
 
 const library = 'node-datachannel';
 

@@ -12,7 +12,7 @@
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
-import { databaseVersion } from '../browser/storage-version.ts';
+import { databaseVersion } from '../browser/indexeddb/version.ts';
 import { dotName } from '../core/ids.ts';
 import type { Found, Read, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { randomId } from '../runtime/random-id.ts';

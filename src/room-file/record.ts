@@ -6,7 +6,7 @@
  *   {"key":"list","siblings":[{"value":["tea"]},{"text":"no JSON"},{"base64":"AP8="}],"history":"…"}
  *   {"key":"gone","deleted":true,"history":"…"}
  */
-import type { KeyCopy } from '../api/requests.ts';
+import type { KeyCopy } from '../api/request-options.ts';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { md5Of, utf8Of } from '../core/utf8.ts';
 import { joinSeen, seenOf } from '../core/version/seen.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Receipt, Versions } from '../api/api.ts';
-import type { KeyCopy } from '../api/requests.ts';
+import type { KeyCopy } from '../api/request-options.ts';
 import { dotName } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { type KeyContext, type KeyState, merge, nothing } from '../core/version/state.ts';

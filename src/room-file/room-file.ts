@@ -4,8 +4,8 @@
  */
 import type { NodeId, Receipt, Store } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
-import type { KeysOptions, RequestOptions } from '../api/requests.ts';
-import { outcomesOf } from '../store/many.ts';
+import type { KeysOptions, RequestOptions } from '../api/request-options.ts';
+import { outcomesOf } from '../store/bulk-requests.ts';
 import { type FileSource, type Piece, recordsOf } from './lines.ts';
 import { copyIn, lineOf, textOf } from './record.ts';
 

@@ -4,8 +4,8 @@
  */
 import type { StoragePort } from '../api/ports.ts';
 import type { Found, Read } from '../core/storage.ts';
+import { readInPieces, soundFound } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
-import { readInPieces, soundFound } from './sound-stored.ts';
 
 /** Milliseconds until failed reads are repeated. */
 const readAgain = 1000;

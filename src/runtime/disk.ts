@@ -7,9 +7,9 @@
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
 import type { EdgeAlarms } from './alarms.ts';
+import { soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
 import { DiskReads } from './disk-reads.ts';
-import { soundStored } from './sound-stored.ts';
 
 export interface DiskHandlers {
   opened(stored: Stored): void;

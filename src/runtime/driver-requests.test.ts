@@ -4,7 +4,7 @@ import type { Input, Ready } from '../core/ready.ts';
 import { nothing } from '../core/version/state.ts';
 import { firstLimit } from './concurrency-limit.ts';
 import { batch, ping, silent, started, turn } from './driver.fixture.ts';
-import { waitingBytesMax } from './requests.ts';
+import { waitingBytesMax } from './pending-requests.ts';
 
 const answering = (input: Input): Partial<Ready> | undefined =>
   input.type === 'request' && input.request.kind === 'inspect'

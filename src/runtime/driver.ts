@@ -4,29 +4,29 @@
  */
 import { ClosedError } from '../api/errors.ts';
 import type { Ports, Stored, TransportHandlers, TransportPort } from '../api/ports.ts';
+import { abortable } from '../async/abortable.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
+import type { ClientReply, ClientRequest } from '../core/client-requests.ts';
 import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Input, Notice, Ready, Send } from '../core/ready.ts';
-import type { ClientReply, ClientRequest } from '../core/requests.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
 import { protocols } from '../wire/version.ts';
-import { abortable } from './abortable.ts';
 import { EdgeAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { DriverDisk } from './disk.ts';
 import { Greetings } from './greetings.ts';
 import type { NodeClaim, StoreHost } from './host.ts';
+import { Turns } from './input-queue.ts';
 import { LatencyHistogram } from './latency.ts';
 import { MessageFaults } from './message-faults.ts';
-import { Pace } from './pace.ts';
+import { Pace } from './overload-detector.ts';
+import { Requests } from './pending-requests.ts';
 import { Quota } from './quota.ts';
-import { Requests } from './requests.ts';
 import { Traces } from './traces.ts';
-import { Turns } from './turns.ts';
 
 export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
   notice(notice: Notice): void;

@@ -4,7 +4,7 @@
  *
  *   resting ──a minute since the last answer, a write refused for want of space, the page is shown──► looking ──► resting
  */
-import { abortable } from './abortable.ts';
+import { abortable } from '../async/abortable.ts';
 import type { EdgeAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The latest commits of this node's disk, for nodes that ask for its view ([MON-3]). The invariant: without questions, nothing is noted.
  */
-import type { NodeDigest } from '../api/digest.ts';
+import type { NodeDigest } from '../api/node-digest.ts';
 import type { TraceEvent } from '../api/trace.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { Traces } from './traces.ts';

@@ -9,15 +9,15 @@ import {
   UnknownOutcomeError,
 } from '../api/errors.ts';
 import type { ReplicaState } from '../api/replica-state.ts';
-import type { Context } from '../api/requests.ts';
+import type { Context } from '../api/request-options.ts';
+import type { ClientReply, GetOutcome, ReplicaVersions } from '../core/client-requests.ts';
 import { dotName } from '../core/ids.ts';
 import type { PutOutcome } from '../core/message.ts';
-import type { ClientReply, GetOutcome, ReplicaVersions } from '../core/requests.ts';
 import type { Seen } from '../core/version/seen.ts';
 import { type KeyContext, merge, nothing, type Version } from '../core/version/state.ts';
-import { failure } from '../runtime/requests.ts';
+import { failure } from '../runtime/pending-requests.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
-import { checkSettled } from './bounds.ts';
+import { checkSettled } from './validation.ts';
 
 /** `seen`: what the session has seen before, also of nodes that are away now. */
 export const contextOf = (key: string, { context }: GetOutcome, seen: KeyContext = nothing): Context =>

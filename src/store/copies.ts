@@ -3,13 +3,13 @@
  * is merged as one node merges the state of another, so that nothing is lost, and nothing comes back.
  */
 import type { Receipt } from '../api/api.ts';
-import type { KeyCopy } from '../api/requests.ts';
+import type { KeyCopy } from '../api/request-options.ts';
+import type { ClientRequest } from '../core/client-requests.ts';
 import type { Dot } from '../core/ids.ts';
-import type { ClientRequest } from '../core/requests.ts';
 import type { Seen } from '../core/version/seen.ts';
 import { partOf } from '../core/version/state.ts';
 import { seenIn } from './answers.ts';
-import { copyOf, isObject, told } from './bounds.ts';
+import { copyOf, isObject, told } from './validation.ts';
 
 /** A copied write has no known time here: a node that has the write itself knows better ([VER-8]). */
 export type CopiedWrite = Pick<Extract<ClientRequest, { kind: 'put' }>, 'deleted' | 'context' | 'dot' | 'time'>;

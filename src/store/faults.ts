@@ -4,8 +4,8 @@ import type { FaultInjection } from '../api/faults.ts';
 import type { TransportPort } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Driver } from '../runtime/driver.ts';
-import { checkNames, told } from './bounds.ts';
-import type { Ending } from './ending.ts';
+import type { Ending } from './shutdown.ts';
+import { checkNames, told } from './validation.ts';
 
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;

@@ -3,8 +3,8 @@
  * The invariant: a task that is aborted while it waits never begins, and frees its place.
  */
 import { OverloadedError } from '../api/errors.ts';
-import { abortable } from '../runtime/abortable.ts';
-import { throwIfAborted } from '../runtime/on-abort.ts';
+import { abortable } from '../async/abortable.ts';
+import { throwIfAborted } from '../async/on-abort.ts';
 
 export class KeyedQueue {
   /** By key, a promise that resolves when all tasks of the key have ended. */

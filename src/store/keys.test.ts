@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { ClosedError, ContextError } from '../api/errors.ts';
-import type { KeyListing } from '../api/requests.ts';
+import type { KeyListing } from '../api/request-options.ts';
 import type { MessageOf } from '../core/message.ts';
 import type { CoreView } from '../core/view.ts';
 import { keysOf } from './keys.ts';

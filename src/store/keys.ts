@@ -2,13 +2,13 @@
  * All keys of a room ([KEY-3]), page by page: each node within reach lists its next keys, and the lists are
  * merged. The invariant: the keys come in order, so that each comes once, whatever moves, comes or goes meanwhile.
  */
-import type { KeyListing, KeysOptions } from '../api/requests.ts';
+import type { KeyListing, KeysOptions } from '../api/request-options.ts';
+import type { ClientRequest } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { MessageOf } from '../core/message.ts';
-import type { ClientRequest } from '../core/requests.ts';
 import { type KeyState, merge, nothing } from '../core/version/state.ts';
 import type { CoreView } from '../core/view.ts';
-import { checkKey, type Given } from './bounds.ts';
+import { checkKey, type Given } from './validation.ts';
 
 type Listed = ReadonlyMap<NodeId, MessageOf<'listed'>>;
 

@@ -5,14 +5,14 @@
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import type { Ports } from '../api/ports.ts';
-import { browserHost } from '../browser/ports.ts';
-import { abortable } from '../runtime/abortable.ts';
-import { givenHost, type StoreHost } from '../runtime/host.ts';
-import { nextTask } from '../runtime/next-task.ts';
-import { onAbort, throwIfAborted } from '../runtime/on-abort.ts';
-import { tell } from '../runtime/tell.ts';
+import { abortable } from '../async/abortable.ts';
+import { tell } from '../async/call-listener.ts';
 import { KeyedQueue } from './keyed-queue.ts';
-import { checkBrowser } from './needs.ts';
+import { nextTask } from '../async/next-task.ts';
+import { onAbort, throwIfAborted } from '../async/on-abort.ts';
+import { browserHost } from '../browser/ports.ts';
+import { givenHost, type StoreHost } from '../runtime/host.ts';
+import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
 import { NodeStore } from './store.ts';
 

@@ -5,8 +5,8 @@ import type { TransportPort } from '../api/ports.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { createSecret } from '../secret/keys.ts';
 import { expectReply } from './answers.ts';
-import { told } from './bounds.ts';
 import { changed } from './ring-config.ts';
+import { told } from './validation.ts';
 
 /** Rejects with a StorageError that says what is wrong, since the alarms of a store that does not open are never seen. */
 export async function joined(driver: Driver): Promise<void> {

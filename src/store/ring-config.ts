@@ -1,7 +1,7 @@
 /** The ring's configuration, between the public API and the core ([CFG-1]). */
 import type { RingConfig } from '../api/api.ts';
 import { boundsOf, isRingTime, type RingSettings, type RingTimes, ringTimeNames } from '../core/config.ts';
-import { checkNames, checkQuorums, told } from './bounds.ts';
+import { checkNames, checkQuorums, told } from './validation.ts';
 
 type Named = { readonly [K in keyof RingTimes as `${K}Ms`]: number };
 

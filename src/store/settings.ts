@@ -2,17 +2,17 @@
 import type { StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersRule, isIceServers } from '../api/ice-servers.ts';
+import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
 import { isStoreId, type NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import { RingNode } from '../core/node.ts';
 import type { StoreHost } from '../runtime/host.ts';
-import { isSignal } from '../runtime/on-abort.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { isSecret } from '../secret/keys.ts';
 import { isWellFormed } from '../wire/text.ts';
-import { checkNames, checkQuorums, isObject } from './bounds.ts';
-import { lacking, missingOf } from './needs.ts';
+import { lacking, missingOf } from './required-features.ts';
+import { checkNames, checkQuorums, isObject } from './validation.ts';
 
 /** `zone` is undefined if none is asked for. */
 export type StoreSettings = Pick<NodeOptions, 'weight' | 'replication' | 'durability' | 'underQuorum' | 'join'> & {

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Receipt, Store } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError, KeyError, OverloadedError, ValueTooLargeError } from '../api/errors.ts';
-import type { KeyOutcome } from '../api/requests.ts';
+import type { KeyOutcome } from '../api/request-options.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { openStore } from './open-store.ts';
 import { breakNext, type CartItems, heal, isolate, open, optionsOn, ring, until, within } from './store.fixture.ts';

@@ -3,6 +3,7 @@
  * malformed input is refused here, before it reaches the driver; after `close` nothing is pending.
  */
 import type { Codec, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
+import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import type { FaultInjection } from '../api/faults.ts';
@@ -15,38 +16,37 @@ import type {
   KeysOptions,
   PutEntry,
   RequestOptions,
-} from '../api/requests.ts';
+} from '../api/request-options.ts';
 import type { TraceEvent } from '../api/trace.ts';
+import { abortable } from '../async/abortable.ts';
+import type { GetOutcome } from '../core/client-requests.ts';
 import { limits } from '../core/limits.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Notice } from '../core/ready.ts';
-import type { GetOutcome } from '../core/requests.ts';
 import type { HeldRole } from '../core/view.ts';
-import { abortable } from '../runtime/abortable.ts';
-import { bindMethods } from '../runtime/bind-methods.ts';
-import { Digests } from '../runtime/digests.ts';
+import { Digests } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
+import { type Heirs, type HeirWorld, heirsOf } from '../runtime/orphan-handoff.ts';
+import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
-import { sizeOfRequest, waitingBytesMax } from '../runtime/requests.ts';
 import { AlarmTimes } from './alarm-times.ts';
 import { contextOf, expectReply, receiptOf, replicaStateOf, seenIn, versionsOf } from './answers.ts';
-import { type CallOptions, checkKey, encodedBy, type Given, givenOptions, isObject, told } from './bounds.ts';
+import { entryOf, type Many, outcomesOf, type Source } from './bulk-requests.ts';
+import { StoreNews } from './change-events.ts';
 import { type CopiedWrite, leastOf, writesOf } from './copies.ts';
-import { digestOf } from './digest.ts';
-import { Ending, storageErrorOf } from './ending.ts';
 import { faultsOf } from './faults.ts';
-import { type Heirs, type HeirWorld, heirsOf } from './heirs.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
-import { entryOf, type Many, outcomesOf, type Source } from './many.ts';
 import { nodeView } from './node-view.ts';
+import { digestOf } from './own-digest.ts';
 import { configured, joined, removed, rotated } from './ring-changes.ts';
 import { Session } from './session.ts';
 import { createNode, type StoreSettings } from './settings.ts';
+import { Ending, storageErrorOf } from './shutdown.ts';
 import { StoreEventTarget } from './store-events.ts';
-import { StoreNews } from './store-news.ts';
 import { eventsOf } from './trace-events.ts';
+import { type CallOptions, checkKey, encodedBy, type Given, givenOptions, isObject, told } from './validation.ts';
 import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };

@@ -3,11 +3,11 @@
  * The invariant: it ends with the first of its signals, and then no watcher is left at the node.
  */
 import type { Versions } from '../api/api.ts';
-import type { ClientReply, GetOutcome } from '../core/requests.ts';
+import type { ClientReply, GetOutcome } from '../core/client-requests.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { expectReply } from './answers.ts';
 import { Latest, type Signals } from './latest.ts';
-import { Progress } from './progress.ts';
+import { Progress } from './watch-progress.ts';
 
 export interface WatchSource<T> {
   readonly driver: Pick<Driver, 'watch'>;

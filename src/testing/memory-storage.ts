@@ -5,11 +5,11 @@
  * never change, so they are copied only when they are read. Values are bytes, which their writer may use again.
  */
 
+import { bindMethods } from '../api/bind-methods.ts';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { dotName } from '../core/ids.ts';
 import type { MembershipHistory } from '../core/ring/history.ts';
 import type { Alive, Entry, Found, Read, Write, WriteBatch } from '../core/storage.ts';
-import { bindMethods } from '../runtime/bind-methods.ts';
 import { randomId } from '../runtime/random-id.ts';
 
 interface StoredKey {

@@ -4,9 +4,9 @@
  * control before bulk. For tests of the store, and for other hosts.
  */
 
+import { bindMethods } from '../api/bind-methods.ts';
 import type { KnownLink, Lane, LinkState, TransportHandlers, TransportPort } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
-import { bindMethods } from '../runtime/bind-methods.ts';
 
 /** A room in memory: all nodes with a transport of one hub are linked to each other. */
 export class MemoryHub {

@@ -28,7 +28,7 @@ import {
   told,
   uptime,
   versions,
-} from './terms.ts';
+} from './schema-parts.ts';
 
 const message = <T extends MessageType, const E extends v.ObjectEntries>(type: T, entries: E) =>
   v.object({ type: v.literal(type), ...entries });

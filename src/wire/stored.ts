@@ -1,13 +1,24 @@
 /**
  * The data that a node keeps on disk, as schemas. An earlier run has stored it, perhaps of another build, and
  * the disk may have damaged it ([STO-4]). The invariant: data that passes is as the core wrote it, and other
- * data is lost. A change of any schema is a new version of the database: see src/browser/storage-upgrade.ts.
+ * data is lost. A change of any schema is a new version of the database: see src/browser/indexeddb/upgrade.ts.
  */
 import * as v from 'valibot';
 import { bytesOf } from '../core/bytes.ts';
 import type { Alive, Entry } from '../core/storage.ts';
-import { earlierEntry } from './stored-earlier.ts';
-import { counter, history, isSound, key, nodeIds, partition, seen, uptime, versions, wallTime } from './terms.ts';
+import {
+  counter,
+  history,
+  isSound,
+  key,
+  nodeIds,
+  partition,
+  seen,
+  uptime,
+  versions,
+  wallTime,
+} from './schema-parts.ts';
+import { earlierEntry } from './stored-legacy.ts';
 
 /** By place: the names in `meta`, and the records of each key. */
 export const storedSchemas = {

@@ -11,8 +11,8 @@ import { positionOf } from '../core/ring/position.ts';
 import type { KeyContext } from '../core/version/state.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import { pack } from './pack.ts';
-import { earlierContext, seenOfContext } from './stored-earlier.ts';
-import { dotsInOrder, isSound, seen } from './terms.ts';
+import { dotsInOrder, isSound, seen } from './schema-parts.ts';
+import { earlierContext, seenOfContext } from './stored-legacy.ts';
 import { unpack } from './unpack.ts';
 
 /** Far more characters than 500 writers take, and few enough to check. */

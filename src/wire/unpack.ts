@@ -4,8 +4,8 @@
  * result is one value of maps, arrays, texts, bytes, numbers and booleans, within the bounds.
  */
 import { limits } from '../core/limits.ts';
-import { nameOf } from './names.ts';
-import { listMax } from './terms.ts';
+import { listMax } from './schema-parts.ts';
+import { nameOf } from './short-field-names.ts';
 
 /** The deepest message is a list of keys: message, list, state, `seen`, one writer, spans. The rest is room for later builds. */
 const maxDepth = 10;

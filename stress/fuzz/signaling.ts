@@ -6,12 +6,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { Rooms } from '../../signaling-server/rooms.ts';
-import { Introductions } from '../../src/browser/introductions.ts';
-import type { Neighbour } from '../../src/browser/pair-world.ts';
+import { Introductions } from '../../src/browser/signaling/signal-router.ts';
+import type { Neighbour } from '../../src/browser/webrtc/link-state.ts';
 import { gateOf } from '../../src/secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../src/secret/keys.ts';
 import { parseClientMessage, parseServerMessage, typeOf } from '../../src/signaling/protocol.ts';
-import { decodePayload } from '../../src/wire/digest.ts';
+import { decodePayload } from '../../src/wire/digest-messages.ts';
 import { mutated } from '../../src/wire/mutated.fixture.ts';
 import { wrong } from './mutations.ts';
 import { type Target, targetOf } from './property.ts';

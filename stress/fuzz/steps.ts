@@ -4,12 +4,12 @@
  */
 import fc from 'fast-check';
 import { isAnswer } from '../../src/core/calls.ts';
+import type { ClientRequest } from '../../src/core/client-requests.ts';
 import { defaultOptions } from '../../src/core/config.ts';
 import type { Dot } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { ClientRequest } from '../../src/core/requests.ts';
 import type { Found } from '../../src/core/storage.ts';
 import { nothing } from '../../src/core/version/state.ts';
 import { decode, encode } from '../../src/wire/codec.ts';

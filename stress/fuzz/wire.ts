@@ -11,9 +11,9 @@ import { FrameReader } from '../../src/wire/frames.ts';
 import { decodeGreeting } from '../../src/wire/greeting.ts';
 import { anyMessage } from '../../src/wire/messages.fixture.ts';
 import { mutated } from '../../src/wire/mutated.fixture.ts';
-import { soundHistory } from '../../src/wire/sound-history.ts';
 import { isKey, soundAlive, soundEntry, soundValue } from '../../src/wire/stored.ts';
 import { decodeToken } from '../../src/wire/token.ts';
+import { soundHistory } from '../../src/wire/valid-history.ts';
 import { wrong } from './mutations.ts';
 import { type Target, targetOf } from './property.ts';
 

@@ -8,7 +8,7 @@ import uPlot from 'uplot';
 import chartStyles from 'uplot/dist/uPlot.min.css?inline';
 import { base, tables } from '../theme/shared.ts';
 import { milliseconds, timeOfDay } from '../words.ts';
-import { summaryOf, type TimedRequest } from './requests.ts';
+import { summaryOf, type TimedRequest } from './request-timings.ts';
 
 const height = 132;
 /** The page's clock has no finer steps, and a logarithmic axis has no zero. */

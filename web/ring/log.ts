@@ -7,13 +7,13 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { TraceEvent } from '../../src/index.ts';
-import { nameOfRoom } from '../../src/links/room-link.ts';
+import { nameOfRoom } from '../../src/invitations/invitation-url.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { shortened, timeOfDay } from '../words.ts';
 import './latencies.ts';
 import { jsonLines, type LogLine, linesOf } from './log-lines.ts';
-import { requestsIn, type TimedRequest } from './requests.ts';
+import { requestsIn, type TimedRequest } from './request-timings.ts';
 
 const mostLines = 200;
 /** Some browsers read the file only after a while. */

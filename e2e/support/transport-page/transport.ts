@@ -1,5 +1,5 @@
 /** A page that holds one WebRTC transport and tells the test what it does. */
-import { WebRtcTransport } from '../../../src/browser/webrtc.ts';
+import { WebRtcTransport } from '../../../src/browser/webrtc/transport.ts';
 import { Station, transportContract } from '../../../src/testing/transport.contract.ts';
 import { keepLinks } from '../page-scripts.ts';
 

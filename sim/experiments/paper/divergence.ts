@@ -5,9 +5,10 @@
  *
  *   pause ─► read through any node (counted) ─► think ─► write with what was read, through any node ─► pause
  */
+
+import type { ClientReply, ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
 import { RingNode } from '../../../src/core/node.ts';
-import type { ClientReply, ClientRequest } from '../../../src/core/requests.ts';
 import { nothing } from '../../../src/core/version/state.ts';
 import { Faults } from '../../faults/faults.ts';
 import { nothingTracked } from '../../world/operation-log.ts';

@@ -2,8 +2,9 @@
  * The keys of a latency figure, each with the context of its last request, so that every put replaces the version
  * before it. Invariant: a key has at most one request under way, so versions never diverge.
  */
+
+import type { GetOutcome } from '../../../src/core/client-requests.ts';
 import type { PutOutcome } from '../../../src/core/message.ts';
-import type { GetOutcome } from '../../../src/core/requests.ts';
 import { type KeyContext, nothing } from '../../../src/core/version/state.ts';
 import type { SeededRandom } from '../../world/random.ts';
 

@@ -3,10 +3,11 @@
  * distribution, one clock of fractional milliseconds, no failures. The invariant: a run is a function of its
  * settings, and messages of one direction of a link arrive in the order sent.
  */
+
+import type { ClientReply, ClientRequest, GetOutcome } from '../../../src/core/client-requests.ts';
 import { defaultOptions, type NodeOptions } from '../../../src/core/config.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { PutOutcome } from '../../../src/core/message.ts';
-import type { ClientReply, ClientRequest, GetOutcome } from '../../../src/core/requests.ts';
 import { type KeyContext, nothing } from '../../../src/core/version/state.ts';
 import { EventHeap } from '../../world/events.ts';
 import { nodeName } from '../../world/names.ts';

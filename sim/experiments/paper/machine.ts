@@ -3,13 +3,14 @@
  * below a millisecond. It never fails. Now and then it pauses, as programs with garbage collection do, and its inputs
  * wait. Invariant: the core takes its inputs in the order in which they came.
  */
+
+import type { ClientReply } from '../../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../../src/core/config.ts';
 import { HeldSends } from '../../../src/core/held-sends.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../../src/core/ready.ts';
-import type { ClientReply } from '../../../src/core/requests.ts';
 import type { MembershipHistory } from '../../../src/core/ring/history.ts';
 import type { Opened } from '../../../src/core/storage.ts';
 import { type DiskTimes, TimedDisk } from './timed-disk.ts';

@@ -2,11 +2,12 @@
  * A large ring without faults, clients or checkers, for measurements: real cores, simulated links and disks. Invariant:
  * like every run, it depends only on its seed.
  */
+
+import type { ClientRequest } from '../../../src/core/client-requests.ts';
 import { defaultOptions } from '../../../src/core/config.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready } from '../../../src/core/ready.ts';
-import type { ClientRequest } from '../../../src/core/requests.ts';
 import { checkpoint } from '../../../src/core/ring/fold.ts';
 import { lengthOf, type MembershipHistory, type RingEvent } from '../../../src/core/ring/history.ts';
 import { nothing, textOf } from '../../../src/core/version/state.ts';

@@ -11,11 +11,11 @@
  * Scenarios: sim/scenarios/gets.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { GetOutcome } from '../client-requests.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { bytesOf } from '../replica/replica.ts';
-import type { GetOutcome } from '../requests.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, lacks, partOf, sizeOf, versionAt, wholeOf } from '../version/state.ts';
 import { Answers } from './answers.ts';

@@ -3,10 +3,10 @@
  * ([MON-4]), and which keys each node within reach lists ([KEY-3]). It repairs nothing.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { ClientRequest, ReplicaVersions } from '../requests.ts';
 import { versionAt } from '../version/state.ts';
 import type { Loads } from './loads.ts';
 

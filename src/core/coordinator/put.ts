@@ -8,11 +8,11 @@
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { ClientRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PutOutcome } from '../message.ts';
-import type { ClientRequest } from '../requests.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { type Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';

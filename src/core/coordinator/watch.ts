@@ -5,11 +5,12 @@
  * A visitor in a crowd has its lease at its home instead, which watches for it (crowd/topics.ts).
  * Scenarios: sim/scenarios/watch.test.ts.
  */
+
+import type { ClientReply } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import { nameOf } from '../replica/replica-answers.ts';
-import type { ClientReply } from '../requests.ts';
 import { contextOf, type KeyState, nothing, type Version, wholeOf } from '../version/state.ts';
 import { Answers, type Finding } from './answers.ts';
 import { readersOf } from './fanout.ts';

@@ -1,0 +1,294 @@
+/**
+ * Decides which of the room's nodes this tab is ([ID-1]). A node is a database, whose name ends with the node's id, and the exclusive
+ * lock of the same name: a Web Lock, or its stand-in if the page came by plain http ([ID-3]). The invariant: while a tab holds a node, no
+ * other tab can. So two tabs never write one database, not even if one is a duplicate of the other. A node with a history comes first: it
+ * opens without other nodes, and has the data. A node that never joined has nothing, and its database is deleted as soon as it is found.
+ */
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { StorageError } from '../../api/errors.ts';
+import { within } from '../../async/timeout.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { randomId } from '../../runtime/random-id.ts';
+import { type Contents, contentsOf, removeDatabase } from '../indexeddb/contents.ts';
+import { DatabaseLocks } from '../indexeddb/locks.ts';
+import { agreeOnProfile, type Profile } from '../indexeddb/profile.ts';
+import type { Place } from './namespace.ts';
+import { LastingWebLocks, shortNameOf } from './web-locks.ts';
+import { recall, remember } from './web-storage.ts';
+
+export interface ClaimedNode {
+  readonly node: NodeId;
+  /** Name of the node's database. */
+  readonly database: string;
+  /** Whether the node is new, with no database yet. */
+  readonly fresh: boolean;
+  /** Failure domain: this browser profile. */
+  readonly zone: string;
+  /** Notes the profile again, after site data was deleted. */
+  remember(): void;
+  /** By this, an introducer recognizes the node ([SIG-4]): the same in every tab of this profile, and nowhere else. */
+  readonly token: string;
+  /** Lets other tabs have the node. The browser does so when the tab ends. */
+  release(): void;
+  /** Resolves if another tab has taken the node ([ID-3]). */
+  readonly lost: Promise<void>;
+}
+
+/** The part of a browser's locks that is used. `granted` gets null for a lock that is not free. Rejects if a lock is lost. */
+interface TabLocks {
+  request(
+    name: string,
+    options: LockOptions,
+    granted: (lock: Lock | null) => Promise<void> | undefined,
+  ): Promise<unknown>;
+  query(): Promise<LockManagerSnapshot>;
+}
+
+/** The parts of the browser that are used. A storage that cannot be had throws, or is missing. */
+export interface IdentityEdges {
+  readonly locks: TabLocks;
+  databaseNames(): Promise<readonly string[]>;
+  /** For a database whose lock is held; `remove`, too. */
+  contents(database: string): Promise<Contents>;
+  remove(database: string): Promise<void>;
+  /** The storage of this tab; copied when the tab is duplicated. */
+  session(): Pick<Storage, 'getItem' | 'setItem'>;
+  /** The storage of this profile, which is soon on its disk. */
+  local(): Pick<Storage, 'getItem' | 'setItem'>;
+  /** The profile as its disk has it; `made` if that has nothing sound. */
+  profile(made: Profile, isSound: (profile: Profile) => boolean): Promise<Profile>;
+}
+
+/** In ms. A reloaded page finds its own node still held by the closing page. A lock passes on in some 20 ms. */
+const reloadMs = 700;
+
+/** In ms. A browser that has not answered by then about its locks or databases never will. */
+const answerMs = 10_000;
+
+/** In ms. A database that has not given the profile by then will hardly open a node either, and that reports the cause. */
+const profileMs = 3000;
+
+/** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
+const zoneName = 'tabring/zone';
+const secretName = 'tabring/secret';
+const nodePattern = /^[a-z2-7]{12}$/;
+const secretPattern = /^[a-z2-7]{24}$/;
+
+const standIn = new DatabaseLocks();
+const webLocks = new LastingWebLocks(standIn);
+
+export const browserEdges = {
+  get locks(): TabLocks {
+    return hasWebLocks() ? webLocks : standIn;
+  },
+  databaseNames: async () => (await indexedDB.databases()).flatMap(({ name }) => name ?? []),
+  contents: contentsOf,
+  remove: removeDatabase,
+  session: () => sessionStorage,
+  local: () => localStorage,
+  profile: agreeOnProfile,
+} satisfies IdentityEdges;
+
+/** Browsers keep them from pages that did not come securely. */
+export const hasWebLocks = (): boolean => globalThis.navigator?.locks !== undefined;
+
+/**
+ * Called before a database is opened again that was closed under its tab. The lock may have gone with the site's
+ * data ([STO-6]), or while the page was in the back/forward cache. Rejects if the tab does not have the lock now.
+ */
+export function holdAgain(database: string, wasAway: boolean): Promise<void> {
+  if (!hasWebLocks()) return standIn.renew(database);
+  return wasAway ? webLocks.renew(database) : webLocks.hold(database);
+}
+
+/** StorageError if the browser does not answer. */
+export async function claimNode(place: Place, edges: IdentityEdges = browserEdges): Promise<ClaimedNode> {
+  // The disk is asked for both at once, and first of all: the page stands still until it has localStorage.
+  const claiming = claimFree(place, edges);
+  const agreement = agreed(edges);
+  const claimed = await claiming;
+  const { database } = claimed;
+  try {
+    const node = nodeOf(database);
+    remember(edges.session, place.prefix, node);
+    return { ...claimed, ...(await profileOf(database, edges, agreement)), node };
+  } catch (error) {
+    claimed.release();
+    throw error;
+  }
+}
+
+async function claimFree(
+  { prefix, prefixes }: Place,
+  edges: IdentityEdges,
+): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh'>> {
+  const existing = await databasesOf(prefixes, edges);
+  const last = recall(edges.session, prefix, nodePattern);
+  const isLast = (database: string): boolean => nodeOf(database) === last;
+  const free = (await freeOf(existing, edges)).filter((database) => !isLast(database));
+  /** The first one with a history, else the first one with any data. */
+  let best: Free | undefined;
+  // The closing page may still hold the node that this tab was.
+  for (const database of [...existing.filter(isLast), ...free]) {
+    const patience = isLast(database) ? { signal: AbortSignal.timeout(reloadMs) } : { ifAvailable: true };
+    const found = await look(database, patience, edges).catch((error: unknown) => {
+      best?.held.release();
+      throw error;
+    });
+    const isBetter = best === undefined || found?.contents === 'history';
+    (isBetter ? best : found)?.held.release();
+    if (isBetter) best = found;
+    if (best?.contents === 'history') break;
+  }
+  if (best !== undefined) return { database: best.database, ...best.held, fresh: false };
+  const made = prefix + randomId();
+  // No other tab can know of this lock: it will be granted, however long that takes.
+  const held = await hold(edges.locks, made, {});
+  return { database: made, ...(held ?? unheld), fresh: true };
+}
+
+interface Free {
+  readonly database: string;
+  readonly contents: Contents;
+  readonly held: Hold;
+}
+
+/** The node, if it is free, with its contents. An empty one is deleted, and cannot be had. */
+export async function look(database: string, patience: LockOptions, edges: IdentityEdges): Promise<Free | undefined> {
+  const held = await hold(edges.locks, database, patience);
+  if (held === undefined) return undefined;
+  try {
+    // It is also empty if its last holder has left the ring for good, and has deleted the database.
+    const contents = await answered(edges.contents(database), 'what a database has (IndexedDB)');
+    if (contents === 'history' || contents === 'data') return { database, contents, held };
+    if (contents === 'nothing')
+      void edges
+        .remove(database)
+        .catch(() => undefined)
+        .finally(held.release);
+    else held.release();
+    return undefined;
+  } catch (error) {
+    held.release();
+    throw error;
+  }
+}
+
+/** Whether another node of this room is free and has a history: then a new one must not found a ring of its own. */
+export async function isHistoryFree(place: Place, self: NodeId, edges: IdentityEdges = browserEdges): Promise<boolean> {
+  for (const database of await freeDatabases(place, edges)) {
+    if (nodeOf(database) === self) continue;
+    const found = await look(database, { ifAvailable: true }, edges);
+    found?.held.release();
+    if (found?.contents === 'history') return true;
+  }
+  return false;
+}
+
+/** The databases of the room's nodes that no tab holds or waits for, as far as tabs say so. */
+export const freeDatabases = async ({ prefixes }: Place, edges: IdentityEdges): Promise<string[]> =>
+  freeOf(await databasesOf(prefixes, edges), edges);
+
+async function freeOf(databases: readonly string[], edges: IdentityEdges): Promise<string[]> {
+  if (databases.length === 0) return [];
+  const { held = [], pending = [] } = await answered(edges.locks.query(), whoseAreTheNodes);
+  const taken = new Set([...held, ...pending].map(({ name }) => name));
+  return databases.filter((database) => !taken.has(database) && !taken.has(shortNameOf(database)));
+}
+
+/** The node whose database this is. */
+export const nodeOf = (database: string): NodeId => database.slice(database.lastIndexOf('/') + 1);
+
+/** The databases of all nodes of a place, in the order of their ids. */
+async function databasesOf(prefixes: readonly string[], edges: IdentityEdges): Promise<string[]> {
+  const names = await answered(
+    edges.databaseNames().catch(() => lastOnes(prefixes, edges)),
+    'which databases this page has (IndexedDB)',
+  );
+  const databases = names.filter((name) => prefixes.includes(name.slice(0, -nodeOf(name).length)));
+  const byNode = (a: string, b: string): number => (nodeOf(a) < nodeOf(b) ? -1 : 1);
+  return databases.filter((name) => nodePattern.test(nodeOf(name))).sort(byNode);
+}
+
+/** If the browser gives no list of databases: those that this tab had, if they are there. */
+const lastOnes = (prefixes: readonly string[], edges: IdentityEdges): string[] =>
+  prefixes.flatMap((prefix) => {
+    const node = recall(edges.session, prefix, nodePattern);
+    return node === undefined ? [] : [prefix + node];
+  });
+
+export type Hold = Pick<ClaimedNode, 'release' | 'lost'>;
+
+/** For a browser that refuses a lock of which no other tab can know. */
+const unheld: Hold = { release: () => undefined, lost: new Promise(() => undefined) };
+
+/** Resolves once the lock is held; with undefined if it is not free. */
+export function hold(locks: TabLocks, name: string, options: LockOptions): Promise<Hold | undefined> {
+  let late = false;
+  let lose = (): void => undefined;
+  const lost = new Promise<void>((resolve) => {
+    lose = resolve;
+  });
+  const held = new Promise<Hold | undefined>((resolve) => {
+    const whileHeld = (lock: Lock | null): Promise<void> | undefined => {
+      if (lock !== null && !late) return new Promise((release) => resolve({ release: () => release(), lost }));
+      resolve(undefined);
+      return undefined;
+    };
+    locks.request(name, options, whileHeld).catch(() => {
+      resolve(undefined);
+      lose();
+    });
+  });
+  return answered(held, whoseAreTheNodes).catch((error: unknown) => {
+    late = true;
+    throw error;
+  });
+}
+
+const whoseAreTheNodes = 'which of this tab’s nodes are free (its locks)';
+
+/** The browser's answer. StorageError if there is none: to take that for a no would hide the data. */
+const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
+  within(answerMs, answer, () => {
+    const begin = `the browser has not said within ${answerMs / 1000} s`;
+    throw new StorageError(`${begin} ${what}: restart the browser, then open this page again`);
+  });
+
+/** `isOnDisk`: the disk has the profile. Otherwise it comes from localStorage, or is made up. */
+async function agreed(edges: IdentityEdges): Promise<{ readonly profile: Profile; readonly isOnDisk: boolean }> {
+  const noted = {
+    zone: recall(edges.local, zoneName, nodePattern),
+    secret: recall(edges.local, secretName, secretPattern),
+  };
+  const made = { zone: noted.zone ?? randomId(), secret: noted.secret ?? randomId() + randomId() };
+  const missing = (): undefined => undefined;
+  const profile = await within<Profile | undefined>(profileMs, edges.profile(made, isSound), missing).catch(missing);
+  return { profile: profile ?? made, isOnDisk: profile !== undefined };
+}
+
+/** The parts of the profile that this node uses. */
+export async function profileOf(
+  database: string,
+  edges: IdentityEdges,
+  agreement = agreed(edges),
+): Promise<Pick<ClaimedNode, 'zone' | 'token' | 'remember'>> {
+  const { profile, isOnDisk } = await agreement;
+  const note = (): boolean =>
+    remember(edges.local, zoneName, profile.zone) && remember(edges.local, secretName, profile.secret);
+  const isNoted = note();
+  return {
+    zone: isOnDisk || isNoted ? profile.zone : nodeOf(database),
+    // Each node has another token, so that an introducer cannot pass for this profile at another one.
+    token: bytesToHex(hmac(sha256, utf8Of(profile.secret), utf8Of(database))),
+    remember: () => {
+      note();
+      edges.profile(profile, isSound).catch(() => undefined);
+    },
+  };
+}
+
+const isSound = ({ zone, secret }: Profile): boolean => nodePattern.test(zone) && secretPattern.test(secret);

@@ -1,0 +1,54 @@
+/**
+ * The names of a room, on this device and at the introducer ([ID-1], [SIG-1]). The invariant: two rooms that differ
+ * in application, introducer or name share no database that this build makes, and no lock. Two applications do not
+ * meet at one introducer because their rooms have the same name. A room's name may come with a link from anywhere, so
+ * no name, of this build or of 0.1.0, can be written in another's place. A room with a secret is named after its keys
+ * ([SEC-1]), in a form that no other room has: with that name alone, it cannot be opened as a room without a secret.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { StoreOptions } from '../../api/api.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { keysOf } from '../../secret/keys.ts';
+
+export interface Place {
+  /** The room's name at the introducer. */
+  readonly room: string;
+  /** The prefix of the name of a new node's database. */
+  readonly prefix: string;
+  /** This prefix, and that of 0.1.0: databases cannot be renamed. */
+  readonly prefixes: readonly string[];
+}
+
+export function placeOf({
+  app = '',
+  signaling = '',
+  room,
+  secret,
+}: Pick<StoreOptions<unknown>, 'app' | 'signaling' | 'room' | 'secret'>): Place {
+  // The same introducer with and without TLS, and with other parameters, is the same one.
+  const { host, pathname } = new URL(signaling);
+  if (secret !== undefined) {
+    const keys = keysOf(secret, app, room);
+    const prefix = `tabring+secret:${encodeURIComponent(host + pathname)}/${keys.room}/`;
+    return { room: keys.room, prefix, prefixes: [prefix] };
+  }
+  const prefix = `tabring:${[app, host + pathname, room].map(encodeURIComponent).join('/')}/`;
+  if (app === '') return { room, prefix, prefixes: [prefix, `tabring/${room}/`] };
+  return { room: bytesToHex(sha256(utf8Of(JSON.stringify([app, room])))), prefix, prefixes: [prefix] };
+}
+
+/**
+ * The address at which a tab calls the introducer. A proxy may spread rooms over several servers by the label
+ * ([SIG-6]). It is one of 4,096, so that the logs of proxies, which have addresses, do not reveal a room's name.
+ */
+export function addressOf({
+  signaling = '',
+  room,
+}: Pick<StoreOptions<unknown>, 'signaling'> & Pick<Place, 'room'>): URL {
+  const address = new URL(signaling);
+  const label = bytesToHex(sha256(utf8Of(room))).slice(0, 3);
+  // The query stays as it is written: it may be signed.
+  address.search += `${address.search ? '&' : '?'}room=${label}`;
+  return address;
+}

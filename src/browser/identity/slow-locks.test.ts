@@ -1,0 +1,69 @@
+/** [ID-3] Without Web Locks, a tab takes a lock by deleting a database. Here, the disk is slow to do that. */
+import 'fake-indexeddb/auto';
+import { afterEach, expect, test, vi } from 'vitest';
+import { DatabaseLocks } from '../indexeddb/locks.ts';
+import { IdbStorage } from '../indexeddb/storage.ts';
+import { browserEdges, claimNode, hold } from './identity.ts';
+import { placeOf } from './namespace.ts';
+import { inherit } from './orphans.ts';
+import { fakeStorage, forceClose } from './profile.fixture.ts';
+
+const disk = vi.hoisted(() => ({ deletingMs: 0 }));
+vi.mock('idb', async (original) => {
+  const idb = await original<typeof import('idb')>();
+  const deleteDB: typeof idb.deleteDB = async (...of) => {
+    await new Promise((resolve) => setTimeout(resolve, disk.deletingMs));
+    return idb.deleteDB(...of);
+  };
+  return { ...idb, deleteDB };
+});
+afterEach(() => {
+  disk.deletingMs = 0;
+});
+
+test('[ID-3] a lock that the browser closes under a tab is taken again, even if that is slow', async () => {
+  let connection: IDBDatabase | undefined;
+  const { open } = indexedDB;
+  const opening = vi.spyOn(indexedDB, 'open').mockImplementation((...of) => {
+    const request = open.apply(indexedDB, of);
+    request.addEventListener('success', () => {
+      connection = request.result;
+    });
+    return request;
+  });
+  const locks = new DatabaseLocks();
+  const held = await hold(locks, 'cleared', { ifAvailable: true });
+  const first = connection;
+  const lost = vi.fn();
+  void held?.lost.then(lost);
+  disk.deletingMs = 300;
+  first?.close();
+  if (first) forceClose(first);
+  await vi.waitFor(() => expect(connection).not.toBe(first), 5000);
+  await vi.waitFor(async () => expect((await locks.query()).held).toEqual([{ name: 'cleared' }]));
+  opening.mockRestore();
+  expect(lost).not.toHaveBeenCalled();
+  held?.release();
+});
+
+test('[ID-1] [ID-2] [ID-3] two tabs are two nodes, even if the first lock took 3 s', async () => {
+  const place = placeOf({ room: 'room', signaling: 'ws://introducer.example/' });
+  const local = fakeStorage();
+  const tab = () => {
+    const session = fakeStorage();
+    return { ...browserEdges, locks: new DatabaseLocks(), session: () => session, local: () => local };
+  };
+  disk.deletingMs = 3000;
+  const first = await claimNode(place, tab());
+  disk.deletingMs = 0;
+  const storage = new IdbStorage(first.database);
+  await storage.open(() => undefined);
+  const history = [{ stamp: [1, first.node], kind: 'found', partitions: 16, n: 3, r: 2, w: 2 }] as const;
+  await storage.write({ id: 1, writes: [{ kind: 'history', history }], strict: true });
+  expect(await inherit(place, first.node, tab())).toBeUndefined();
+  const second = await claimNode(place, tab());
+  await storage.close();
+  expect(second.node).not.toBe(first.node);
+  first.release();
+  second.release();
+});

@@ -1,0 +1,58 @@
+/**
+ * Looks into a node's database, for a tab that looks for a node ([ID-1]). The
+ * invariant: looking makes no database, upgrades none, and keeps none open.
+ */
+import { deleteDB, openDB } from 'idb';
+import { databaseVersion } from './version.ts';
+
+/**
+ * `data`: keys, and no history: a damaged one may come back from others. `closed`: the
+ * browser does not open the database. It is left alone, since it may open another time.
+ */
+export type Contents = 'history' | 'data' | 'nothing' | 'closed';
+
+/** A browser may fail to open a database, and open it a moment later: it is asked so often, with so many ms between. */
+const triesMax = 4;
+const againMs = 250;
+
+/** A database that cannot be read, or is of a later build, may have data, too. */
+export async function contentsOf(name: string): Promise<Contents> {
+  for (let tries = 1; ; tries++) {
+    const contents = await look(name);
+    if (contents !== 'closed' || tries === triesMax) return contents;
+    await new Promise((resolve) => setTimeout(resolve, againMs));
+  }
+}
+
+async function look(name: string): Promise<Contents> {
+  let isThere = true;
+  let isOpen = false;
+  try {
+    const database = await openDB(name, undefined, {
+      upgrade(_, __, ___, transaction) {
+        isThere = false;
+        transaction.done.catch(() => undefined);
+        transaction.abort();
+      },
+    });
+    isOpen = true;
+    try {
+      const stores = [...database.objectStoreNames];
+      if (stores.length === 0) return database.version > databaseVersion ? 'data' : 'nothing';
+      const transaction = database.transaction(stores);
+      transaction.done.catch(() => undefined);
+      const history: unknown = stores.includes('meta') && (await transaction.objectStore('meta').get('history'));
+      if (Array.isArray(history) && history.length > 0) return 'history';
+      if (database.version > databaseVersion) return 'data';
+      const counts = stores.map((store) => (store === 'meta' ? 0 : transaction.objectStore(store).count()));
+      return (await Promise.all(counts)).some((count) => count > 0) ? 'data' : 'nothing';
+    } finally {
+      database.close();
+    }
+  } catch {
+    if (!isThere) return 'nothing';
+    return isOpen ? 'data' : 'closed';
+  }
+}
+
+export const removeDatabase = (name: string): Promise<void> => deleteDB(name);

@@ -1,0 +1,225 @@
+/**
+ * Reads and writes the records of a node's database, each within one
+ * transaction. The database itself, and when it is open, is in storage.ts.
+ */
+import { type DBSchema, type IDBPDatabase, unwrap } from 'idb';
+import type { Stored } from '../../api/ports.ts';
+import { dotName, isStoreId } from '../../core/ids.ts';
+import type { MembershipHistory } from '../../core/ring/history.ts';
+import type { Alive, Entry, Found, Read, Write, WriteBatch } from '../../core/storage.ts';
+import { randomId } from '../../runtime/random-id.ts';
+
+export interface Schema extends DBSchema {
+  meta: {
+    key: 'storeId' | 'epoch' | 'history' | 'alive';
+    value: string | number | MembershipHistory | Alive;
+  };
+  entries: { key: string; value: KeyRecord };
+  values: { key: [key: string, dot: string]; value: Uint8Array };
+}
+
+/** The entry of a key, with its small values by the names of their dots: to commit two records takes twice as long as one. */
+interface KeyRecord extends Entry {
+  readonly values?: ReadonlyMap<string, Uint8Array>;
+}
+
+export type Database = IDBPDatabase<Schema>;
+
+/** Bytes of a value that is small. Larger ones have records of their own, which an opening does not read. */
+const smallMax = 512;
+
+/** An opening waits for so many keys. The others are read while the node already works ([STO-7]). */
+const keysAtOnce = 5000;
+
+/** Entries of one request. */
+const pageLength = 500;
+
+export function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
+  const durability = batches.some(({ strict }) => strict) ? 'strict' : 'relaxed';
+  return unwrap(database).transaction(['meta', 'entries', 'values'], 'readwrite', { durability });
+}
+
+export async function commit(transaction: IDBTransaction, batches: readonly WriteBatch[]): Promise<void> {
+  const ended = endOf(transaction);
+  try {
+    const writes = batches.flatMap(({ writes }) => writes);
+    let isReading = false;
+    for (const [key, change] of changesOf(writes)) isReading = put(transaction, key, change) || isReading;
+    for (const write of writes) if (write.kind !== 'key') putMeta(transaction, write);
+    // Otherwise it ends by itself.
+    if (!isReading) transaction.commit();
+  } catch (error) {
+    // Without this the writes before the one that failed would be committed.
+    ended.catch(() => undefined);
+    transaction.abort();
+    throw error;
+  }
+  await ended;
+}
+
+/** Reads all but the values, and takes the next epoch. */
+export async function readAll(database: Database): Promise<Stored> {
+  const identity = takeEpoch(database);
+  // It is awaited when there is something to read, which may fail sooner.
+  identity.catch(() => undefined);
+  const pages = readPages(database);
+  const entries: Entries = [];
+  while (entries.length < keysAtOnce) {
+    const { value, done } = await pages.next();
+    if (done) return { ...(await identity), entries };
+    entries.push(...value);
+  }
+  return { ...(await identity), entries, rest: pages };
+}
+
+/** A power cut may take the epoch back, so a writer is not named by it alone ([VER-1]). */
+async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
+  const transaction = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
+  transaction.done.catch(() => undefined);
+  const { store } = transaction;
+  const [storedId, lastEpoch, history, alive] = await Promise.all([
+    store.get('storeId'),
+    store.get('epoch'),
+    store.get('history'),
+    store.get('alive'),
+  ]);
+  const isNew = typeof storedId !== 'string' || !isStoreId(storedId);
+  const storeId = isNew ? randomId() : storedId;
+  const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
+  await Promise.all([store.put(storeId, 'storeId'), store.put(epoch, 'epoch'), transaction.done]);
+  const known = typeof alive === 'object' && 'uptime' in alive ? { alive } : {};
+  return { storeId, epoch, history: Array.isArray(history) ? history : [], ...known };
+}
+
+type Entries = [key: string, entry: Entry][];
+
+/** In the order of their keys. Keys come long before their records, so the next page is asked for while one is on its way. */
+async function* readPages(database: Database): AsyncGenerator<Entries, void> {
+  let page: Promise<Entries> | undefined;
+  for (let after: string | undefined; ; ) {
+    const range = after === undefined ? undefined : IDBKeyRange.lowerBound(after, true);
+    const transaction = database.transaction('entries');
+    transaction.done.catch(() => undefined);
+    const keys = transaction.store.getAllKeys(range, pageLength);
+    const records = transaction.store.getAll(range, pageLength);
+    const next = Promise.all([keys, records]).then(entriesOf, async () => readEach(database, await keys));
+    next.catch(() => undefined);
+    if (page) yield await page;
+    page = next;
+    const found = await keys;
+    after = found.at(-1);
+    if (found.length < pageLength) return yield await page;
+  }
+}
+
+/** If a block of the disk is damaged, each record is read by itself. An unreadable one is undefined, which is no sound entry ([STO-4]). */
+async function readEach(database: Database, keys: string[]): Promise<Entries> {
+  const records = keys.map((key) => database.get('entries', key).catch(() => undefined));
+  // No key is empty: this fails only if nothing can be read.
+  await database.get('entries', '');
+  return entriesOf([keys, (await Promise.all(records)) as KeyRecord[]]);
+}
+
+const entriesOf = ([keys, records]: [string[], KeyRecord[]]): Entries =>
+  records.flatMap((record, index) => {
+    const key = keys[index];
+    return key === undefined ? [] : [[key, entryOf(record)]];
+  });
+
+/** Damaged data stays as it is. */
+function entryOf(record: KeyRecord): Entry {
+  if (typeof record !== 'object' || record === null) return record;
+  const { values, ...entry } = record;
+  return entry;
+}
+
+/** The entry and these values of a key, as they were stored. */
+export async function readKey(database: Database, { key, dots, withEntry }: Read): Promise<Found> {
+  const transaction = database.transaction(['entries', 'values']);
+  transaction.done.catch(() => undefined);
+  const record = await transaction.objectStore('entries').get(key);
+  const large = transaction.objectStore('values');
+  const values = dots.map((dot) => record?.values?.get(dotName(dot)) ?? large.get([key, dotName(dot)]));
+  return { entry: withEntry && record ? entryOf(record) : undefined, values: await Promise.all(values) };
+}
+
+type KeyWrite = Extract<Write, { kind: 'key' }>;
+
+/** The result of all writes of one transaction for a key. */
+interface KeyChange {
+  readonly entry: Entry | undefined;
+  /** New values, by the names of their dots. */
+  readonly values: ReadonlyMap<string, Uint8Array>;
+  readonly dropped: ReadonlySet<string>;
+  /** Whether no stored data of the key stays. */
+  readonly isWhole: boolean;
+}
+
+function changesOf(writes: readonly Write[]): ReadonlyMap<string, KeyChange> {
+  const changes = new Map<string, KeyChange>();
+  for (const write of writes) if (write.kind === 'key') changes.set(write.key, after(changes.get(write.key), write));
+  return changes;
+}
+
+function after(before: KeyChange | undefined, { entry, values, drop }: KeyWrite): KeyChange {
+  if (entry === undefined) return { entry, values: new Map(), dropped: new Set(), isWhole: true };
+  const dropped = drop.map(dotName);
+  const kept = [...(before?.values ?? [])].filter(([name]) => !dropped.includes(name));
+  return {
+    entry,
+    values: new Map([...kept, ...values.map(([dot, value]) => [dotName(dot), value] as const)]),
+    dropped: new Set([...(before?.dropped ?? []), ...dropped]),
+    isWhole: before?.isWhole ?? false,
+  };
+}
+
+/** Returns whether it has to read first: small values that stay are in the record that it replaces. */
+function put(transaction: IDBTransaction, key: string, { entry, values, dropped, isWhole }: KeyChange): boolean {
+  const entries = transaction.objectStore('entries');
+  const large = transaction.objectStore('values');
+  // An array sorts after every string: this is all of the key's values.
+  if (isWhole) large.delete(IDBKeyRange.bound([key], [key, []]));
+  else for (const name of dropped) large.delete([key, name]);
+  if (entry === undefined) {
+    entries.delete(key);
+    return false;
+  }
+  const small = new Map<string, Uint8Array>();
+  for (const [name, value] of values)
+    if (value.length <= smallMax) small.set(name, compact(value));
+    else large.put(compact(value), [key, name]);
+  const record = (): KeyRecord => (small.size > 0 ? { ...entry, values: small } : entry);
+  const others = entry.live.filter(({ dot, size }) => size > 0 && size <= smallMax && !values.has(dotName(dot)));
+  if (isWhole || others.length === 0) {
+    entries.put(record(), key);
+    return false;
+  }
+  const before: IDBRequest<KeyRecord | undefined> = entries.get(key);
+  before.addEventListener('success', () => {
+    for (const name of others.map(({ dot }) => dotName(dot))) {
+      const value = before.result?.values?.get(name);
+      if (value) small.set(name, value);
+    }
+    entries.put(record(), key);
+  });
+  return true;
+}
+
+function putMeta(transaction: IDBTransaction, write: Exclude<Write, KeyWrite>): void {
+  const meta = transaction.objectStore('meta');
+  if (write.kind === 'epoch') meta.put(write.epoch, write.kind);
+  else if (write.kind === 'history') meta.put(write.history, write.kind);
+  else meta.put(write.alive, write.kind);
+}
+
+/** A view is stored with the whole buffer below it. */
+function compact(value: Uint8Array): Uint8Array {
+  return value.byteLength === value.buffer.byteLength ? value : new Uint8Array(value);
+}
+
+function endOf(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.addEventListener('complete', () => resolve());
+    transaction.addEventListener('abort', () => reject(transaction.error ?? new DOMException('aborted', 'AbortError')));
+  });
+}

@@ -1,0 +1,263 @@
+import 'fake-indexeddb/auto';
+import { deleteDB } from 'idb';
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Write } from '../../core/storage.ts';
+import { storageContract } from '../../testing/storage.contract.ts';
+import { forceClose } from '../identity/profile.fixture.ts';
+import { IdbStorage } from './storage.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+let names = 0;
+
+storageContract('IndexedDB', () => {
+  const name = `contract ${++names}`;
+  const connections = new Set<IDBDatabase>();
+  const open = indexedDB.open.bind(indexedDB);
+  vi.spyOn(indexedDB, 'open').mockImplementation((...args) => {
+    const request = open(...args);
+    request.addEventListener('success', () => connections.add(request.result));
+    return request;
+  });
+  return {
+    storage: () => new IdbStorage(name),
+    fill: () => failCommits('QuotaExceededError'),
+    free: () => vi.mocked(IDBTransaction.prototype.commit).mockRestore(),
+    lose: () => {
+      for (const connection of connections) forceClose(connection);
+      connections.clear();
+    },
+    wipe: () => deleteDB(name),
+  };
+});
+
+/** Makes commits fail as on a disk that cannot take them: the transaction aborts with an error of this name. */
+function failCommits(error: string): void {
+  vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(function (this: IDBTransaction) {
+    Object.defineProperty(this, 'error', { value: new DOMException(undefined, error) });
+    this.abort();
+  });
+}
+
+const put = (key: string, seq: number): Extract<Write, { kind: 'key' }> => ({
+  kind: 'key',
+  key,
+  entry: { seen: [], live: [], hintFor: [] },
+  values: [[['aaaaaaaaaa', seq], Uint8Array.of(seq)]],
+  drop: [],
+});
+
+test('[STO-7] of many keys, some come with the opening, and the rest in parts, each once', async () => {
+  const storage = await openStorage();
+  const keys = Array.from({ length: 6100 }, (_, i) => `key ${i + 10_000}`);
+  await storage.write({ id: 1, writes: keys.map((key) => put(key, 1)), strict: true });
+  const { entries, rest } = await storage.open(() => undefined);
+  expect(entries).toHaveLength(5000);
+  await storage.write({ id: 2, writes: [put('key 16099', 2), put('key 10000', 2)], strict: true });
+  const found = entries.map(([key]) => key);
+  for await (const part of rest ?? []) found.push(...part.map(([key]) => key));
+  expect(found).toEqual(keys);
+});
+
+test('[STO-7] an opening waits for no strict commit, and still counts', async () => {
+  const storage = await openStorage();
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  expect((await storage.open(() => undefined)).epoch).toBe(2);
+  expect(transactions.mock.calls.map(([, , options]) => options?.durability)).not.toContain('strict');
+  expect((await storage.open(() => undefined)).epoch).toBe(3);
+});
+
+test('[STO-4] if keys cannot be read together, each is read by itself', async () => {
+  const storage = await openStorage();
+  await storage.write({ id: 1, writes: ['a', 'b', 'c'].map((key) => put(key, 1)), strict: true });
+  const { get } = IDBObjectStore.prototype;
+  const gone = (): never => Promise.reject(new DOMException('a block is gone', 'DataError')) as never;
+  vi.spyOn(IDBObjectStore.prototype, 'getAll').mockImplementation(gone);
+  const reading = vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(function (this: IDBObjectStore, key) {
+    return key === 'b' ? gone() : get.call(this, key);
+  });
+  const { entries } = await storage.open(() => undefined);
+  expect(entries.map(([key, entry]) => [key, entry?.hintFor])).toEqual([
+    ['a', []],
+    ['b', undefined],
+    ['c', []],
+  ]);
+  reading.mockImplementation(function (this: IDBObjectStore, key) {
+    return this.name === 'entries' ? gone() : get.call(this, key);
+  });
+  await expect(storage.open(() => undefined)).rejects.toMatchObject({ kind: 'failed' });
+});
+
+async function openStorage(): Promise<IdbStorage> {
+  const storage = new IdbStorage(`test ${++names}`);
+  await storage.open(() => undefined);
+  return storage;
+}
+
+test('[STO-8] all writes of one turn are one transaction', async () => {
+  const storage = await openStorage();
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const durabilities = () => transactions.mock.calls.map(([, , options]) => options?.durability);
+  const write = (id: number, strict: boolean) => storage.write({ id, writes: [put('k', id)], strict });
+
+  const first = [write(1, false), write(2, true), write(3, false)];
+  await vi.waitUntil(() => transactions.mock.calls.length === 1);
+  const second = Array.from({ length: 50 }, (_, i) => write(4 + i, false));
+  expect(durabilities()).toEqual(['strict']);
+  await Promise.all(first);
+  await Promise.all(second);
+  expect(durabilities()).toEqual(['strict', 'relaxed']);
+});
+
+test('[STO-1] a write resolves only after the transaction is complete', async () => {
+  const storage = await openStorage();
+  const order: string[] = [];
+  const begin = IDBDatabase.prototype.transaction;
+  vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementation(function (this: IDBDatabase, ...args) {
+    const transaction = begin.apply(this, args);
+    transaction.addEventListener('complete', () => order.push('complete'));
+    return transaction;
+  });
+  await storage.write({ id: 1, writes: [put('k', 1)], strict: true }).then(() => order.push('resolved'));
+  expect(order).toEqual(['complete', 'resolved']);
+});
+
+test('a transaction that fails for another reason is “failed”, with all its writes', async () => {
+  const storage = await openStorage();
+  failCommits('UnknownError');
+  const writes = [1, 2].map((id) => storage.write({ id, writes: [put(`k${id}`, id)], strict: true }));
+  for (const write of writes) await expect(write).rejects.toMatchObject({ kind: 'failed' });
+  vi.restoreAllMocks();
+  await storage.write({ id: 3, writes: [put('k3', 3)], strict: true });
+  expect((await storage.open(() => undefined)).entries.map(([key]) => key)).toEqual(['k3']);
+});
+
+test('a batch is stored as a whole, or not at all', async () => {
+  const storage = await openStorage();
+  const broken: Write = { ...put('b', 2), entry: { seen: [], live: [], hintFor: [], ...{ bad: () => undefined } } };
+  await expect(storage.write({ id: 1, writes: [put('a', 1), broken], strict: true })).rejects.toMatchObject({
+    kind: 'failed',
+  });
+  expect((await storage.open(() => undefined)).entries).toEqual([]);
+});
+
+test('[STO-2] a connection that was closed without an event is noticed at the next write', async () => {
+  const onLost = vi.fn();
+  const storage = new IdbStorage(`test ${++names}`);
+  await storage.open(onLost);
+  vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementationOnce(() => {
+    throw new DOMException('The database connection is closing.', 'InvalidStateError');
+  });
+  await expect(storage.write({ id: 1, writes: [put('k', 1)], strict: true })).rejects.toMatchObject({ kind: 'lost' });
+  expect(onLost).toHaveBeenCalledTimes(1);
+  await storage.open(onLost);
+  await storage.write({ id: 2, writes: [put('k', 1)], strict: true });
+});
+
+test.each([
+  ['lost its store id', (meta: IDBObjectStore) => meta.delete('storeId')],
+  ['a store id after which nobody can be named', (meta: IDBObjectStore) => meta.put('my store', 'storeId')],
+])('[VER-1] [API-1] a database that has %s gets a new one, and its first epoch', async (_, damage) => {
+  const name = `test ${++names}`;
+  const storage = new IdbStorage(name);
+  const { storeId } = await storage.open(() => undefined);
+  await storage.write({ id: 1, writes: [put('k', 1), { kind: 'epoch', epoch: 5 }], strict: true });
+  await storage.close();
+  await new Promise((resolve) => {
+    const request = indexedDB.open(name);
+    request.addEventListener('success', () => {
+      const transaction = request.result.transaction('meta', 'readwrite');
+      damage(transaction.objectStore('meta'));
+      transaction.addEventListener('complete', () => {
+        request.result.close();
+        resolve(undefined);
+      });
+    });
+  });
+  const opened = await storage.open(() => undefined);
+  expect(opened.storeId).not.toBe(storeId);
+  expect(opened.epoch).toBe(1);
+  expect(opened.entries).toHaveLength(1);
+});
+
+/** A database of the previous version. Another page has it open, and does not close it. */
+async function heldOpen(): Promise<{ name: string; letGo: () => void }> {
+  const name = `test ${++names}`;
+  const request = indexedDB.open(name, 1);
+  request.addEventListener('upgradeneeded', () => {
+    for (const store of ['meta', 'clocks', 'values']) request.result.createObjectStore(store);
+  });
+  await new Promise((resolve) => request.addEventListener('success', resolve));
+  return { name, letGo: () => request.result.close() };
+}
+
+async function epochOf(name: string): Promise<number> {
+  const storage = new IdbStorage(name);
+  const { epoch } = await storage.open(() => undefined);
+  await storage.close();
+  return epoch;
+}
+
+test('[API-4] an upgrade that another connection holds up fails after 5 s, with a named cause', async () => {
+  const { name, letGo } = await heldOpen();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  let outcome: string | undefined;
+  const opening = new IdbStorage(name).open(() => undefined);
+  opening.then(String, String).then((text) => {
+    outcome = text;
+  });
+  await vi.waitUntil(() => {
+    vi.advanceTimersByTime(1000);
+    return outcome;
+  });
+  vi.useRealTimers();
+  expect(outcome).toMatch(/another tab has this database open.*close the other tabs/);
+  letGo();
+  // When the cancelled opening succeeds late, it counts no epoch and leaves no connection open.
+  expect(await epochOf(name)).toBe(1);
+  await deleteDB(name, { blocked: () => expect.unreachable('a connection was left open') });
+});
+
+test('[API-3] an opening that is closed before the database answers ends at once, and leaves nothing open', async () => {
+  const { name, letGo } = await heldOpen();
+  const storage = new IdbStorage(name);
+  const opening = storage.open(() => undefined);
+  const outcome = opening.then(String, String);
+  await storage.close();
+  expect(await outcome).toMatch(/not open/);
+  letGo();
+  expect(await epochOf(name)).toBe(1);
+  await deleteDB(name, { blocked: () => expect.unreachable('a connection was left open') });
+});
+
+test('[API-3] opening and closing at any time leaves at most one connection', async () => {
+  const name = `test ${++names}`;
+  const storage = new IdbStorage(name);
+  const openings = [storage.open(() => undefined), storage.open(() => undefined)].map((opening) =>
+    opening.then(
+      () => 'open',
+      () => 'called off',
+    ),
+  );
+  expect(await Promise.all(openings)).toEqual(['called off', 'open']);
+  const last = storage.open(() => undefined).catch(() => undefined);
+  await Promise.all([storage.close(), storage.close(), last]);
+  await deleteDB(name, { blocked: () => expect.unreachable('a connection was left open') });
+});
+
+test('[STO-2] closing does not wait for ever for a transaction', async () => {
+  const name = `test ${++names}`;
+  const storage = new IdbStorage(name);
+  await storage.open(() => undefined);
+  vi.spyOn(IDBTransaction.prototype, 'addEventListener').mockImplementation(() => undefined);
+  vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(() => undefined);
+  void storage.write({ id: 1, writes: [put('k', 1)], strict: true }).catch(() => undefined);
+  await Promise.resolve();
+  const from = performance.now();
+  await storage.close();
+  expect(performance.now() - from).toBeLessThan(10_000);
+  vi.restoreAllMocks();
+  await deleteDB(name);
+});

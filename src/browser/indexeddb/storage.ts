@@ -1,0 +1,227 @@
+/**
+ * StoragePort over IndexedDB ([STO-1], [STO-2]), one database for each node.
+ *
+ *   meta     name           → store id, epoch, history, alive
+ *   entries  key            → Entry, and its small values
+ *   values   [key, dotName] → bytes of the others
+ *
+ * The invariant: at most one write transaction is under way. A batch's promise resolves only after
+ * the `complete` event of its transaction, and after all batches before it have ended. Only the
+ * last opening counts: if `open` or `close` is called during an opening, its database is closed.
+ *
+ *   write write write ─► gathering ─(turn over, nothing under way)─► one transaction ─► complete
+ */
+import { deleteDB, openDB, unwrap } from 'idb';
+import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.ts';
+import { abortable } from '../../async/abortable.ts';
+import { within } from '../../async/timeout.ts';
+import type { Found, Read, WriteBatch } from '../../core/storage.ts';
+import { begin, commit, type Database, readAll, readKey, type Schema } from './records.ts';
+import { upgrade } from './upgrade.ts';
+import { databaseVersion } from './version.ts';
+
+/** Milliseconds that a tab with an earlier version gets to close the database. */
+const blockedMs = 5000;
+/** Milliseconds that a transaction gets to end when the database is closed. */
+const closingMs = 2000;
+/** Milliseconds that deleting a database may take. */
+const deletingMs = 10_000;
+
+interface Group {
+  readonly batches: WriteBatch[];
+  /** The end of the transaction that holds them. */
+  readonly done: Promise<void>;
+}
+
+/** Called before each opening but the first. `wasAway`: the page was in the back/forward cache since the one before. */
+type Again = (name: string, wasAway: boolean) => Promise<void>;
+
+export class IdbStorage implements StoragePort {
+  readonly #name: string;
+  readonly #again: Again;
+  #database: Database | undefined;
+  #hasOpened = false;
+  #wasAway = false;
+  #onLost: () => void = () => undefined;
+  /** The last opening. The next one calls it off, and so does `close`. */
+  #call = new AbortController();
+  /** The last transaction that was begun. */
+  #transaction: IDBTransaction | undefined;
+  /** Batches for the next transaction. */
+  #gathering: Group | undefined;
+  /** Resolves, never rejects, when all batches so far have ended. */
+  #settled: Promise<unknown> = Promise.resolve();
+
+  constructor(name: string, again: Again = async () => undefined) {
+    this.#name = name;
+    this.#again = again;
+  }
+
+  async open(onLost: () => void): Promise<Stored> {
+    const closed = this.close();
+    const call = new AbortController();
+    this.#call = call;
+    let database: Database | undefined;
+    // Another tab may have had the database meanwhile: it is opened and read again.
+    const comeBack = ({ persisted }: PageTransitionEvent): void => {
+      this.#wasAway ||= persisted;
+      if (persisted) this.#lose(database);
+    };
+    globalThis.addEventListener?.('pageshow', comeBack, { signal: call.signal });
+    try {
+      await closed;
+      if (this.#hasOpened) await this.#again(this.#name, this.#wasAway);
+      this.#wasAway = false;
+      database = await this.#connect(call);
+      call.signal.throwIfAborted();
+      this.#database = database;
+      this.#onLost = onLost;
+      const reading = readAll(database);
+      // `close` waits for it, as for a write.
+      this.#settled = reading.catch(() => undefined);
+      const opened = await reading;
+      if (this.#database !== database) throw notOpen();
+      this.#hasOpened = true;
+      return opened;
+    } catch (error) {
+      this.#forget(database);
+      throw failure(error);
+    }
+  }
+
+  /** Rejects at once when it is called off, and does not wait for an IndexedDB that may never answer. */
+  #connect(call: AbortController): Promise<Database> {
+    call.signal.throwIfAborted();
+    let database: Database | undefined;
+    let notUpgraded: unknown;
+    let blocked: ReturnType<typeof setTimeout> | undefined;
+    const opening = openDB<Schema>(this.#name, databaseVersion, {
+      upgrade(old, from, _, transaction) {
+        clearTimeout(blocked);
+        transaction.done.catch(() => undefined);
+        upgrade(unwrap(old), unwrap(transaction), from).catch((error: unknown) => {
+          notUpgraded = transaction.error ?? error;
+          // If the transaction had ended already, that is why the upgrade failed.
+          if (transaction.error === null) transaction.abort();
+        });
+      },
+      blocked: () => {
+        blocked = setTimeout(() => call.abort(new StorageFailure('failed', heldOpen)), blockedMs);
+      },
+      // Another tab deletes the database, and must not have to wait for this one.
+      blocking: () => this.#lose(database),
+      terminated: () => this.#lose(database),
+    });
+    const opened = opening.then(
+      (connected) => {
+        database = connected;
+        if (call.signal.aborted) connected.close();
+        return connected;
+      },
+      (error: unknown) => {
+        throw notUpgraded ?? error;
+      },
+    );
+    return abortable(opened, call.signal).finally(() => clearTimeout(blocked));
+  }
+
+  async write(batch: WriteBatch): Promise<void> {
+    if (this.#database === undefined) throw failure(notOpen());
+    this.#gathering ??= this.#gather(this.#database);
+    this.#gathering.batches.push(batch);
+    return this.#gathering.done;
+  }
+
+  async read(read: Read): Promise<Found> {
+    // Waits for the writes of this turn. IndexedDB itself waits for a commit under way.
+    await this.#gathering?.done.catch(() => undefined);
+    const database = this.#database;
+    if (database === undefined) throw failure(notOpen());
+    try {
+      return await readKey(database, read);
+    } catch (error) {
+      throw this.#blame(database, error);
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#call.abort(notOpen());
+    const database = this.#database;
+    await within<unknown>(closingMs, this.#settled, () => abort(this.#transaction));
+    this.#forget(database);
+  }
+
+  async destroy(): Promise<void> {
+    await this.close();
+    const late = (): never => {
+      throw new StorageFailure('failed', heldOpen);
+    };
+    await within(deletingMs, deleteDB(this.#name), late).catch((error: unknown) => {
+      throw failure(error);
+    });
+  }
+
+  #gather(database: Database): Group {
+    const batches: WriteBatch[] = [];
+    const done = this.#settled.then(async () => {
+      if (this.#database !== database) throw failure(notOpen());
+      this.#gathering = undefined;
+      try {
+        this.#transaction = begin(database, batches);
+        await commit(this.#transaction, batches);
+      } catch (error) {
+        throw this.#blame(database, error);
+      }
+    });
+    this.#settled = done.catch(() => undefined);
+    return { batches, done };
+  }
+
+  /** A connection that takes no more transactions is as lost as one whose `close` event came. */
+  #blame(database: Database, error: unknown): StorageFailure {
+    const blamed = failure(error);
+    if (blamed.kind === 'lost') this.#lose(database);
+    return this.#database === database ? blamed : new StorageFailure('lost', error);
+  }
+
+  #lose(database: Database | undefined): void {
+    if (this.#forget(database)) this.#onLost();
+  }
+
+  /** Requests that wait for this database will be refused, and nothing later waits for it. */
+  #forget(database: Database | undefined): boolean {
+    database?.close();
+    if (database === undefined || this.#database !== database) return false;
+    this.#database = undefined;
+    this.#gathering = undefined;
+    this.#settled = Promise.resolve();
+    return true;
+  }
+}
+
+/** A transaction that does not end holds up all later ones, even those of the next connection. */
+function abort(transaction: IDBTransaction | undefined): void {
+  try {
+    transaction?.abort();
+  } catch {
+    // It has ended.
+  }
+}
+
+const heldOpen = 'another tab has this database open, and does not close it: close the other tabs of this page';
+
+const newer = 'the database was written by a newer version of this page: reload this page to get that version';
+
+const notOpen = (): DOMException => new DOMException('the database is not open', 'InvalidStateError');
+
+function failure(error: unknown): StorageFailure {
+  if (error instanceof StorageFailure) return error;
+  const { name, message }: { name?: unknown; message?: unknown } = Object(error);
+  // Browsers leave the message of some errors empty.
+  const cause = message === '' ? name : error;
+  if (name === 'QuotaExceededError')
+    return new StorageFailure('full', 'free space on this device, then reload this page');
+  if (name === 'VersionError') return new StorageFailure('failed', newer);
+  if (name === 'InvalidStateError' || name === 'NotFoundError') return new StorageFailure('lost', cause);
+  return new StorageFailure('failed', cause);
+}

@@ -1,0 +1,348 @@
+/**
+ * The client of the introducer ([SIG-1]): one WebSocket, made again for ever. The invariant: `welcome` begins every
+ * period of being `open`, and nothing is reported between its end and the next welcome. The client finds a dead
+ * socket by asking. It tells an introducer that is there and refuses this tab from one that is away ([SIG-3]).
+ *
+ * A proxy may spread rooms over several servers, and moves a room when a server fails or is back ([SIG-6]). So the client
+ * makes a new socket every minute, and leaves the old one when the new one is welcomed. If a socket closes and the next one
+ * is welcomed at the first try, the state stays `open`.
+ */
+import type { SignalingError } from '../../api/errors.ts';
+import { type ClientMessage, type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
+import { TokenBucket } from '../../signaling/token-bucket.ts';
+import { onForbidden } from './content-security-policy.ts';
+import { Heartbeat } from './heartbeat.ts';
+import { stepsMax } from './negotiation-steps.ts';
+import { type Failure, refusalOf } from './refusal.ts';
+
+export interface SignalingEvents {
+  /** `iceServers`: whatever the server has sent. `isPart`: more peers are there than it names ([SIG-13]). */
+  welcome(peers: readonly PeerName[], iceServers: unknown, isPart: boolean): void;
+  joined(peer: PeerName): void;
+  left(peer: PeerName): void;
+  signal(from: PeerName, payload: Signal): void;
+  /** The state or the trouble has changed. After `stop`, the state is `closed`. */
+  changed(): void;
+  rejected(reason: string): void;
+}
+
+/** The joining node. `token`: by this, the introducer recognizes a node that comes back ([SIG-4]). */
+type Joining = Omit<Extract<ClientMessage, { type: 'join' }>, 'type'>;
+
+/** In ms. An introducer that has not welcomed this tab by then is as good as gone. */
+const welcomeMs = 8000;
+/** In ms. A socket that takes longer to open may open yet, but the tab does not wait for it. */
+const openMs = 4000;
+const retryFirstMs = 200;
+const retryMaxMs = 5000;
+/** After a link was lost, a tab tries more often: it rests for this part of the time since then, and for so many ms at least. */
+const hurriedShare = 1 / 30;
+const hurriedMs = 500;
+/** After a link was lost, a socket that does not open is given up after so many rests. */
+const hurriedOpening = 4;
+/** `WebSocket.OPEN`: extensions put another WebSocket in place of the browser's, and may forget its constants. */
+const openState = 1;
+/** In ms. A tab that was opened while the server of its room was away finds the others after this time at the latest. */
+const renewMs = 60_000;
+/** Below the limit of the server (20 a second after a burst of 60). */
+const burst = 50;
+const perSecond = 16;
+/** In ms. After so long in the room, earlier failures do not count. */
+const steadyMs = 5000;
+const waitingMax = 512;
+const mergedBytes = 32_768;
+/** A refusal may pass, as when a tab of a full room closes: only so many, over so many ms, are an answer. */
+const refusalsMin = 3;
+const refusedMs = 6000;
+
+type Outgoing = Extract<ClientMessage, { type: 'signal' }>;
+
+export class SignalingClient {
+  readonly #url: URL;
+  readonly #events: SignalingEvents;
+  readonly #natives: Pick<typeof globalThis, 'WebSocket'>;
+  readonly #bucket = new TokenBucket(perSecond, burst, performance.now());
+  #state: 'open' | 'connecting' | 'closed' = 'connecting';
+  /** The socket that was welcomed. */
+  #socket: WebSocket | undefined;
+  /** The socket that is being made. */
+  #next: WebSocket | undefined;
+  #joining: Joining | undefined;
+  #isMember = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #drain: ReturnType<typeof setTimeout> | undefined;
+  #waiting: Outgoing[] = [];
+  #failures = 0;
+  #welcomedAt = 0;
+  /** When a link was lost. */
+  #missedAt = Number.NEGATIVE_INFINITY;
+  /** Why the introducer refuses this tab; undefined while it does not, or is away. */
+  #trouble: SignalingError | undefined;
+  #refusals = { count: 0, since: 0 };
+  #isAway = false;
+  /** Whether the page itself forbids the server: waiting is no use. */
+  #isForbidden = false;
+  readonly #stopped = new AbortController();
+  readonly #heartbeat = new Heartbeat({ ask: () => this.#ask(), lost: () => this.redial() });
+
+  constructor(url: URL, events: SignalingEvents, natives: Pick<typeof globalThis, 'WebSocket'> = globalThis) {
+    this.#natives = natives;
+    this.#url = url;
+    this.#events = events;
+    onForbidden(url, this.#stopped.signal, (directive) => this.#lost({ kind: 'policy', directive }));
+    this.#connect();
+  }
+
+  /** Names the joining node, once it is known. The first socket, which takes a few round trips, is on its way before that. */
+  join(joining = this.#joining): void {
+    this.#joining = joining;
+    if (joining) transmit(this.#next, { type: 'join', ...joining, isMember: this.#isMember });
+  }
+
+  /** Whether the node is a member of its ring. */
+  turned(isMember: boolean): void {
+    if (isMember === this.#isMember) return;
+    this.#isMember = isMember;
+    if (this.#state === 'open') this.#ask();
+  }
+
+  get trouble(): SignalingError | undefined {
+    return this.#trouble;
+  }
+
+  /** Whether no server answers there, as far as is known: a welcome may never come. */
+  get isAway(): boolean {
+    return this.#isAway;
+  }
+
+  /** Whether the introducer has refused this tab so often that waiting is no use. The client tries again all the same. */
+  get refused(): boolean {
+    const { count, since } = this.#refusals;
+    if (this.#isForbidden) return true;
+    return count >= refusalsMin && performance.now() - since >= refusedMs;
+  }
+
+  get state(): 'open' | 'connecting' | 'closed' {
+    return this.#state;
+  }
+
+  /** Drops the signal while the server is away: a peer that waits for an answer asks again. */
+  send(to: string, payload: Signal): void {
+    if (this.#state !== 'open') return;
+    const message: Outgoing = { type: 'signal', to, payload };
+    if (this.#waiting.length === 0 && this.#bucket.take(performance.now())) return transmit(this.#socket, message);
+    // Signals that wait for an earlier attempt with the same peer are useless.
+    this.#waiting = this.#waiting.filter((other) => other.to !== to || other.payload.attempt === payload.attempt);
+    const at = this.#waiting.findLastIndex((other) => isOneAttempt(other, message));
+    const other = this.#waiting[at];
+    const merged = other && merge(other, message);
+    if (merged) this.#waiting[at] = merged;
+    else if (this.#waiting.length < waitingMax) this.#waiting.push(message);
+    this.#drain ??= setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
+  }
+
+  /** The network has changed: an open socket is likely dead, and a new one is being tried on the old network. */
+  redial(): void {
+    if (this.#state === 'closed') return;
+    this.#failures = 0;
+    this.#leave();
+    this.#become('connecting');
+    this.#connect();
+  }
+
+  /** A link was lost, and may need the introducer to be made again: the client tries more often for a while. */
+  hurry(): void {
+    this.#missedAt = performance.now();
+    this.check();
+  }
+
+  /** Asks at once whether the socket is alive. If there is none, the next try is made now. */
+  check(): void {
+    if ((this.#socket ?? this.#next) === undefined) this.redial();
+    else this.#heartbeat.askNow();
+  }
+
+  stop(): void {
+    this.#stopped.abort();
+    this.#leave();
+    this.#become('closed');
+  }
+
+  /** Infinite while no link was lost. */
+  get #restMs(): number {
+    return Math.max(hurriedMs, hurriedShare * (performance.now() - this.#missedAt));
+  }
+
+  #connect(): void {
+    let socket: WebSocket;
+    try {
+      socket = new this.#natives.WebSocket(this.#url);
+    } catch (error) {
+      this.#lost({ kind: 'forbidden', text: error instanceof Error ? error.message : String(error) });
+      return;
+    }
+    let opened = false;
+    this.#next = socket;
+    const hurriedOpenMs = hurriedOpening * this.#restMs;
+    this.#timer = setTimeout(
+      () => {
+        if (!opened && hurriedOpenMs < openMs) return this.#lost({ kind: 'unopened' });
+        if (!opened && this.#state === 'connecting') {
+          this.#isAway = true;
+          this.#events.changed();
+        }
+        this.#timer = setTimeout(() => this.#lost({ kind: opened ? 'silent' : 'unopened' }), welcomeMs - openMs);
+      },
+      Math.min(openMs, hurriedOpenMs),
+    );
+    socket.addEventListener('open', () => {
+      opened = true;
+      this.#isAway = false;
+      if (socket === this.#next) this.join();
+    });
+    socket.addEventListener('message', ({ data }) => {
+      if (socket === this.#next || socket === this.#socket) this.#receive(data, socket);
+    });
+    socket.addEventListener('close', ({ code, reason }) => {
+      const isPresent = socket === this.#socket;
+      // The server closes the old socket when the new one has joined.
+      if (isPresent && this.#next) this.#socket = undefined;
+      else if (isPresent || socket === this.#next)
+        this.#lost(opened ? { kind: 'closed', code, text: reason } : { kind: 'unopened' });
+    });
+  }
+
+  #receive(data: unknown, socket: WebSocket): void {
+    const message = typeof data === 'string' ? parseServerMessage(data) : undefined;
+    if (message === undefined) return this.#events.rejected('signaling');
+    if (message.type === 'welcome') {
+      // The server welcomes a client again when its room becomes a crowd.
+      if (socket !== this.#socket) this.#enter(socket);
+      this.#events.welcome(message.peers, message.iceServers, message.isPart === true);
+    } else if (socket !== this.#socket) this.#events.rejected('signaling');
+    else if (message.type === 'joined') this.#events.joined(message.peer);
+    else if (message.type === 'left') this.#events.left(message.peer);
+    else if (message.type === 'signal') this.#events.signal(message.from, message.payload);
+    else if (message.type === 'pong') this.#heartbeat.answered();
+    else message satisfies never;
+  }
+
+  #enter(socket: WebSocket): void {
+    this.#socket?.close();
+    this.#socket = socket;
+    this.#next = undefined;
+    this.#renewLater();
+    this.#welcomedAt = performance.now();
+    this.#refusals.count = 0;
+    this.#isForbidden = false;
+    this.#trouble = undefined;
+    this.#heartbeat.start();
+    if (this.#state !== 'open') this.#become('open');
+  }
+
+  #renewLater(): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.renew(), spread(renewMs));
+  }
+
+  /** Joins again by a new socket, whose welcome names the peers again. */
+  renew(): void {
+    if (this.#socket === undefined || this.#next !== undefined) return;
+    clearTimeout(this.#timer);
+    this.#failures = 0;
+    this.#connect();
+  }
+
+  #ask(): void {
+    this.#bucket.take(performance.now());
+    transmit(this.#socket, { type: 'ping', isMember: this.#isMember });
+  }
+
+  #drainWaiting(): void {
+    this.#drain = undefined;
+    while (this.#waiting.length > 0 && this.#bucket.take(performance.now())) {
+      // Signals that set up a link come before those that only ask whether a peer is there ([MEM-8]).
+      const at = this.#waiting.findIndex(({ payload }) => payload.data !== '');
+      for (const message of this.#waiting.splice(Math.max(0, at), 1)) transmit(this.#socket, message);
+    }
+    if (this.#waiting.length > 0)
+      this.#drain = setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
+  }
+
+  #lost(failure: Failure): void {
+    if (this.#socket && this.#next) {
+      this.#next.close();
+      this.#next = undefined;
+      return this.#renewLater();
+    }
+    const welcomed = this.#socket !== undefined;
+    // A tab that is put out as soon as it is let in tries less and less often, too.
+    if (welcomed && performance.now() - this.#welcomedAt > steadyMs) this.#failures = 0;
+    const isFirst = welcomed && this.#failures === 0;
+    this.#leave();
+    const delay = spread(Math.min(retryMaxMs, this.#restMs, retryFirstMs * 2 ** this.#failures));
+    this.#failures = Math.min(this.#failures + 1, 10);
+    this.#timer = setTimeout(() => this.#connect(), delay);
+    if (!isFirst) this.#become('connecting');
+    // A tab that has not named its node yet was not refused.
+    const isOfJoining = failure.kind === 'closed' || failure.kind === 'silent';
+    if (!welcomed && (this.#joining || !isOfJoining)) void this.#judge(failure);
+  }
+
+  async #judge(failure: Failure): Promise<void> {
+    const failures = this.#failures;
+    // A policy lasts as long as its page, and each socket that it forbids fails in some other way as well.
+    if (this.#isForbidden) return;
+    const refusal = await refusalOf(failure, this.#url);
+    if (this.#state !== 'connecting') return;
+    // The first failures say nothing: a server that starts again answers before it takes sockets.
+    if (refusal !== undefined && failure.kind === 'unopened' && failures < 2) return;
+    this.#trouble = refusal;
+    this.#isAway = refusal === undefined;
+    this.#isForbidden = failure.kind === 'policy';
+    if (refusal === undefined) this.#refusals.count = 0;
+    else if (this.#refusals.count++ === 0) this.#refusals.since = performance.now();
+    this.#events.changed();
+  }
+
+  #become(state: 'open' | 'connecting' | 'closed'): void {
+    this.#state = state;
+    this.#events.changed();
+  }
+
+  #leave(): void {
+    clearTimeout(this.#timer);
+    clearTimeout(this.#drain);
+    this.#drain = undefined;
+    this.#waiting = [];
+    this.#heartbeat.stop();
+    this.#socket?.close();
+    this.#next?.close();
+    this.#socket = undefined;
+    this.#next = undefined;
+  }
+}
+
+function transmit(socket: WebSocket | undefined, message: ClientMessage): void {
+  if (socket?.readyState === openState) socket.send(JSON.stringify(message));
+}
+
+/** Tabs that have lost one server at the same moment must not all come to the next one at once. */
+const spread = (ms: number): number => ms * (0.75 + 0.25 * Math.random());
+
+function isOneAttempt(a: Outgoing, b: Outgoing): boolean {
+  return (
+    a.to === b.to &&
+    a.payload.attempt === b.payload.attempt &&
+    a.payload.toInstance === b.payload.toInstance &&
+    a.payload.data !== '' &&
+    b.payload.data !== ''
+  );
+}
+
+/** Merges the steps of one attempt, if they are not too much for the other side. Both data are lists in JSON. */
+function merge(a: Outgoing, b: Outgoing): Outgoing | undefined {
+  if (a.payload.data.length + b.payload.data.length >= mergedBytes) return undefined;
+  const steps: unknown[] = [...JSON.parse(a.payload.data), ...JSON.parse(b.payload.data)];
+  return steps.length > stepsMax ? undefined : { ...a, payload: { ...a.payload, data: JSON.stringify(steps) } };
+}

@@ -1,0 +1,128 @@
+/**
+ * Carries signals between nodes that have no link yet ([SIG-1]): straight, through the introducer or this browser, or one
+ * hop through a peer that has links to both. The invariant: a relayed signal is never relayed again, and the relay sets
+ * `from`, never the sender. Payloads of a later build may have unknown fields or types: both are left out ([NET-5]).
+ *
+ *     A ──{to: C, payload}──► B ──{from: A, payload}──► C
+ */
+import type { NodeId } from '../../core/ids.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { successorIn } from '../../secret/rotation.ts';
+import {
+  type ClientMessage,
+  type PeerName,
+  parseClientMessage,
+  parseServerMessage,
+  type ServerMessage,
+  type Signal,
+  typeOf,
+} from '../../signaling/protocol.ts';
+import { TokenBucket } from '../../signaling/token-bucket.ts';
+import { here } from '../webrtc/link-payloads.ts';
+import { type DirectPath, isDirect, type Neighbour, type Path } from '../webrtc/link-state.ts';
+
+export interface IntroductionsWorld {
+  /** Peers to which there is an open link that is not cut. */
+  neighbours(): readonly Neighbour[];
+  /** Those of them that are likely to have a link to any other peer. */
+  relays(): readonly Neighbour[];
+  /** The ways to reach this peer right now without a link, the best first. */
+  direct(peer: NodeId): readonly DirectPath[];
+  send(way: DirectPath, to: NodeId, signal: Signal): void;
+  receive(from: PeerName, signal: Signal, path: Path): void;
+  /** A member says that this secret replaces the room's own ([SEC-3]). */
+  replaced(successor: string): void;
+  /** A payload for the node above. Returns false if it is not valid. */
+  other(from: NodeId, payload: Uint8Array): boolean;
+}
+
+const relaysAtOnce = 3;
+/** How many signals one neighbour may have relayed: at once, and per second. */
+const relayed = { burst: 60, perSecond: 20 };
+const payloadBytes = 65_536;
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
+export class Introductions {
+  readonly #world: IntroductionsWorld;
+  readonly #buckets = new WeakMap<Neighbour, TokenBucket>();
+
+  constructor(world: IntroductionsWorld) {
+    this.#world = world;
+  }
+
+  /** The best way. At every third try, and if there is none, all ways and some neighbours. */
+  paths(peer: NodeId, failures: number): readonly Path[] {
+    const direct = this.#world.direct(peer);
+    if (direct.length > 0 && failures % 3 !== 2) return direct.slice(0, 1);
+    const relays = this.#world
+      .relays()
+      .filter((neighbour) => neighbour.peer !== peer)
+      .map(({ peer: relay }) => ({ relay, order: Math.random() }))
+      .sort((a, b) => a.order - b.order)
+      .slice(0, relaysAtOnce)
+      .map(({ relay }) => relay);
+    return [...direct, ...relays];
+  }
+
+  post(to: NodeId, signal: Signal, paths: readonly Path[]): void {
+    for (const path of paths) {
+      if (isDirect(path)) this.#world.send(path, to, signal);
+      else this.#neighbour(path)?.sendPayload(encode({ type: 'signal', to, payload: signal }));
+    }
+  }
+
+  /** Takes a link-level payload of a neighbour. Returns false if it is not valid. */
+  payload(from: Neighbour, bytes: Uint8Array): boolean {
+    const text = decode(bytes);
+    if (text === undefined) return false;
+    const type = typeOf(text);
+    if (type === 'bye') from.end();
+    if (type === 'hang-up') from.hangUp();
+    if (type === 'heal') from.cut(undefined);
+    if (type === 'ping') from.sendPayload(here);
+    if (type === 'secret') return this.#succeeded(text);
+    if (type === 'ask' || type === 'digest') return this.#world.other(from.peer, bytes);
+    if (type !== 'signal') return type !== undefined;
+    const toRelay = parseClientMessage(text);
+    if (toRelay?.type === 'signal') return this.#relay(from, toRelay.to, toRelay.payload);
+    const relayedHere = parseServerMessage(text);
+    if (relayedHere?.type !== 'signal') return false;
+    this.#world.receive(relayedHere.from, relayedHere.payload, from.peer);
+    return true;
+  }
+
+  #succeeded(payload: string): boolean {
+    const successor = successorIn(payload);
+    if (successor !== undefined) this.#world.replaced(successor);
+    return successor !== undefined;
+  }
+
+  #relay(from: Neighbour, to: NodeId, payload: Signal): boolean {
+    const bucket = this.#buckets.get(from) ?? new TokenBucket(relayed.perSecond, relayed.burst, performance.now());
+    this.#buckets.set(from, bucket);
+    if (to === from.peer) return false;
+    // Signals above the limit are dropped. They may come from a crowd that is back, so they are no offence.
+    if (bucket.take(performance.now())) {
+      const name = { id: from.peer, instance: from.instance };
+      this.#neighbour(to)?.sendPayload(encode({ type: 'signal', from: name, payload }));
+    }
+    return true;
+  }
+
+  #neighbour(peer: NodeId): Neighbour | undefined {
+    return this.#world.neighbours().find((neighbour) => neighbour.peer === peer);
+  }
+}
+
+function encode(message: ClientMessage | ServerMessage): Uint8Array {
+  return utf8Of(JSON.stringify(message));
+}
+
+function decode(bytes: Uint8Array): string | undefined {
+  if (bytes.length > payloadBytes) return undefined;
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * Introduces the tabs of one browser profile to each other without a server ([SIG-7]), over a BroadcastChannel of the
+ * room. Each tab names itself when it comes, and all tabs there answer. Steps travel as they would through the introducer.
+ */
+import { type PeerName, parseTabMessage, type Signal, type TabMessage } from '../../signaling/protocol.ts';
+
+export interface TabChannelEvents {
+  /** This tab is there, and listens. */
+  joined(peer: PeerName): void;
+  signal(from: PeerName, payload: Signal): void;
+  /** `isAnswered` has become true. */
+  answered(): void;
+  rejected(reason: string): void;
+}
+
+/** In ms. A tab that is busy for longer is met when it answers. */
+const answerMs = 200;
+
+export class TabChannel {
+  /** Undefined if the browser has none: the tabs then meet through the introducer alone. */
+  readonly #channel: BroadcastChannel | undefined;
+  readonly #self: PeerName;
+  readonly #timer: ReturnType<typeof setTimeout>;
+  /** Whether each tab there has had time to answer. */
+  isAnswered = false;
+
+  /** `name`: no other room has it. */
+  constructor(name: string, self: PeerName, events: TabChannelEvents) {
+    this.#self = self;
+    this.#channel = globalThis.BroadcastChannel && new BroadcastChannel(name);
+    this.#channel?.addEventListener('message', ({ data }) => {
+      const message = parseTabMessage(String(data));
+      if (message === undefined) return events.rejected('signaling');
+      const { from, to, payload } = message;
+      if (to !== undefined && to !== self.id) return;
+      events.joined(from);
+      if (to === undefined) this.#post({ to: from.id });
+      if (payload !== undefined) events.signal(from, payload);
+    });
+    this.#timer = setTimeout(() => {
+      this.isAnswered = true;
+      events.answered();
+    }, answerMs);
+    this.#post({});
+  }
+
+  send(to: PeerName['id'], payload: Signal): void {
+    this.#post({ to, payload });
+  }
+
+  /** An open channel would keep the page out of the back/forward cache. */
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#channel?.close();
+  }
+
+  #post(message: Omit<TabMessage, 'from'>): void {
+    this.#channel?.postMessage(JSON.stringify({ from: this.#self, ...message }));
+  }
+}

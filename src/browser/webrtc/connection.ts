@@ -1,0 +1,250 @@
+/**
+ * One connection attempt to one peer, and the link that it becomes: simple-peer below, frames above ([NET-1]). The invariant:
+ * `open` and `closed` are each reported at most once, `closed` last, and nothing at all after `close()` was called. In a
+ * closed room, both ends first prove that they may be there ([SEC-1]): until then, nothing is open, and nothing is heard.
+ *
+ *   send ─► FrameWriter ─(end of turn, while the channel's buffer is low)─► channel
+ *   channel ─► FrameReader ─► message (core) | payload (other links' introductions, goodbye)
+ */
+import Peer, { type PeerOptions } from 'simple-peer';
+import type { KnownLink, Lane } from '../../api/ports.ts';
+import type { LinkProof } from '../../secret/link-proof.ts';
+import type { Gate } from '../../secret/open-gate.ts';
+import type { PeerName } from '../../signaling/protocol.ts';
+import { FrameReader, FrameWriter } from '../../wire/frames.ts';
+import type { SignalStep } from '../signaling/negotiation-steps.ts';
+import { isHealing } from './link-payloads.ts';
+
+export type Closed = 'failed' | 'ended' | 'malformed' | 'overflow';
+
+export interface LinkEvents {
+  /** A step for the other side's `signal`. */
+  signal(step: unknown): void;
+  open(): void;
+  /** Returns false if the bytes are no message. */
+  message(bytes: Uint8Array): boolean;
+  /** A link-level payload; returns false if it is not valid. */
+  payload(bytes: Uint8Array): boolean;
+  rejected(reason: string): void;
+  closed(why: Closed): void;
+}
+
+export interface PeerLink {
+  /** Takes the steps of the other side's `signal` event. The same ones may come twice. */
+  signal(steps: readonly SignalStep[]): void;
+  send(message: Uint8Array, lane: Lane): void;
+  /** Queues a link-level payload. */
+  sendPayload(payload: Uint8Array): void;
+  /** Drops frames in this direction, or both, from now on. Undefined ends that. */
+  cut(direction: KnownLink['cut']): void;
+  close(): void;
+}
+
+export type MakeLink = (initiator: boolean, events: LinkEvents, peer: PeerName) => PeerLink;
+
+/** The channel's buffer is filled up to here, so that control can still overtake bulk that waits in the queue. */
+const bufferedBytes = 262_144;
+const malformedMax = 20;
+const messageKind = 0;
+const linkKind = 1;
+
+/** `ice` is called for each attempt, since credentials expire. If it rejects, the attempt has failed. */
+export function webRtcLinks(ice: () => Promise<RTCConfiguration>, gate: Gate, wrtc: Natives = globalThis): MakeLink {
+  return (initiator, events, peer) =>
+    new WebRtcLink({ initiator, wrtc }, ice(), events, (own, peers) => gate.proof(peer, initiator, own, peers));
+}
+
+/** The globals of a browser that are used. Another host has to provide them. */
+export type Natives = Pick<
+  typeof globalThis,
+  'WebSocket' | 'RTCPeerConnection' | 'RTCSessionDescription' | 'RTCIceCandidate'
+>;
+
+type Side = Pick<PeerOptions, 'initiator' | 'wrtc'>;
+
+/** simple-peer asks the browser for the addresses of a link before it reports the link. That takes time, and nothing needs them. */
+class Connection extends Peer {
+  override _maybeReady(): void {
+    if (this._channel?.readyState === 'open') this.emit('connect');
+  }
+}
+
+/** The proof that ends with these descriptions (SDP) owe each other; undefined if none. */
+type Prove = (own: string, peers: string) => LinkProof | undefined;
+
+class WebRtcLink implements PeerLink {
+  /** Undefined until the configuration is known. */
+  #peer: Peer | undefined;
+  readonly #begun: Promise<void>;
+  readonly #side: Side;
+  readonly #events: LinkEvents;
+  readonly #reader = new FrameReader();
+  readonly #writer = new FrameWriter();
+  readonly #prove: Prove;
+  #proof: LinkProof | undefined;
+  #state: 'connecting' | 'proving' | 'open' | 'closed' = 'connecting';
+  #described = false;
+  #flushing = false;
+  #malformed = 0;
+  #cut: KnownLink['cut'];
+
+  constructor(side: Side, ice: Promise<RTCConfiguration>, events: LinkEvents, prove: Prove) {
+    this.#side = side;
+    this.#events = events;
+    this.#prove = prove;
+    this.#begun = ice.then(
+      (config) => this.#begin(config),
+      () => this.#fail('failed'),
+    );
+  }
+
+  #begin(config: RTCConfiguration): void {
+    if (this.#state === 'closed') return;
+    const peer = new Connection({ ...this.#side, trickle: true, config });
+    this.#peer = peer;
+    peer.on('signal', (step) => this.#state !== 'closed' && this.#events.signal(step));
+    peer.on('connect', () => this.#connected());
+    peer.on('data', (data) => this.#receive(data));
+    // An error is always followed by a close, but a destroyed peer must never lack a listener.
+    peer.on('error', () => this.#fail('failed'));
+    peer.on('close', () => this.#fail('ended'));
+  }
+
+  signal(steps: readonly SignalStep[]): void {
+    if (this.#state === 'closed') return;
+    for (const step of steps) {
+      if (step.type === 'candidate') void this.#take(step);
+      else if (step.type === (this.#side.initiator ? 'answer' : 'offer')) {
+        if (!this.#described) void this.#take(step);
+        this.#described = true;
+      } else this.#events.rejected('signal');
+    }
+  }
+
+  async #take(step: SignalStep): Promise<void> {
+    await this.#begun;
+    if (this.#isClosed()) return;
+    try {
+      this.#peer?.signal(step);
+    } catch {
+      this.#events.rejected('signal');
+    }
+  }
+
+  send(message: Uint8Array, lane: Lane): void {
+    this.#push(message, lane, messageKind);
+  }
+
+  sendPayload(payload: Uint8Array): void {
+    this.#push(payload, 'control', linkKind);
+  }
+
+  #push(bytes: Uint8Array, lane: Lane, kind: 0 | 1): void {
+    if (this.#state !== 'open' || this.#isCut('send')) return;
+    if (!this.#writer.push(bytes, lane, kind)) return this.#fail('overflow');
+    if (this.#flushing) return;
+    this.#flushing = true;
+    queueMicrotask(() => this.#flush());
+  }
+
+  #flush(): void {
+    this.#flushing = false;
+    const peer = this.#peer;
+    const channel = peer?._channel;
+    if (this.#state !== 'open' || this.#isCut('send') || !peer || !channel) return;
+    try {
+      while (channel.bufferedAmount < bufferedBytes) {
+        const frame = this.#writer.next();
+        if (frame === undefined) return;
+        peer.send(frame);
+      }
+    } catch {
+      this.#fail('failed');
+    }
+  }
+
+  #receive(data: Uint8Array | string): void {
+    // The other side may be ready first: its data proves that the channel is open.
+    this.#connected();
+    if (this.#state === 'proving') return this.#hearProof(data);
+    if (this.#state !== 'open') return;
+    if (typeof data === 'string') return this.#reject('bad-frame');
+    const accepted = this.#reader.accept(data, performance.now());
+    if (!Array.isArray(accepted)) return this.#reject(accepted.reason);
+    for (const { kind, bytes } of accepted) {
+      if (this.#isClosed()) return;
+      if (this.#isCut('receive') && !(kind === linkKind && isHealing(bytes))) continue;
+      if (kind === messageKind) {
+        if (!this.#events.message(bytes)) this.#reject('message');
+      } else if (!this.#events.payload(bytes)) this.#reject('payload');
+    }
+  }
+
+  #isClosed(): boolean {
+    return this.#state === 'closed';
+  }
+
+  #reject(reason: string): void {
+    this.#events.rejected(reason);
+    this.#malformed++;
+    if (this.#malformed >= malformedMax) this.#fail('malformed');
+  }
+
+  #connected(): void {
+    const peer = this.#peer;
+    if (this.#state !== 'connecting' || !peer?._channel) return;
+    const { localDescription, remoteDescription } = peer._pc ?? {};
+    this.#proof = this.#prove(localDescription?.sdp ?? '', remoteDescription?.sdp ?? '');
+    if (this.#proof === undefined) return this.#opened();
+    this.#state = 'proving';
+    this.#tell(this.#proof.hello);
+  }
+
+  #hearProof(data: Uint8Array | string): void {
+    const answer = typeof data === 'string' ? 'refused' : this.#proof?.hear(data);
+    if (answer instanceof Uint8Array) return this.#tell(answer);
+    if (answer === 'in') return this.#opened();
+    this.#events.rejected('proof');
+    this.#fail('malformed');
+  }
+
+  /** Sends bytes while nothing is open. */
+  #tell(bytes: Uint8Array): void {
+    try {
+      this.#peer?.send(bytes);
+    } catch {
+      this.#fail('failed');
+    }
+  }
+
+  #opened(): void {
+    this.#state = 'open';
+    this.#peer?._channel?.addEventListener('bufferedamountlow', () => this.#flush());
+    this.#events.open();
+  }
+
+  cut(direction: KnownLink['cut']): void {
+    // Messages sent before the cut may have left in part. The rest waits, as it would in a cut wire.
+    this.#flush();
+    this.#cut = direction;
+    this.#flush();
+  }
+
+  #isCut(way: 'send' | 'receive'): boolean {
+    return this.#cut === 'both' || this.#cut === way;
+  }
+
+  close(): void {
+    if (this.#state === 'closed') return;
+    this.#flush();
+    this.#state = 'closed';
+    this.#peer?.destroy();
+  }
+
+  #fail(why: Closed): void {
+    if (this.#state === 'closed') return;
+    this.#state = 'closed';
+    this.#peer?.destroy();
+    this.#events.closed(why);
+  }
+}

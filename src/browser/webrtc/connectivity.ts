@@ -1,0 +1,102 @@
+/**
+ * Gives connections the ICE servers of the page, or else the introducer's. Raises the
+ * alarm if the introducer lists other tabs, and no link to any of them opens ([NET-6]).
+ */
+
+import type { StoreOptions } from '../../api/api.ts';
+import { hasRelay, iceRefusal, iceServersRule, isIceServers } from '../../api/ice-servers.ts';
+
+export type IceOptions = Pick<StoreOptions<unknown>, 'iceServers' | 'iceTransportPolicy'>;
+
+/** In ms. So long without a link is more than a slow start. */
+const patienceMs = 10_000;
+/** In ms. An attempt to connect takes no longer. */
+const silentMs = 3500;
+
+export class Connectivity {
+  readonly #options: IceOptions;
+  readonly #changed: () => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #present = 0;
+  #isRaised = false;
+  /** The problem with the page's own servers when they were last asked for. */
+  #trouble: string | undefined;
+  #hasRelay = false;
+  /** The introducer's servers, for a page that names none. */
+  #offered: RTCIceServer[] = [];
+  /** Whether any peer in the room has said something since this tab is alone. */
+  #hasHeard = false;
+
+  constructor(options: IceOptions, changed: () => void) {
+    this.#options = options;
+    this.#changed = changed;
+  }
+
+  /** Takes the introducer's servers. The last sound list counts, since its credentials are the newest. */
+  offer(servers: unknown): void {
+    if (isIceServers(servers)) this.#offered = servers;
+  }
+
+  /** The configuration for one attempt. Rejects if the page gives no servers that can be used. */
+  async ice(): Promise<RTCConfiguration> {
+    const { iceServers = this.#offered, iceTransportPolicy = 'all' } = this.#options;
+    const late = setTimeout(() => {
+      this.#trouble = 'it has not answered';
+    }, silentMs);
+    try {
+      const servers: unknown = typeof iceServers === 'function' ? await iceServers() : iceServers;
+      if (!isIceServers(servers)) throw new TypeError(`it must return ${iceServersRule}`);
+      const refusal = typeof iceServers === 'function' ? iceRefusal(servers) : undefined;
+      if (refusal !== undefined) throw new TypeError(refusal);
+      this.#trouble = undefined;
+      this.#hasRelay = hasRelay(servers);
+      return { iceServers: [...servers], iceTransportPolicy };
+    } catch (error) {
+      this.#trouble = error instanceof Error ? error.message : String(error);
+      throw error;
+    } finally {
+      clearTimeout(late);
+    }
+  }
+
+  /** `present`: how many peers the introducer lists that are not cut off on purpose. `open`: how many links are open. */
+  update(present: number, open: number): void {
+    this.#present = present;
+    if (present === 0 || open > 0) return this.stop();
+    this.#timer ??= setTimeout(() => {
+      this.#isRaised = true;
+      this.#changed();
+    }, patienceMs);
+  }
+
+  /** A peer in the room is awake, and can be reached through the introducer. */
+  heard(): void {
+    this.#hasHeard = true;
+  }
+
+  stop(): void {
+    this.#hasHeard = false;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#isRaised = false;
+  }
+
+  /** The message while the alarm is raised. */
+  get alarm(): string | undefined {
+    if (!this.#isRaised) return undefined;
+    const tabs = this.#present === 1 ? 'Another tab is' : `${this.#present} other tabs are`;
+    return `${tabs} in this room, and no connection could be made: your writes stay here. ${this.#cause()}`;
+  }
+
+  #cause(): string {
+    if (this.#trouble !== undefined)
+      return `iceServers() has failed (${this.#trouble}): correct the function that returns the servers.`;
+    if (!this.#hasHeard)
+      return 'None of them answers: the browser may have put those tabs to sleep, so look at one of them.';
+    if (this.#hasRelay) return 'The TURN server may be out of reach, or its credentials have expired: check both.';
+    if (this.#options.iceTransportPolicy === 'relay') {
+      return "iceTransportPolicy is 'relay', and iceServers has no turn: server: give one.";
+    }
+    return 'The networks between may let no direct connection through (NAT, firewall, VPN): give iceServers a turn: server.';
+  }
+}

@@ -1,0 +1,82 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { cut, heal, type IntroducerState, network, RoomSocket } from './room.fixture.ts';
+import { WebRtcTransport } from './transport.ts';
+
+vi.mock('./connection.ts', async () => ({ webRtcLinks: (await import('./room.fixture.ts')).roomLinks }));
+
+const tabs = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(12));
+const rounds = 5;
+
+beforeEach(() => {
+  heal();
+  vi.useFakeTimers();
+  vi.stubGlobal('WebSocket', RoomSocket);
+  // Each tab has a browser of its own.
+  vi.stubGlobal('BroadcastChannel', undefined);
+  vi.stubGlobal('fetch', () => Promise.reject(new TypeError('nobody there')));
+  let drawn = 1;
+  vi.spyOn(Math, 'random').mockImplementation(() => {
+    drawn = (drawn * 48_271) % 2_147_483_647;
+    return drawn / 2_147_483_647;
+  });
+});
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+function open(id: string): WebRtcTransport {
+  const transport = new WebRtcTransport({ signaling: 'ws://127.0.0.1/', room: 'room' });
+  transport.start(id, { up: () => {}, down: () => {}, message: () => true, changed: () => {} });
+  transport.dial(tabs);
+  return transport;
+}
+
+test('[NET-8] tabs that have their links do not ask an absent introducer more often', async () => {
+  const transports = tabs.map(open);
+  await untilLinked(transports);
+  const { tried } = network;
+  cut(() => true, 'refused');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect((network.tried - tried) / tabs.length).toBeLessThan(20);
+  for (const transport of transports) transport.stop();
+});
+
+/** Milliseconds until each has a link to all others. */
+async function untilLinked(transports: readonly WebRtcTransport[]): Promise<number> {
+  const since = performance.now();
+  const isLinked = (transport: WebRtcTransport): boolean =>
+    transport.links().filter(({ state }) => state === 'open').length === tabs.length - 1;
+  while (!transports.every(isLinked)) {
+    if (performance.now() - since > 60_000) throw new Error('they are not linked after a minute');
+    await vi.advanceTimersByTimeAsync(10);
+  }
+  return performance.now() - since;
+}
+
+test.each<[string, IntroducerState, number, number]>([
+  ['their introducer is there', 'there', 6000, 1800],
+  ['their introducer is there', 'there', 25_000, 2500],
+  ['no socket opens', 'refused', 6000, 1000],
+  ['no socket opens', 'refused', 60_000, 2500],
+  ['no packet passes', 'silent', 25_000, 5000],
+])(
+  '[NET-8] tabs in two halves, and %s (%s): after %i ms all are linked again within %i ms',
+  async (_, introducer, cutMs, withinMs) => {
+    const took: number[] = [];
+    for (let round = 0; round < rounds; round++) {
+      const transports = tabs.map(open);
+      await untilLinked(transports);
+      // Each round has its cut at another moment between the tabs' repeated messages.
+      await vi.advanceTimersByTimeAsync(6000 + 137 * round);
+      cut((a, b) => a < 'c' === b < 'c', introducer);
+      await vi.advanceTimersByTimeAsync(cutMs);
+      heal();
+      took.push(await untilLinked(transports));
+      for (const transport of transports) transport.stop();
+      await vi.advanceTimersByTimeAsync(1000);
+    }
+    expect(Math.max(...took), `${took}`).toBeLessThan(withinMs);
+  },
+);

@@ -1,0 +1,275 @@
+/**
+ * The links of a tab in a room whose secret may be replaced while it is open ([SEC-3]). Each secret has a transport
+ * of its own, as if it were another room. Peers that are linked with the old secret are told the new one, and pass
+ * it on. The invariant: to the node, a peer has one link, that of the newest secret with which there ever was one.
+ * When a newer one opens, the link goes down and up again, and the older one is not heard after that.
+ *
+ *   old secret  ═════ links ══════════╗
+ *                                     ╠══► node
+ *   new secret           ═══ links ═══╝      the old ones end once all of them have a newer one, or after a while
+ */
+import { ClosedError } from '../../api/errors.ts';
+import type { KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
+import type { NodeId } from '../../core/ids.ts';
+
+/** The transport of one secret. */
+export interface SecretTransport extends Required<Omit<TransportPort, 'rotate'>> {
+  /** Tells all linked peers that this secret replaces the transport's own. */
+  succeedBy(secret: string): void;
+}
+
+/** `replaced`: a peer says that this secret replaces the transport's own. */
+export type MakeSecretTransport = (secret: string, replaced: (successor: string) => void) => SecretTransport;
+
+/** The steps for a new secret, by which this device finds its data. */
+export interface SecretMoves {
+  /** Runs before any other tab is told a secret that this tab has made. If it rejects, the room keeps its secret. */
+  announce?(secret: string): Promise<void>;
+  /** This secret has replaced the one before. */
+  moved(secret: string): Promise<void>;
+}
+
+interface Stage {
+  readonly transport: SecretTransport;
+  successor: string | undefined;
+}
+
+/** In ms. A tab that has no link with the new secret after so long, while the introducer is there, must be invited again. */
+const patienceMs = 10_000;
+
+/** Transports at a time: a faulty member may make new secrets without end. */
+const stagesMax = 4;
+
+export class SuccessiveTransport implements TransportPort {
+  readonly #make: MakeSecretTransport;
+  readonly #moves: SecretMoves;
+  /** Resolves when the steps for the last new secret are done. */
+  #noted: Promise<void> = Promise.resolve();
+  /** The newest comes last. */
+  #stages: readonly Stage[] = [];
+  /** The stage whose link each peer has. */
+  readonly #stageOf = new Map<NodeId, Stage>();
+  /** The first answer of any of the transports: an older one may be stopped before it has one. */
+  readonly #introduced: Promise<readonly NodeId[]>;
+  #hear: (introduced: Promise<readonly NodeId[]>) => void = () => undefined;
+  #isStopped = false;
+  #started: { readonly self: NodeId; readonly handlers: TransportHandlers } | undefined;
+  #dialled: Parameters<TransportPort['dial']> = [[]];
+  readonly #rejected = new Map<string, number>();
+  #patience: ReturnType<typeof setTimeout> | undefined;
+  /** Whether it was away at the last look: right after its return, tabs have not found each other yet. */
+  #isIntroducerAway = false;
+  #whenMoved: (() => void)[] = [];
+
+  constructor(secret: string, make: MakeSecretTransport, moves: SecretMoves) {
+    this.#make = make;
+    this.#moves = moves;
+    this.#introduced = new Promise((resolve, reject) => {
+      this.#hear = (introduced) => void introduced.then(resolve, reject);
+    });
+    // A node that was a member before does not wait for this.
+    this.#introduced.catch(() => undefined);
+    this.#begin(secret);
+  }
+
+  start(self: NodeId, handlers: TransportHandlers): void {
+    this.#started = { self, handlers };
+    for (const stage of this.#stages) this.#startStage(stage);
+  }
+
+  /** Resolves once all linked peers have links with the new secret, or have had time for it. */
+  async rotate(secret: string): Promise<void> {
+    if (this.#moves.announce) await this.#moves.announce(secret);
+    // A peer that has no link with the last secret yet would not be told.
+    while (this.#isMoving) await this.#moved();
+    if (this.#isStopped) throw new ClosedError('the store was closed before the secret was replaced');
+    this.#succeed(this.#newest, secret);
+    if (this.#isMoving) await this.#moved();
+    await this.#noted;
+  }
+
+  get #isMoving(): boolean {
+    return this.#stages.length > 1 && !this.#isStopped;
+  }
+
+  #moved(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#whenMoved.push(resolve);
+    });
+  }
+
+  introduced(): Promise<readonly NodeId[]> {
+    return this.#introduced;
+  }
+
+  dial(...dialled: Parameters<TransportPort['dial']>): void {
+    this.#dialled = dialled;
+    for (const { transport } of this.#stages) transport.dial(...dialled);
+  }
+
+  send(peer: NodeId, message: Uint8Array, lane: Lane): void {
+    this.#stageOf.get(peer)?.transport.send(peer, message, lane);
+  }
+
+  sendPayload(peer: NodeId, payload: Uint8Array): void {
+    this.#stageOf.get(peer)?.transport.sendPayload(peer, payload);
+  }
+
+  links(): readonly KnownLink[] {
+    const links = new Map<NodeId, KnownLink>();
+    for (const stage of this.#stages) {
+      for (const link of stage.transport.links()) {
+        if ((this.#stageOf.get(link.peer) ?? stage) === stage) links.set(link.peer, link);
+      }
+    }
+    return [...links.values()];
+  }
+
+  signaling(): 'open' | 'connecting' | 'closed' {
+    return this.#newest.transport.signaling();
+  }
+
+  unlinked(): readonly NodeId[] {
+    return this.#newest.transport.unlinked().filter((peer) => !this.#stageOf.has(peer));
+  }
+
+  isCrowd(): boolean {
+    return this.#newest.transport.isCrowd();
+  }
+
+  troubles(): ReturnType<SecretTransport['troubles']> {
+    return this.#newest.transport.troubles();
+  }
+
+  cut(...cut: Parameters<TransportPort['cut']>): void {
+    for (const { transport } of this.#stages) transport.cut(...cut);
+  }
+
+  heal(peers?: readonly NodeId[]): void {
+    for (const { transport } of this.#stages) transport.heal(peers);
+  }
+
+  rejected(): Readonly<Record<string, number>> {
+    const sum = new Map(this.#rejected);
+    for (const { transport } of this.#stages) addTo(sum, transport);
+    return Object.fromEntries(sum);
+  }
+
+  stop(isDeath?: boolean): void {
+    this.#isStopped = true;
+    clearTimeout(this.#patience);
+    for (const { transport } of this.#stages) transport.stop(isDeath);
+    this.#tellMoved();
+  }
+
+  get #newest(): Stage {
+    const newest = this.#stages.at(-1);
+    if (newest === undefined) throw new Error('there is a transport from the beginning');
+    return newest;
+  }
+
+  #begin(secret: string): Stage {
+    const transport = this.#make(secret, (successor) => this.#succeed(stage, successor));
+    const stage: Stage = { transport, successor: undefined };
+    this.#stages = [...this.#stages, stage];
+    this.#hear(transport.introduced());
+    return stage;
+  }
+
+  /** If several secrets were made at the same moment, all tabs take the greatest. */
+  #succeed(stage: Stage, secret: string): void {
+    if (this.#isStopped || !this.#stages.includes(stage) || (stage.successor ?? '') >= secret) return;
+    stage.successor = secret;
+    stage.transport.succeedBy(secret);
+    const later = this.#stages[this.#stages.indexOf(stage) + 1];
+    // Some peers may only know the secret that came first: they are told there.
+    if (later !== undefined) return this.#succeed(later, secret);
+    const cut = this.links().filter(({ state }) => state === 'cut');
+    const next = this.#begin(secret);
+    this.#noted = this.#moves.moved(secret);
+    this.#startStage(next);
+    for (const { peer, cut: way = 'both' } of cut) next.transport.cut([peer], way);
+    next.transport.dial(...this.#dialled);
+    clearTimeout(this.#patience);
+    this.#patience = setTimeout(() => this.#patienceOver(), patienceMs);
+    // The first stage has the links, and the last one will have them.
+    if (this.#stages.length > stagesMax) this.#end(this.#stages.slice(1, 2));
+    this.#endOld();
+  }
+
+  #startStage(stage: Stage): void {
+    if (this.#started === undefined) return;
+    const { self, handlers } = this.#started;
+    const isLink = (peer: NodeId): boolean => this.#stageOf.get(peer) === stage;
+    stage.transport.start(self, {
+      up: (peer) => this.#up(stage, peer, handlers),
+      down: (peer, saidGoodbye) => {
+        if (isLink(peer)) {
+          this.#stageOf.delete(peer);
+          handlers.down(peer, saidGoodbye);
+        }
+        this.#endOld();
+      },
+      // A late message over an older link does not belong to the new one.
+      message: (peer, bytes) => !isLink(peer) || handlers.message(peer, bytes),
+      payload: (peer, bytes) => !isLink(peer) || handlers.payload?.(peer, bytes) !== false,
+      changed: () => handlers.changed(),
+    });
+  }
+
+  #up(stage: Stage, peer: NodeId, handlers: TransportHandlers): void {
+    const before = this.#stageOf.get(peer);
+    if (before !== undefined && this.#stages.indexOf(before) > this.#stages.indexOf(stage)) return;
+    this.#stageOf.set(peer, stage);
+    if (before !== undefined) handlers.down(peer);
+    handlers.up(peer);
+    this.#endOld();
+  }
+
+  /** Without the introducer, no tab can have found another one yet: the old links stay, and `rotate` does not wait for them. */
+  #patienceOver(): void {
+    const wasAway = this.#isIntroducerAway;
+    this.#isIntroducerAway = this.signaling() !== 'open';
+    if (!this.#isIntroducerAway && !wasAway) {
+      this.#endOld(true);
+      return;
+    }
+    this.#tellMoved();
+    this.#patience = setTimeout(() => this.#patienceOver(), patienceMs);
+  }
+
+  #endOld(isLate = false): void {
+    const linked = linkedBy(this.#newest);
+    const old = this.#stages.slice(0, -1);
+    const isMoved = (stage: Stage): boolean => linkedBy(stage).every((peer) => linked.includes(peer));
+    if (old.length === 0 || !(isLate || old.every(isMoved))) return;
+    clearTimeout(this.#patience);
+    this.#end(old);
+    this.#tellMoved();
+  }
+
+  #end(old: readonly Stage[]): void {
+    this.#stages = this.#stages.filter((stage) => !old.includes(stage));
+    for (const { transport } of old) {
+      addTo(this.#rejected, transport);
+      transport.stop();
+    }
+    for (const [peer, stage] of this.#stageOf) {
+      if (!old.includes(stage)) continue;
+      this.#stageOf.delete(peer);
+      this.#started?.handlers.down(peer);
+    }
+  }
+
+  #tellMoved(): void {
+    for (const resolve of this.#whenMoved.splice(0)) resolve();
+  }
+}
+
+/** The peers to which it has a link, even if that is cut. */
+const linkedBy = ({ transport }: Stage): NodeId[] =>
+  transport.links().flatMap(({ peer, state, cut }) => (state === 'open' || cut !== undefined ? [peer] : []));
+
+function addTo(sum: Map<string, number>, transport: TransportPort): void {
+  for (const [reason, count] of Object.entries(transport.rejected())) sum.set(reason, (sum.get(reason) ?? 0) + count);
+}

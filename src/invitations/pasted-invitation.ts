@@ -1,0 +1,50 @@
+/**
+ * Links as they arrive: with the text around them in a message, broken into lines, encoded once more, with tracking parameters.
+ * A secret has a known length and few kinds of characters: so it is found whole in all of that, and one that was cut is known.
+ */
+import { decode, decodeAll, withoutInvisible } from './room-names.ts';
+
+const secretLength = 43;
+
+/** The page's own part, without the `#`, as path and query. */
+export function ownPartOf(link: string): readonly [path: string, query: string] {
+  // Browsers leave these out of an address, too.
+  const whole = link.replace(/[\t\r\n]/g, '');
+  // If the `#` was encoded, it is in the path of the address.
+  const from = Math.max(0, whole.search(/#|%(?:25)*23/i));
+  const own = whole.slice(from).replace(/^(?:#|%(?:25)*2[03]|\s)+/i, '');
+  const text = decodeAll(own, (decoded) => !/^\/?\w*%(?:25)*2F/i.test(decoded));
+  const [path, query] = splitAt(text, text.search(/\?/));
+  // A room with a secret whose question mark was encoded.
+  const encoded = path.search(/%(?:25)*3Fs(?:=|%(?:25)*3D)[\w-]{43}/i);
+  if (query === '' && encoded > 0 && /^\/?r\/(?:~|:7e|%(?:25)*7E)/i.test(path))
+    return [path.slice(0, encoded), path.slice(encoded).replace(/^%(?:25)*3F/i, '')];
+  return [path.replace(/&[\w.-]+=.*$/, ''), query];
+}
+
+const splitAt = (text: string, at: number): readonly [string, string] =>
+  at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at + 1)];
+
+/** The secret, or how many of its characters are there; undefined if there is none. */
+export function secretIn(query: string): string | number | undefined {
+  const found = [query, decodeAll(query)].flatMap((text) =>
+    [...text.matchAll(/(?:^|[?&;])s=([^?&;#]*)/g)].map(([, value = '']) =>
+      wholeSecret(withoutInvisible(decode(value))),
+    ),
+  );
+  return found.find((secret) => typeof secret === 'string') ?? found[0];
+}
+
+function wholeSecret(text: string): string | number {
+  // Mail, as it is sent, has `=3D` for `=`.
+  const [, whole] = /^[^\w-]*(?:3D(?=[\w-]{43}(?![\w-])))?([\w-]{43})/.exec(text) ?? [];
+  if (whole !== undefined) return whole;
+  const [lines = ''] = /^[\w\s+=>-]*/.exec(text) ?? [];
+  let secret = '';
+  for (const piece of lines.split(/[\s+=>]+/)) {
+    secret += piece;
+    // Words after a secret that was cut hardly ever end just here.
+    if (secret.length === secretLength) return secret;
+  }
+  return Math.min(secret.length, secretLength - 1);
+}

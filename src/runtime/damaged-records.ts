@@ -1,0 +1,60 @@
+/** The contents of a database without damaged records ([STO-4]). */
+import type { StoragePort, Stored } from '../api/ports.ts';
+import { nextTask } from '../async/next-task.ts';
+import type { Entry, Found, Read, StoredEntries } from '../core/storage.ts';
+import { isKey, soundAlive, soundEntry, soundValue } from '../wire/stored.ts';
+import { soundHistory } from '../wire/valid-history.ts';
+
+/** Called with the number of records that are left out, each time that there are any. */
+type Lost = (records: number) => void;
+
+/** Entries that are checked in one task. */
+const atOnce = 500;
+
+/** `unsound`: events of the history that were left out. */
+export async function soundStored(
+  { storeId, epoch, history, alive, entries, rest }: Stored,
+  lost: Lost,
+): Promise<{ readonly stored: Stored; readonly unsound: number }> {
+  const { events, unsound } = soundHistory(history);
+  const soundlyAlive = soundAlive(alive);
+  const known = { storeId, epoch, history: events, ...(soundlyAlive && { alive: soundlyAlive }) };
+  const more = rest && { rest: soundParts(rest, lost) };
+  const stored = { ...known, entries: await soundEntries(entries, lost), ...more };
+  return { stored, unsound };
+}
+
+async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): AsyncGenerator<StoredEntries, void> {
+  for await (const entries of parts) yield await soundEntries(entries, lost);
+}
+
+/** Checks so few in a task that a page with 100,000 keys does not stand still ([OVR-1]). */
+async function soundEntries(entries: StoredEntries, lost: Lost): Promise<StoredEntries> {
+  const sound: [key: string, entry: Entry][] = [];
+  for (let from = 0; from < entries.length; from += atOnce) {
+    if (from > 0) await nextTask();
+    for (const [key, stored] of entries.slice(from, from + atOnce)) {
+      const entry = isKey(key) ? soundEntry(stored) : undefined;
+      if (entry !== undefined) sound.push([key, entry]);
+    }
+  }
+  if (sound.length < entries.length) lost(entries.length - sound.length);
+  return sound;
+}
+
+export function soundFound({ entry, values }: Found): Found {
+  return { entry: soundEntry(entry), values: values.map(soundValue) };
+}
+
+/** If a block of the disk is damaged, only the pieces that cannot be read are lost, as long as the database can be read. */
+export async function readInPieces(storage: StoragePort, read: Read): Promise<Found> {
+  const part = async (dots: Read['dots'], withEntry: boolean) => storage.read({ ...read, dots, withEntry });
+  const lost = (): undefined => undefined;
+  const values = await Promise.all(
+    read.dots.map((dot) => part([dot], false).then(({ values: [value] }) => value, lost)),
+  );
+  const entry = read.withEntry ? await part([], true).then((found) => found.entry, lost) : undefined;
+  // No key is empty: this read fails only if nothing can be read.
+  await storage.read({ ...read, key: '', dots: [], withEntry: true });
+  return { entry, values };
+}

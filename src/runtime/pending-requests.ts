@@ -1,0 +1,191 @@
+/**
+ * Client requests that wait or are under way, as promises by id ([OVR-1]). The invariant: each promise settles exactly
+ * once: with its reply, its abort, or the close.
+ */
+
+import { ClosedError, OverloadedError, StorageError } from '../api/errors.ts';
+import { abortable } from '../async/abortable.ts';
+import { onAbort, throwIfAborted } from '../async/on-abort.ts';
+import type { ClientReply, ClientRequest } from '../core/client-requests.ts';
+import { limits } from '../core/limits.ts';
+import type { KeyContext } from '../core/version/state.ts';
+import { Admission, type Load } from './admission.ts';
+import { ConcurrencyLimit } from './concurrency-limit.ts';
+
+/**
+ * Bytes of requests that may be under way at once; an aborted one counts until its reply comes.
+ * This is half of what a link holds, so that a burst of large values breaks no link ([NET-1]).
+ */
+export const requestBytesMax = 16_777_216;
+/** Bytes of requests that wait, and of updates. */
+export const waitingBytesMax = 67_108_864;
+
+/** Bytes that a request takes beside its key and value: a promise, a listener, entries in tables. */
+const overhead = 512;
+/** Bytes that an entry of a context takes in memory. */
+const entryBytes = 256;
+
+export const sizeOfRequest = (key: string, value?: Uint8Array): number =>
+  overhead + 2 * key.length + (value?.length ?? 0);
+
+/** Each put has a copy of its own, which may be longer than its value. */
+const sizeOfContext = ({ seen, live }: KeyContext): number => entryBytes * (seen.length + live.length);
+
+interface Pending {
+  readonly kind: ClientRequest['kind'];
+  readonly since: number;
+  /** Undefined if the request does not count, and never waits. */
+  readonly bytes: number | undefined;
+  /** When the node got the request. */
+  begunAt: number | undefined;
+  readonly resolve: (reply: ClientReply) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+export class Requests {
+  readonly #pending = new Map<number, Pending>();
+  readonly #watchers = new Map<number, (reply: ClientReply) => void>();
+  readonly #now: () => number;
+  readonly #limit = new ConcurrencyLimit();
+  readonly #admission = new Admission({
+    requests: () => this.#limit.value,
+    bytes: requestBytesMax,
+    waitingBytes: waitingBytesMax,
+  });
+  readonly #closed: AbortSignal;
+  #next = 1;
+
+  constructor(now: () => number, closed: AbortSignal) {
+    this.#now = now;
+    this.#closed = closed;
+  }
+
+  get load(): Load {
+    return this.#admission.load;
+  }
+
+  /** Whether a request would have to wait. */
+  get isBusy(): boolean {
+    return this.#admission.isBusy;
+  }
+
+  /**
+   * `send` hands the request to the node under the given id, at once or in its
+   * turn. It is not called if the request is refused, or ends while it waits.
+   */
+  async ask(request: ClientRequest, send: (id: number) => void, signal?: AbortSignal): Promise<ClientReply> {
+    this.#closed.throwIfAborted();
+    throwIfAborted(signal);
+    const { kind } = request;
+    const bytes = bytesOf(request);
+    if (bytes !== undefined) this.#admission.check(bytes);
+    const id = this.#next++;
+    let giveUp = (): boolean => false;
+    const abort = (reason: unknown): void => {
+      // If the signal ends with the store, `close` has the right error for each request.
+      if (this.#closed.aborted) return;
+      const pending = this.#pending.get(id);
+      if (giveUp()) this.#pending.delete(id);
+      pending?.reject(reason);
+    };
+    const answer = new Promise<ClientReply>((resolve, reject) => {
+      this.#pending.set(id, { kind, since: this.#now(), bytes, begunAt: undefined, resolve, reject });
+    });
+    const stop = onAbort([signal], abort);
+    const begin = (): void => {
+      const pending = this.#pending.get(id);
+      if (pending) pending.begunAt = this.#now();
+      send(id);
+    };
+    if (bytes === undefined) begin();
+    else giveUp = this.#admission.enter(bytes, begin);
+    try {
+      return await answer;
+    } finally {
+      stop();
+    }
+  }
+
+  /** Resolves in the caller's turn, when a request would begin at once. ClosedError, the signal's reason. */
+  async room(signal: AbortSignal): Promise<void> {
+    let giveUp = (): boolean => false;
+    const room = new Promise<void>((resolve) => {
+      giveUp = this.#admission.room(resolve);
+    });
+    await abortable(room, signal, this.#closed).finally(giveUp);
+  }
+
+  watch(reply: (reply: ClientReply) => void): number {
+    this.#closed.throwIfAborted();
+    // Watchers do not end by themselves, so a new one cannot wait for that.
+    if (this.#watchers.size >= limits.watches)
+      throw new OverloadedError(`${limits.watches} watchers are open: end some of them`);
+    const id = this.#next++;
+    this.#watchers.set(id, reply);
+    return id;
+  }
+
+  /** Returns whether the watcher was there. */
+  unwatch(id: number): boolean {
+    return this.#watchers.delete(id);
+  }
+
+  /** Returns the kind of the request, when it was made, and when its turn came, if this reply was waited for. */
+  settle(id: number, reply: ClientReply): Pick<Pending, 'kind' | 'since' | 'begunAt'> | undefined {
+    const watcher = this.#watchers.get(id);
+    if (watcher !== undefined) {
+      watcher(reply);
+      return undefined;
+    }
+    const pending = this.#pending.get(id);
+    if (pending === undefined) return undefined;
+    this.#pending.delete(id);
+    const { begunAt, bytes } = pending;
+    if (begunAt !== undefined && tellsLoad(reply))
+      this.#limit.answered(begunAt, this.#now(), this.#admission.load.waiting > 0);
+    if (bytes !== undefined) this.#admission.leave(bytes);
+    if (reply.kind === 'failed') pending.reject(failure(reply.error));
+    else pending.resolve(reply);
+    return pending;
+  }
+
+  close(error: ClosedError): void {
+    this.#admission.close();
+    const message = `${error.message}; the write had begun, and may be stored`;
+    const unsure = new ClosedError(message, { cause: error, mayHaveApplied: true });
+    for (const { kind, begunAt, reject } of this.#pending.values())
+      reject(kind === 'put' && begunAt !== undefined ? unsure : error);
+    this.#pending.clear();
+  }
+}
+
+/**
+ * Whether the time of this reply shows how much the ring can do. A missed quorum counts as well,
+ * since requests end so when all nodes are too late. A refusal is quick, however much is under way.
+ */
+const tellsLoad = (reply: ClientReply): boolean =>
+  reply.kind === 'get' ||
+  (reply.kind === 'put' && (reply.outcome.ok || reply.outcome.error === 'quorum' || reply.outcome.error === 'unknown'));
+
+/** The size of a request; undefined for those that change the ring, which are few and never wait. */
+function bytesOf(request: ClientRequest): number | undefined {
+  if (request.kind === 'put') return sizeOfRequest(request.key, request.value) + sizeOfContext(request.context);
+  if (request.kind === 'keys') return sizeOfRequest(request.prefix);
+  return request.kind === 'get' || request.kind === 'inspect' ? sizeOfRequest(request.key) : undefined;
+}
+
+export function failure(error: 'storage' | 'closed' | 'history'): StorageError | ClosedError | OverloadedError {
+  switch (error) {
+    case 'storage':
+      return new StorageError('no storage that could take this is open: see the alarms of view()');
+    case 'closed':
+      return new ClosedError('this node is not in the ring, or is leaving it');
+    case 'history':
+      return new OverloadedError(
+        'the membership history is full: it gets shorter once all members are within reach, so open the tabs that are ' +
+          'away, or remove the nodes that are gone for good',
+      );
+    default:
+      return error satisfies never;
+  }
+}

@@ -1,0 +1,130 @@
+/** [KEY-1], [API-1] at the edge: input that no peer would take is refused by name, before anything is sent or stored. */
+
+import type { Codec } from '../api/api.ts';
+import { KeyError, ValueTooLargeError } from '../api/errors.ts';
+import type { Context, KeysOptions } from '../api/request-options.ts';
+import { isSignal } from '../async/on-abort.ts';
+import { bytesOf, kindOf } from '../core/bytes.ts';
+import type { NodeOptions } from '../core/config.ts';
+import { limits } from '../core/limits.ts';
+import { utf8Of } from '../core/utf8.ts';
+import { isWellFormed } from '../wire/text.ts';
+
+/** The options as given: one that was left out is undefined. */
+export type Given<O> = { readonly [K in keyof O]: O[K] | undefined };
+
+export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** A value for a message: text in quotes, numbers and the like as they are, and the type of all else. It calls nothing on the value. */
+export function told(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(value.length > 100 ? `${value.slice(0, 100)}…` : value);
+  if (typeof value === 'bigint') return `${value}n`;
+  if (value === null || ['number', 'boolean', 'undefined'].includes(typeof value)) return String(value);
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+}
+
+/**
+ * Throws a TypeError for an unknown name: a misspelt `secret` would open a room without one, a misspelt `context` would replace nothing.
+ */
+export function checkNames(
+  what: string,
+  given: unknown,
+  known: readonly string[],
+  Refusal: ErrorConstructor = TypeError,
+): void {
+  if (!isObject(given)) throw new TypeError(`${what} must be an object, not ${told(given)}`);
+  for (const name in given) {
+    if (known.includes(name)) continue;
+    const [nearest] = known.toSorted((one, other) => unlikeness(name, one) - unlikeness(name, other));
+    throw new Refusal(`${what} must not have ${told(name)}: did you mean ${nearest}?`);
+  }
+}
+
+/** By other letters and another length. Their order does not count, since it is mistyped most. */
+const unlikeness = (name: string, known: string): number =>
+  Math.abs(name.length - known.length) + [...name].filter((letter) => !known.includes(letter)).length;
+
+/** The options of all calls. */
+export type CallOptions = KeysOptions & { r?: number; w?: number; context?: Context; values?: boolean };
+
+/** Of all calls together: an option of another call does no harm. */
+const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted'];
+
+/** Checks the options of one call, once. `n` is the ring's. */
+export function givenOptions(options: CallOptions, n: number): Given<CallOptions> {
+  // The result of a get or a put may be passed as options, for its context.
+  if (!isObject(options) || !('quorum' in options)) checkNames('options', options, callOptions);
+  const { signal, r, w, context, values, prefix, deleted } = options;
+  checkSignal(signal);
+  checkQuorums('', { n, r: r ?? 1, w: w ?? 1 });
+  return { signal, r, w, context, values, prefix, deleted };
+}
+
+/** Anything else would fail only when the request has ended, in the middle of other work. */
+function checkSignal(signal: unknown): void {
+  if (signal === undefined || isSignal(signal)) return;
+  throw new TypeError(`signal must be an AbortSignal, not ${told(signal)}`);
+}
+
+export function checkKey(key: unknown): asserts key is string {
+  if (typeof key !== 'string') throw new KeyError(`a key is a string, not ${typeof key}`);
+  if (key === '') throw new KeyError('a key has at least one character');
+  if (!isWellFormed(key))
+    throw new KeyError(
+      'a key is well-formed text: this one has a lone surrogate, or is long and begins with a byte order mark',
+    );
+  // A character has at least one byte: a key with too many of them is refused without being encoded.
+  const bytes = key.length > limits.keyBytes ? key.length : utf8Of(key).length;
+  if (bytes > limits.keyBytes) throw new KeyError(`a key has at most ${limits.keyBytes} bytes of UTF-8, not ${bytes}`);
+}
+
+/** A promise would be stored as whatever the codec makes of it, and read back as no value. */
+export function checkSettled(value: unknown): void {
+  if (!isObject(value) || !('then' in value) || typeof value.then !== 'function') return;
+  // No other code may handle this promise, so its rejection is ignored here.
+  if (kindOf(value) === 'Promise') value.then(undefined, () => undefined);
+  throw new TypeError(
+    'a value must not be a promise: await it first (neither a codec nor the function of update() may be async)',
+  );
+}
+
+export function checkValue(bytes: Uint8Array): void {
+  if (bytes.length > limits.valueBytes) {
+    throw new ValueTooLargeError(`a value has at most ${limits.valueBytes} bytes, not ${bytes.length}: split it`);
+  }
+}
+
+/** A codec may reuse its buffer, and a caller its bytes: so the copy is checked, and stored. */
+export function copyOf(encoded: Uint8Array): Uint8Array {
+  checkSettled(encoded);
+  const given = bytesOf(encoded);
+  if (given === undefined) throw new TypeError('the codec must encode to a Uint8Array');
+  checkValue(given);
+  const bytes = new Uint8Array(given);
+  checkValue(bytes);
+  return bytes;
+}
+
+/** A value as it is stored under this key. Throws what the codec throws. */
+export function encodedBy<T>(codec: Codec<T>, key: string, value: T): Uint8Array {
+  checkKey(key);
+  checkSettled(value);
+  return copyOf(codec.encode(value));
+}
+
+/** Checks N, and R and W against it. */
+export function checkQuorums(
+  where: string,
+  { n, r, w }: NodeOptions['replication'],
+  Refusal: ErrorConstructor = TypeError,
+): void {
+  const bounds = [
+    ['n', n, limits.copiesMax, ''],
+    ['r', r, n, 'n, '],
+    ['w', w, n, 'n, '],
+  ] as const;
+  for (const [name, count, most, saying] of bounds) {
+    if (Number.isInteger(count) && count >= 1 && count <= most) continue;
+    throw new Refusal(`${where}${name} must be a whole number from 1 to ${saying}${most}, not ${told(count)}`);
+  }
+}

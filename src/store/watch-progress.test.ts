@@ -1,0 +1,65 @@
+import { expect, test, vi } from 'vitest';
+import type { GetOutcome } from '../core/client-requests.ts';
+import type { Dot } from '../core/ids.ts';
+import { seenOf } from '../core/version/seen.ts';
+import { Progress } from './watch-progress.ts';
+
+/** `replaced`: dots that were seen, and are not live. */
+const outcome = (dots: readonly Dot[], replaced: readonly Dot[] = []): GetOutcome => ({
+  siblings: dots.map((dot) => ({ dot, size: 0, time: 0, value: new Uint8Array() })),
+  context: { seen: seenOf([...dots, ...replaced], 0), live: dots.map((dot) => ({ dot })) },
+  replicas: [],
+  quorum: 'met',
+});
+const one: Dot = ['a', 1];
+const two: Dot = ['a', 2];
+const other: Dot = ['b', 1];
+
+function watching() {
+  const told: string[] = [];
+  const tell = vi.fn(({ siblings }: GetOutcome) => told.push(siblings.map(({ dot }) => dot.join('')).join(' ')));
+  return { told, tell, progress: new Progress(tell) };
+}
+
+test('[GET-4] a known state is not told again, nor is an older one', () => {
+  const { told, progress } = watching();
+  const [first, second] = [outcome([one]), outcome([two], [one])];
+  progress.read(outcome([]));
+  for (const next of [outcome([]), first, first, second, first, outcome([]), second]) progress.heard(next, false);
+  expect(told).toEqual(['', 'a1', 'a2']);
+});
+
+test('[WATCH-1] the states of both sources are merged, with one context', () => {
+  const { told, tell, progress } = watching();
+  progress.heard(outcome([other]), false);
+  progress.read(outcome([one]));
+  progress.heard(outcome([], [one]), false);
+  expect(told).toEqual(['b1', 'a1 b1', 'b1']);
+  expect(tell).toHaveBeenLastCalledWith(outcome([other], [one]));
+});
+
+test('[WATCH-1] only the first read, or all holders together, can say that there is nothing', () => {
+  const { told, progress } = watching();
+  progress.heard(outcome([]), false);
+  expect(told).toEqual([]);
+  progress.heard(outcome([]), true);
+  progress.read(outcome([]));
+  expect(told).toEqual(['']);
+});
+
+test('[WATCH-1] a state on which all holders of the key agree replaces what was seen', () => {
+  const { told, progress } = watching();
+  progress.read(outcome([two], [one]));
+  progress.heard(outcome([one]), false);
+  expect(told).toEqual(['a2']);
+  progress.heard(outcome([one]), true);
+  expect(told).toEqual(['a2', 'a1']);
+});
+
+test('[VER-6] a partial answer is handed on as it is, with the context of all', () => {
+  const { tell, progress } = watching();
+  const part = { ...outcome([one, other]), isPart: true } as const;
+  const cut = { ...part, siblings: part.siblings.slice(1) };
+  progress.heard(cut, false);
+  expect(tell).toHaveBeenLastCalledWith(cut);
+});

@@ -1,0 +1,48 @@
+/**
+ * Turns entries of builds up to 0.2.0, in which each version has what its writer had seen, into states of their keys
+ * ([STO-4]). They are upgraded when they are read, since a storage of one's own keeps them as plain data. The invariant:
+ * all versions that nothing had replaced are there, and all that had been replaced or deleted are remembered.
+ */
+import * as v from 'valibot';
+import type { Entry } from '../core/storage.ts';
+import { joinSeen, type Seen, seenOf, UNDATED } from '../core/version/seen.ts';
+import { dotsInOrder, inDotOrder, metadataEntries, nodeIds, vector } from './schema-parts.ts';
+
+/** All writes of each actor up to a number, and single ones apart from those. */
+export const earlierContext = v.object({ vector, dots: dotsInOrder });
+
+const schema = v.object({
+  versions: v.pipe(
+    v.array(v.object({ ...metadataEntries, context: earlierContext, deleted: v.boolean(), op: v.string() })),
+    v.check((versions) => inDotOrder(versions)),
+  ),
+  hintFor: nodeIds,
+  reapRecord: v.exactOptional(v.object({ context: earlierContext, earlier: v.exactOptional(earlierContext) })),
+});
+
+export const seenOfContext = ({ vector, dots }: v.InferOutput<typeof earlierContext>): Seen =>
+  joinSeen(
+    vector.map(([actor, seq]) => [actor, UNDATED, [1, seq]]),
+    seenOf(dots, UNDATED),
+  );
+
+/** Undefined for anything else. */
+export function earlierEntry(stored: unknown): Entry | undefined {
+  const result = v.safeParse(schema, stored, { abortEarly: true, abortPipeEarly: true });
+  if (!result.success) return undefined;
+  const { versions, hintFor, reapRecord } = result.output;
+  const { context, earlier } = reapRecord ?? {};
+  const held = { vector: [], dots: versions.map(({ dot }) => dot) };
+  const seen = [...versions.map((version) => version.context), context, earlier, held].reduce<Seen>(
+    (all, some) => (some ? joinSeen(all, seenOfContext(some)) : all),
+    [],
+  );
+  // Two coordinators may each have stored a write that was forwarded again: it counts once.
+  const ops = new Set<string>();
+  const live = versions.flatMap(({ dot, deleted, size, time, op }) => {
+    if (deleted || ops.has(op)) return [];
+    ops.add(op);
+    return [{ dot, size, time }];
+  });
+  return { seen, live, hintFor };
+}
