@@ -52,7 +52,7 @@ export const walls = {
       'src/browser/ports.ts',
     ],
     tests: [
-      ...['src/testing', 'src/wire', 'src/signaling', '@msgpack/msgpack', 'node:inspector/promises'],
+      'src/testing', 'src/wire', 'src/signaling', '@msgpack/msgpack', 'node:inspector/promises',
       'e2e/builds/recording.ts',
     ],
   },
@@ -175,22 +175,18 @@ export const walls = {
   'src/node': {
     is: 'a node outside of a browser: ports that Node lacks',
     imports: [
-      ...[
-        'src/invitations',
+      'src/invitations',
         'src/api',
         'src/runtime',
         'src/browser/rooms.ts',
         'src/browser/webrtc/connection.ts',
         'src/store/open-store.ts',
-      ],
-      ...[
-        'src/browser/indexeddb/version.ts',
+      'src/browser/indexeddb/version.ts',
         'src/core',
         'src/testing/memory-storage.ts',
         'node-datachannel',
         'ws',
         'node:*',
-      ],
     ],
     tests: ['src/index.ts', 'src/testing', 'signaling-server/server.ts', 'scripts/newer-node.mjs'],
   },
@@ -263,9 +259,8 @@ export const walls = {
   'web/{app,main,extras}.ts': {
     is: 'the page',
     imports: [
-      ...['src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring'],
-      ...[
-        'web/fixtures',
+      'src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'web/shell', 'web/shop', 'web/ring',
+      'web/fixtures',
         'web/learn',
         'web/story',
         'web/helpers',
@@ -273,7 +268,6 @@ export const walls = {
         'web/replay',
         'lit',
         '@lit/localize',
-      ],
     ],
   },
   'web/service-worker.ts': { is: 'serves the page while its server is away', imports: ['workbox-precaching'] },
@@ -309,8 +303,8 @@ export const walls = {
   'web/story': {
     is: 'a cart in two tabs, told in a minute by two nodes in the page',
     imports: [
-      ...['src/index.ts', 'src/testing', 'src/bindings/watched-key.ts', 'web', 'web/theme', 'web/shell', 'web/shop'],
-      ...['lit', '@lit/localize'],
+      'src/index.ts', 'src/testing', 'src/bindings/watched-key.ts', 'web', 'web/theme', 'web/shell', 'web/shop',
+      'lit', '@lit/localize',
     ],
   },
   'web/helpers': {
@@ -320,32 +314,30 @@ export const walls = {
   'web/classroom': {
     is: "a teacher's room: signed commands, the teacher's view, and the projector",
     imports: [
-      ...[
-        'src/index.ts',
+      'src/index.ts',
         'src/bindings/lit.ts',
         'src/wire/base64-url.ts',
         'web',
         'web/theme',
         'web/state',
         'web/shell',
-      ],
-      ...['web/shop', 'web/picture', 'web/ring/{scene,untold}.ts', 'lit', '@lit/localize'],
+      'web/shop', 'web/picture', 'web/ring/{scene,untold}.ts', 'lit', '@lit/localize',
     ],
     tests: ['src/testing'],
   },
   'web/replay': {
     is: 'a split and its merge: recorded, packed into a link, and replayed',
     imports: [
-      ...['src/index.ts', 'src/wire/base64-url.ts', 'web', 'web/theme', 'web/state', 'web/shop', 'web/picture'],
-      ...['valibot', 'lit', '@lit/localize'],
+      'src/index.ts', 'src/wire/base64-url.ts', 'web', 'web/theme', 'web/state', 'web/shop', 'web/picture',
+      'valibot', 'lit', '@lit/localize',
     ],
     tests: ['src/testing', 'web/fixtures'],
   },
   'web/ring': {
     is: 'the ring, its members and settings',
     imports: [
-      ...['src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'web/shell', 'web/picture'],
-      ...['web/ring/ring-after.ts', 'lit', '@lit/localize', 'uplot'],
+      'src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'web/shell', 'web/picture',
+      'web/ring/ring-after.ts', 'lit', '@lit/localize', 'uplot',
     ],
     tests: ['web/fixtures', 'src/core/ring'],
   },
@@ -356,8 +348,8 @@ export const walls = {
   'web/learn': {
     is: 'lessons: the simulator in the page, and goals for real tabs',
     imports: [
-      ...['src/index.ts', 'sim/lessons', 'web', 'web/theme', 'web/state', 'web/picture'],
-      ...['lit', '@lit/localize'],
+      'src/index.ts', 'sim/lessons', 'web', 'web/theme', 'web/state', 'web/picture',
+      'lit', '@lit/localize',
     ],
     tests: ['web/fixtures'],
   },
@@ -405,7 +397,7 @@ export const reserved = ['simple-peer', 'idb'];
 
 /** Globals that the core may not use: it gets time, randomness and completions as inputs of `step`. */
 export const hostGlobals = [
-  ...['Date', 'performance', 'crypto', 'Promise', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'],
-  ...['requestAnimationFrame', 'requestIdleCallback', 'fetch', 'indexedDB', 'localStorage', 'console'],
-  ...['globalThis', 'window', 'self', 'document', 'navigator', 'process'],
+  'Date', 'performance', 'crypto', 'Promise', 'setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask',
+  'requestAnimationFrame', 'requestIdleCallback', 'fetch', 'indexedDB', 'localStorage', 'console',
+  'globalThis', 'window', 'self', 'document', 'navigator', 'process',
 ];

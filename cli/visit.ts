@@ -43,11 +43,11 @@ export async function visit(
   process.title = 'tabring';
   const { app, signaling, prefix } = values;
   const room = {
-    ...({ join: 'visit', underQuorum: 'reject' } as const),
+    join: 'visit', underQuorum: 'reject',
     ...(app !== undefined && { app }),
     ...(signaling !== undefined && { signaling }),
     ...(iceServers && { iceServers: JSON.parse(iceServers) }),
-  };
+  } as const;
   let awaited = waits.storage;
   const slow = setTimeout(() => console.error(`Still waiting for ${awaited}.`), slowMs);
   const onWaiting = (what: WaitsFor): void => {

@@ -26,10 +26,10 @@ export const slotCount = 24;
 const solidCount = 12;
 
 export const animals = [
-  ...['Otter', 'Lynx', 'Fox', 'Heron', 'Badger', 'Wren', 'Hare', 'Owl', 'Seal', 'Deer', 'Mole', 'Crane'],
-  ...['Bear', 'Wolf', 'Elk', 'Ibis', 'Kiwi', 'Puffin', 'Tern', 'Newt', 'Toad', 'Yak', 'Zebra', 'Gecko'],
-  ...['Marten', 'Swan', 'Raven', 'Panda', 'Lemur', 'Koala', 'Jay', 'Goose', 'Dove', 'Vole', 'Bison', 'Alpaca'],
-  ...['Tapir', 'Shrew', 'Quail', 'Robin', 'Stork', 'Pika', 'Loon', 'Mink', 'Walrus', 'Gannet', 'Duck', 'Finch'],
+  'Otter', 'Lynx', 'Fox', 'Heron', 'Badger', 'Wren', 'Hare', 'Owl', 'Seal', 'Deer', 'Mole', 'Crane',
+  'Bear', 'Wolf', 'Elk', 'Ibis', 'Kiwi', 'Puffin', 'Tern', 'Newt', 'Toad', 'Yak', 'Zebra', 'Gecko',
+  'Marten', 'Swan', 'Raven', 'Panda', 'Lemur', 'Koala', 'Jay', 'Goose', 'Dove', 'Vole', 'Bison', 'Alpaca',
+  'Tapir', 'Shrew', 'Quail', 'Robin', 'Stork', 'Pika', 'Loon', 'Mink', 'Walrus', 'Gannet', 'Duck', 'Finch',
 ];
 
 /** Two letters that no earlier animal of the list has. */

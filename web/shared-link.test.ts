@@ -15,8 +15,7 @@ const opened = (address: string): string => new URL(address).href;
 const sentOn = (address: string): string => opened(address).replace(/%(?:25)*23/i, '#');
 
 const behind = [
-  ...[
-    '.',
+  '.',
     ',',
     ';',
     ':',
@@ -38,9 +37,7 @@ const behind = [
     '。',
     '）.',
     '%3E',
-  ],
-  ...[
-    ' ',
+  ' ',
     '%20',
     '%0A',
     '\u00A0',
@@ -54,16 +51,13 @@ const behind = [
     '**',
     '~~',
     '</a>',
-  ],
-  ...[
-    '?fbclid=IwAR0x',
+  '?fbclid=IwAR0x',
     '&utm_source=mail&utm_medium=x',
     '&amp;utm_source=x',
     '#fbclid=1',
     '?s=20',
     '&s=20',
     '&gclid=a?ref=b',
-  ],
 ];
 const middle = secret.length - 9;
 const anyhow: Record<string, (text: string) => string> = {

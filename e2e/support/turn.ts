@@ -43,10 +43,10 @@ export class Turn {
     const process = spawn(
       program,
       [
-        ...['-c', file, '--no-tls', '--no-dtls', '--allow-loopback-peers'],
-        ...['--listening-ip', '127.0.0.1', '--relay-ip', '127.0.0.1', '--listening-port', String(port)],
-        ...['--userdb', join(folder, 'users'), '--pidfile', join(folder, 'pid')],
-        ...['--log-file', 'stdout', '--simple-log'],
+        '-c', file, '--no-tls', '--no-dtls', '--allow-loopback-peers',
+        '--listening-ip', '127.0.0.1', '--relay-ip', '127.0.0.1', '--listening-port', String(port),
+        '--userdb', join(folder, 'users'), '--pidfile', join(folder, 'pid'),
+        '--log-file', 'stdout', '--simple-log',
       ],
       { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] },
     );

@@ -40,7 +40,7 @@ export const storeOf = (
   key: string,
   state: KeyState<Version>,
 ): Message & { readonly type: 'store' } => ({
-  ...{ type: 'store', id: teller.question(), key, ...state, hintFor: [], reason: 'sync', strict: true },
+  type: 'store', id: teller.question(), key, ...state, hintFor: [], reason: 'sync', strict: true,
 });
 
 /** A write in the name of another node: one that exists, the next one, or one that will never exist. */

@@ -52,8 +52,8 @@ const settings: Lie = (teller, message) => {
   const n = teller.random.pick([3, 16, 4096]) ?? 3;
   const ms = (): number => teller.random.pick([0, 1, 1000, 60_000, 315_576_000_000]) ?? 0;
   const times = {
-    ...{ suspectAfter: ms(), hedgeAfter: ms(), requestTimeout: ms(), tombstone: ms(), reapMemory: ms() },
-    ...{ removeAfter: ms(), outAfter: ms(), probation: ms(), heirAfter: ms() },
+    suspectAfter: ms(), hedgeAfter: ms(), requestTimeout: ms(), tombstone: ms(), reapMemory: ms(),
+    removeAfter: ms(), outAfter: ms(), probation: ms(), heirAfter: ms(),
   };
   return [message, history({ stamp: stamp(teller), kind: 'config', n, r: n, w: n, times })];
 };
@@ -110,6 +110,6 @@ const newer: Lie = (_, message) => {
 };
 
 export const liesOfMembers = {
-  ...{ events, foundings, settings, ghosts, checkpoints },
-  ...{ floods, unasked, newer },
+  events, foundings, settings, ghosts, checkpoints,
+  floods, unasked, newer,
 };

@@ -139,15 +139,11 @@ test('[HINT-1] hint: the stand-in has the copy while the owner is away, and the 
   const kept = stepOf('hint', 'That is called a hint');
   expect(held(kept)).toEqual({ Ant: 'apple', Bee: 'apple', Dog: 'apple' });
   expect(endOf(kept).map(({ name, isOpen, keptFor }) => [name, isOpen, keptFor.join()])).toEqual([
-    ...[
-      ['Ant', true, ''],
+    ['Ant', true, ''],
       ['Bee', true, ''],
       ['Cat', false, ''],
-    ],
-    ...[
-      ['Dog', true, 'Cat'],
+    ['Dog', true, 'Cat'],
       ['Elk', true, ''],
-    ],
   ]);
   expect(said(stepOf('hint', 'all tabs have noticed'))).toContain('Ant Bee Dog Elk: Cat is unreachable');
   const back = stepOf('hint', 'opened again');

@@ -83,8 +83,8 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   // it.
   const believing = (...judges: readonly Observer[]): readonly Observer[] => (plan.liars ? [] : judges);
   world.observe(
-    ...[clients, new Coverage(world), ...believing(new VersionsChecker(world), new DropsChecker(world))],
-    ...[new AcksChecker(world), new ForgottenChecker(world)],
+    clients, new Coverage(world), ...believing(new VersionsChecker(world), new DropsChecker(world)),
+    new AcksChecker(world), new ForgottenChecker(world),
   );
   world.observe(...believing(new ReadsChecker(world)), new RingsChecker(world), watches, lost);
   world.observe(...believing(new DeletedChecker(world)), new AdmissionChecker(world));

@@ -105,7 +105,7 @@ export class OperationLog {
       index,
       time,
       value: about.kind === 'delete' ? '' : value(index),
-      ...{ dot: undefined, replacedAt: undefined },
+      dot: undefined, replacedAt: undefined,
       committedBy: new Set(),
       strictlyBy: new Set(),
       keptBy: new Set(),

@@ -9,8 +9,7 @@ import { SeededRandom } from './random.ts';
 
 /** The kinds of faults, by name: sim/faults has one for each. */
 export const faultKinds = [
-  ...[
-    'halves',
+  'halves',
     'one-way',
     'one-way-for-good',
     'bridge',
@@ -21,16 +20,15 @@ export const faultKinds = [
     'flap',
     'cut-6s',
     'cut-60s',
-  ],
-  ...['loss', 'repetition', 'jitter', 'slow-link', 'bandwidth'],
-  ...['crash', 'power-cut', 'power-cut-of-all', 'close', 'reload', 'kill-in-write', 'pause', 'stall', 'slow-cpu'],
-  ...['timers-1hz', 'hidden'],
-  ...['skew', 'clock-jump-5min', 'clock-jump-10years', 'lid', 'drift'],
-  ...['slow-disk', 'full-disk', 'write-error', 'reopen', 'closed-database', 'wipe', 'rot', 'partial-loss'],
-  ...['restored-profile', 'partial-loss-at-start'],
-  ...['configure', 'join', 'duplicate', 'leave', 'remove', 'return', 'split-brain', 'absence'],
-  ...['signaling-gone', 'signaling-grey', 'signaling-lying'],
-  ...['visit', 'heir'],
+  'loss', 'repetition', 'jitter', 'slow-link', 'bandwidth',
+  'crash', 'power-cut', 'power-cut-of-all', 'close', 'reload', 'kill-in-write', 'pause', 'stall', 'slow-cpu',
+  'timers-1hz', 'hidden',
+  'skew', 'clock-jump-5min', 'clock-jump-10years', 'lid', 'drift',
+  'slow-disk', 'full-disk', 'write-error', 'reopen', 'closed-database', 'wipe', 'rot', 'partial-loss',
+  'restored-profile', 'partial-loss-at-start',
+  'configure', 'join', 'duplicate', 'leave', 'remove', 'return', 'split-brain', 'absence',
+  'signaling-gone', 'signaling-grey', 'signaling-lying',
+  'visit', 'heir',
 ] as const;
 
 /** The name of a kind of fault. */
@@ -47,8 +45,8 @@ export type WorkloadKind = (typeof workloadKinds)[number];
 
 /** The kinds of lies, by name: sim/faults has one for each. */
 export const lieKinds = [
-  ...['dots', 'contexts', 'twins', 'acks', 'nothing', 'everything', 'votes'],
-  ...['events', 'foundings', 'settings', 'ghosts', 'checkpoints', 'endless', 'floods', 'unasked', 'newer'],
+  'dots', 'contexts', 'twins', 'acks', 'nothing', 'everything', 'votes',
+  'events', 'foundings', 'settings', 'ghosts', 'checkpoints', 'endless', 'floods', 'unasked', 'newer',
 ] as const;
 
 export type LieKind = (typeof lieKinds)[number];
@@ -268,8 +266,8 @@ export const crowdNodes = 12;
  * to one.
  */
 const notWithLiars: ReadonlySet<FaultKind> = new Set<FaultKind>([
-  ...(['wipe', 'rot', 'partial-loss', 'partial-loss-at-start', 'restored-profile', 'remove', 'configure'] as const),
-  ...(['one-way-for-good', 'leave', 'heir', 'return', 'split-brain'] as const),
+  'wipe', 'rot', 'partial-loss', 'partial-loss-at-start', 'restored-profile', 'remove', 'configure',
+  'one-way-for-good', 'leave', 'heir', 'return', 'split-brain',
 ]);
 
 /**

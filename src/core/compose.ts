@@ -64,12 +64,12 @@ export function compose(options: NodeOptions) {
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting);
   const watches = new Watches(env, loads);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
-    ...{ put: puts, get: gets, load: loads, inspect: inspections, hint: hints, sync },
+    put: puts, get: gets, load: loads, inspect: inspections, hint: hints, sync,
   };
   return {
-    ...{ env, callers, alarms: new Alarms(), uptime, ...peers, replica, loader, answers, handOff, backoff },
-    ...{ writer, budget, loads, puts, gets, inspections, watches, topics: new Topics(env, watches, replica) },
-    ...{ forgetting, hints, sync, syncAnswers, scrub: new Scrub(env, replica, values) },
+    env, callers, alarms: new Alarms(), uptime, ...peers, replica, loader, answers, handOff, backoff,
+    writer, budget, loads, puts, gets, inspections, watches, topics: new Topics(env, watches, replica),
+    forgetting, hints, sync, syncAnswers, scrub: new Scrub(env, replica, values),
   };
 }
 

@@ -71,9 +71,9 @@ export interface VisitorStatus {
 
 /** The requests and answers that may go through a gateway ([CROWD-3]). */
 export const relayedTypes = [
-  ...(['store', 'stored', 'refused', 'fetch', 'fetched', 'load', 'loaded'] as const),
-  ...(['compare', 'compared', 'descend', 'leaves', 'list', 'listed', 'want', 'synced'] as const),
-];
+  'store', 'stored', 'refused', 'fetch', 'fetched', 'load', 'loaded',
+  'compare', 'compared', 'descend', 'leaves', 'list', 'listed', 'want', 'synced',
+] as const;
 const relayed: ReadonlySet<string> = new Set(relayedTypes);
 
 /** A message that may go through a gateway. */

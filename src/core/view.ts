@@ -91,7 +91,7 @@ export function viewOf(parts: Subsystems): CoreView {
       ? { members: crowd.isVisitor ? gateways.hosted() : crowd.hosted(), gateways: gateways.usable }
       : undefined,
     ring: {
-      ...{ partitions, hash, owners, n, r, w },
+      partitions, hash, owners, n, r, w,
       primaries: primariesOf(ring),
       history: lengthOf(membership.history),
       version: ring.config?.stamp[0] ?? 0,

@@ -127,15 +127,13 @@ export type Recipe = { readonly junk: string } | { readonly value: unknown };
 const named: fc.Arbitrary<Recipe> = fc.constantFrom(...Object.keys(makers)).map((junk) => ({ junk }));
 const plain: fc.Arbitrary<Recipe> = fc
   .anything({
-    ...{
-      withBigInt: true,
+    withBigInt: true,
       withDate: true,
       withMap: true,
       withSet: true,
       withNullPrototype: true,
       withTypedArray: true,
-    },
-    ...{ withSparseArray: true, maxDepth: 2, maxKeys: 3 },
+    withSparseArray: true, maxDepth: 2, maxKeys: 3,
     key: fc.oneof(fc.constantFrom(...asked), fc.string({ maxLength: 5 })),
   })
   .map((value) => ({ value }));

@@ -25,18 +25,16 @@ const samples: readonly unknown[] = [
   ...ids.map((id) => ({ type: 'join', room: 'r', id, instance: 'i' })),
   ...ids.map((id) => ({ type: 'join', room: 'r', id, instance: 'j', token: `the token of ${id}` })),
   ...ids.map((to) => ({ type: 'signal', to, payload })),
-  ...[
-    { type: 'welcome', peers: [peer] },
+  { type: 'welcome', peers: [peer] },
     { type: 'joined', peer },
     { type: 'left', peer },
     { type: 'signal', from: peer, payload },
-  ],
-  ...[{ type: 'ping' }, { type: 'pong' }, { type: 'bye' }, { type: 'ask' }],
+  { type: 'ping' }, { type: 'pong' }, { type: 'bye' }, { type: 'ask' },
   { type: 'digest', digest: { members: [seen], hints: [], keys: 1, p99: { get: 1, put: 0 } } },
 ];
 const edges: readonly unknown[] = [
-  ...[null, true, -1, 1e308, '', 'x', '\ud800', '__proto__', 'x'.repeat(33), 'x'.repeat(129), 'x'.repeat(49_153)],
-  ...[[], {}, [[]], ids[1], '💡'.repeat(64), 'join', 'signal', 'constructor', { __proto__: null }, '\u0000\u2028'],
+  null, true, -1, 1e308, '', 'x', '\ud800', '__proto__', 'x'.repeat(33), 'x'.repeat(129), 'x'.repeat(49_153),
+  [], {}, [[]], ids[1], '💡'.repeat(64), 'join', 'signal', 'constructor', { __proto__: null }, '\u0000\u2028',
 ];
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

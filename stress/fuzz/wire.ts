@@ -25,9 +25,8 @@ const encoded = samples.map(encode);
 
 /** Values at each bound, and just above it. */
 export const edges: readonly unknown[] = [
-  ...[-1, 0, 0.5, 256, 4096, 4097, 2 ** 48, 2 ** 48 + 1, 2 ** 53, 8.64e15, 1e300, Number.NaN, Number.POSITIVE_INFINITY],
-  ...[
-    limits.timeMax,
+  -1, 0, 0.5, 256, 4096, 4097, 2 ** 48, 2 ** 48 + 1, 2 ** 53, 8.64e15, 1e300, Number.NaN, Number.POSITIVE_INFINITY,
+  limits.timeMax,
     limits.timeMax + 1,
     limits.valueBytes + 1,
     true,
@@ -37,15 +36,12 @@ export const edges: readonly unknown[] = [
     '\ud800',
     'a\udc00',
     '__proto__',
-  ],
-  ...['aaaaaaaaaaaa', 'aaaaaaaaaa', 'x'.repeat(1024), 'x'.repeat(1025), 'é'.repeat(513), [], {}, [[]], [null]],
-  ...[new Uint8Array(), new Uint8Array(3), new Uint8Array(20_000), Array.from({ length: 1001 }, (_, at) => at)],
-  ...[
-    { stamp: [1, 'aaaaaaaaaaaa'], kind: 'remove', node: '' },
+  'aaaaaaaaaaaa', 'aaaaaaaaaa', 'x'.repeat(1024), 'x'.repeat(1025), 'é'.repeat(513), [], {}, [[]], [null],
+  new Uint8Array(), new Uint8Array(3), new Uint8Array(20_000), Array.from({ length: 1001 }, (_, at) => at),
+  { stamp: [1, 'aaaaaaaaaaaa'], kind: 'remove', node: '' },
     { seen: [], live: [] },
     ['aaaaaaaaaa', 1],
     ['aaaaaaaaaa', 0, [2, 1]],
-  ],
 ];
 
 const inputs: fc.Arbitrary<Input> = fc.oneof(

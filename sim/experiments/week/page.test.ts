@@ -5,17 +5,17 @@ import { figuresOf } from './summary.ts';
 import { day, hour, minute, second } from './visits.ts';
 
 const look = (at: number, about: Partial<Sample> = {}): Sample => ({
-  ...{ at, healings: [], awake: 8, thin: 1, away: 0, sampled: 50, members: { up: 7, out: 30 }, visitors: 1 },
-  ...{ history: 100, hints: 5, deleted: 10, writers: [3, 4, 9], dataBytes: 1000, diskBytes: 400, alarms: [] },
-  ...{ writes: 10, failed: 0, reads: 100, severed: 0, confined: 0, missed: 0, overlooked: 0, receipts: 4, durable: 4 },
-  ...{ moved: 600, hinted: 0, asked: 0, shares: 0.5, joins: 1, leaves: 0, outs: 1 },
-  ...{ openingMs: [200], dialled: 12 },
+  at, healings: [], awake: 8, thin: 1, away: 0, sampled: 50, members: { up: 7, out: 30 }, visitors: 1,
+  history: 100, hints: 5, deleted: 10, writers: [3, 4, 9], dataBytes: 1000, diskBytes: 400, alarms: [],
+  writes: 10, failed: 0, reads: 100, severed: 0, confined: 0, missed: 0, overlooked: 0, receipts: 4, durable: 4,
+  moved: 600, hinted: 0, asked: 0, shares: 0.5, joins: 1, leaves: 0, outs: 1,
+  openingMs: [200], dialled: 12,
   ...about,
 });
 
 const measured = (about: Partial<Measured> = {}): Measured => ({
-  ...{ seed: 4, days: 2, without: [], slower: 1, lost: 0, excused: 0, short: { tabs: 9, members: 2 } },
-  ...{ violations: [], operations: 0, steps: 0, hash: '', seconds: 1 },
+  seed: 4, days: 2, without: [], slower: 1, lost: 0, excused: 0, short: { tabs: 9, members: 2 },
+  violations: [], operations: 0, steps: 0, hash: '', seconds: 1,
   looks: [look(5 * hour), look(day, { missed: 1, hints: 0 }), look(day + 2 * hour, { hints: 3, openingMs: [] })],
   ...about,
 });

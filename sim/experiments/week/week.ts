@@ -49,10 +49,10 @@ export interface WeekSetup {
  */
 const timesOf = (slower: number): Times => ({
   ...defaultTimes,
-  ...{ ping: slower * 5 * second, suspectAfter: slower * 15 * second, stalledAfter: slower * 15 * second },
-  ...{ gossip: slower * 2 * second, hintScan: slower * 20 * second, syncInterval: slower * 100 * second },
-  ...{ scrub: slower * 20 * second },
-  ...{ probeTimeout: 2 * second, alive: 10 * minute, outAfter: 5 * minute },
+  ping: slower * 5 * second, suspectAfter: slower * 15 * second, stalledAfter: slower * 15 * second,
+  gossip: slower * 2 * second, hintScan: slower * 20 * second, syncInterval: slower * 100 * second,
+  scrub: slower * 20 * second,
+  probeTimeout: 2 * second, alive: 10 * minute, outAfter: 5 * minute,
 });
 
 function planOf({ seed, without, slower }: WeekSetup): Plan {
@@ -67,8 +67,7 @@ function planOf({ seed, without, slower }: WeekSetup): Plan {
       join: off.has('visitors') ? 'now' : 'auto',
       times: { ...times, ...(off.has('out') && { outAfter: 0 }), ...(off.has('heirs') && { heirAfter: 0 }) },
     },
-    ...{
-      lastsDays: true,
+    lastsDays: true,
       weights: [1],
       zones: Number.MAX_SAFE_INTEGER,
       mixed: false,
@@ -77,7 +76,6 @@ function planOf({ seed, without, slower }: WeekSetup): Plan {
       delay: 20,
       diskLatency: 5,
       keysAtOnce: 0,
-    },
   };
 }
 
@@ -115,7 +113,7 @@ export class Week {
 }
 
 const checkersOf = (world: World, clients: Clients): readonly Observer[] => [
-  ...[new VersionsChecker(world), new DropsChecker(world), new AcksChecker(world), new ReadsChecker(world)],
-  ...[new RingsChecker(world), new AdmissionChecker(world), new BoundsChecker(world), new ForgottenChecker(world)],
-  ...[new AvailableChecker(world, clients), new ValuesChecker(world), new AbsencesChecker(world)],
+  new VersionsChecker(world), new DropsChecker(world), new AcksChecker(world), new ReadsChecker(world),
+  new RingsChecker(world), new AdmissionChecker(world), new BoundsChecker(world), new ForgottenChecker(world),
+  new AvailableChecker(world, clients), new ValuesChecker(world), new AbsencesChecker(world),
 ];

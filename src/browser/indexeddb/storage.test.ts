@@ -136,7 +136,8 @@ test('a transaction that fails for another reason is “failed”, with all its 
 
 test('a batch is stored as a whole, or not at all', async () => {
   const storage = await openStorage();
-  const broken: Write = { ...put('b', 2), entry: { seen: [], live: [], hintFor: [], ...{ bad: () => undefined } } };
+  const uncloneable = { seen: [], live: [], hintFor: [], bad: () => undefined };
+  const broken: Write = { ...put('b', 2), entry: uncloneable };
   await expect(storage.write({ id: 1, writes: [put('a', 1), broken], strict: true })).rejects.toMatchObject({
     kind: 'failed',
   });

@@ -73,9 +73,9 @@ export class Gets implements CallOwner {
       this.#lateness.isLate(node) ? 3 : !primary ? 2 : node === env.self ? 0 : 1,
     );
     const get: Get = {
-      ...{ id: env.calls.begin('get'), client, key, known, needed, fanout },
-      ...{ answers: new Answers(session), askedAt: new Map() },
-      ...{ counted: 0, isUnsettled: false, isWidened: false, isReplied: false, decided: undefined },
+      id: env.calls.begin('get'), client, key, known, needed, fanout,
+      answers: new Answers(session), askedAt: new Map(),
+      counted: 0, isUnsettled: false, isWidened: false, isReplied: false, decided: undefined,
     };
     this.#gets.set(get.id, get);
     for (const target of fanout.targets) this.#ask(get, target);

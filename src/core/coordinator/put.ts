@@ -75,10 +75,10 @@ export class Puts implements CallOwner {
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, this.#writer.actor) };
     const put: Put = {
-      ...{ id, client, key, write, news, toldNews: new Set(), fanout },
+      id, client, key, write, news, toldNews: new Set(), fanout,
       tally: new Tally(Math.min(w || env.ring.w, env.copies)),
       strictAt: strictTarget(env, fanout),
-      ...{ isReplied: false, isLate: false, isDoubtful: false, isCrowded: false, awaitsDisk: false },
+      isReplied: false, isLate: false, isDoubtful: false, isCrowded: false, awaitsDisk: false,
     };
     this.#puts.set(id, put);
     this.#ship(put, fanout.targets);
