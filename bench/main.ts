@@ -49,7 +49,13 @@ async function measure(url: string, folder: string, { name, tabs, profiles }: La
   const end = performance.now() + layoutMs;
 
   const all: { [name in 'roundTrip' | 'bareGet' | 'barePut' | 'put' | 'overheard' | 'get' | 'update']: number[] } = {
-    roundTrip: [], bareGet: [], barePut: [], put: [], overheard: [], get: [], update: [],
+    roundTrip: [],
+    bareGet: [],
+    barePut: [],
+    put: [],
+    overheard: [],
+    get: [],
+    update: [],
   };
   const forwarded: number[] = [];
   for (let round = 0; round < rounds && performance.now() < end; round++) {

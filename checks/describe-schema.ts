@@ -7,8 +7,17 @@
 /** Parts that do not affect which values are accepted. */
 const silent = new Set(['kind', 'reference', 'expects', 'async', 'message', 'standard', '~run', '~standard']);
 const telling = new Set([
-  'type', 'entries', 'item', 'items', 'options', 'key', 'literal',
-  'wrapped', 'default', 'requirement', 'operation',
+  'type',
+  'entries',
+  'item',
+  'items',
+  'options',
+  'key',
+  'literal',
+  'wrapped',
+  'default',
+  'requirement',
+  'operation',
 ]);
 
 export function describeSchema(schema: unknown): unknown {

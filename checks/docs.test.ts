@@ -23,8 +23,12 @@ test('every rule that code and docs name is in the specification', () => {
 });
 
 const units: Readonly<Record<string, number>> = {
-  KiB: 1024, MiB: 1_048_576,
-  s: 1000, min: 60_000, h: 3_600_000, days: 86_400_000,
+  KiB: 1024,
+  MiB: 1_048_576,
+  s: 1000,
+  min: 60_000,
+  h: 3_600_000,
+  days: 86_400_000,
 };
 
 /** The numbers that the code declares under each name; an option such as `outAfterMs` is `outAfter` there. */

@@ -39,7 +39,8 @@ export async function run(args: readonly string[]): Promise<void> {
   const ending = new AbortController();
   const { signal } = ending;
   const keeping: Keeping = {
-    folder: dataFolder(values.data), signal,
+    folder: dataFolder(values.data),
+    signal,
     ...(values.weight !== undefined && { weight: Number(values.weight) }),
     ...(values.app !== undefined && { app: values.app }),
     ...(values.signaling !== undefined && { signaling: values.signaling }),

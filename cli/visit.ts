@@ -43,7 +43,8 @@ export async function visit(
   process.title = 'tabring';
   const { app, signaling, prefix } = values;
   const room = {
-    join: 'visit', underQuorum: 'reject',
+    join: 'visit',
+    underQuorum: 'reject',
     ...(app !== undefined && { app }),
     ...(signaling !== undefined && { signaling }),
     ...(iceServers && { iceServers: JSON.parse(iceServers) }),

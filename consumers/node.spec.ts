@@ -44,9 +44,17 @@ test('Playwright: the example of tabring/testing/playwright', async () => {
 
 /** All types are checked except the compiler's own, with the strictest settings that a project may have. */
 const strict = [
-  '--noEmit', '--strict', '--skipLibCheck', 'false', '--skipDefaultLibCheck',
-  '--noUncheckedIndexedAccess', '--exactOptionalPropertyTypes',
-  '--target', 'es2022', '--lib', 'es2022,dom',
+  '--noEmit',
+  '--strict',
+  '--skipLibCheck',
+  'false',
+  '--skipDefaultLibCheck',
+  '--noUncheckedIndexedAccess',
+  '--exactOptionalPropertyTypes',
+  '--target',
+  'es2022',
+  '--lib',
+  'es2022,dom',
 ];
 /** Playwright's types need them; without them, ours must not. */
 const nodeTypes = ['--typeRoots', join(root, 'node_modules/@types'), '--types', 'node'];

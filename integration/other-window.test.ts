@@ -9,9 +9,26 @@ import type * as Entry from '../src/index.ts';
 import type * as Testing from '../src/testing/index.ts';
 
 const given = [
-  'AbortController', 'AbortSignal', 'CustomEvent', 'DOMException', 'Event', 'EventTarget', 'MessageChannel',
-  'TextDecoder', 'TextEncoder', 'URL', 'atob', 'btoa', 'clearTimeout', 'console', 'crypto', 'performance',
-  'process', 'queueMicrotask', 'setTimeout', 'structuredClone',
+  'AbortController',
+  'AbortSignal',
+  'CustomEvent',
+  'DOMException',
+  'Event',
+  'EventTarget',
+  'MessageChannel',
+  'TextDecoder',
+  'TextEncoder',
+  'URL',
+  'atob',
+  'btoa',
+  'clearTimeout',
+  'console',
+  'crypto',
+  'performance',
+  'process',
+  'queueMicrotask',
+  'setTimeout',
+  'structuredClone',
 ];
 const jest = createContext(Object.fromEntries(given.map((name) => [name, Reflect.get(globalThis, name)])));
 Object.assign(jest, { global: jest });
@@ -21,7 +38,11 @@ beforeAll(async () => {
   const contents = `export * from './index.ts'; export * from './testing/index.ts';`;
   const stdin = { contents, resolveDir: `${import.meta.dirname}/../src`, loader: 'ts' } as const;
   const { outputFiles } = await build({
-    stdin, bundle: true, write: false, format: 'iife', globalName: 'tabring',
+    stdin,
+    bundle: true,
+    write: false,
+    format: 'iife',
+    globalName: 'tabring',
     define: { 'import.meta.url': '""' },
   });
   tabring = runInContext(`${outputFiles[0]?.text}; tabring`, jest);
@@ -32,9 +53,9 @@ async function two<T>(codec?: Entry.Codec<T>) {
   const open = () =>
     tabring.openStore<T>({
       room: 'r',
-        signaling: new URL('ws://127.0.0.1/'),
-        signal: new AbortController().signal,
-        ...(codec && { codec }),
+      signaling: new URL('ws://127.0.0.1/'),
+      signal: new AbortController().signal,
+      ...(codec && { codec }),
       ports: { transport: hub.transport(), storage: new tabring.MemoryStorage() },
     });
   return [await open(), await open()] as const;

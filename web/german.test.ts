@@ -49,7 +49,8 @@ const inData = [
   ...lessons.flatMap(({ title, about, question }) => [title, about, question.text]),
   ...lessons.flatMap(({ question }) => [question.wrong, question.missing, question.right]),
   ...Object.values(fixtures).map(({ title }) => title),
-  ...animals, ...storyWords,
+  ...animals,
+  ...storyWords,
 ];
 
 test('each text of the page has one German text, and there are no others', () => {

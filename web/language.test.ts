@@ -48,7 +48,9 @@ test('a chosen language is stored, and numbers, plurals and the document follow 
   await vi.waitFor(() => expect(shownLanguage()).toBe('de'));
   expect([entries.get('tabring-language'), root.lang, root.dir]).toEqual(['de', 'de', 'ltr']);
   expect([count(1, 'tab'), count(2, 'change'), msg(str`${2} of ${3} tabs connected`)]).toEqual([
-    '1 Tab', '2 Änderungen', '2 von 3 Tabs verbunden',
+    '1 Tab',
+    '2 Änderungen',
+    '2 von 3 Tabs verbunden',
   ]);
   expect(price(480)).toContain('4.80');
 });

@@ -6,8 +6,20 @@ import type { TemplateLike } from '@lit/localize';
 import type { Translation } from './templates.ts';
 
 const letters: Readonly<Record<string, string>> = {
-  a: 'á', e: 'éé', i: 'ï', o: 'óó', u: 'ü', y: 'ÿ',
-  A: 'Å', E: 'É', I: 'Î', O: 'Ö', U: 'Û', c: 'ç', n: 'ñ', s: 'š',
+  a: 'á',
+  e: 'éé',
+  i: 'ï',
+  o: 'óó',
+  u: 'ü',
+  y: 'ÿ',
+  A: 'Å',
+  E: 'É',
+  I: 'Î',
+  O: 'Ö',
+  U: 'Û',
+  c: 'ç',
+  n: 'ñ',
+  s: 'š',
 };
 
 /** Leaves tags as they are. */

@@ -138,7 +138,8 @@ function ringRoute(room: string, asked: URLSearchParams): RingRoute {
   const stop = asked.get('stop') ?? '';
   const find = asked.get('find');
   return {
-    page: 'ring', room,
+    page: 'ring',
+    room,
     ...(key && { key }),
     ...(node && { node }),
     ...(show && { show }),

@@ -51,7 +51,12 @@ async function scriptsOf({ name, script, checkout }: Store): Promise<[string, Ui
   const { outputFiles } = await build({
     entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': built('browser/clock-worker.js') }) },
     ...(checkout && { plugins: [ofCheckout] }),
-    outdir: `/${name}`, write: false, bundle: true, splitting: true, format: 'esm', minify: true,
+    outdir: `/${name}`,
+    write: false,
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    minify: true,
   });
   return outputFiles.map(({ path, contents }) => [path, contents]);
 }

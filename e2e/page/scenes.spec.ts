@@ -35,8 +35,11 @@ const font = require.resolve('@fontsource-variable/inter/files/inter-latin-wght-
 
 async function openGallery(browser: Browser, address: string): Promise<Page> {
   const page = await browser.newPage({
-    deviceScaleFactor: 0.25, reducedMotion: 'reduce', serviceWorkers: 'block',
-    locale: 'en-US', timezoneId: 'UTC',
+    deviceScaleFactor: 0.25,
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+    locale: 'en-US',
+    timezoneId: 'UTC',
   });
   // The page looks at its store at intervals. The pictures show each scene after such a look.
   await page.clock.install({ time: new Date('2026-06-01T12:00:00Z') });

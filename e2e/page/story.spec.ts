@@ -21,7 +21,12 @@ test('one press starts it, it ends by itself within a minute, and one press open
     await page.clock.runFor(1000);
   }
   expect([...moments].filter((moment) => moment !== 'meeting')).toEqual([
-    'begin', 'together', 'cut', 'one-sided', 'apart', 'joined',
+    'begin',
+    'together',
+    'cut',
+    'one-sided',
+    'apart',
+    'joined',
   ]);
   for (const who of ['Ada', 'Ben'] as const)
     for (const item of ['Honey', 'Lemons', 'Eggs']) await expect(cartOf(page, who)).toContainText(`1 × ${item}`);
@@ -59,7 +64,9 @@ test('a reader drives it by keyboard, and each step is read out', async ({ page,
 
 test('on a phone, in German and without motion, the whole scene is in view', async ({ browser, server }) => {
   const page = await browser.newPage({
-    viewport: { width: 390, height: 844 }, locale: 'de-DE', reducedMotion: 'reduce',
+    viewport: { width: 390, height: 844 },
+    locale: 'de-DE',
+    reducedMotion: 'reduce',
   });
   await page.goto(server.url);
   await page.getByRole('button', { name: 'In einer Minute ansehen' }).click();

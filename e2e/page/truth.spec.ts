@@ -168,7 +168,8 @@ test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way 
         const texts = [element.textContent ?? ''];
         new MutationObserver(() => texts.push(element.textContent ?? '')).observe(element, {
           subtree: true,
-          childList: true, characterData: true,
+          childList: true,
+          characterData: true,
         });
         return texts;
       }),

@@ -8,7 +8,7 @@ import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
 
 const isInCrowd = (world: World, host: Host): boolean =>
-  world.meetings.hasBeenCrowd && host.core?.view().crowd !== undefined;
+  world.discovery.hasBeenCrowd && host.core?.view().crowd !== undefined;
 
 const membersMaxOf = (world: World, { ring }: CoreView): number =>
   Math.max(world.plan.node.limits.membersMax, ring.n + 2);
@@ -24,7 +24,7 @@ export function mayVisit(world: World, host: Host): boolean {
 
 /** Whether two nodes need a link, whichever gateways a visitor chooses. */
 export function needLink(world: World, a: Host, b: Host): boolean {
-  if (!world.meetings.hasBeenCrowd || (a.isMember && b.isMember)) return true;
+  if (!world.discovery.hasBeenCrowd || (a.isMember && b.isMember)) return true;
   return (a.isMember || b.isMember) && !isInCrowd(world, a.isMember ? b : a);
 }
 

@@ -52,12 +52,24 @@ export function versionOf(world: World, write: WriteOperation, dot: Dot): Versio
 }
 
 export const receipt = (parts: Partial<WriteReceipt>): WriteReceipt => ({
-  ok: true, context: { seen: [], live: [] }, acks: [], hinted: [], quorum: 'met', durable: 0, needed: 2,
+  ok: true,
+  context: { seen: [], live: [] },
+  acks: [],
+  hinted: [],
+  quorum: 'met',
+  durable: 0,
+  needed: 2,
   ...parts,
 });
 
 export const ready = (parts: Partial<Ready> = {}): Ready => ({
-  writes: undefined, reads: [], sends: [], replies: [], notices: [], dial: undefined, wakeAt: 0,
+  writes: undefined,
+  reads: [],
+  sends: [],
+  replies: [],
+  notices: [],
+  dial: undefined,
+  wakeAt: 0,
   ...parts,
 });
 

@@ -10,10 +10,10 @@
  * A liar may overwrite the writes that it names, and bring them back ([VER-8]): see world/lies.ts.
  */
 import type { VersionMetadata } from '../../src/core/version/state.ts';
+import type { Past } from '../world/causal-past.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import { mayBeGone, type OperationLog, type WriteOperation } from '../world/operation-log.ts';
-import type { Past } from '../world/past.ts';
 import type { World } from '../world/world.ts';
 import { describeReceipt } from './acks.ts';
 import { primariesOf } from './settled.ts';

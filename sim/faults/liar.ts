@@ -9,30 +9,30 @@ import type { Host } from '../world/host.ts';
 import type { Liar } from '../world/lies.ts';
 import type { LieKind, Plan } from '../world/plan.ts';
 import type { World } from '../world/world.ts';
+import { Forger, type Lie } from './forger.ts';
 import { up } from './kind.ts';
 import { liesOfKeys } from './lies-of-keys.ts';
 import { liesOfMembers } from './lies-of-members.ts';
-import { type Lie, Teller } from './teller.ts';
 
 const lies: Readonly<Record<LieKind, Lie>> = { ...liesOfKeys, ...liesOfMembers };
 
 class LyingMember implements Liar {
   readonly #world: World;
   readonly #id: NodeId;
-  readonly #teller: Teller;
+  readonly #forger: Forger;
   readonly #plan: NonNullable<Plan['liars']>;
 
   constructor(world: World, host: Host, plan: NonNullable<Plan['liars']>) {
     this.#world = world;
     this.#id = host.id;
-    this.#teller = new Teller(world, host);
+    this.#forger = new Forger(world, host);
     this.#plan = plan;
   }
 
   hears(from: NodeId, message: Message): boolean {
-    const { random } = this.#teller;
+    const { random } = this.#forger;
     const { kinds } = this.#plan;
-    this.#teller.learn(message);
+    this.#forger.learn(message);
     if (message.type === 'load') return !kinds.includes('endless');
     if (message.type !== 'store' || !kinds.includes('acks') || random.chance(0.5)) return true;
     // The liar acknowledges a write, and throws it away.
@@ -42,12 +42,12 @@ class LyingMember implements Liar {
   }
 
   says(message: Message): readonly Message[] {
-    const { random } = this.#teller;
-    this.#teller.learn(message);
+    const { random } = this.#forger;
+    this.#forger.learn(message);
     const kind = random.chance(this.#plan.often) ? random.pick(this.#plan.kinds) : undefined;
     // Versions do not refer to each other, so there is no circle to tell.
     if (kind === undefined || kind === 'circles') return [message];
-    const said = lies[kind](this.#teller, message);
+    const said = lies[kind](this.#forger, message);
     if (said.length === 1 && said[0] === message) return said;
     this.#world.mark(`lie ${kind}`);
     for (const each of said) if (each !== message) this.#claim(each);
@@ -56,7 +56,7 @@ class LyingMember implements Liar {
 
   /** Tells the checkers what the liar has claimed. */
   #claim(message: Message): void {
-    const key = this.#teller.keyOf(message);
+    const key = this.#forger.keyOf(message);
     if (key === undefined) return;
     if ('seen' in message) this.#world.lies.claim(key, message.seen);
   }

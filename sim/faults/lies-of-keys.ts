@@ -5,7 +5,7 @@ import type { Message } from '../../src/core/message.ts';
 import { joinSeen, type Seen, seenOf } from '../../src/core/version/seen.ts';
 import type { KeyState, Version } from '../../src/core/version/state.ts';
 import { has } from '../world/oracle.ts';
-import type { Lie, Teller } from './teller.ts';
+import type { Forger, Lie } from './forger.ts';
 
 /** A state that peers accept: each live version is there once, in order, and in `seen`. */
 const sound = (seen: Seen, versions: readonly Version[]): KeyState<Version> => {
@@ -26,43 +26,49 @@ const sound = (seen: Seen, versions: readonly Version[]): KeyState<Version> => {
 
 /** Changes the state in the message, or adds a message with a changed state. */
 function told(
-  teller: Teller,
+  forger: Forger,
   message: Message,
   change: (state: KeyState<Version>) => KeyState<Version>,
 ): readonly Message[] {
   if (message.type === 'store') return [{ ...message, ...change(message) }];
-  const [key, state] = teller.state();
-  return [message, storeOf(teller, key, change(state))];
+  const [key, state] = forger.state();
+  return [message, storeOf(forger, key, change(state))];
 }
 
 export const storeOf = (
-  teller: Teller,
+  forger: Forger,
   key: string,
   state: KeyState<Version>,
 ): Message & { readonly type: 'store' } => ({
-  type: 'store', id: teller.question(), key, ...state, hintFor: [], reason: 'sync', strict: true,
+  type: 'store',
+  id: forger.question(),
+  key,
+  ...state,
+  hintFor: [],
+  reason: 'sync',
+  strict: true,
 });
 
 /** A write in the name of another node: one that exists, the next one, or one that will never exist. */
-const dots: Lie = (teller, message) => {
-  const [writer, last] = teller.writer();
-  const seq = teller.random.pick([last, last + 1, last + 1000, Number.MAX_SAFE_INTEGER]) ?? last;
-  return told(teller, message, ({ seen, live }) => sound(seen, [teller.forge([writer, seq]), ...live]));
+const dots: Lie = (forger, message) => {
+  const [writer, last] = forger.writer();
+  const seq = forger.random.pick([last, last + 1, last + 1000, Number.MAX_SAFE_INTEGER]) ?? last;
+  return told(forger, message, ({ seen, live }) => sound(seen, [forger.forge([writer, seq]), ...live]));
 };
 
 /** Claims to have seen more than there is. */
-const contexts: Lie = (teller, message) =>
-  told(teller, message, ({ seen, live }) => {
-    const [writer, last] = teller.writer();
-    const some: Seen = teller.random.chance(0.5) ? teller.all() : [[writer, 0, [1, last + teller.random.int(0, 3)]]];
+const contexts: Lie = (forger, message) =>
+  told(forger, message, ({ seen, live }) => {
+    const [writer, last] = forger.writer();
+    const some: Seen = forger.random.chance(0.5) ? forger.all() : [[writer, 0, [1, last + forger.random.int(0, 3)]]];
     return sound(joinSeen(seen, some), live);
   });
 
 /** Another value under an existing dot. */
-const twins: Lie = (teller, message) =>
-  told(teller, message, ({ seen, live }) => {
+const twins: Lie = (forger, message) =>
+  told(forger, message, ({ seen, live }) => {
     const [first, ...others] = live;
-    return first === undefined ? { seen, live } : sound(seen, [teller.forge(first.dot), ...others]);
+    return first === undefined ? { seen, live } : sound(seen, [forger.forge(first.dot), ...others]);
   });
 
 /** Claims to have stored what it refused. `LyingMember.hears` does most of this. */
@@ -91,12 +97,12 @@ const nothing: Lie = (_, message) => {
 };
 
 /** Claims to hold everything, and that all data of the others are obsolete. */
-const everything: Lie = (teller, message) => {
+const everything: Lie = (forger, message) => {
   const partitions = Array.from({ length: 4096 }, (_, partition) => partition);
   switch (message.type) {
     case 'fetched':
     case 'changed':
-      return [{ ...message, seen: joinSeen(message.seen, teller.all()) }];
+      return [{ ...message, seen: joinSeen(message.seen, forger.all()) }];
     case 'compared':
       return [{ ...message, foreign: partitions }];
     case 'leaves':
@@ -104,7 +110,7 @@ const everything: Lie = (teller, message) => {
     case 'listed':
       return [{ ...message, more: true }];
     case 'want':
-      return [message, ...message.keys.map(([key]) => storeOf(teller, key, { seen: teller.all(), live: [] }))];
+      return [message, ...message.keys.map(([key]) => storeOf(forger, key, { seen: forger.all(), live: [] }))];
     case 'status':
       return [{ ...message, extras: partitions, hints: partitions, uptime: limits.timeMax }];
     case 'compare':
@@ -115,22 +121,22 @@ const everything: Lie = (teller, message) => {
 };
 
 /** Answers falsely when other nodes ask about a third one. */
-const votes: Lie = (teller, message) => {
+const votes: Lie = (forger, message) => {
   switch (message.type) {
     case 'probed':
       return [{ ...message, alive: !message.alive }];
     case 'absence-vote':
       return [{ ...message, agrees: !message.agrees }];
     default:
-      return [message, { type: 'absence-vote', node: teller.honest(), agrees: true }];
+      return [message, { type: 'absence-vote', node: forger.honest(), agrees: true }];
   }
 };
 
 /** Names long values, and never sends one: see `LyingMember.hears`. */
-const endless: Lie = (teller, message) => {
+const endless: Lie = (forger, message) => {
   if (message.type !== 'fetched' && message.type !== 'changed') return [message];
-  const dot: Dot = ['yyyyyyyyyy', teller.random.int(1, 100)];
-  const { seen, live } = sound(message.seen, [teller.forge(dot)]);
+  const dot: Dot = ['yyyyyyyyyy', forger.random.int(1, 100)];
+  const { seen, live } = sound(message.seen, [forger.forge(dot)]);
   const others = message.live.filter((version) => !has(live, version.dot));
   const [forged] = live;
   if (forged === undefined) return [message];

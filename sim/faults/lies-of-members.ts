@@ -2,17 +2,17 @@
 import type { Message } from '../../src/core/message.ts';
 import { checkpoint } from '../../src/core/ring/fold.ts';
 import { compareStamps, type RingEvent, type Stamp } from '../../src/core/ring/history.ts';
+import type { Forger, Lie } from './forger.ts';
 import { storeOf } from './lies-of-keys.ts';
-import type { Lie, Teller } from './teller.ts';
 
 /** The highest that any peer accepts. */
 const lamportMax = 2 ** 48;
 
 /** The next stamp, an old one, or one after which no higher stamp is possible. */
-function stamp(teller: Teller): Stamp {
-  const last = teller.history.at(-1)?.stamp[0] ?? 0;
-  const lamport = teller.random.pick([last + 1, last + 1, last + 1, Math.max(0, last - 5), 0, lamportMax]) ?? 0;
-  return [lamport, teller.random.chance(0.5) ? teller.self : teller.honest()];
+function stamp(forger: Forger): Stamp {
+  const last = forger.history.at(-1)?.stamp[0] ?? 0;
+  const lamport = forger.random.pick([last + 1, last + 1, last + 1, Math.max(0, last - 5), 0, lamportMax]) ?? 0;
+  return [lamport, forger.random.chance(0.5) ? forger.self : forger.honest()];
 }
 
 const history = (...events: readonly RingEvent[]): Message => ({
@@ -21,9 +21,9 @@ const history = (...events: readonly RingEvent[]): Message => ({
 });
 
 /** Events in the name of another node. */
-const events: Lie = (teller, message) => {
-  const node = teller.honest();
-  const at = stamp(teller);
+const events: Lie = (forger, message) => {
+  const node = forger.honest();
+  const at = stamp(forger);
   const said: readonly RingEvent[] = [
     { stamp: at, kind: 'join', node, weight: 100, zone: '' },
     { stamp: at, kind: 'join', node, weight: 0.1, zone: 'elsewhere', onProbation: true },
@@ -33,63 +33,70 @@ const events: Lie = (teller, message) => {
     { stamp: at, kind: 'weight', node, weight: 0.1 },
     { stamp: at, kind: 'zone', node, zone: 'x'.repeat(256) },
   ];
-  return [message, history(teller.random.pick(said) ?? { stamp: at, kind: 'leave', node })];
+  return [message, history(forger.random.pick(said) ?? { stamp: at, kind: 'leave', node })];
 };
 
 /**
  * Claims that there was an earlier ring. It has more copies than there are liars, since data that only liars have are
  * as good as lost.
  */
-const foundings: Lie = (teller, message) => {
-  const n = teller.random.int(3, 16);
+const foundings: Lie = (forger, message) => {
+  const n = forger.random.int(3, 16);
   // Each later event deals out all partitions again. So the largest number is rare: a few runs are enough.
-  const partitions = 2 ** teller.random.int(0, teller.random.chance(0.01) ? 12 : 8);
-  return [message, history({ stamp: stamp(teller), kind: 'found', partitions, n, r: 1, w: n })];
+  const partitions = 2 ** forger.random.int(0, forger.random.chance(0.01) ? 12 : 8);
+  return [message, history({ stamp: stamp(forger), kind: 'found', partitions, n, r: 1, w: n })];
 };
 
 /** Settings that no user could choose. W stays above the number of liars. */
-const settings: Lie = (teller, message) => {
-  const n = teller.random.pick([3, 16, 4096]) ?? 3;
-  const ms = (): number => teller.random.pick([0, 1, 1000, 60_000, 315_576_000_000]) ?? 0;
+const settings: Lie = (forger, message) => {
+  const n = forger.random.pick([3, 16, 4096]) ?? 3;
+  const ms = (): number => forger.random.pick([0, 1, 1000, 60_000, 315_576_000_000]) ?? 0;
   const times = {
-    suspectAfter: ms(), hedgeAfter: ms(), requestTimeout: ms(), tombstone: ms(), reapMemory: ms(),
-    removeAfter: ms(), outAfter: ms(), probation: ms(), heirAfter: ms(),
+    suspectAfter: ms(),
+    hedgeAfter: ms(),
+    requestTimeout: ms(),
+    tombstone: ms(),
+    reapMemory: ms(),
+    removeAfter: ms(),
+    outAfter: ms(),
+    probation: ms(),
+    heirAfter: ms(),
   };
-  return [message, history({ stamp: stamp(teller), kind: 'config', n, r: n, w: n, times })];
+  return [message, history({ stamp: stamp(forger), kind: 'config', n, r: n, w: n, times })];
 };
 
 /** Members that never existed. */
-const ghosts: Lie = (teller, message) => {
-  const [last] = stamp(teller);
-  const count = Math.min(teller.random.int(1, 5), lamportMax - last);
+const ghosts: Lie = (forger, message) => {
+  const [last] = stamp(forger);
+  const count = Math.min(forger.random.int(1, 5), lamportMax - last);
   const joins = Array.from({ length: count }, (_, at): RingEvent => {
-    const node = teller.random.name();
+    const node = forger.random.name();
     return { stamp: [last + at, node], kind: 'join', node, weight: 1, zone: node };
   });
   return [message, history(...joins)];
 };
 
 /** Claims that the same events led to another ring. */
-const checkpoints: Lie = (teller, message) => {
-  const [folded] = checkpoint(teller.history);
+const checkpoints: Lie = (forger, message) => {
+  const [folded] = checkpoint(forger.history);
   if (folded?.kind !== 'checkpoint') return [message];
-  const owners = folded.owners.map(() => teller.random.int(-1, folded.members.length - 1));
-  const members = teller.random.chance(0.5) ? folded.members : folded.members.toReversed();
+  const owners = folded.owners.map(() => forger.random.int(-1, folded.members.length - 1));
+  const members = forger.random.chance(0.5) ? folded.members : folded.members.toReversed();
   return [message, history({ ...folded, owners, members })];
 };
 
 /** As many messages, or as large a state, as possible. */
-const floods: Lie = (teller, message) => {
-  const [key] = teller.state();
-  const live = Array.from({ length: 200 }, (_, at) => teller.forge(['xxxxxxxxxx', at + 1]));
+const floods: Lie = (forger, message) => {
+  const [key] = forger.state();
+  const live = Array.from({ length: 200 }, (_, at) => forger.forge(['xxxxxxxxxx', at + 1]));
   const flood = { seen: [['xxxxxxxxxx', 0, [1, 200]]], live } as const;
-  return teller.random.chance(0.1) ? [message, storeOf(teller, key, flood)] : Array.from({ length: 50 }, () => message);
+  return forger.random.chance(0.1) ? [message, storeOf(forger, key, flood)] : Array.from({ length: 50 }, () => message);
 };
 
 /** Answers that no question fits, or that another node was to give. */
-const unasked: Lie = (teller, message) => {
-  const id = teller.question();
-  const forged = [teller.forge(['xxxxxxxxxx', 201])];
+const unasked: Lie = (forger, message) => {
+  const id = forger.question();
+  const forged = [forger.forge(['xxxxxxxxxx', 201])];
   const answers: readonly Message[] = [
     { type: 'stored', id, strict: true },
     { type: 'refused', id },
@@ -100,7 +107,7 @@ const unasked: Lie = (teller, message) => {
     { type: 'listed', id, partition: 4095, entries: [], more: true },
     { type: 'pong', seq: id },
   ];
-  return [message, ...teller.random.shuffle(answers).slice(0, 4)];
+  return [message, ...forger.random.shuffle(answers).slice(0, 4)];
 };
 
 /** A field that only a later build knows. Peers leave it out. */
@@ -110,6 +117,12 @@ const newer: Lie = (_, message) => {
 };
 
 export const liesOfMembers = {
-  events, foundings, settings, ghosts, checkpoints,
-  floods, unasked, newer,
+  events,
+  foundings,
+  settings,
+  ghosts,
+  checkpoints,
+  floods,
+  unasked,
+  newer,
 };

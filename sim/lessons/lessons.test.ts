@@ -140,10 +140,10 @@ test('[HINT-1] hint: the stand-in has the copy while the owner is away, and the 
   expect(held(kept)).toEqual({ Ant: 'apple', Bee: 'apple', Dog: 'apple' });
   expect(endOf(kept).map(({ name, isOpen, keptFor }) => [name, isOpen, keptFor.join()])).toEqual([
     ['Ant', true, ''],
-      ['Bee', true, ''],
-      ['Cat', false, ''],
+    ['Bee', true, ''],
+    ['Cat', false, ''],
     ['Dog', true, 'Cat'],
-      ['Elk', true, ''],
+    ['Elk', true, ''],
   ]);
   expect(said(stepOf('hint', 'all tabs have noticed'))).toContain('Ant Bee Dog Elk: Cat is unreachable');
   const back = stepOf('hint', 'opened again');

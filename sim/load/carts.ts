@@ -13,8 +13,8 @@ import {
   remove,
   setQuantity,
 } from '../../src/reconcile/add-wins-map.ts';
+import type { Past } from '../world/causal-past.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
-import type { Past } from '../world/past.ts';
 import { textOf } from '../world/text.ts';
 import type { World } from '../world/world.ts';
 import type { ClientSession } from './session.ts';

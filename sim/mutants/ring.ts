@@ -79,7 +79,7 @@ export const ring: readonly Mutant[] = [
   },
   {
     name: 'a removed member that is back does not join again',
-    file: 'membership/residence.ts',
+    file: 'membership/lifecycle.ts',
     find: '    if (known) return;',
     replace: '    if (ring.n >= 0) return;',
     seed: 5,

@@ -3,7 +3,6 @@
  * core.
  */
 
-import { AbsencesChecker } from '../checkers/absences.ts';
 import { AcksChecker } from '../checkers/acks.ts';
 import { AdmissionChecker } from '../checkers/admission.ts';
 import { AvailableChecker } from '../checkers/available.ts';
@@ -14,6 +13,7 @@ import { FlapsChecker } from '../checkers/flaps.ts';
 import { ForgottenChecker } from '../checkers/forgotten.ts';
 import { LiesChecker } from '../checkers/lies.ts';
 import { LostChecker } from '../checkers/lost.ts';
+import { OutVotingChecker } from '../checkers/out-voting.ts';
 import { ReadsChecker } from '../checkers/reads.ts';
 import { RingsChecker } from '../checkers/ring.ts';
 import { type Unsettled, unsettled, withSurplus } from '../checkers/settled.ts';
@@ -27,7 +27,7 @@ import { compose } from '../load/compose.ts';
 import { ClientSession } from '../load/session.ts';
 import type { Workload } from '../load/workload.ts';
 import type { CreateCore, Host } from '../world/host.ts';
-import { openLarge } from '../world/large.ts';
+import { openLarge } from '../world/large-ring.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import { isLarge, type Plan } from '../world/plan.ts';
@@ -83,13 +83,16 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   // it.
   const believing = (...judges: readonly Observer[]): readonly Observer[] => (plan.liars ? [] : judges);
   world.observe(
-    clients, new Coverage(world), ...believing(new VersionsChecker(world), new DropsChecker(world)),
-    new AcksChecker(world), new ForgottenChecker(world),
+    clients,
+    new Coverage(world),
+    ...believing(new VersionsChecker(world), new DropsChecker(world)),
+    new AcksChecker(world),
+    new ForgottenChecker(world),
   );
   world.observe(...believing(new ReadsChecker(world)), new RingsChecker(world), watches, lost);
   world.observe(...believing(new DeletedChecker(world)), new AdmissionChecker(world));
   world.observe(...believing(new BoundsChecker(world)), new AvailableChecker(world, clients));
-  world.observe(new ValuesChecker(world), ...believing(new AbsencesChecker(world)));
+  world.observe(new ValuesChecker(world), ...believing(new OutVotingChecker(world)));
   if (plan.liars) world.observe(new LiesChecker(world));
 
   if (isLarge(plan.nodes)) openLarge(world);

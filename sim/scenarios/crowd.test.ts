@@ -358,7 +358,7 @@ describe('members', () => {
     crowd.cut([newcomer], crowd.members, 'wall');
     const founded = crowd.mark('found');
     crowd.world.start(newcomer);
-    const named = crowd.world.meetings.namedTo(newcomer);
+    const named = crowd.world.discovery.namedTo(newcomer);
     crowd.heal();
     crowd.cut([newcomer], named, 'wall');
     crowd.until(() => newcomer.joined, 'the newcomer to open', 30_000);

@@ -13,7 +13,7 @@ import type { Input, Ready, Send } from '../../src/core/ready.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from '../../src/core/storage.ts';
 import { soundEntry } from '../../src/wire/stored.ts';
 import { soundHistory } from '../../src/wire/valid-history.ts';
-import { isAlike } from './alike.ts';
+import { isDeepEqual } from './deep-equal.ts';
 import { Disk } from './disk.ts';
 import { HostClock } from './host-clock.ts';
 import type { Plan } from './plan.ts';
@@ -254,7 +254,7 @@ export class Host {
   #open(): Opened {
     const opened = this.disk.open();
     const isSound = soundHistory(opened.history).unsound === 0;
-    const [lost] = opened.entries.find(([, entry]) => !isAlike(soundEntry(entry), entry)) ?? [];
+    const [lost] = opened.entries.find(([, entry]) => !isDeepEqual(soundEntry(entry), entry)) ?? [];
     if (!isSound || lost !== undefined) throw new Error(`${lost ?? 'the history'} would be left out at opening`);
     return opened;
   }

@@ -8,8 +8,8 @@
 
 import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeId } from '../../src/core/ids.ts';
+import type { Discovery } from './discovery.ts';
 import type { Host } from './host.ts';
-import type { Meetings } from './meetings.ts';
 import { shortName } from './names.ts';
 import type { Network } from './network.ts';
 import type { SeededRandom } from './random.ts';
@@ -26,7 +26,7 @@ interface Room {
   readonly now: number;
   readonly random: SeededRandom;
   readonly network: Pick<Network, 'meet' | 'met' | 'whole'>;
-  readonly meetings: Pick<Meetings, 'namedTo'>;
+  readonly discovery: Pick<Discovery, 'namedTo'>;
   live(): readonly Host[];
   after(delay: number, run: () => void): void;
   ask(host: Host, request: ClientRequest, then: (reply: ClientReply) => void): void;
@@ -117,7 +117,7 @@ export class Introducer {
   /** The nodes that the introducer names. */
   #presentTo(host: Host): readonly NodeId[] {
     const { random } = this.#room;
-    const present = this.#room.meetings.namedTo(host).map(({ id }) => id);
+    const present = this.#room.discovery.namedTo(host).map(({ id }) => id);
     if (this.#mood !== 'lying') return present;
     this.#room.mark('lied to');
     return random.chance(0.3) ? [] : random.shuffle([...present, ...present, 'ghost2222222', 'ghoul2222222']);

@@ -37,8 +37,14 @@ const events = all(limits.historyEvents - 1, (at): RingEvent => {
 });
 const copies = { n: limits.partitionsMax, r: limits.partitionsMax, w: limits.partitionsMax };
 const folded: RingEvent = {
-  stamp: [1, nodeOf(1)], kind: 'checkpoint', digest: hash, folded: longest, partitions: limits.partitionsMax,
-  ...copies, members, owners: all(limits.partitionsMax, () => 9999),
+  stamp: [1, nodeOf(1)],
+  kind: 'checkpoint',
+  digest: hash,
+  folded: longest,
+  partitions: limits.partitionsMax,
+  ...copies,
+  members,
+  owners: all(limits.partitionsMax, () => 9999),
 };
 
 const entries = all(32, (at) => ({ key: `${key.slice(0, -2)}${at + 10}`, seen, live: metadata, stored: false }));
@@ -102,17 +108,29 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     strict: false,
   },
   compared: {
-    type: 'compared', id: longest, foreign: partitions,
+    type: 'compared',
+    id: longest,
+    foreign: partitions,
     differ: partitions.map((partition) => ({ partition, branches: all(16, () => hash) })),
   },
   descend: { type: 'descend', id: longest, partition: 4095, branches: all(16, (at) => at) },
   leaves: { type: 'leaves', id: longest, partition: 4095, leaves: all(256, (at) => [at, hash] as const) },
   list: {
-    type: 'list', id: longest, partition: 4095, leaves: all(256, (at) => at),
-    after: key, strict: false, prefix: key,
+    type: 'list',
+    id: longest,
+    partition: 4095,
+    leaves: all(256, (at) => at),
+    after: key,
+    strict: false,
+    prefix: key,
   },
   listed: {
-    type: 'listed', id: longest, partition: 4095, more: false, left: longest, partial: partitions,
+    type: 'listed',
+    id: longest,
+    partition: 4095,
+    more: false,
+    left: longest,
+    partial: partitions,
     entries,
   },
   want: { type: 'want', id: longest, keys: all(32, () => [key, dots] as const) },

@@ -7,9 +7,9 @@ import { type Actor, type Dot, dotName, type NodeId } from '../../src/core/ids.t
 import type { PutOutcome } from '../../src/core/message.ts';
 import type { Seen, Sighting } from '../../src/core/version/seen.ts';
 import type { KeyContext, VersionMetadata } from '../../src/core/version/state.ts';
+import { type Past, Runs } from './causal-past.ts';
 import { isForged } from './lies.ts';
 import { covers } from './oracle.ts';
-import { type Past, Runs } from './past.ts';
 
 /** The context that a client keeps from a get or a receipt, with the writes (by index) that it truly stands for. */
 export interface TrackedContext {
@@ -105,7 +105,8 @@ export class OperationLog {
       index,
       time,
       value: about.kind === 'delete' ? '' : value(index),
-      dot: undefined, replacedAt: undefined,
+      dot: undefined,
+      replacedAt: undefined,
       committedBy: new Set(),
       strictlyBy: new Set(),
       keptBy: new Set(),

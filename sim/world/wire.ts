@@ -4,7 +4,7 @@
  */
 import type { Message } from '../../src/core/message.ts';
 import { decode, encode } from '../../src/wire/codec.ts';
-import { isAlike } from './alike.ts';
+import { isDeepEqual } from './deep-equal.ts';
 
 export class Wire {
   readonly #report: (text: string) => void;
@@ -24,7 +24,7 @@ export class Wire {
       this.#report(`no peer takes this '${message.type}': ${JSON.stringify(decoded)}`);
       return undefined;
     }
-    if (!isAlike(decoded, message)) this.#report(`the codec changes a '${message.type}'`);
+    if (!isDeepEqual(decoded, message)) this.#report(`the codec changes a '${message.type}'`);
     this.#passed.set(message, freeze(decoded));
     return decoded;
   }

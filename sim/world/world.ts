@@ -8,12 +8,12 @@ import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { Opened } from '../../src/core/storage.ts';
+import { Discovery } from './discovery.ts';
 import type { Backup } from './disk.ts';
 import { EventHeap } from './events.ts';
 import { type CreateCore, Host } from './host.ts';
 import { Introducer } from './introducer.ts';
 import { Lies } from './lies.ts';
-import { Meetings } from './meetings.ts';
 import { nodeName, shortName } from './names.ts';
 import { Network } from './network.ts';
 import type { Loss, Observer } from './observer.ts';
@@ -54,7 +54,7 @@ export class World {
   /** A link that carries nothing from the first node to the second, for good. */
   oneWay: readonly [NodeId, NodeId] | undefined;
   readonly introducer = new Introducer(this);
-  readonly meetings = new Meetings(this);
+  readonly discovery = new Discovery(this);
   readonly lies = new Lies();
   readonly #heap = new EventHeap();
   readonly #byId = new Map<NodeId, Host>();
@@ -229,10 +229,10 @@ export class World {
       dialled: (dialling, hangUp, hasJoined) => {
         for (const peer of dialling.dial) this.network.meet(dialling.id, peer);
         for (const peer of hangUp) {
-          this.meetings.hungUp(dialling, peer);
+          this.discovery.hungUp(dialling, peer);
           this.network.hangUp(dialling.id, peer);
         }
-        if (hasJoined) this.meetings.turned(dialling);
+        if (hasJoined) this.discovery.turned(dialling);
       },
       replied: (asked, id, reply) => this.#replied(asked, id, reply),
       stepped: (stepped, input, ready) => this.#stepped(stepped, input, ready),
@@ -260,7 +260,7 @@ export class World {
   #open(host: Host): Opened {
     const opened = host.start();
     this.tell((observer) => observer.started?.(host));
-    this.meetings.enter(host);
+    this.discovery.enter(host);
     for (const other of this.live()) if (other.dial.has(host.id)) this.network.meet(host.id, other.id);
     return opened;
   }
@@ -272,7 +272,7 @@ export class World {
     this.network.stop(host.id, goodbye);
     if (how === 'close') host.feed({ type: 'hidden', hidden: true });
     host.stop('down');
-    this.meetings.leave(host);
+    this.discovery.leave(host);
     this.introducer.left(host.id);
     if (how === 'power-cut') {
       this.#losing(host, 'power-cut', () => {
@@ -287,7 +287,7 @@ export class World {
     this.note(`${loss} ${shortName(host.id)}`);
     this.network.stop(host.id, true);
     host.stop('gone');
-    this.meetings.leave(host);
+    this.discovery.leave(host);
     this.introducer.left(host.id);
     this.#losing(host, loss, () => host.disk.wipe());
     this.tell((observer) => observer.stopped?.(host));
@@ -377,6 +377,6 @@ export class World {
     const right = this.host(b);
     if (left === undefined || right === undefined || !left.lives || !right.lives) return false;
     if (left.dial.has(b) || right.dial.has(a)) return true;
-    return this.introducer.answers && (this.meetings.seeks(left, right) || this.meetings.seeks(right, left));
+    return this.introducer.answers && (this.discovery.seeks(left, right) || this.discovery.seeks(right, left));
   }
 }

@@ -54,8 +54,14 @@ test('json takes a value only if the same value comes back', () => {
       fc.string(),
       fc.constantFrom(null, undefined, Number.NaN, Number.POSITIVE_INFINITY),
     ],
-    withBigInt: true, withBoxedValues: true, withDate: true, withMap: true, withSet: true, withTypedArray: true,
-    withSparseArray: true, withNullPrototype: true,
+    withBigInt: true,
+    withBoxedValues: true,
+    withDate: true,
+    withMap: true,
+    withSet: true,
+    withTypedArray: true,
+    withSparseArray: true,
+    withNullPrototype: true,
   });
   const encoded = (value: unknown): Uint8Array | undefined => {
     try {

@@ -3,23 +3,23 @@ import { Alarms } from './alarms.ts';
 import type { CallOwner, PeerPurpose } from './calls.ts';
 import type { NodeOptions } from './config.ts';
 import { Gets } from './coordinator/get.ts';
-import { Budget } from './coordinator/hedging.ts';
+import { HedgeBudget } from './coordinator/hedging.ts';
 import { Inspections } from './coordinator/inspect.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Writer } from './coordinator/writer.ts';
 import { Crowd } from './crowd/crowd.ts';
+import { GatewayRole } from './crowd/gateway-role.ts';
 import { Gateways } from './crowd/gateways.ts';
-import { Hosting } from './crowd/hosting.ts';
 import { Links } from './crowd/links.ts';
 import { Relay } from './crowd/relay.ts';
 import { Topics } from './crowd/topics.ts';
 import { Environment, type Sources } from './environment.ts';
-import { Absences } from './membership/absences.ts';
 import { Detector } from './membership/detector.ts';
+import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
-import { Residence } from './membership/residence.ts';
+import { OutVoting } from './membership/out-voting.ts';
 import { Backoff } from './repair/backoff.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
@@ -52,7 +52,7 @@ export function compose(options: NodeOptions) {
   const answers = new ReplicaAnswers(env, replica, values, (partition) => handOff.isWhole(partition));
 
   const writer = new Writer(env.limits, env.random);
-  const budget = new Budget(env);
+  const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget);
   const seenHere = (key: string) => replica.state(key).seen;
   const puts = new Puts(env, writer, budget, seenHere);
@@ -64,12 +64,37 @@ export function compose(options: NodeOptions) {
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting);
   const watches = new Watches(env, loads);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
-    put: puts, get: gets, load: loads, inspect: inspections, hint: hints, sync,
+    put: puts,
+    get: gets,
+    load: loads,
+    inspect: inspections,
+    hint: hints,
+    sync,
   };
   return {
-    env, callers, alarms: new Alarms(), uptime, ...peers, replica, loader, answers, handOff, backoff,
-    writer, budget, loads, puts, gets, inspections, watches, topics: new Topics(env, watches, replica),
-    forgetting, hints, sync, syncAnswers, scrub: new Scrub(env, replica, values),
+    env,
+    callers,
+    alarms: new Alarms(),
+    uptime,
+    ...peers,
+    replica,
+    loader,
+    answers,
+    handOff,
+    backoff,
+    writer,
+    budget,
+    loads,
+    puts,
+    gets,
+    inspections,
+    watches,
+    topics: new Topics(env, watches, replica),
+    forgetting,
+    hints,
+    sync,
+    syncAnswers,
+    scrub: new Scrub(env, replica, values),
   };
 }
 
@@ -79,10 +104,10 @@ function composePeers(env: Environment) {
   const detector = new Detector(env, (node) => membership.isHidden(node));
   const crowd = new Crowd(env);
   const gateways = new Gateways(env, crowd, detector);
-  const residence = new Residence(env, membership, crowd, gateways);
-  const absences = new Absences(env, detector);
-  const hosting = new Hosting(env, crowd, membership, detector, absences);
-  const links = new Links(env, { crowd, gateways, membership, residence, hosting });
+  const lifecycle = new Lifecycle(env, membership, crowd, gateways);
+  const outVoting = new OutVoting(env, detector);
+  const gatewayRole = new GatewayRole(env, crowd, membership, detector, outVoting);
+  const links = new Links(env, { crowd, gateways, membership, lifecycle, gatewayRole });
   const relay = new Relay(env, gateways, detector);
-  return { membership, detector, absences, residence, crowd, gateways, links, relay };
+  return { membership, detector, outVoting, lifecycle, crowd, gateways, links, relay };
 }

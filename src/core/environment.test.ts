@@ -8,7 +8,9 @@ const [self, near, far] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'] as co
 const config: RingEvent = {
   stamp: [9, near],
   kind: 'config',
-  n: 1, r: 1, w: 1,
+  n: 1,
+  r: 1,
+  w: 1,
   times: { ...ringTimesOf(defaultOptions.times), hedgeAfter: 77 },
 };
 

@@ -19,7 +19,7 @@ export interface Sources {
   readonly membership: {
     readonly ring: Ring;
     isLeaving(peer: NodeId): boolean | undefined;
-    readonly holdings: {
+    readonly partitionHolders: {
       mayHold(node: NodeId, partition: Partition): boolean;
       isClear(node: NodeId, partition: Partition): boolean;
     };
@@ -32,7 +32,7 @@ export interface Sources {
     readonly isOpen: boolean;
     place(key: string): { readonly partition: Partition };
     readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
-    unplanted(): Iterable<Partition>;
+    partitionsOutsideTrees(): Iterable<Partition>;
   };
   readonly crowd: {
     readonly isOn: boolean;
@@ -142,12 +142,12 @@ export class Environment {
    * members, nodes that are out, and linked nodes, since one may be a member that is not known yet.
    */
   missing(partition: Partition, isInDoubt: boolean): NodeId[] {
-    const { holdings } = this.#sources.membership;
+    const { partitionHolders } = this.#sources.membership;
     const { primaries } = this.preference(partition);
     const others = new Set([...this.ring.members.keys(), ...this.ring.out, ...this.linked()]);
     return [...others].filter((node) => {
       if (node === this.self) return false;
-      if (isInDoubt && !holdings.isClear(node, partition)) return true;
+      if (isInDoubt && !partitionHolders.isClear(node, partition)) return true;
       return !this.isUsable(node) && (primaries.includes(node) || this.#mayHold(node, partition));
     });
   }
@@ -199,8 +199,8 @@ export class Environment {
   }
 
   /** The partitions of others of which this node has hints, or keys on their way to the disk. */
-  unplanted(): readonly Partition[] {
-    return [...this.#sources.replica.unplanted()].filter((partition) => !this.owns(partition));
+  partitionsOutsideTrees(): readonly Partition[] {
+    return [...this.#sources.replica.partitionsOutsideTrees()].filter((partition) => !this.owns(partition));
   }
 
   /** The peers with a link, suspected or not. */
@@ -236,7 +236,7 @@ export class Environment {
 
   #mayHold(node: NodeId, partition: Partition): boolean {
     const { membership, replica } = this.#sources;
-    if (node !== this.self) return membership.holdings.mayHold(node, partition);
+    if (node !== this.self) return membership.partitionHolders.mayHold(node, partition);
     return this.isReading || replica.forest.root(partition) !== '';
   }
 }

@@ -47,12 +47,12 @@ export interface Listed extends KeyState {
 }
 
 /** A member of a crowd, its links to visitors, and how many visitors have it as their home. */
-export type Hosted = readonly [member: NodeId, links: number, served: number];
+export type GatewayLoad = readonly [member: NodeId, links: number, served: number];
 
 /** The part of a `status` that a member of a crowd adds ([CROWD-1]). */
-export interface Census {
+export interface GatewayStatus {
   /** The sender, and the members that it reaches. */
-  readonly members: readonly Hosted[];
+  readonly members: readonly GatewayLoad[];
   /** Asks a visitor for a `status` that confirms this number. */
   readonly confirm?: number;
   /** Asks a visitor to take this member as a gateway in place of the sender, or to become a member. */
@@ -71,8 +71,21 @@ export interface VisitorStatus {
 
 /** The requests and answers that may go through a gateway ([CROWD-3]). */
 export const relayedTypes = [
-  'store', 'stored', 'refused', 'fetch', 'fetched', 'load', 'loaded',
-  'compare', 'compared', 'descend', 'leaves', 'list', 'listed', 'want', 'synced',
+  'store',
+  'stored',
+  'refused',
+  'fetch',
+  'fetched',
+  'load',
+  'loaded',
+  'compare',
+  'compared',
+  'descend',
+  'leaves',
+  'list',
+  'listed',
+  'want',
+  'synced',
 ] as const;
 const relayed: ReadonlySet<string> = new Set(relayedTypes);
 
@@ -178,7 +191,7 @@ type Direct =
       readonly leaves: boolean;
       /** How many ms the room has run, as far as the sender knows ([DEL-3]). */
       readonly uptime: number;
-      readonly census?: Census;
+      readonly census?: GatewayStatus;
       readonly visit?: VisitorStatus;
     }
   | { readonly type: 'history'; readonly events: readonly RingEvent[] }

@@ -178,7 +178,7 @@ export class RingNode {
       'status' | 'history' | 'news' | 'ping' | 'pong' | 'probe' | 'probed' | 'absence' | 'absence-vote'
     >,
   ): void {
-    const { membership, detector, absences } = this.#parts;
+    const { membership, detector, outVoting } = this.#parts;
     switch (message.type) {
       case 'status':
         this.#reactions.roomHasRun(message.uptime);
@@ -191,7 +191,7 @@ export class RingNode {
         return this.#reactions.historyMayHaveChanged();
       case 'absence':
       case 'absence-vote':
-        return absences.receive(from, message);
+        return outVoting.receive(from, message);
       default:
         return detector.receive(from, message);
     }

@@ -46,20 +46,20 @@ export class Reactions {
    * then ([MEM-3]), and the node took no part in the room's time ([DEL-3]).
    */
   stalled(ms: number): void {
-    const { detector, absences, residence, uptime } = this.#parts;
+    const { detector, outVoting, lifecycle, uptime } = this.#parts;
     uptime.stalled(ms);
     detector.excuse();
-    absences.excuse();
-    residence.stalled();
+    outVoting.excuse();
+    lifecycle.stalled();
   }
 
   /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
   opened(opened: Opened, more: boolean): void {
-    const { env, uptime, membership, residence, replica, writer, loader } = this.#parts;
+    const { env, uptime, membership, lifecycle, replica, writer, loader } = this.#parts;
     const { sync, scrub, handOff, forgetting, puts } = this.#parts;
     const isFirst = !replica.isOpen && env.timers.next === Number.POSITIVE_INFINITY;
     membership.open(opened.history);
-    residence.opened(opened.history);
+    lifecycle.opened(opened.history);
     replica.open(opened.epoch, env.ring.partitions);
     writer.open(opened);
     loader.begin(opened, more);
@@ -121,10 +121,10 @@ export class Reactions {
   }
 
   peerDown(peer: NodeId, saidGoodbye: boolean): void {
-    const { detector, membership, crowd, topics, absences } = this.#parts;
+    const { detector, membership, crowd, topics, outVoting } = this.#parts;
     detector.down(peer);
     for (const part of [membership, crowd, topics]) part.lost(peer);
-    if (saidGoodbye) absences.saidGoodbye(peer);
+    if (saidGoodbye) outVoting.saidGoodbye(peer);
     this.#peerSuspected(peer);
   }
 
@@ -219,7 +219,7 @@ export class Reactions {
 
   /** Twice a second: pings, verdicts, and work that waits for a better moment. */
   tick(): void {
-    const { detector, membership, forgetting, handOff, sync, absences, links, relay, topics, watches } = this.#parts;
+    const { detector, membership, forgetting, handOff, sync, outVoting, links, relay, topics, watches } = this.#parts;
     for (const peer of detector.tick()) this.#peerSuspected(peer);
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
@@ -229,7 +229,7 @@ export class Reactions {
     sync.tick();
     membership.announce();
     this.#tryLeave();
-    membership.say(absences.tick());
+    membership.say(outVoting.tick());
     this.ringMayHaveChanged();
     this.tryJoin();
     handOff.dropHandedOver();
@@ -284,7 +284,7 @@ export class Reactions {
   }
 
   join(request: number, time: number): void {
-    const { env, residence, loader } = this.#parts;
+    const { env, lifecycle, loader } = this.#parts;
     if (!loader.isReady) {
       this.#joining.push({ request, time });
       return;
@@ -293,18 +293,18 @@ export class Reactions {
     const ahead = this.#ahead;
     this.#ahead = undefined;
     if (ahead !== undefined) this.roomHasRun(ahead + env.now);
-    residence.join(request, time);
+    lifecycle.join(request, time);
     this.ringMayHaveChanged();
   }
 
   tryJoin(): void {
-    this.#parts.residence.tick();
+    this.#parts.lifecycle.tick();
     this.ringMayHaveChanged();
   }
 
   leave(request: number): void {
     this.#leaving.push(request);
-    this.#parts.residence.leave();
+    this.#parts.lifecycle.leave();
     this.ringMayHaveChanged();
     this.#tryLeave();
   }

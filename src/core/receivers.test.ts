@@ -7,9 +7,9 @@ import { Inspections } from './coordinator/inspect.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { Watches } from './coordinator/watch.ts';
-import { Absences } from './membership/absences.ts';
 import { Detector } from './membership/detector.ts';
 import { Membership } from './membership/membership.ts';
+import { OutVoting } from './membership/out-voting.ts';
 import type { Message, MessageType } from './message.ts';
 import { RingNode } from './node.ts';
 import { Hints } from './repair/hints.ts';
@@ -40,8 +40,8 @@ const receivers: {
   pong: [{ type: 'pong', seq: 1 }, 'Detector'],
   probe: [{ type: 'probe', target: peer }, 'Detector'],
   probed: [{ type: 'probed', target: peer, alive: true }, 'Detector'],
-  absence: [{ type: 'absence', node: peer, ms: 1000 }, 'Absences'],
-  'absence-vote': [{ type: 'absence-vote', node: peer, agrees: true }, 'Absences'],
+  absence: [{ type: 'absence', node: peer, ms: 1000 }, 'OutVoting'],
+  'absence-vote': [{ type: 'absence-vote', node: peer, agrees: true }, 'OutVoting'],
   compare: [{ type: 'compare', id: 1, uptime: 0, roots: [], strict: false }, 'SyncAnswers'],
   descend: [{ type: 'descend', id: 1, partition: 0, branches: [] }, 'SyncAnswers'],
   list: [{ type: 'list', id: 1, partition: 0, leaves: [], after: '', strict: false }, 'SyncAnswers'],
@@ -68,7 +68,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   hint: Hints,
   sync: Sync,
 };
-const messageParts = [ReplicaAnswers, Watches, Membership, Detector, Absences, SyncAnswers, Sync];
+const messageParts = [ReplicaAnswers, Watches, Membership, Detector, OutVoting, SyncAnswers, Sync];
 
 /** The names of the parts that were offered a message since the last check. */
 let taken: string[];

@@ -3,7 +3,7 @@ import type { Alarm } from './alarms.ts';
 import type { Subsystems } from './compose.ts';
 import type { RingTimes } from './config.ts';
 import type { Actor, NodeId, Partition } from './ids.ts';
-import type { Hosted } from './message.ts';
+import type { GatewayLoad } from './message.ts';
 import { lengthOf } from './ring/history.ts';
 import { positionOf } from './ring/position.ts';
 import { primariesOf, type WalkStep, walk } from './ring/preference.ts';
@@ -25,7 +25,7 @@ export interface CoreView {
   /** The linked nodes that are no members: they own nothing. */
   readonly visitors: readonly NodeId[];
   /** In a crowd: the members within reach, and the gateways of this node if it is a visitor ([CROWD-1]). */
-  readonly crowd: { readonly members: readonly Hosted[]; readonly gateways: readonly NodeId[] } | undefined;
+  readonly crowd: { readonly members: readonly GatewayLoad[]; readonly gateways: readonly NodeId[] } | undefined;
   readonly members: readonly {
     readonly id: NodeId;
     readonly status: MemberStatus;
@@ -77,21 +77,26 @@ export interface Explanation {
 }
 
 export function viewOf(parts: Subsystems): CoreView {
-  const { env, membership, residence, replica, writer, sync, syncAnswers, alarms, crowd, gateways } = parts;
+  const { env, membership, lifecycle, replica, writer, sync, syncAnswers, alarms, crowd, gateways } = parts;
   const { ring, self, options, times } = env;
   const { zone, weight } = ring.members.get(self) ?? options;
   const { actor } = writer;
   const { epoch } = replica;
   const { partitions, hash, owners, n, r, w } = ring;
   return {
-    self: { id: self, actor, epoch, zone, weight, visits: residence.isVisiting },
+    self: { id: self, actor, epoch, zone, weight, visits: lifecycle.isVisiting },
     members: [...ring.known].map((id) => memberOf(parts, id)),
     visitors: env.linked().filter((node) => !ring.members.has(node)),
     crowd: crowd.isOn
       ? { members: crowd.isVisitor ? gateways.hosted() : crowd.hosted(), gateways: gateways.usable }
       : undefined,
     ring: {
-      partitions, hash, owners, n, r, w,
+      partitions,
+      hash,
+      owners,
+      n,
+      r,
+      w,
       primaries: primariesOf(ring),
       history: lengthOf(membership.history),
       version: ring.config?.stamp[0] ?? 0,
@@ -106,7 +111,7 @@ export function viewOf(parts: Subsystems): CoreView {
 }
 
 function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {
-  const { env, membership, detector, absences } = parts;
+  const { env, membership, detector, outVoting } = parts;
   const { ring, self, now } = env;
   const mine = id === self;
   const verdict = env.isUsable(id) ? 'up' : detector.verdict(id);
@@ -119,7 +124,7 @@ function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {
         : verdict;
   const { zone = '', weight = 0 } = ring.members.get(id) ?? {};
   const heardAt = mine ? now : detector.heardAt(id);
-  const closed = !mine && absences.hasSaidGoodbye(id);
+  const closed = !mine && outVoting.hasSaidGoodbye(id);
   return { id, status, closed, zone, weight, heardAt, rttMs: mine ? 0 : detector.roundTrip(id) };
 }
 

@@ -63,7 +63,10 @@ export class SqliteStorage implements StoragePort {
         return text === undefined ? [] : [[name, JSON.parse(text)]];
       });
       return {
-        storeId: this.#noteOnce('storeId', randomId), epoch, history: [], ...Object.fromEntries(known),
+        storeId: this.#noteOnce('storeId', randomId),
+        epoch,
+        history: [],
+        ...Object.fromEntries(known),
         entries: value,
         ...(!done && value.length === keysAtOnce && { rest: later(rest) }),
       };

@@ -4,7 +4,8 @@ import { SqliteStorage } from './sqlite-storage.ts';
 
 /** The batch of one key. */
 export const batchOf = (key: string) => ({
-  id: 1, strict: true,
+  id: 1,
+  strict: true,
   writes: [{ kind: 'key', key, entry: { seen: [], live: [], hintFor: [] }, values: [], drop: [] } as const],
 });
 

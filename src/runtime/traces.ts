@@ -17,8 +17,13 @@ export type TraceReader = (event: TraceEvent) => void;
 
 /** The fields of an event that do not apply to it. */
 const nothing = {
-  request: undefined, key: undefined, dots: [], hintFor: [],
-  reason: undefined, tree: undefined, receipt: undefined,
+  request: undefined,
+  key: undefined,
+  dots: [],
+  hintFor: [],
+  reason: undefined,
+  tree: undefined,
+  receipt: undefined,
 };
 
 /** The questions that are remembered for their answers. */
@@ -131,7 +136,9 @@ export class Traces {
     }
     const inspection = call.isInspection ? inspections[message.type] : undefined;
     this.#tell({
-      ...passing, ...call.about, name: inspection ?? message.type,
+      ...passing,
+      ...call.about,
+      name: inspection ?? message.type,
       dots: 'live' in message ? names(message.live) : [],
       hintFor: message.type === 'store' ? [...message.hintFor] : [],
       tree: treePartOf(message),

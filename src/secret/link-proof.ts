@@ -63,7 +63,9 @@ export class LinkProof {
 }
 
 const listOf = ({ id, instance, fingerprint }: CertifiedPeer, hello: Uint8Array): readonly unknown[] => [
-  id, instance, fingerprint,
+  id,
+  instance,
+  fingerprint,
   toBase64Url(hello),
 ];
 

@@ -17,7 +17,9 @@ import { receiptOf, replicaStateOf, seenIn, versionsOf } from './answers.ts';
 
 const writer = 'aaaaaaaaaa';
 const version = (seq: number, value: number): Version => ({
-  dot: [writer, seq], size: 1, time: 0,
+  dot: [writer, seq],
+  size: 1,
+  time: 0,
   value: new Uint8Array([value]),
 });
 const outcome = (...siblings: Version[]): GetOutcome => ({
@@ -58,8 +60,12 @@ const seen: Seen = [
 test('[VER-2] an inspection says which writes a replica has seen', () => {
   const versions = [{ dot: ['b', 1] as const, size: 1, time: 0, value: new Uint8Array([7]) }];
   const told = {
-    dot: 'b:1', context: 'a:3 b:2 a:7 c:4 c:5', deleted: false, bytes: 1,
-    seen: { a: 3, b: 2 }, apart: ['a:7', 'c:4', 'c:5'],
+    dot: 'b:1',
+    context: 'a:3 b:2 a:7 c:4 c:5',
+    deleted: false,
+    bytes: 1,
+    seen: { a: 3, b: 2 },
+    apart: ['a:7', 'c:4', 'c:5'],
   };
   const brief = replicaStateOf({ ...replica, seen, versions: versions.map(metadataOf) }, raw);
   expect(brief).toEqual({ ...replica, versions: [told] });

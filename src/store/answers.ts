@@ -106,7 +106,10 @@ function refusal(key: string, outcome: Extract<PutOutcome, { ok: false }>): Erro
 export function replicaStateOf<T>(replica: ReplicaVersions, codec: Codec<T>): ReplicaState<T> {
   const { node, role, reachable, hintFor, seen } = replica;
   const versions = replica.versions.map((version) => ({
-    dot: dotName(version.dot), ...seenAs(seen), deleted: false, bytes: version.size,
+    dot: dotName(version.dot),
+    ...seenAs(seen),
+    deleted: false,
+    bytes: version.size,
     ...('value' in version && readable(version, codec)),
   }));
   const last = versions.length === 0 ? lastOf(seen) : undefined;

@@ -26,7 +26,9 @@ export function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Arr
       `a copy must have the values and the context that getCopy returned for a key with a value or a deletion, not ${told(copy)}`,
     );
   const writeOf = (dot: Dot, part: Seen, deleted: boolean): CopiedWrite => ({
-    dot, deleted, time: 0,
+    dot,
+    deleted,
+    time: 0,
     context: { seen: part.map(([actor, , spans]) => [actor, 0, spans]), live: lastOf(part).map((dot) => ({ dot })) },
   });
   const [last] = lastOf(seen);

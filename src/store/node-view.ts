@@ -18,7 +18,10 @@ export function nodeView(
   const now = driver.deadlines.now();
   const { self, hints, repair, keys } = core;
   return {
-    self, hints, repair, keys,
+    self,
+    hints,
+    repair,
+    keys,
     visitors: [...core.visitors],
     ...(core.crowd && { crowd: crowdView(core.crowd) }),
     members: core.members.map(({ heardAt, ...member }) => ({

@@ -14,7 +14,10 @@ test('the defaults are those of the paper', () => {
   const { replication, weight, durability, underQuorum, join } = settled(good);
   expect(replication).toEqual({ n: 3, r: 2, w: 2 });
   expect({ weight, durability, underQuorum, join }).toEqual({
-    weight: 1, durability: 'strict', underQuorum: 'accept', join: 'auto',
+    weight: 1,
+    durability: 'strict',
+    underQuorum: 'accept',
+    join: 'auto',
   });
 });
 

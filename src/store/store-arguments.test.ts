@@ -8,7 +8,10 @@ import { openStore } from './open-store.ts';
 
 const open = <T>(hub: MemoryHub, codec: Codec<T>, signal?: AbortSignal) =>
   openStore<T>({
-    room: 'r', signaling: '', codec, ...(signal && { signal }),
+    room: 'r',
+    signaling: '',
+    codec,
+    ...(signal && { signal }),
     ports: { transport: hub.transport(), storage: new MemoryStorage(new MemoryDisk()) },
   });
 

@@ -93,8 +93,15 @@ test('[RING-2] a checkpoint with an invalid text is mended, and all tables are e
   const ids = members.map(({ id }) => id);
   write(disk, [
     {
-      stamp, kind: 'checkpoint', digest: '0123456789abcdef0123456789abcdef', folded: folded + 1,
-      partitions, n, r, w, config: { stamp, kind: 'config', n, r, w, times: { ...times, tombstone: '900000' } },
+      stamp,
+      kind: 'checkpoint',
+      digest: '0123456789abcdef0123456789abcdef',
+      folded: folded + 1,
+      partitions,
+      n,
+      r,
+      w,
+      config: { stamp, kind: 'config', n, r, w, times: { ...times, tombstone: '900000' } },
       members: members.map(({ id, zone }) => ({ node: id, weight: '1', zone })),
       owners: table.owners.map((owner) => ids.indexOf(owner)),
     },
@@ -146,7 +153,9 @@ test('[RING-2] the members that are there fold a full history without the absent
   const gone = 'bbbbbbbbbbbb';
   const old = 'cccccccccccc';
   const fill = Array.from({ length: 9900 - before.length - 1 }, (_, at) => ({
-    stamp: [from + at, gone], kind: 'leave', node: gone,
+    stamp: [from + at, gone],
+    kind: 'leave',
+    node: gone,
   }));
   const joined = { stamp: [from + fill.length, old], kind: 'join', node: old, weight: 1, zone: old };
   write(disk, [...before, ...fill, joined]);

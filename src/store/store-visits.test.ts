@@ -16,7 +16,9 @@ test('[MEM-7] a hundred visitors write three keys each and go: all is read, and 
   const [reader = nobody(), writer = nobody()] = opened;
   const { members, ring: table, hints } = reader.view();
   expect({ members: members.length, history: table.history, hints: hints.held }).toEqual({
-    members: 5, history: 6, hints: 0,
+    members: 5,
+    history: 6,
+    hints: 0,
   });
   for (const key of keys) expect((await within(reader.get(key))).values).toEqual([[key]]);
   const receipts = [];

@@ -4,8 +4,12 @@ import { decodePayload, encodeDigest, whatDoYouSee } from './digest-messages.ts'
 const id = (at: number): string => at.toString(2).padStart(12, '0').replaceAll('0', 'a').replaceAll('1', 'b');
 const member = (at: number) => ({ id: id(at), status: 'unreachable', to: 'connecting', from: 'connecting' }) as const;
 const digest = {
-  members: [member(1)], hints: [{ for: id(2), held: 3 }], keys: 4, p99: { get: 1.5, put: 0 },
-  actor: 'a', commits: [{ key: 'k', dots: ['a:1'], msAgo: 2.5 }],
+  members: [member(1)],
+  hints: [{ for: id(2), held: 3 }],
+  keys: 4,
+  p99: { get: 1.5, put: 0 },
+  actor: 'a',
+  commits: [{ key: 'k', dots: ['a:1'], msAgo: 2.5 }],
 };
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
 
@@ -29,8 +33,12 @@ test('[MON-3] the answer for a room that is too large has a part of it', () => {
 
 test('[MON-3] a malformed or too large payload is refused, and throws nothing', () => {
   const changes = [
-    { keys: -1 }, { keys: 0.5 }, { p99: { get: '1', put: 0 } }, { hints: [{ for: 'x', held: 1 }] },
-    { members: [{ ...member(1), status: 'fine' }] }, { members: [{ ...member(1), id: '<b>' }] },
+    { keys: -1 },
+    { keys: 0.5 },
+    { p99: { get: '1', put: 0 } },
+    { hints: [{ for: 'x', held: 1 }] },
+    { members: [{ ...member(1), status: 'fine' }] },
+    { members: [{ ...member(1), id: '<b>' }] },
     { members: Array.from({ length: 1001 }, () => ({ ...member(1), to: 'cut', from: 'cut', status: 'up' })) },
   ];
   const others = [null, 1, 'ask', [], {}, { type: 'digest' }, { type: 'other', digest }];

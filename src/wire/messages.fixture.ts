@@ -113,7 +113,12 @@ const checkpoint: fc.Arbitrary<Checkpoint> = fc
     place: fc.nat(100),
   })
   .map(({ bits, counts, config, place, members, ...rest }) => ({
-    ...rest, ...counts, kind: 'checkpoint', partitions: 2 ** bits, members, ...(config && { config }),
+    ...rest,
+    ...counts,
+    kind: 'checkpoint',
+    partitions: 2 ** bits,
+    members,
+    ...(config && { config }),
     owners: Array.from({ length: 2 ** bits }, (_, at) => ((place + at) % (members.length + 1)) - 1),
   }));
 const ringEvent: fc.Arbitrary<RingEvent> = fc.oneof(
@@ -180,8 +185,13 @@ const direct: { [T in Exclude<MessageType, 'relay'>]: fc.Arbitrary<MessageOf<T>>
     told,
     fc.record(
       {
-        type: type('fetched'), id: counter, all: hash, settled: fc.boolean(),
-        lost: fc.constant(true as const), hintFor: names, holders: names,
+        type: type('fetched'),
+        id: counter,
+        all: hash,
+        settled: fc.boolean(),
+        lost: fc.constant(true as const),
+        hintFor: names,
+        holders: names,
       },
       { requiredKeys: ['type', 'id', 'settled'] },
     ),

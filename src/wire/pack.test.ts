@@ -12,8 +12,12 @@ const name = fc.string({ minLength: 1, maxLength: 40 }).map((text) => `a ${text}
 const { value } = fc.letrec((tie) => ({
   value: fc.oneof(
     { maxDepth: 6 },
-    fc.boolean(), fc.integer(), fc.maxSafeInteger(), fc.double({ noNaN: true }).map((number) => number + 0),
-    fc.string({ unit: 'binary', maxLength: 300 }), fc.uint8Array({ maxLength: 400 }),
+    fc.boolean(),
+    fc.integer(),
+    fc.maxSafeInteger(),
+    fc.double({ noNaN: true }).map((number) => number + 0),
+    fc.string({ unit: 'binary', maxLength: 300 }),
+    fc.uint8Array({ maxLength: 400 }),
     fc.array(tie('value'), { maxLength: 40 }),
     fc.dictionary(name, tie('value'), { maxKeys: 30, noNullPrototype: true }),
   ),

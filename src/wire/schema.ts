@@ -46,7 +46,12 @@ const hosted = v.strictTuple([nodeId, links, links]);
 const direct = {
   store: v.pipe(
     message('store', {
-      id, key, seen, live: siblings, hintFor: nodeIds, strict: v.boolean(),
+      id,
+      key,
+      seen,
+      live: siblings,
+      hintFor: nodeIds,
+      strict: v.boolean(),
       reason: v.picklist(['put', 'repair', 'hint', 'sync']),
       all: v.exactOptional(digest),
     }),
@@ -57,7 +62,11 @@ const direct = {
   fetch: message('fetch', { id, key, brief: v.exactOptional(v.literal(true)), knows: v.exactOptional(digest) }),
   fetched: v.pipe(
     message('fetched', {
-      id, seen, all: v.exactOptional(digest), live: told, settled: v.boolean(),
+      id,
+      seen,
+      all: v.exactOptional(digest),
+      live: told,
+      settled: v.boolean(),
       lost: v.exactOptional(v.literal(true)),
       hintFor: v.exactOptional(nodeIds),
       holders: v.exactOptional(nodeIds),
@@ -135,7 +144,11 @@ const direct = {
   descend: message('descend', { id, partition, branches: listOf(branch, 16) }),
   leaves: message('leaves', { id, partition, leaves: listOf(v.strictTuple([leaf, hash]), leafCount) }),
   list: message('list', {
-    id, partition, leaves, after: keyOrNone, strict: v.boolean(),
+    id,
+    partition,
+    leaves,
+    after: keyOrNone,
+    strict: v.boolean(),
     prefix: v.exactOptional(keyOrNone),
   }),
   listed: message('listed', {

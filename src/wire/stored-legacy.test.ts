@@ -6,7 +6,12 @@ const [a, b, c] = ['aaaaaaaaaaaa000000.1', 'bbbbbbbbbbbb000000.2', 'cccccccccccc
 type Dot = readonly [string, number];
 const of = (vector: readonly Dot[] = [], dots: readonly Dot[] = []) => ({ vector, dots });
 const version = (dot: Dot, context = of(), more: object = {}) => ({
-  dot, context, deleted: false, size: 3, time: 5, op: `${dot[0]}/${dot[1]}`,
+  dot,
+  context,
+  deleted: false,
+  size: 3,
+  time: 5,
+  op: `${dot[0]}/${dot[1]}`,
   ...more,
 });
 const stored = (...versions: object[]) => ({ versions, hintFor: [] });

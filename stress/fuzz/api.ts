@@ -17,8 +17,15 @@ const codec = tabring.json<unknown>();
 const { ClosedError, ContextError, DecodeError, KeyError, MemberError } = tabring;
 const { OverloadedError, QuorumError, StorageError, ValueTooLargeError } = tabring;
 const named = [
-  ClosedError, ContextError, DecodeError, KeyError, MemberError,
-  OverloadedError, QuorumError, StorageError, ValueTooLargeError,
+  ClosedError,
+  ContextError,
+  DecodeError,
+  KeyError,
+  MemberError,
+  OverloadedError,
+  QuorumError,
+  StorageError,
+  ValueTooLargeError,
 ];
 
 interface Call {
@@ -36,9 +43,9 @@ const change = fc
   .record(
     {
       n: fc.integer({ min: 2, max: 4 }),
-        r: fc.constant(1),
-        w: fc.constant(2),
-        hedgeAfterMs: fc.integer({ min: 5, max: 500 }),
+      r: fc.constant(1),
+      w: fc.constant(2),
+      hedgeAfterMs: fc.integer({ min: 5, max: 500 }),
       tombstoneMs: fc.oneof(fc.constant(5000), fc.double()),
       removeAfterMs: fc.constantFrom(0, -0, '0', -1),
     },
@@ -69,8 +76,19 @@ const opening = fc
 
 const option = fc
   .constantFrom(
-    'room', 'signaling', 'secret', 'replication', 'weight', 'zone', 'codec', 'durability', 'underQuorum',
-    'iceServers', 'signal', 'ports', 'none',
+    'room',
+    'signaling',
+    'secret',
+    'replication',
+    'weight',
+    'zone',
+    'codec',
+    'durability',
+    'underQuorum',
+    'iceServers',
+    'signal',
+    'ports',
+    'none',
   )
   .map((value): Recipe => ({ value }));
 

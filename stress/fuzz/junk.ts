@@ -128,12 +128,14 @@ const named: fc.Arbitrary<Recipe> = fc.constantFrom(...Object.keys(makers)).map(
 const plain: fc.Arbitrary<Recipe> = fc
   .anything({
     withBigInt: true,
-      withDate: true,
-      withMap: true,
-      withSet: true,
-      withNullPrototype: true,
-      withTypedArray: true,
-    withSparseArray: true, maxDepth: 2, maxKeys: 3,
+    withDate: true,
+    withMap: true,
+    withSet: true,
+    withNullPrototype: true,
+    withTypedArray: true,
+    withSparseArray: true,
+    maxDepth: 2,
+    maxKeys: 3,
     key: fc.oneof(fc.constantFrom(...asked), fc.string({ maxLength: 5 })),
   })
   .map((value) => ({ value }));

@@ -112,8 +112,13 @@ function churn(address: string, ended: () => void): void {
   tried++;
   const upgrade = [
     'GET / HTTP/1.1',
-    `Host: ${host}`, `Origin: ${url}`, `X-Forwarded-For: ${address}`, 'Connection: Upgrade', 'Upgrade: websocket',
-    'Sec-WebSocket-Version: 13', 'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==',
+    `Host: ${host}`,
+    `Origin: ${url}`,
+    `X-Forwarded-For: ${address}`,
+    'Connection: Upgrade',
+    'Upgrade: websocket',
+    'Sec-WebSocket-Version: 13',
+    'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==',
   ];
   const join = Buffer.from(joinOf('churn'));
   const frame = Buffer.concat([Buffer.of(0x81, 0x80 | join.length, 0, 0, 0, 0), join]);

@@ -3,8 +3,13 @@ import { quantile, siege } from './siege.ts';
 
 test('[SIG-5] an honest room works while more connections are silent than the server may open files', async () => {
   const figures = await siege({
-    idle: 40, silent: 400, floods: 2, churn: 50,
-    descriptors: 320, forMs: 4000, restMs: 0,
+    idle: 40,
+    silent: 400,
+    floods: 2,
+    churn: 50,
+    descriptors: 320,
+    forMs: 4000,
+    restMs: 0,
   });
   const { besieged, joins, relays, failed } = figures;
   expect(besieged).toMatchObject({ idle: 40 });

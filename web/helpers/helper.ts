@@ -10,7 +10,10 @@ export const diskOf = (name: string): MemoryDisk => new MemoryDisk(() => name);
 /** `signal` closes the store. */
 export const openInMemory = (hub: MemoryHub, disk: MemoryDisk, signal: AbortSignal): Promise<Store<unknown>> =>
   openStore({
-    room: 'helpers', join: 'now', codec: json<unknown>(), signal,
+    room: 'helpers',
+    join: 'now',
+    codec: json<unknown>(),
+    signal,
     ports: { transport: hub.transport(), storage: new MemoryStorage(disk) },
   });
 

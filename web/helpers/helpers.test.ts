@@ -22,7 +22,9 @@ async function helped() {
   const disk = new MemoryDisk();
   const open = (storage = new MemoryStorage()) =>
     openStore({
-      room: 'room', codec: json<unknown>(), signal: closing.signal,
+      room: 'room',
+      codec: json<unknown>(),
+      signal: closing.signal,
       ports: { transport: hub.transport(), storage },
     });
   const real = await open(new MemoryStorage(disk));

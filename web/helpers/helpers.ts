@@ -49,7 +49,10 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
     update: (key, ...rest) => write(key, (store) => store.update(key, ...rest)),
     delete: (key, ...rest) => write(key, (store) => store.delete(key, ...rest)),
     view: () => viewOf(twin.view(), real.view()),
-    persist: real.persist, rotate: real.rotate, close: real.close, leave: real.leave,
+    persist: real.persist,
+    rotate: real.rotate,
+    close: real.close,
+    leave: real.leave,
   };
 
   const nodes: NodeId[] = [];
@@ -82,5 +85,7 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
 /** The disk and the server are the real tab's, and so are their problems. */
 const viewOf = (twin: NodeView, { storage, signaling, alarms }: NodeView): NodeView => ({
   ...twin,
-  storage, signaling, alarms: [...alarms, ...twin.alarms],
+  storage,
+  signaling,
+  alarms: [...alarms, ...twin.alarms],
 });

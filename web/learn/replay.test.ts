@@ -2,8 +2,11 @@ import { expect, test } from 'vitest';
 import { busySpans, timeAt, watchMs } from './replay.ts';
 
 const message = (at: number, arrivedAt: number | undefined) => ({
-  from: 'Ant', to: 'Bee', type: 'store' as const,
-  at, arrivedAt,
+  from: 'Ant',
+  to: 'Bee',
+  type: 'store' as const,
+  at,
+  arrivedAt,
 });
 const spansOf = (from: number, at: number, ...messages: ReturnType<typeof message>[]) =>
   busySpans({ messages, from, at });

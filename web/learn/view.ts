@@ -27,7 +27,11 @@ export const linksOf = ({ cuts }: LessonMoment): readonly SceneLink[] =>
 
 export const flightsOf = (messages: readonly LessonMessage[]): readonly Flight[] =>
   messages.map(({ from, to, type, at, arrivedAt }) => ({
-    from, to, kind: type, sentAt: at, arrivesAt: arrivedAt ?? at + lostAfter,
+    from,
+    to,
+    kind: type,
+    sentAt: at,
+    arrivesAt: arrivedAt ?? at + lostAfter,
     isLost: arrivedAt === undefined,
   }));
 

@@ -10,9 +10,18 @@ import type { Point, Seating } from './seats.ts';
 type Sort = 'data' | 'ask' | 'answer' | 'talk';
 
 const sorts: Readonly<Record<string, Sort>> = {
-  store: 'data', fetched: 'data', changed: 'data', loaded: 'data',
-  fetch: 'ask', inspect: 'ask', watch: 'ask', load: 'ask', want: 'ask',
-  stored: 'answer', refused: 'answer', inspected: 'answer',
+  store: 'data',
+  fetched: 'data',
+  changed: 'data',
+  loaded: 'data',
+  fetch: 'ask',
+  inspect: 'ask',
+  watch: 'ask',
+  load: 'ask',
+  want: 'ask',
+  stored: 'answer',
+  refused: 'answer',
+  inspected: 'answer',
 };
 
 export const sortOf = (kind: string): Sort => sorts[kind] ?? 'talk';

@@ -336,9 +336,15 @@ const roleWords = ({ role, number }: Stop): string =>
   ({ primary: msg(str`keeps copy ${number}`), fallback: msg('stands in'), skipped: msg('skipped for now') })[role];
 
 const stateWords = (): Readonly<Record<NodeState, string>> => ({
-  up: msg('up'), hidden: msg('hidden'), suspect: msg('not answering'), unreachable: msg('unreachable'),
+  up: msg('up'),
+  hidden: msg('hidden'),
+  suspect: msg('not answering'),
+  unreachable: msg('unreachable'),
   closed: msg('tab closed'),
-  cut: msg('cut'), visitor: msg('visitor'), out: msg('replaced'), left: msg('left'),
+  cut: msg('cut'),
+  visitor: msg('visitor'),
+  out: msg('replaced'),
+  left: msg('left'),
 });
 
 const noteOf = ({ note, state }: SceneNode): string => note ?? (state === 'up' ? '' : stateWords()[state]);

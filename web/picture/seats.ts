@@ -132,8 +132,10 @@ function tried(nodes: readonly Seated[], width: number, height: number, disc: nu
   const radius = Math.max(
     0,
     Math.min(
-      (width / 2 - aside) / Math.max(side, 0.1), width / 2 - gap + disc + apart,
-      (height - 2 * above) / Math.max(1 + bottom, 0.1), (height - above - gap + disc + apart) / 2,
+      (width / 2 - aside) / Math.max(side, 0.1),
+      width / 2 - gap + disc + apart,
+      (height - 2 * above) / Math.max(1 + bottom, 0.1),
+      (height - above - gap + disc + apart) / 2,
     ),
   );
   const outer = Math.max(0, radius - disc - apart);

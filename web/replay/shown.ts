@@ -21,7 +21,11 @@ export function shownAt({ tabs, owners, steps }: SplitRecording, at: number) {
   const [own = ''] = names;
   const nodes = tabs.map(
     ({ code, slot }, place): SceneNode => ({
-      id: `${place}`, name: names[place] ?? '', code: asName(code), slot, isSelf: place === 0,
+      id: `${place}`,
+      name: names[place] ?? '',
+      code: asName(code),
+      slot,
+      isSelf: place === 0,
       state: isBehindCut(place) ? 'cut' : 'up',
     }),
   );

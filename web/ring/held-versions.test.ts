@@ -13,7 +13,10 @@ const replica = (
   const versions = dots.map((dot) => ({ dot, ...all, deleted: false }));
   const [last] = Object.entries(seen);
   return {
-    node, role: 'primary', reachable: true, hintFor: [],
+    node,
+    role: 'primary',
+    reachable: true,
+    hintFor: [],
     versions: last && dots.length === 0 ? [{ dot: last.join(':'), ...all, deleted: true }] : versions,
   };
 };

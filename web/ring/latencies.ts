@@ -110,7 +110,10 @@ export class LatencyChart extends LitElement {
       },
     });
     return {
-      width: this.width, height, padding: [8, 28, 0, 0], ms: 1,
+      width: this.width,
+      height,
+      padding: [8, 28, 0, 0],
+      ms: 1,
       legend: { show: false },
       cursor: { show: false },
       scales: {

@@ -69,8 +69,19 @@ test('a message without an answer has one step: it left', () => {
 
 test('the last write counts, of this tab or of another, and of this key alone', () => {
   const other: TraceEvent = {
-    seq: 900, at: 50, kind: 'received', name: 'store', from: a, to: self, request: undefined, key: 'k',
-    dots: [], hintFor: [], reason: 'put', tree: undefined, receipt: undefined,
+    seq: 900,
+    at: 50,
+    kind: 'received',
+    name: 'store',
+    from: a,
+    to: self,
+    request: undefined,
+    key: 'k',
+    dots: [],
+    hintFor: [],
+    reason: 'put',
+    tree: undefined,
+    receipt: undefined,
   };
   expect(lastLife([...put(1), ...put(2)], 'k', names)?.seq).toBe(200);
   expect(lastLife([...put(1), other], 'k', names)?.steps.map(({ text }) => text)).toEqual([

@@ -31,10 +31,18 @@ export function keepersAfter({ ring, members }: Pick<NodeView, 'ring' | 'members
   const places = new Map(present.map(({ id }, place) => [id, place]));
   const late = onProbation(ring);
   const now: Checkpoint = {
-    kind: 'checkpoint', stamp: [0, ''], digest: '', folded: 0,
-    partitions, n: foundingN, r, w,
+    kind: 'checkpoint',
+    stamp: [0, ''],
+    digest: '',
+    folded: 0,
+    partitions,
+    n: foundingN,
+    r,
+    w,
     members: present.map(({ id, weight, zone }) => ({
-      node: id, weight, zone,
+      node: id,
+      weight,
+      zone,
       ...(late.has(id) && { onProbation: true }),
     })),
     owners: owners.map((owner) => places.get(owner) ?? -1),

@@ -36,7 +36,11 @@ export const linkWord = (view: NodeView, id: string, cuts: CutState): string => 
   if (id === view.self.id) return msg('this tab');
   if (isRelayed(id, view)) return msg('through another tab');
   return {
-    open: msg('open'), connecting: msg('connecting'), silent: msg('no answer'),
-    closed: msg('closed'), cut: msg('cut'), none: msg('none'),
+    open: msg('open'),
+    connecting: msg('connecting'),
+    silent: msg('no answer'),
+    closed: msg('closed'),
+    cut: msg('cut'),
+    none: msg('none'),
   }[linkOf(id, view, cuts) ?? 'none'];
 };

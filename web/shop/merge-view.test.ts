@@ -19,7 +19,8 @@ test('if one side removes an item and the other adds one, the result says what e
   const one = add(emptyMap(), 'honey', 1, 'a.1#1');
   expect(mergeView([remove(one, 'honey'), add(one, 'honey', 1, 'b.1#1')])?.result).toEqual([
     {
-      item: 'honey', quantity: 1,
+      item: 'honey',
+      quantity: 1,
       changes: [
         { side: 0, more: -1 },
         { side: 1, more: 1 },

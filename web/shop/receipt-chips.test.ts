@@ -15,7 +15,9 @@ const saved = (change: Partial<Saved['receipt']> = {}, replicas?: readonly Asked
 });
 
 const replica = (node: string, holds: boolean | undefined, hintFor: string[] = []): AskedReplica => ({
-  node, holds, hintFor,
+  node,
+  holds,
+  hintFor,
   reachable: holds !== undefined,
 });
 const has = (...nodes: string[]) => nodes.map((node) => replica(node, true));

@@ -15,7 +15,10 @@ const equal = traceOfComparison('a', 'b', { compared: [1, 7, 9] });
 test('[AE-1] a comparison goes from all partitions, by the branches and leaves that differ, to the keys that are sent', () => {
   expect(told(found)).toEqual([
     {
-      begunBy: 'a', peer: 'b', at: expect.any(Number), compared: 3,
+      begunBy: 'a',
+      peer: 'b',
+      at: expect.any(Number),
+      compared: 3,
       differing: [{ partition: 7, branches: [3], leaves: [50, 51] }],
       sent: [
         { key: 'tea', from: 'a', to: 'b' },

@@ -23,7 +23,9 @@ async function opened(...commands: object[]) {
 }
 
 const split = (change: object = {}) => ({
-  type: 'split', id: 'old', at: Date.now(),
+  type: 'split',
+  id: 'old',
+  at: Date.now(),
   halves: [
     [a, b],
     [c, d],

@@ -118,12 +118,32 @@ export const colorCount = 12;
 /** The colours of nodes; status colours are others. */
 export const palette: Readonly<Record<'light' | 'dark', readonly string[]>> = {
   light: [
-    '#0067c8', '#cf5500', '#974e66', '#0f9293', '#750524', '#397949',
-    '#c170bb', '#592656', '#006246', '#1f2899', '#543600', '#da6a76',
+    '#0067c8',
+    '#cf5500',
+    '#974e66',
+    '#0f9293',
+    '#750524',
+    '#397949',
+    '#c170bb',
+    '#592656',
+    '#006246',
+    '#1f2899',
+    '#543600',
+    '#da6a76',
   ],
   dark: [
-    '#3280dd', '#e67339', '#cb7e96', '#57c5c5', '#c55865', '#aef1bb',
-    '#ffcaf9', '#a26a9d', '#00976d', '#93adff', '#d6a866', '#fd8994',
+    '#3280dd',
+    '#e67339',
+    '#cb7e96',
+    '#57c5c5',
+    '#c55865',
+    '#aef1bb',
+    '#ffcaf9',
+    '#a26a9d',
+    '#00976d',
+    '#93adff',
+    '#d6a866',
+    '#fd8994',
   ],
 };
 

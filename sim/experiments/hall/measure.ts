@@ -1,13 +1,13 @@
-/** Takes a hall through its troubles, and measures its links, its messages, and how late its watchers are. */
+/** Takes a hall through its faults, and measures its links, its messages, and how late its watchers are. */
 import type { Host } from '../../world/host.ts';
 import type { Violation } from '../../world/world.ts';
+import { faults } from './faults.ts';
 import { Hall, poll } from './hall.ts';
-import { troubles } from './troubles.ts';
 
 export interface HallFigures {
   readonly tabs: number;
   readonly members: number;
-  /** The most links that a visitor has had in the troubles, other than one on its way into the ring or out of it. */
+  /** The most links that a visitor has had in the faults, other than one on its way into the ring or out of it. */
   readonly visitorLinks: number;
   /** At rest: the most links of a member, and the links to visitors that each member would have if all had the same. */
   readonly memberLinks: number;
@@ -16,7 +16,7 @@ export interface HallFigures {
   readonly idle: { readonly member: number; readonly visitor: number };
   /** For one write to the watched key: the most messages that an owner sends for watchers other than its own visitors. */
   readonly ownerMessages: number;
-  /** For each trouble: the ms from a calm ring until all watchers have its last state. */
+  /** For each fault: the ms from a calm ring until all watchers have its last state. */
   readonly lateMs: Readonly<Record<string, number>>;
   /** Acknowledged writes. */
   readonly writes: number;
@@ -24,7 +24,7 @@ export interface HallFigures {
 }
 
 /** In simulated ms. */
-const times = { idle: 120_000, trouble: [3000, 25_000], watched: 30_000, look: 50, lookAtLinks: 500 } as const;
+const times = { idle: 120_000, fault: [3000, 25_000], watched: 30_000, look: 50, lookAtLinks: 500 } as const;
 
 export function measure(tabs: number, seed: number, say: (line: string) => void = () => undefined): HallFigures {
   const hall = new Hall(seed);
@@ -35,7 +35,7 @@ export function measure(tabs: number, seed: number, say: (line: string) => void 
   const idle = messagesAtRest(hall);
   const visitorLinks = watchLinks(hall);
   const lateMs: Record<string, number> = {};
-  for (const [name, begin] of Object.entries(troubles)) {
+  for (const [name, begin] of Object.entries(faults)) {
     lateMs[name] = lateAfter(hall, () => begin(hall));
     say(`${name}: all watchers have the last state ${lateMs[name]} ms after the ring is calm`);
   }
@@ -97,11 +97,11 @@ function watchLinks(hall: Hall): () => number {
   return () => Math.max(...[...most].flatMap(([host, links]) => (members.has(host) ? [] : [links])));
 }
 
-/** The last write comes while the trouble lasts. The time begins again whenever the ring is not calm, or has another state. */
+/** The last write comes while the fault lasts. The time begins again whenever the ring is not calm, or has another state. */
 function lateAfter(hall: Hall, begin: () => () => void): number {
   const { world } = hall;
   const ends = [hall.bustle(), begin()];
-  world.pass(world.random.int(...times.trouble));
+  world.pass(world.random.int(...times.fault));
   for (const host of world.random.shuffle(hall.members).slice(0, 1)) hall.update(host, poll);
   world.pass(1000);
   for (const end of ends) end();
@@ -110,6 +110,6 @@ function lateAfter(hall: Hall, begin: () => () => void): number {
     if (hall.behind().length === 0 || hall.last !== last || !hall.isCalm) [calmAt, last] = [world.now, hall.last];
     else late = Math.max(late, world.now + times.look - calmAt);
   }
-  if (!hall.isCalm) world.report('L1', `the ring is not calm ${times.watched} ms after its trouble`);
+  if (!hall.isCalm) world.report('L1', `the ring is not calm ${times.watched} ms after its fault`);
   return late;
 }

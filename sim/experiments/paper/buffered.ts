@@ -2,8 +2,9 @@
  * Figure 5: how much faster puts are if commits may rest in memory. The same day of puts is played three times, once
  * with each durability of the store. The disk is simulated; the nodes are real cores.
  */
-import { type LogNormal, logNormal } from './chance.ts';
+
 import { colors, lineChart } from './chart.ts';
+import { type LogNormal, logNormal } from './distributions.ts';
 import type { Figure } from './figure.ts';
 import { loadAt } from './imbalance.ts';
 import { Keys } from './keys.ts';

@@ -8,8 +8,8 @@
  *   own key                            a tab that is a replica ─► the others
  */
 import { limits } from '../../../src/core/limits.ts';
-import { logNormal } from './chance.ts';
 import { colors, pairsChart } from './chart.ts';
+import { logNormal } from './distributions.ts';
 import type { Figure } from './figure.ts';
 import { type Key, Keys } from './keys.ts';
 import { Lab } from './lab.ts';

@@ -14,8 +14,8 @@ import { Faults } from '../../faults/faults.ts';
 import { nothingTracked } from '../../world/operation-log.ts';
 import { type FaultKind, makePlan } from '../../world/plan.ts';
 import { World } from '../../world/world.ts';
-import { exponential } from './chance.ts';
 import { colors, lineChart } from './chart.ts';
+import { exponential } from './distributions.ts';
 import type { Figure } from './figure.ts';
 import { markdown, percent } from './table.ts';
 

@@ -6,8 +6,8 @@
 import type { NodeId } from '../../../src/core/ids.ts';
 import { positionOf } from '../../../src/core/ring/position.ts';
 import { SeededRandom } from '../../world/random.ts';
-import { firstAbove } from './chance.ts';
 import { colors, lineChart } from './chart.ts';
+import { firstAbove } from './distributions.ts';
 import type { Figure } from './figure.ts';
 import { mean } from './stats.ts';
 import { equalShares, namesOf, type Partitioning, randomTokens } from './strategies.ts';

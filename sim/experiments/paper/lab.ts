@@ -12,7 +12,7 @@ import { type KeyContext, nothing } from '../../../src/core/version/state.ts';
 import { EventHeap } from '../../world/events.ts';
 import { nodeName } from '../../world/names.ts';
 import { SeededRandom } from '../../world/random.ts';
-import { exponential } from './chance.ts';
+import { exponential } from './distributions.ts';
 import { Machine } from './machine.ts';
 import { historyOf } from './strategies.ts';
 import type { DiskTimes } from './timed-disk.ts';

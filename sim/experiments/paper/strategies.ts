@@ -15,7 +15,7 @@ import { foldHistory } from '../../../src/core/ring/fold.ts';
 import type { MembershipHistory, RingEvent } from '../../../src/core/ring/history.ts';
 import { preferenceOf } from '../../../src/core/ring/preference.ts';
 import type { SeededRandom } from '../../world/random.ts';
-import { firstAbove } from './chance.ts';
+import { firstAbove } from './distributions.ts';
 
 /** Positions are fractions of the ring. */
 export interface Arc {

@@ -26,7 +26,13 @@ export interface Costs {
 }
 
 const nothing = (): Costs => ({
-  moved: 0, hinted: 0, asked: 0, shares: 0, joins: 0, leaves: 0, outs: 0,
+  moved: 0,
+  hinted: 0,
+  asked: 0,
+  shares: 0,
+  joins: 0,
+  leaves: 0,
+  outs: 0,
   openingMs: [],
 });
 

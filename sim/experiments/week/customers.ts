@@ -39,7 +39,15 @@ export interface Deeds {
 }
 
 const nothing = (): Deeds => ({
-  writes: 0, failed: 0, reads: 0, severed: 0, confined: 0, missed: 0, overlooked: 0, receipts: 0, durable: 0,
+  writes: 0,
+  failed: 0,
+  reads: 0,
+  severed: 0,
+  confined: 0,
+  missed: 0,
+  overlooked: 0,
+  receipts: 0,
+  durable: 0,
 });
 
 export class Customers {

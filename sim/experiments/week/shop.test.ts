@@ -7,8 +7,14 @@ import { CornerShop } from './shop.ts';
 import { minute, second, type Visit } from './visits.ts';
 
 const came = (profile: number, about: Partial<Visit> = {}): Visit => ({
-  at: 0, until: 60 * minute, profile, endsBy: 'close', closings: [about.until ?? 60 * minute],
-  reloadAt: undefined, sleeps: [], cleared: false,
+  at: 0,
+  until: 60 * minute,
+  profile,
+  endsBy: 'close',
+  closings: [about.until ?? 60 * minute],
+  reloadAt: undefined,
+  sleeps: [],
+  cleared: false,
   ...about,
 });
 

@@ -49,8 +49,14 @@ const byHour = [2, 1, 1, 1, 1, 2, 4, 8, 12, 14, 15, 17, 20, 18, 15, 14, 15, 18, 
 export function daysOf(seed: number, days: number): Days {
   const [random, cutting] = [new SeededRandom(seed), new SeededRandom(seed + 1)];
   const counter: Visit = {
-    at: 0, until: (days + 1) * day, profile: 0, closings: [(days + 1) * day],
-    endsBy: 'close', reloadAt: undefined, sleeps: [], cleared: false,
+    at: 0,
+    until: (days + 1) * day,
+    profile: 0,
+    closings: [(days + 1) * day],
+    endsBy: 'close',
+    reloadAt: undefined,
+    sleeps: [],
+    cleared: false,
   };
   const visits = [counter];
   const cuts: Outage[] = [];

@@ -4,13 +4,13 @@
  */
 import { defaultOptions, defaultTimes, type Times } from '../../../src/core/config.ts';
 import { RingNode } from '../../../src/core/node.ts';
-import { AbsencesChecker } from '../../checkers/absences.ts';
 import { AcksChecker } from '../../checkers/acks.ts';
 import { AdmissionChecker } from '../../checkers/admission.ts';
 import { AvailableChecker } from '../../checkers/available.ts';
 import { BoundsChecker } from '../../checkers/bounds.ts';
 import { DropsChecker } from '../../checkers/drops.ts';
 import { ForgottenChecker } from '../../checkers/forgotten.ts';
+import { OutVotingChecker } from '../../checkers/out-voting.ts';
 import { ReadsChecker } from '../../checkers/reads.ts';
 import { RingsChecker } from '../../checkers/ring.ts';
 import { ValuesChecker } from '../../checkers/values.ts';
@@ -49,10 +49,16 @@ export interface WeekSetup {
  */
 const timesOf = (slower: number): Times => ({
   ...defaultTimes,
-  ping: slower * 5 * second, suspectAfter: slower * 15 * second, stalledAfter: slower * 15 * second,
-  gossip: slower * 2 * second, hintScan: slower * 20 * second, syncInterval: slower * 100 * second,
+  ping: slower * 5 * second,
+  suspectAfter: slower * 15 * second,
+  stalledAfter: slower * 15 * second,
+  gossip: slower * 2 * second,
+  hintScan: slower * 20 * second,
+  syncInterval: slower * 100 * second,
   scrub: slower * 20 * second,
-  probeTimeout: 2 * second, alive: 10 * minute, outAfter: 5 * minute,
+  probeTimeout: 2 * second,
+  alive: 10 * minute,
+  outAfter: 5 * minute,
 });
 
 function planOf({ seed, without, slower }: WeekSetup): Plan {
@@ -68,14 +74,14 @@ function planOf({ seed, without, slower }: WeekSetup): Plan {
       times: { ...times, ...(off.has('out') && { outAfter: 0 }), ...(off.has('heirs') && { heirAfter: 0 }) },
     },
     lastsDays: true,
-      weights: [1],
-      zones: Number.MAX_SAFE_INTEGER,
-      mixed: false,
-      someOnlyVisit: false,
-      goodbye: 0,
-      delay: 20,
-      diskLatency: 5,
-      keysAtOnce: 0,
+    weights: [1],
+    zones: Number.MAX_SAFE_INTEGER,
+    mixed: false,
+    someOnlyVisit: false,
+    goodbye: 0,
+    delay: 20,
+    diskLatency: 5,
+    keysAtOnce: 0,
   };
 }
 
@@ -113,7 +119,15 @@ export class Week {
 }
 
 const checkersOf = (world: World, clients: Clients): readonly Observer[] => [
-  new VersionsChecker(world), new DropsChecker(world), new AcksChecker(world), new ReadsChecker(world),
-  new RingsChecker(world), new AdmissionChecker(world), new BoundsChecker(world), new ForgottenChecker(world),
-  new AvailableChecker(world, clients), new ValuesChecker(world), new AbsencesChecker(world),
+  new VersionsChecker(world),
+  new DropsChecker(world),
+  new AcksChecker(world),
+  new ReadsChecker(world),
+  new RingsChecker(world),
+  new AdmissionChecker(world),
+  new BoundsChecker(world),
+  new ForgottenChecker(world),
+  new AvailableChecker(world, clients),
+  new ValuesChecker(world),
+  new OutVotingChecker(world),
 ];

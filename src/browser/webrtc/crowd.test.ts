@@ -12,8 +12,13 @@ vi.mock('./connection.ts', async () => ({ webRtcLinks: (await import('./room.fix
 const many = 1000;
 const newRooms = (): Rooms<HallSocket> =>
   new Rooms<HallSocket>({
-    rooms: many, peersPerRoom: many, crowdedAbove: 12, keptMs: many, keptIds: many,
-    roomJoinsPerSecond: many, roomJoinBurst: many,
+    rooms: many,
+    peersPerRoom: many,
+    crowdedAbove: 12,
+    keptMs: many,
+    keptIds: many,
+    roomJoinsPerSecond: many,
+    roomJoinBurst: many,
   });
 let rooms = newRooms();
 

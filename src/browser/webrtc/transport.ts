@@ -319,8 +319,11 @@ export class WebRtcTransport implements SecretTransport {
   #wantAll(): void {
     if (this.#signaling === undefined) return;
     const met = this.#present.toLink({
-      self: this.#running?.gate.self.id ?? '', isMember: this.#isMember, pair: (peer) => this.#pairs.get(peer),
-      isAlone: this.#neighbours().length === 0, isTold: this.#isTold,
+      self: this.#running?.gate.self.id ?? '',
+      isMember: this.#isMember,
+      pair: (peer) => this.#pairs.get(peer),
+      isAlone: this.#neighbours().length === 0,
+      isTold: this.#isTold,
     });
     for (const pair of this.#pairs.values()) pair.want(this.#dialled.has(pair.peer) || met.has(pair.peer));
   }

@@ -184,7 +184,7 @@ export function readersOf(env: Environment, key: string): Fanout {
   const fanout = new Fanout(env.preference(partition), (node) => env.isUsable(node));
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
   // A visitor is in no preference list, and may keep writes for absent owners.
-  const isKeeper = !env.ring.members.has(env.self) && env.unplanted().includes(partition);
+  const isKeeper = !env.ring.members.has(env.self) && env.partitionsOutsideTrees().includes(partition);
   const former = [...env.holders(partition), ...(isKeeper ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;

@@ -20,7 +20,7 @@ import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, lacks, partOf, sizeOf, versionAt, wholeOf } from '../version/state.ts';
 import { Answers } from './answers.ts';
 import { type Fanout, readersOf, type Target } from './fanout.ts';
-import { type Budget, Lateness } from './hedging.ts';
+import { type HedgeBudget, PeerLatencies } from './hedging.ts';
 import type { Loads } from './loads.ts';
 import type { Writer } from './writer.ts';
 
@@ -48,17 +48,17 @@ export class Gets implements CallOwner {
   readonly #env: Environment;
   readonly #writer: Writer;
   readonly #loads: Loads;
-  readonly #budget: Budget;
-  readonly #lateness: Lateness;
+  readonly #budget: HedgeBudget;
+  readonly #lateness: PeerLatencies;
   readonly #seenHere: (key: string) => Seen;
   readonly #gets = new Map<number, Get>();
 
-  constructor(env: Environment, writer: Writer, loads: Loads, budget: Budget, seenHere: (key: string) => Seen) {
+  constructor(env: Environment, writer: Writer, loads: Loads, budget: HedgeBudget, seenHere: (key: string) => Seen) {
     this.#env = env;
     this.#writer = writer;
     this.#loads = loads;
     this.#budget = budget;
-    this.#lateness = new Lateness(env);
+    this.#lateness = new PeerLatencies(env);
     this.#seenHere = seenHere;
   }
 
@@ -73,9 +73,19 @@ export class Gets implements CallOwner {
       this.#lateness.isLate(node) ? 3 : !primary ? 2 : node === env.self ? 0 : 1,
     );
     const get: Get = {
-      id: env.calls.begin('get'), client, key, known, needed, fanout,
-      answers: new Answers(session), askedAt: new Map(),
-      counted: 0, isUnsettled: false, isWidened: false, isReplied: false, decided: undefined,
+      id: env.calls.begin('get'),
+      client,
+      key,
+      known,
+      needed,
+      fanout,
+      answers: new Answers(session),
+      askedAt: new Map(),
+      counted: 0,
+      isUnsettled: false,
+      isWidened: false,
+      isReplied: false,
+      decided: undefined,
     };
     this.#gets.set(get.id, get);
     for (const target of fanout.targets) this.#ask(get, target);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../config.ts';
 import { Random } from '../random.ts';
-import { Budget, Lateness } from './hedging.ts';
+import { HedgeBudget, PeerLatencies } from './hedging.ts';
 
 const { hedgeAfter, suspectAfter } = defaultTimes;
 
@@ -9,7 +9,7 @@ const clock = { now: 0, times: defaultTimes };
 
 describe('[GET-3] the time to wait for an answer', () => {
   test('is about what 95 of 100 answers take', () => {
-    const lateness = new Lateness(clock);
+    const lateness = new PeerLatencies(clock);
     const random = new Random(1);
     let late = 0;
     for (let i = 0; i < 4000; i++) {
@@ -22,7 +22,7 @@ describe('[GET-3] the time to wait for an answer', () => {
   });
 
   test('is longest for a node that has never answered, and never shorter than drawing a page', () => {
-    const lateness = new Lateness(clock);
+    const lateness = new PeerLatencies(clock);
     expect(lateness.patience(['a'])).toBe(hedgeAfter);
     for (let i = 0; i < 100; i++) lateness.answered('a', 1);
     expect(lateness.patience(['a'])).toBe(20);
@@ -33,7 +33,7 @@ describe('[GET-3] the time to wait for an answer', () => {
 
   test('a node that has missed its time is late until it answers, but not for ever', () => {
     const env = { ...clock };
-    const lateness = new Lateness(env);
+    const lateness = new PeerLatencies(env);
     lateness.missed('a');
     env.now = suspectAfter - 1;
     expect(lateness.isLate('a')).toBe(true);
@@ -47,7 +47,7 @@ describe('[GET-3] the time to wait for an answer', () => {
 
 test('[OVR-4] of many requests, one in twenty may cause a further one', () => {
   const clock = { now: 0 };
-  const budget = new Budget(clock);
+  const budget = new HedgeBudget(clock);
   let spent = 0;
   const request = (): void => {
     budget.earn();
@@ -73,7 +73,7 @@ test('[OVR-4] of many requests, one in twenty may cause a further one', () => {
 
 test('[OVR-1] no further node is asked while several extra ones are silent', () => {
   const clock = { now: 0 };
-  const budget = new Budget(clock);
+  const budget = new HedgeBudget(clock);
   let calls = 0;
   const asked = (): number => {
     const before = calls;

@@ -15,7 +15,7 @@ const LEAST = 20;
  * by far more if it took longer (Robbins and Monro, 1951). The invariant: a peer that misses its
  * time is late until it answers, or until it would be suspected, since its answer may be lost.
  */
-export class Lateness {
+export class PeerLatencies {
   readonly #env: Pick<Environment, 'now' | 'times'>;
   readonly #usual = new Map<NodeId, number>();
   /** Until when each late peer counts as late. */
@@ -71,7 +71,7 @@ const SILENT = { most: 2, ms: 2000 };
  * of all requests, so that they do not multiply when all nodes are late. Since answers may also be
  * lost, time refills the budget, and a request that finds it spent tries again a little later.
  */
-export class Budget {
+export class HedgeBudget {
   readonly #env: Pick<Environment, 'now'>;
   #left = MOST;
   /** The time up to which `PER_MS` was added. */

@@ -11,7 +11,7 @@ import { dotName, type NodeId } from '../ids.ts';
 import { partsOf } from '../replica/replica.ts';
 import { type KeyState, nothing, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
 import type { Answers } from './answers.ts';
-import type { Budget } from './hedging.ts';
+import type { HedgeBudget } from './hedging.ts';
 
 interface Load {
   readonly id: number;
@@ -31,9 +31,9 @@ export class Loads implements CallOwner {
 
   /** When each peer has last sent something. */
   readonly #heardAt = new Map<NodeId, number>();
-  readonly #budget: Budget;
+  readonly #budget: HedgeBudget;
 
-  constructor(env: Environment, budget: Budget) {
+  constructor(env: Environment, budget: HedgeBudget) {
     this.#env = env;
     this.#budget = budget;
   }

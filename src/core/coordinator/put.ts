@@ -16,7 +16,7 @@ import type { MessageOf, PutOutcome } from '../message.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { type Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
-import type { Budget } from './hedging.ts';
+import type { HedgeBudget } from './hedging.ts';
 import { Tally, underPolicy } from './quorum.ts';
 import type { Writer } from './writer.ts';
 
@@ -49,11 +49,11 @@ interface Put {
 export class Puts implements CallOwner {
   readonly #env: Environment;
   readonly #writer: Writer;
-  readonly #budget: Budget;
+  readonly #budget: HedgeBudget;
   readonly #seenHere: (key: string) => Seen;
   readonly #puts = new Map<number, Put>();
 
-  constructor(env: Environment, writer: Writer, budget: Budget, seenHere: (key: string) => Seen) {
+  constructor(env: Environment, writer: Writer, budget: HedgeBudget, seenHere: (key: string) => Seen) {
     this.#env = env;
     this.#writer = writer;
     this.#budget = budget;
@@ -75,10 +75,20 @@ export class Puts implements CallOwner {
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, this.#writer.actor) };
     const put: Put = {
-      id, client, key, write, news, toldNews: new Set(), fanout,
+      id,
+      client,
+      key,
+      write,
+      news,
+      toldNews: new Set(),
+      fanout,
       tally: new Tally(Math.min(w || env.ring.w, env.copies)),
       strictAt: strictTarget(env, fanout),
-      isReplied: false, isLate: false, isDoubtful: false, isCrowded: false, awaitsDisk: false,
+      isReplied: false,
+      isLate: false,
+      isDoubtful: false,
+      isCrowded: false,
+      awaitsDisk: false,
     };
     this.#puts.set(id, put);
     this.#ship(put, fanout.targets);

@@ -77,8 +77,18 @@ export class Watches {
 
   #begin(key: string): Watch {
     const watch: Watch = this.#watches.get(key) ?? {
-      clients: new Set(), passOn: undefined, home: undefined, leases: [], told: new Map(), values: new Map(),
-      reply: undefined, last: undefined, shown: undefined, isQuiet: false, loading: undefined, shows: 0,
+      clients: new Set(),
+      passOn: undefined,
+      home: undefined,
+      leases: [],
+      told: new Map(),
+      values: new Map(),
+      reply: undefined,
+      last: undefined,
+      shown: undefined,
+      isQuiet: false,
+      loading: undefined,
+      shows: 0,
     };
     this.#watches.set(key, watch);
     if (this.#ticking) this.#lease(key, watch);

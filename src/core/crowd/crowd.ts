@@ -2,7 +2,7 @@
  * Whether the room is a crowd, and the words of linked nodes on it, from their `status` ([CROWD-1]). In a crowd, members link
  * to each other, and each visitor to a few members, its gateways. Members count the room, and visitors believe them.
  *
- *   hosting.ts    a member tells its visitors whom it reaches, spreads them, and calls some to join
+ *   gateway-role.ts a member tells its visitors whom it reaches, spreads them, and calls some to join
  *   gateways.ts   a visitor chooses its gateways
  *   relay.ts      a visitor's messages go to other members through a gateway
  *   topics.ts     a member watches a key once for all its visitors
@@ -12,7 +12,7 @@
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
-import type { Census, Hosted, MessageOf, VisitorStatus } from '../message.ts';
+import type { GatewayLoad, GatewayStatus, MessageOf, VisitorStatus } from '../message.ts';
 
 /** So many members above N are enough: if one is absent, another takes its place. */
 export const spareMembers = 2;
@@ -23,13 +23,13 @@ export class Crowd {
   readonly #env: Environment;
   isOn = false;
   /** The last word of each linked member of a crowd. */
-  readonly hosts = new Map<NodeId, Census>();
+  readonly hosts = new Map<NodeId, GatewayStatus>();
   /** The last word of each linked visitor. */
   readonly visits = new Map<NodeId, VisitorStatus>();
   /** The last number that each gateway has asked this visitor to confirm. */
   readonly confirmed = new Map<NodeId, number>();
   /** The numbers that each linked member has said of itself. */
-  readonly #own = new Map<NodeId, Hosted | undefined>();
+  readonly #own = new Map<NodeId, GatewayLoad | undefined>();
   #largeAt = Number.NEGATIVE_INFINITY;
   #announcedAt: number | undefined;
 
@@ -97,10 +97,10 @@ export class Crowd {
   }
 
   /** This member, and the members of the crowd that it reaches, in the order of their ids. */
-  hosted(): Hosted[] {
+  hosted(): GatewayLoad[] {
     const { self, ring } = this.#env;
     const served = this.guests().filter((node) => this.visits.get(node)?.gateways[0] === self);
-    return [...ring.members.keys()].flatMap((node): Hosted[] => {
+    return [...ring.members.keys()].flatMap((node): GatewayLoad[] => {
       if (node === self) return [[self, this.linksOf(self), served.length]];
       const row = this.#env.isUsable(node) && this.#own.get(node);
       return row ? [row] : [];
@@ -119,7 +119,7 @@ export class Crowd {
   }
 }
 
-export const sizeOf = (hosted: readonly Hosted[]): { members: number; visitors: number } => ({
+export const sizeOf = (hosted: readonly GatewayLoad[]): { members: number; visitors: number } => ({
   members: hosted.length,
   visitors: hosted.reduce((sum, [, , served]) => sum + served, 0),
 });

@@ -8,7 +8,7 @@ import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { Detector } from '../membership/detector.ts';
-import type { Census, Hosted } from '../message.ts';
+import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import type { Crowd } from './crowd.ts';
 
 /** In gossip intervals, the time for a link. It grows while links fail, since a busy device only gets busier by new tries. */
@@ -46,8 +46,8 @@ export class Gateways {
     this.#choosesAt = this.#env.now + PATIENCE.least * this.#env.times.gossip;
   }
 
-  /** Takes the census of a member, before the crowd notes it. */
-  receive(from: NodeId, { members, moveTo, join }: Census): void {
+  /** Takes the gateway status of a member, before the crowd notes it. */
+  receive(from: NodeId, { members, moveTo, join }: GatewayStatus): void {
     if (!this.usable.includes(from)) return;
     const { now, times } = this.#env;
     // Pings are rare in a crowd. So the other gateways tell a visitor that one may be gone ([CROWD-9]).
@@ -76,11 +76,11 @@ export class Gateways {
   }
 
   /** The members of the crowd and their visitors, as this visitor's home has told. */
-  hosted(): readonly Hosted[] {
+  hosted(): readonly GatewayLoad[] {
     return this.#hostedBy(this.usable[0] ?? '');
   }
 
-  #hostedBy(gateway: NodeId): readonly Hosted[] {
+  #hostedBy(gateway: NodeId): readonly GatewayLoad[] {
     return this.#crowd.hosts.get(gateway)?.members ?? [];
   }
 

@@ -4,19 +4,19 @@
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import type { Lifecycle } from '../membership/lifecycle.ts';
 import type { Membership } from '../membership/membership.ts';
-import type { Residence } from '../membership/residence.ts';
 import type { MessageOf } from '../message.ts';
 import type { Crowd } from './crowd.ts';
+import type { GatewayRole } from './gateway-role.ts';
 import type { Gateways } from './gateways.ts';
-import type { Hosting } from './hosting.ts';
 
 interface Roles {
   readonly crowd: Crowd;
   readonly gateways: Gateways;
-  readonly hosting: Hosting;
+  readonly gatewayRole: GatewayRole;
   readonly membership: Membership;
-  readonly residence: Residence;
+  readonly lifecycle: Lifecycle;
 }
 
 export class Links {
@@ -39,11 +39,11 @@ export class Links {
 
   /** The part of a `status` to this peer that concerns a crowd. */
   saysTo(peer: NodeId): Pick<MessageOf<'status'>, 'census' | 'visit'> {
-    const { crowd, gateways, hosting, residence } = this.#roles;
-    const census = hosting.censusFor(peer);
+    const { crowd, gateways, gatewayRole, lifecycle } = this.#roles;
+    const census = gatewayRole.statusFor(peer);
     if (census) return { census };
-    if (!crowd.isVisitor) return residence.isVisiting ? { visit: { gateways: [] } } : {};
-    const [confirms, joins] = [crowd.confirmed.get(peer), residence.joins];
+    if (!crowd.isVisitor) return lifecycle.isVisiting ? { visit: { gateways: [] } } : {};
+    const [confirms, joins] = [crowd.confirmed.get(peer), lifecycle.joins];
     return {
       visit: { gateways: gateways.usable, ...(confirms !== undefined && { confirms }), ...(joins && { joins }) },
     };
@@ -60,18 +60,18 @@ export class Links {
 
   /** Links, the ring, or the word of a member may have changed. */
   update(): void {
-    const { crowd, gateways, hosting, membership, residence } = this.#roles;
+    const { crowd, gateways, gatewayRole, membership, lifecycle } = this.#roles;
     gateways.update();
-    const visit = crowd.isVisitor ? `${gateways.usable} ${residence.joins}` : '';
+    const visit = crowd.isVisitor ? `${gateways.usable} ${lifecycle.joins}` : '';
     if (visit !== this.#visit) for (const gateway of gateways.usable) membership.greet(gateway);
     this.#visit = visit;
-    const hangUp = crowd.isVisitor ? gateways.toHangUp() : hosting.silent();
+    const hangUp = crowd.isVisitor ? gateways.toHangUp() : gatewayRole.silent();
     const dialled = membership.digest + (crowd.isOn ? `${gateways.toDial()} ${hangUp}` : '');
     if (dialled !== this.#dialled) this.#env.out.dial(gateways.toDial(), { isMember: membership.isMember, hangUp });
     this.#dialled = dialled;
   }
 
   tick(): void {
-    this.#roles.hosting.tick();
+    this.#roles.gatewayRole.tick();
   }
 }

@@ -11,9 +11,9 @@ import type { MessageOf } from '../message.ts';
 import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
 import { digestOf, type Fact, hasRoomFor, type MembershipHistory, nextStamp, unite } from '../ring/history.ts';
 import { movesBetween } from '../ring/preference.ts';
-import { areApart, isOfMost, isOver } from './apart.ts';
-import { Holdings } from './holdings.ts';
-import { Learnt, newIn } from './learnt.ts';
+import { DeltaLog, newIn } from './delta-log.ts';
+import { areIrreconcilable, isOfMost, isOver } from './irreconcilable.ts';
+import { PartitionHolders } from './partition-holders.ts';
 
 interface Peer {
   digest: string;
@@ -40,7 +40,7 @@ const digestWith = (ring: Ring, history: MembershipHistory): string => digestOf(
 const nothing = digestWith(foldHistory([]), []);
 
 export class Membership {
-  readonly holdings = new Holdings();
+  readonly partitionHolders = new PartitionHolders();
   readonly #env: Environment;
   readonly #ofCrowd: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit'>;
   #history: MembershipHistory = [];
@@ -49,7 +49,7 @@ export class Membership {
   /** Requests that are answered once the history is on disk. */
   #waiting: number[] = [];
   #ring: Ring = foldHistory([]);
-  readonly #learnt = new Learnt();
+  readonly #deltaLog = new DeltaLog();
   readonly #peers = new Map<NodeId, Peer>();
   /** Whether the last change of the ring took a partition from this node. */
   #lostLately = false;
@@ -216,7 +216,7 @@ export class Membership {
     const extras = this.#env.isReading ? [...this.#ring.owners.keys()] : this.#env.extras();
     const own = { digest: this.#digest, extras, hidden: this.#hidden, leaves: this.#env.leaves };
     const [stored, uptime] = [this.#disk.kind !== 'refused', Math.round(this.#env.uptime)];
-    const hints = this.#env.unplanted();
+    const hints = this.#env.partitionsOutsideTrees();
     for (const partition of hints) this.#hinted.add(partition);
     this.#tell(peer, { type: 'status', ...own, stored, hints, uptime, ...this.#ofCrowd(peer) });
   }
@@ -227,7 +227,7 @@ export class Membership {
 
   lost(peer: NodeId): void {
     this.#peers.delete(peer);
-    this.holdings.lost(peer, this.#ring.members.has(peer) || this.#ring.out.has(peer));
+    this.partitionHolders.lost(peer, this.#ring.members.has(peer) || this.#ring.out.has(peer));
   }
 
   /**
@@ -273,12 +273,12 @@ export class Membership {
   #status(from: NodeId, message: MessageOf<'status'>): void {
     const { digest, stored, hidden, leaves } = message;
     this.#peers.set(from, { digest, stored, hidden, leaves });
-    this.holdings.says(from, message, this.#digest);
+    this.partitionHolders.says(from, message, this.#digest);
     if (digest === this.#digest) return;
     if (digest === nothing || this.#history.length === 0) this.#tellAll(from);
     else {
       // If a peer is where this node was, it hears what came since. Otherwise it is asked for its news.
-      const events = this.#learnt.since(digest);
+      const events = this.#deltaLog.since(digest);
       this.#tellNews(from, events ?? [], events ? digest : this.#digest);
     }
   }
@@ -295,13 +295,13 @@ export class Membership {
   /** Takes a peer's history, and tells the peer what it lacks. */
   #reconcile(from: NodeId, events: MembershipHistory): void {
     this.#take(events);
-    const isToTell = !areApart(events, this.#history) || isOfMost(this.#history, this.#peers.values());
+    const isToTell = !areIrreconcilable(events, this.#history) || isOfMost(this.#history, this.#peers.values());
     if (isToTell && unite(events, this.#history) !== events) this.#tellAll(from);
   }
 
   /** Takes the events that a peer has beside a history that both had, and tells it what else there is here. */
   #newsFrom(from: NodeId, { events, after, digest }: MessageOf<'news'>): void {
-    const own = after === this.#digest ? [] : this.#learnt.since(after);
+    const own = after === this.#digest ? [] : this.#deltaLog.since(after);
     const isNews = own !== undefined && this.#take(events);
     if (digest === this.#digest) return;
     const lacking = newIn(own ?? [], events);
@@ -313,7 +313,7 @@ export class Membership {
   /** Returns whether there was news. */
   #take(events: MembershipHistory): boolean {
     if (isOver(events)) return false;
-    if (areApart(events, this.#history)) return isOfMost(events, this.#peers.values()) && this.#learn(events);
+    if (areIrreconcilable(events, this.#history)) return isOfMost(events, this.#peers.values()) && this.#learn(events);
     const united = unite(this.#history, events);
     return united.length <= this.#env.limits.historyEvents && this.#learn(united);
   }
@@ -322,7 +322,7 @@ export class Membership {
   announce(hidden = this.#hidden): boolean {
     const extras = this.#env.isReading ? [] : this.#env.extras();
     const { leaves } = this.#env;
-    const hints = new Set(this.#env.unplanted());
+    const hints = new Set(this.#env.partitionsOutsideTrees());
     const isSame = hidden === this.#hidden && leaves === this.#leaves && extras.join() === this.#extras.join();
     // Until absent owners hear that these hints are gone, they do not trust a miss ([XFER-1]).
     if (isSame && [...this.#hinted].every((partition) => hints.has(partition))) return false;
@@ -348,10 +348,10 @@ export class Membership {
     this.#ring = foldHistory(history);
     this.#digest = digestWith(this.#ring, history);
     if (this.#digest === before.digest) return false;
-    this.#learnt.add(before.digest, before.history, history);
+    this.#deltaLog.add(before.digest, before.history, history);
     const moves = movesBetween(before.ring, this.#ring);
     this.#lostLately = moves.has(this.#env.self);
-    this.holdings.ringChanged(moves, this.#ring, this.#digest);
+    this.partitionHolders.ringChanged(moves, this.#ring, this.#digest);
     this.#env.out.notice({ kind: 'membership' });
     return true;
   }

@@ -218,7 +218,10 @@ export class HandOff {
 
   /** Whether other nodes have all that is here, even if this node's disk refuses to delete it. */
   get hasHandedOverAll(): boolean {
-    return this.#env.unplanted().length === 0 && this.#env.extras().every((partition) => this.#isHandedOver(partition));
+    return (
+      this.#env.partitionsOutsideTrees().length === 0 &&
+      this.#env.extras().every((partition) => this.#isHandedOver(partition))
+    );
   }
 
   #isHandedOver(partition: Partition): boolean {

@@ -119,7 +119,11 @@ export class Sync implements CallOwner {
     const roots = partitions.map((partition) => [partition, this.#replica.forest.root(partition)] as const);
     const strict = partitions.some((partition) => this.#handsOver(partition));
     out.send(peer, {
-      type: 'compare', id: session.id, uptime: this.#env.uptime, roots, strict,
+      type: 'compare',
+      id: session.id,
+      uptime: this.#env.uptime,
+      roots,
+      strict,
       ...this.#handOff.partial(partitions),
     });
   }

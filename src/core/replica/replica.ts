@@ -62,7 +62,7 @@ export class Replica extends KeyIndex {
   }
 
   /** The partitions of keys that the forest does not have: hints, and keys on their way to the disk. */
-  unplanted(): ReadonlySet<Partition> {
+  partitionsOutsideTrees(): ReadonlySet<Partition> {
     return new Set([...this.hints.partitions(), ...[...this.underWay()].map((key) => this.place(key).partition)]);
   }
 

@@ -59,8 +59,11 @@ function unfairness(ring: Ring): number {
 
 test('[RING-2] [DEL-3] a folded history keeps the age of the room', () => {
   const said = (by: NodeId, time: number): RingEvent => ({
-    stamp: nextStamp([], by, time), kind: 'join', node: by,
-    weight: 1, zone: '',
+    stamp: nextStamp([], by, time),
+    kind: 'join',
+    node: by,
+    weight: 1,
+    zone: '',
   });
   const history = unite([said('a', 1000)], [said('b', 900_000_000)]);
   const folded = checkpoint(history);

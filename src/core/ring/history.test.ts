@@ -69,8 +69,16 @@ describe('the membership history', () => {
 
   test('[RING-2] a checkpoint makes way for a later one', () => {
     const folded = (lamport: number): Checkpoint => ({
-      stamp: [lamport, 'a'], kind: 'checkpoint', digest: `${lamport}0`.repeat(8), folded: lamport,
-      partitions: 8, n: 3, r: 2, w: 2, members: [], owners: [],
+      stamp: [lamport, 'a'],
+      kind: 'checkpoint',
+      digest: `${lamport}0`.repeat(8),
+      folded: lamport,
+      partitions: 8,
+      n: 3,
+      r: 2,
+      w: 2,
+      members: [],
+      owners: [],
     });
     for (const earlier of [[folded(11)], [leave([3, 'a'])]]) {
       expect(unite(earlier, [folded(15)])).toEqual([folded(15)]);

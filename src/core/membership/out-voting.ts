@@ -9,7 +9,7 @@
  * The invariants: a node asks only if it was running all that time. No node is out or removed
  * that a member within reach has heard of. A single member declares no node out, since it may
  * be the one that is cut off. Both halves of a long cut declare each other out, and join again.
- * Scenarios: sim/scenarios/absences.test.ts.
+ * Scenarios: sim/scenarios/out-voting.test.ts.
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
@@ -31,7 +31,7 @@ const SOONER = { closed: 20, few: 10 };
 /** The most questions at a time: a faulty member may have named thousands of members that never existed. */
 const MANY = 100;
 
-export class Absences {
+export class OutVoting {
   readonly #env: Environment;
   readonly #detector: Detector;
   /** Since when each member is out of reach. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Past, Runs } from './past.ts';
+import { type Past, Runs } from './causal-past.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 

@@ -3,8 +3,8 @@ import type { Input, Ready } from '../../src/core/ready.ts';
 import { Cluster } from '../scenarios/cluster.ts';
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
-import { AbsencesChecker } from './absences.ts';
 import { found } from './fixture.ts';
+import { OutVotingChecker } from './out-voting.ts';
 
 const none: Ready = {
   writes: undefined,
@@ -24,7 +24,7 @@ function told(
   const cluster = new Cluster(4);
   cluster.crash(cluster.host(3));
   const world: World = cluster.world;
-  const checker = new AbsencesChecker(world);
+  const checker = new OutVotingChecker(world);
   steps(cluster, (host, input, ready) => checker.stepped(host, input, { ...none, ...ready }));
   return found(world);
 }

@@ -7,7 +7,7 @@ import { checkpointOf, compareStamps, type MembershipHistory, unite } from '../r
 /** How many changes are remembered. A peer that is further behind is told the whole history. */
 const CHANGES = 64;
 
-export class Learnt {
+export class DeltaLog {
   /** In order: the digest before each change, and the events that came with it. */
   #changes: { readonly before: string; readonly events: MembershipHistory }[] = [];
 

@@ -6,7 +6,7 @@ import { RingNode } from '../node.ts';
 import type { Ready } from '../ready.ts';
 import { checkpoint } from '../ring/fold.ts';
 import { type MembershipHistory, type RingEvent, unite } from '../ring/history.ts';
-import { Learnt, newIn } from './learnt.ts';
+import { DeltaLog, newIn } from './delta-log.ts';
 
 const nodes = ['a', 'b', 'c', 'd', 'e'].map((name) => name.padEnd(12, 'x'));
 const join = (lamport: number, node: NodeId, zone = node): RingEvent => ({
@@ -21,23 +21,23 @@ const found: RingEvent = { stamp: [1, a], kind: 'found', partitions: 256, n: 3, 
 const history: MembershipHistory = [found, join(2, a), join(3, b)];
 
 test('[MEM-12] the events since a digest are those of all later changes, in the order of stamps', () => {
-  const learnt = new Learnt();
+  const deltaLog = new DeltaLog();
   const [late, early] = [join(9, c), join(5, d)];
-  learnt.add('one', history, [...history, late]);
-  learnt.add('two', [...history, late], [...history, early, late]);
-  expect(learnt.since('one')).toEqual([early, late]);
-  expect(learnt.since('two')).toEqual([early]);
-  expect(learnt.since('three')).toBeUndefined();
+  deltaLog.add('one', history, [...history, late]);
+  deltaLog.add('two', [...history, late], [...history, early, late]);
+  expect(deltaLog.since('one')).toEqual([early, late]);
+  expect(deltaLog.since('two')).toEqual([early]);
+  expect(deltaLog.since('three')).toBeUndefined();
 });
 
 test('[MEM-2] the events before a fold, or before a replaced event, are unknown', () => {
-  const learnt = new Learnt();
-  learnt.add('one', history, [...history, join(4, c)]);
-  learnt.add('two', history, checkpoint(history));
-  expect(learnt.since('one')).toBeUndefined();
+  const deltaLog = new DeltaLog();
+  deltaLog.add('one', history, [...history, join(4, c)]);
+  deltaLog.add('two', history, checkpoint(history));
+  expect(deltaLog.since('one')).toBeUndefined();
   const other = unite(history, [join(3, b, '')]);
-  learnt.add('three', history, other);
-  expect(learnt.since('three')).toEqual(other.slice(2));
+  deltaLog.add('three', history, other);
+  expect(deltaLog.since('three')).toEqual(other.slice(2));
 });
 
 test('[MEM-2] the events of one history that another one lacks are found', () => {
@@ -110,9 +110,9 @@ test.each([
 });
 
 test('[MEM-2] of two events under one stamp, news has the one that all nodes keep', () => {
-  const learnt = new Learnt();
+  const deltaLog = new DeltaLog();
   const [one, other] = [join(4, c), join(4, c, 'elsewhere')];
-  learnt.add('before', history, unite(history, [one]));
-  learnt.add('after', unite(history, [one]), unite(history, [other]));
-  expect(learnt.since('before')).toEqual(unite([one], [other]));
+  deltaLog.add('before', history, unite(history, [one]));
+  deltaLog.add('after', unite(history, [one]), unite(history, [other]));
+  expect(deltaLog.since('before')).toEqual(unite([one], [other]));
 });

@@ -6,10 +6,10 @@
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
-import type { Absences } from '../membership/absences.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { Membership } from '../membership/membership.ts';
-import type { Census, Hosted } from '../message.ts';
+import type { OutVoting } from '../membership/out-voting.ts';
+import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 
 /** In each tick, so many visitors hear numbers that have changed. */
@@ -19,20 +19,20 @@ const TOLERANCE = 1.05;
 /** In gossip intervals: between two rounds of moves, between two calls, and until a silent node counts as gone. */
 const WAIT = { move: 3, turn: 5, silent: 30 };
 
-export class Hosting {
+export class GatewayRole {
   readonly #env: Environment;
   readonly #crowd: Crowd;
   readonly #membership: Membership;
   readonly #detector: Detector;
-  readonly #absences: Absences;
-  #hosted: readonly Hosted[] = [];
+  readonly #outVoting: OutVoting;
+  #hosted: readonly GatewayLoad[] = [];
   /** The facts that visitors have to confirm, and their number. */
   #news = '';
   #version = 0;
   /** The linked peers that know the present numbers. */
   readonly #told = new Set<NodeId>();
   /** The request to the visitor that is being greeted. */
-  #request: Pick<Census, 'moveTo' | 'join'> = {};
+  #request: Pick<GatewayStatus, 'moveTo' | 'join'> = {};
   #remindedAt = 0;
   #movedAt = 0;
   /** Since when each member has had no link. */
@@ -41,8 +41,8 @@ export class Hosting {
   /** Since when members are missing, in the ring of that hash. */
   #missing: { readonly since: number; readonly hash: string } | undefined;
 
-  constructor(env: Environment, crowd: Crowd, membership: Membership, detector: Detector, absences: Absences) {
-    this.#absences = absences;
+  constructor(env: Environment, crowd: Crowd, membership: Membership, detector: Detector, outVoting: OutVoting) {
+    this.#outVoting = outVoting;
     this.#env = env;
     this.#crowd = crowd;
     this.#membership = membership;
@@ -53,9 +53,9 @@ export class Hosting {
     return this.#crowd.isOn && this.#membership.isMember;
   }
 
-  /** The census for a `status` to this peer. */
-  censusFor(peer: NodeId): Census | undefined {
-    // A newcomer that heard no census at its first link would take the crowd for over.
+  /** The gateway status for a `status` to this peer. */
+  statusFor(peer: NodeId): GatewayStatus | undefined {
+    // A newcomer that heard no gateway status at its first link would take the crowd for over.
     if (!this.#crowd.isOn && !this.#env.ring.members.has(peer)) this.#crowd.count();
     if (!this.#isHost) return undefined;
     if (this.#hosted.length === 0) this.#hosted = this.#crowd.hosted();
@@ -107,7 +107,7 @@ export class Hosting {
     if (!isNews && !this.#isHost) return;
     const reminds = now - this.#remindedAt >= times.gossip;
     if (isNews || reminds) this.#remindedAt = now;
-    const own = (rows: readonly Hosted[]): string => `${rows.find(([node]) => node === self)}`;
+    const own = (rows: readonly GatewayLoad[]): string => `${rows.find(([node]) => node === self)}`;
     const linked = this.#env.linked();
     const untold = linked.filter((peer) => this.#crowd.isGuest(peer) && !this.#told.has(peer));
     const behind = isNews ? linked : linked.filter((peer) => reminds && this.#isBehind(peer));
@@ -175,11 +175,11 @@ export class Hosting {
     const unlinked = [...ring.members.keys()].filter((node) => node !== self && !this.#env.linked().includes(node));
     this.#unlinkedAt = new Map(unlinked.map((node) => [node, this.#unlinkedAt.get(node) ?? now]));
     const isGone = ([node, since]: [NodeId, number]): boolean =>
-      this.#absences.hasSaidGoodbye(node) || now - since > WAIT.silent * times.gossip;
+      this.#outVoting.hasSaidGoodbye(node) || now - since > WAIT.silent * times.gossip;
     return ring.members.size - [...this.#unlinkedAt].filter(isGone).length;
   }
 
-  #greet(peers: readonly NodeId[], request: Pick<Census, 'moveTo' | 'join'> = {}): void {
+  #greet(peers: readonly NodeId[], request: Pick<GatewayStatus, 'moveTo' | 'join'> = {}): void {
     this.#request = request;
     for (const peer of peers) this.#membership.greet(peer);
     this.#request = {};

@@ -11,9 +11,9 @@ import { bytesOf } from '../world/text.ts';
 import type { World } from '../world/world.ts';
 
 /** Returns the messages that the liar sends in place of this one. */
-export type Lie = (teller: Teller, message: Message) => readonly Message[];
+export type Lie = (forger: Forger, message: Message) => readonly Message[];
 
-export class Teller {
+export class Forger {
   readonly random: SeededRandom;
   readonly #world: World;
   readonly #host: Host;

@@ -17,7 +17,7 @@ interface Said {
   readonly hints: ReadonlySet<Partition>;
 }
 
-export class Holdings {
+export class PartitionHolders {
   /** The last word of each linked node, by whatever ring. */
   readonly #latest = new Map<NodeId, Said>();
   /** The last word of each node by a ring that this node had as well. */

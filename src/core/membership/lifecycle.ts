@@ -38,7 +38,7 @@ const largestCrowd = 1000;
 /** In ms. The longest pause before a node joins again that is out and back again and again. */
 const longestPause = 3_600_000;
 
-export class Residence {
+export class Lifecycle {
   readonly #env: Environment;
   readonly #membership: Membership;
   readonly #crowd: Crowd;

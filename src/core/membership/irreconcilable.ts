@@ -12,7 +12,7 @@ const common = 0.75 * limits.lamportMax;
 const headOf = (history: MembershipHistory): number => history.at(-1)?.stamp[0] ?? 0;
 
 /** Whether one history ends where the other cannot get with all the events that a history may have. */
-export function areApart(a: MembershipHistory, b: MembershipHistory): boolean {
+export function areIrreconcilable(a: MembershipHistory, b: MembershipHistory): boolean {
   const [low = 0, high = 0] = [headOf(a), headOf(b)].sort((left, right) => left - right);
   return high > Math.max(common, low + limits.historyEvents);
 }

@@ -20,7 +20,7 @@ interface Asked {
 
 const isUp = (status: string | undefined): boolean => status === 'up' || status === 'hidden';
 
-export class AbsencesChecker implements Observer {
+export class OutVotingChecker implements Observer {
   readonly #world: World;
   /** By asker and absent node. */
   readonly #asked = new Map<string, Asked>();

@@ -2,7 +2,7 @@
  * Whether two pieces of plain data are the same, to the last byte and the sign of a zero. Invariant: the result is that
  * of Node's `isDeepStrictEqual`, which browsers lack.
  */
-export function isAlike(a: unknown, b: unknown): boolean {
+export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
@@ -11,13 +11,13 @@ export function isAlike(a: unknown, b: unknown): boolean {
   const names = Object.keys(a);
   return (
     names.length === Object.keys(b).length &&
-    names.every((name) => Object.hasOwn(b, name) && isAlike(Reflect.get(a, name), Reflect.get(b, name)))
+    names.every((name) => Object.hasOwn(b, name) && isDeepEqual(Reflect.get(a, name), Reflect.get(b, name)))
   );
 }
 
 /** Most of a simulation's comparisons are of lists. To list their keys would take longer than to compare them. */
 function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
-  for (let at = 0; at < a.length; at++) if (at in a !== at in b || !isAlike(a[at], b[at])) return false;
+  for (let at = 0; at < a.length; at++) if (at in a !== at in b || !isDeepEqual(a[at], b[at])) return false;
   return a.length === b.length;
 }
 

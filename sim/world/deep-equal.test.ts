@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isAlike } from './alike.ts';
+import { isDeepEqual } from './deep-equal.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 
@@ -15,14 +15,14 @@ const data = fc.letrec((again) => ({
   ),
 })).any;
 
-test('isAlike agrees with isDeepStrictEqual', () => {
+test('isDeepEqual agrees with isDeepStrictEqual', () => {
   const told = { alike: 0, different: 0 };
   fc.assert(
     fc.property(data, data, (a, b) => {
       const expected = isDeepStrictEqual(a, b);
       told[expected ? 'alike' : 'different'] += 1;
-      expect(isAlike(a, b)).toBe(expected);
-      expect(isAlike(a, structuredClone(a))).toBe(isDeepStrictEqual(a, structuredClone(a)));
+      expect(isDeepEqual(a, b)).toBe(expected);
+      expect(isDeepEqual(a, structuredClone(a))).toBe(isDeepStrictEqual(a, structuredClone(a)));
     }),
     { numRuns: 5000 },
   );
@@ -38,6 +38,6 @@ test.each([
   [{ a: [0] }, { a: [-0] }],
   [[1, 2], [1]],
 ])('%j and %j are different', (a, b) => {
-  expect(isAlike(a, b)).toBe(false);
-  expect(isAlike(b, a)).toBe(false);
+  expect(isDeepEqual(a, b)).toBe(false);
+  expect(isDeepEqual(b, a)).toBe(false);
 });

@@ -3,7 +3,7 @@ import { cut } from '../../faults/cuts.ts';
 import type { Host } from '../../world/host.ts';
 import type { Hall } from './hall.ts';
 
-type Trouble = (hall: Hall) => () => void;
+type HallFault = (hall: Hall) => () => void;
 
 const idsOf = (hosts: readonly Host[]): ReadonlySet<string> => new Set(hosts.map(({ id }) => id));
 
@@ -15,7 +15,7 @@ const some = ({ world }: Hall, hosts: readonly Host[], count: number): Host[] =>
 const cutOf = ({ world }: Hall, between: (from: string, to: string) => boolean): (() => void) =>
   cut(world, world.random.chance(0.5) ? 'wall' : 'filter', between);
 
-export const troubles: Readonly<Record<string, Trouble>> = {
+export const faults: Readonly<Record<string, HallFault>> = {
   'two members close': (hall) => {
     for (const host of some(hall, hall.members, 2)) hall.world.stop(host, 'close');
     return () => undefined;

@@ -20,7 +20,7 @@ interface Hall {
   after(delay: number, run: () => void): void;
 }
 
-export class Meetings {
+export class Discovery {
   /** Whether the room has ever been a crowd: then visitors may not know each other. */
   hasBeenCrowd = false;
   readonly #hall: Hall;
