@@ -1,0 +1,71 @@
+/** The parts of `npm test` and of `npm run test:long`, in their order. Together they have every test. */
+import { readFileSync, rmSync } from 'node:fs';
+import { countBrowserTests, countPlantedBugs, countSeeds, countUnitTests } from './reports.mjs';
+import { runScript } from './run-script.mjs';
+
+/** `count` is absent for the static checks, which have no tests to count. @typedef {{ ok: boolean, count?: import('./reports.mjs').Count }} Result */
+
+/**
+ * Runs a script that writes its report to a file.
+ * @param {string} file
+ * @param {Parameters<typeof runScript>} script
+ */
+async function withReport(file, ...script) {
+  // The report of an earlier run must not pass for this one's.
+  rmSync(file, { force: true });
+  const { ok } = await runScript(...script);
+  return { ok, report: JSON.parse(readFileSync(file, 'utf8')) };
+}
+
+async function staticChecks() {
+  const { ok } = await runScript(5, 'check');
+  return { ok };
+}
+
+async function unitTests() {
+  const file = 'test-results/unit.json';
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
+  const { ok, report } = await withReport(file, 15, 'test:unit', ...reporters);
+  return { ok, count: countUnitTests(report) };
+}
+
+/** @param {string[]} options */
+async function simulation(...options) {
+  const { ok, lastLine } = await runScript(8, 'sim', ...options, '--json');
+  return { ok, count: countSeeds(JSON.parse(lastLine)) };
+}
+
+async function plantedBugs() {
+  const { ok, lastLine } = await runScript(8, 'sim:mutants', '--quick');
+  return { ok, count: countPlantedBugs(JSON.parse(lastLine)) };
+}
+
+/**
+ * @param {'short' | 'long'} project
+ * @param {number} minutes
+ */
+async function browserTests(project, minutes) {
+  const { ok, report } = await withReport('test-results/e2e.json', minutes, 'test:e2e', '--project', project);
+  return { ok, count: countBrowserTests(report) };
+}
+
+async function consumers() {
+  const { ok, report } = await withReport('test-results/consumers.json', 15, 'test:consumers');
+  return { ok, count: countBrowserTests(report) };
+}
+
+/** @type {Readonly<Record<string, Readonly<Record<string, () => Promise<Result>>>>>} */
+export const suites = {
+  short: {
+    'static checks': staticChecks,
+    'unit tests': unitTests,
+    simulation: () => simulation('--seeds', '16', '--events', '2000'),
+    'browser tests': () => browserTests('short', 20),
+  },
+  long: {
+    'long simulation': () => simulation('--seeds', '16', '--events', '10000'),
+    'planted bugs': plantedBugs,
+    consumers,
+    'long browser tests': () => browserTests('long', 80),
+  },
+};
