@@ -37,47 +37,44 @@ const columns: readonly { readonly name: string; readonly of: (figures: DayFigur
   { name: 'nodes dialled', of: ({ dialled }) => count(dialled) },
 ];
 
-/** One column for each run, beside the goals. The table of days has the figures without a goal. */
+/** The main figures, with one column for each run. The table of days has the others. */
 export function figuresTable(all: readonly Measured[]): string {
-  const row = (name: string, goal: string, of: (measured: Measured) => string): string[] => [
+  const row = (name: string, of: (measured: Measured) => string): string[] => [
     name,
-    goal,
     ...all.map((measured) => of(measured)),
   ];
   const whole = new Map(all.map((measured) => [measured, figuresOf(measured.looks)]));
-  const figure = (name: string, goal: string): string[] => {
+  const figure = (name: string): string[] => {
     const column = columns.find((each) => each.name === name);
-    return row(name, goal, (measured) => {
+    return row(name, (measured) => {
       const figures = whole.get(measured);
       return column && figures ? column.of(figures) : '–';
     });
   };
   const healing = (hadHeir: boolean) => (measured: Measured) => inSeconds(healingOf(measured, hadHeir).p90);
   return markdown(
-    ['', 'goal', ...all.map(nameOf)],
+    ['', ...all.map(nameOf)],
     [
-      row('violations', '0', ({ violations }) => `${violations.length}`),
-      row('acknowledged writes lost', '0', ({ lost }) => `${lost}`),
-      figure('reads that find the newest value', '≥ 99.99%'),
-      figure('reads that miss what an open tab has', '0'),
-      figure('keys on no open tab', '0'),
-      figure('keys with fewer than 3 copies', '≤ 0.5%'),
-      row('3 copies again, with an heir: p90', '≤ 60 s', healing(true)),
-      row('3 copies again, without one: p90', '≤ 720 s', healing(false)),
-      figure('receipts with two durable copies', '≥ 99%'),
-      figure('bytes moved for each byte needed', '≤ 1.3'),
-      row('short visits that became members', 'few', ({ short }) => `${short.members} of ${short.tabs}`),
-      figure('hints at night', '0'),
-      figure('events in the history', '≤ 500'),
-      figure('writers of a key: p50, p99', '≤ 500'),
+      row('violations', ({ violations }) => `${violations.length}`),
+      row('acknowledged writes lost', ({ lost }) => `${lost}`),
+      figure('reads that find the newest value'),
+      figure('reads that miss what an open tab has'),
+      figure('keys on no open tab'),
+      figure('keys with fewer than 3 copies'),
+      row('3 copies again, with an heir: p90', healing(true)),
+      row('3 copies again, without one: p90', healing(false)),
+      figure('receipts with two durable copies'),
+      figure('bytes moved for each byte needed'),
+      row('short visits that became members', ({ short }) => `${short.members} of ${short.tabs}`),
+      figure('hints at night'),
+      figure('events in the history'),
+      figure('writers of a key: p50, p99'),
       row(
         'disk of a tab, first and last day',
-        'flat',
         ends(({ diskBytes }) => `${count(diskBytes / 1000)} KB`),
       ),
       row(
         'opening p99, first and last day',
-        'flat',
         ends(({ openingMs }) => `${count(openingMs)} ms`),
       ),
     ],
