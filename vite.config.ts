@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { defineConfig, type Plugin } from 'vite';
 import { tabring } from './cli/vite.ts';
-import { aliases } from './scripts/simple-peer/aliases.mjs';
+import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
 import { certificateIfAsked } from './signaling-server/certificate.ts';
 import { certificateNote, portNote } from './signaling-server/notes.ts';
 import { lessons } from './sim/lessons/lessons.ts';
@@ -79,7 +79,6 @@ const host = process.env.HOST || '127.0.0.1';
 export default defineConfig({
   // Relative addresses: the page also works below a path of a static host.
   base: './',
-  resolve: { alias: aliases },
   // Not every page below: those of consumers/ import what is not installed here.
   optimizeDeps: { entries: ['index.html'] },
   server: {
@@ -117,5 +116,5 @@ export default defineConfig({
     chunkSizeWarningLimit: 600,
   },
   worker: { format: 'es' },
-  plugins: [tabring(), notes(), written(), delivery()],
+  plugins: [simplePeerPlugin(), tabring(), notes(), written(), delivery()],
 });

@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
 
 /** Unit tests lie beside their subject; anything that needs a browser is in e2e. */
 export default defineConfig({
@@ -9,6 +10,7 @@ export default defineConfig({
       // They change nothing outside of themselves, and share what they load.
       { test: { name: 'pure', include: ['{src/core,sim}/**/*.test.ts'], isolate: false, testTimeout: 30_000 } },
       {
+        plugins: [simplePeerPlugin()],
         test: {
           name: 'edges',
           include: ['{src,signaling-server,cli,web,integration,stress,checks,scripts}/**/*.test.ts'],

@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { aliases } from '../scripts/simple-peer/aliases.mjs';
+import { simplePeerPlugin } from '../scripts/simple-peer/build.mjs';
 
 export async function buildAlone(outDir: string): Promise<void> {
   const root = fileURLToPath(new URL('.', import.meta.url));
-  const { alias, input } = { alias: aliases, input: join(root, 'alone.html') };
+  const input = join(root, 'alone.html');
   const options = { outDir, emptyOutDir: true, rolldownOptions: { input } };
-  await build({ configFile: false, root, base: './', logLevel: 'warn', resolve: { alias }, build: options });
+  await build({ configFile: false, root, base: './', logLevel: 'warn', plugins: [simplePeerPlugin()], build: options });
 }

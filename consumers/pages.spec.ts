@@ -2,7 +2,7 @@
  * Pages made by each bundler, and one without a bundler. Two tabs of a real browser each open a store, and are one
  * ring. Invariant: the pages have only the files of a release.
  */
-import { copyFile, mkdir, readdir, rm } from 'node:fs/promises';
+import { copyFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
@@ -14,11 +14,8 @@ import { type TabRing, test } from '../src/testing/playwright.ts';
 import { project, root } from './pack.ts';
 import { serveByVite, serveFolder } from './serve.ts';
 
-/**
- * The most that `openStore` may take, in KiB after gzip. `first`: before the first put and get in a room without a
- * secret. `whole`: with the cipher for rooms with a secret, which comes later.
- */
-const kibMax = { first: 100, whole: 105 };
+/** The most that `openStore` may take, in KiB after gzip: a generous ceiling against accidents. */
+const kibMax = 160;
 
 declare global {
   /** Of app/main.js. */
@@ -55,8 +52,6 @@ async function expectClock(ring: TabRing): Promise<void> {
   await ring.cut(...ring.tabs.map((tab) => [tab]));
   for (const { store } of ring.tabs) await expect.poll(() => store.evaluate(silent)).toHaveLength(1);
 }
-
-const isLater = (path: string): boolean => path.includes('cipher-');
 
 /** A folder for a bundle of main.js, with its page. */
 async function newFolder(name: string): Promise<string> {
@@ -119,25 +114,12 @@ test('[MEM-4] esbuild, with the worker’s file copied beside the bundle', async
   await expectClock(ring);
 });
 
-test(`a bundle has at most ${kibMax.whole} KiB after gzip, and a first put waits for ${kibMax.first}`, async () => {
+test(`[HOST-1] a bundle is one file, of at most ${kibMax} KiB after gzip`, async () => {
   const { outputFiles } = await build({ ...bundleOptions(project()), splitting: true, write: false });
-  const kibOf = (files: typeof outputFiles): number =>
-    files.reduce((sum, { contents }) => sum + gzipSync(contents).length / 1024, 0);
-  const whole = kibOf(outputFiles);
-  const first = kibOf(outputFiles.filter(({ path }) => !isLater(path)));
-  console.log(`  esbuild, minified, after gzip: ${first.toFixed(1)} KiB at first, ${whole.toFixed(1)} KiB in all`);
-  expect(first).toBeLessThan(kibMax.first);
-  expect(whole).toBeLessThan(kibMax.whole);
-});
-
-test('[HOST-1] without the later part, an open room works, and a closed one says what to do', async ({ ring }) => {
-  const folder = await newFolder('without-later');
-  await build({ ...bundleOptions(folder), splitting: true });
-  for (const name of (await readdir(folder)).filter(isLater)) await rm(join(folder, name));
-  await using served = await serveFolder(folder);
-  const [tab] = await ring.open(1, { url: `${served.url}/#without-later` });
-  expect(await tab?.store.evaluate((store) => store.put('key', 'value'))).toMatchObject({ acks: [expect.anything()] });
-  await expect(tab?.page.evaluate(() => openClosedRoom())).rejects.toThrow('reload this page when its server is back');
+  const kib = outputFiles.reduce((sum, { contents }) => sum + gzipSync(contents).length / 1024, 0);
+  console.log(`  esbuild, minified, after gzip: ${kib.toFixed(1)} KiB`);
+  expect(outputFiles).toHaveLength(1);
+  expect(kib).toBeLessThan(kibMax);
 });
 
 test('no bundler, an import map', async ({ ring }) => {

@@ -1,7 +1,7 @@
 /**
  * `npm run build:lib`: compiles the package's modules into lib/, with types and maps. Browsers cannot import
- * simple-peer, since it is no ES module. So the package has a copy that is one, without Node's streams
- * (simple-peer/build.mjs). The copy is beside the only module that uses it.
+ * simple-peer, since it is no ES module. So the package contains it as one (simple-peer/build.mjs), and its only user
+ * imports it by a relative path: an import map needs no entry for it.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,10 +18,10 @@ const { status } = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc
 if (status !== 0) process.exit(1);
 
 buildSimplePeer('lib/src/browser/simple-peer.js');
-const user = 'lib/src/browser/webrtc/connection.js';
+const user = 'lib/src/browser/webrtc/data-peer.js';
 const parts = readFileSync(user, 'utf8').split(`'${simplePeer}'`);
 if (parts.length !== 2) throw new Error(`${user} does not import ${simplePeer} once`);
-writeFileSync(user, parts.join(`'./simple-peer.js'`));
+writeFileSync(user, parts.join(`'../simple-peer.js'`));
 
 // The plugin's code is in its bundle, so only its types stay.
 rmSync('lib/signaling-server', { recursive: true });

@@ -4,7 +4,7 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { build, type Plugin } from 'vite';
-import { aliases } from '../../scripts/simple-peer/aliases.mjs';
+import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 
 /** It is built code: neither types nor style of it are looked at. */
 const banner = `// @ts-nocheck
@@ -19,8 +19,7 @@ export async function bundleLibrary(root: string, plugins: Plugin[] = []): Promi
     root,
     configFile: false,
     logLevel: 'warn',
-    plugins,
-    resolve: { alias: aliases },
+    plugins: [simplePeerPlugin(), ...plugins],
     build: {
       write: false,
       target: 'es2023',

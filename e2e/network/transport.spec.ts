@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { build } from 'vite';
-import { aliases } from '../../scripts/simple-peer/aliases.mjs';
+import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { transportContract } from '../../src/testing/transport.contract.ts';
 import { skip } from '../support/fixtures.ts';
@@ -26,8 +26,8 @@ let room = '';
 test.beforeAll(async () => {
   dist = await mkdtemp(join(tmpdir(), 'tabring-harness-'));
   const root = new URL('../support/transport-page/', import.meta.url).pathname;
-  const resolve = { alias: aliases };
-  await build({ root, configFile: false, logLevel: 'warn', resolve, build: { outDir: dist, emptyOutDir: true } });
+  const plugins = [simplePeerPlugin()];
+  await build({ root, configFile: false, logLevel: 'warn', plugins, build: { outDir: dist, emptyOutDir: true } });
   server = await startServer({ dist });
 });
 

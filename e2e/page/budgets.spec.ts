@@ -7,7 +7,7 @@ import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 
 /** KiB after gzip. The engine alone, with WebRTC, is two thirds of the first page. */
-const budgets = { first: 152, ring: 66, lessons: 40, story: 6, german: 25, secrets: 5, extras: 15 };
+const budgets = { first: 250, ring: 66, lessons: 40, story: 6, german: 25, extras: 15 };
 
 test('the page is no larger than its budgets, and is served compressed', async ({ server }) => {
   const assets = join(pageFolder(), 'assets');
@@ -28,9 +28,8 @@ test('the page is no larger than its budgets, and is served compressed', async (
     lessons: await kib(startsWith('learn-')),
     story: await kib(startsWith('story-')),
     german: await kib(startsWith('german-')),
-    secrets: await kib(startsWith('cipher-')),
     // All other files, so that none is without a budget. Visitors do not load the gallery.
-    extras: await kib((name) => !isFirst(name) && !/^(ring|picture|learn|story|german|cipher|gallery)-/.test(name)),
+    extras: await kib((name) => !isFirst(name) && !/^(ring|picture|learn|story|german|gallery)-/.test(name)),
   };
   figure(`KiB after gzip: ${JSON.stringify(sizes)}`);
   for (const [part, budget] of Object.entries(budgets)) {

@@ -1,4 +1,4 @@
-/** Random bytes, of which simple-peer asks for text. */
+/** Stands in for `randomBytes` of Node. simple-peer only asks for the bytes as hexadecimal text. */
 /** @param {number} length */
 module.exports = (length) => ({
   toString: () =>

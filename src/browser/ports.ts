@@ -29,7 +29,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const { ports: given = {} } = options;
   // Until something is open, there is nothing to close: a caller that gives up may open it again at once.
   await abortable(shown(), options.signal);
-  const rooms = await abortable(roomsOf(options), options.signal);
+  const rooms = roomsOf(options);
   if (given.storage !== undefined) {
     // The storage itself names the node, which stays the same when the room's secret is replaced. So does the token.
     const { secret: _, ...open } = options;

@@ -2,7 +2,6 @@
 import type { TransportPort } from '../api/ports.ts';
 import { tell } from '../async/call-listener.ts';
 import { within } from '../async/timeout.ts';
-import type { Cipher } from '../secret/cipher.ts';
 import { ClosedGate } from '../secret/gate.ts';
 import { keysOf } from '../secret/keys.ts';
 import { announcePlace, findPlace, notePlace, withFormer } from './identity/former-namespaces.ts';
@@ -14,13 +13,7 @@ import { WebRtcTransport } from './webrtc/transport.ts';
 /** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
 const noteMs = 3000;
 
-export class ClosedRooms implements Rooms {
-  readonly #cipher: Cipher;
-
-  constructor(cipher: Cipher) {
-    this.#cipher = cipher;
-  }
-
+export class SecretRooms implements Rooms {
   async find(given: RoomOptions): Promise<Room> {
     let { place, options } = await findPlace(given);
     let noted = Promise.resolve();
@@ -55,7 +48,7 @@ export class ClosedRooms implements Rooms {
   ): TransportPort {
     const make: MakeSecretTransport = (secret, replaced) => {
       const keys = keysOf(secret, options.app ?? '', options.room);
-      const gateOf = (self: string) => new ClosedGate(self, keys, this.#cipher);
+      const gateOf = (self: string) => new ClosedGate(self, keys);
       return new WebRtcTransport({ ...options, room: keys.room, gateOf, token, replaced });
     };
     return new SuccessiveTransport(secretOf(options), make, moves);

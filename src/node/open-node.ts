@@ -37,7 +37,7 @@ export async function openNode<T = Uint8Array>(link: string, options: OpenNodeOp
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // The store takes no secret beside a transport, which has it.
   const linked = { ...room, ...(secret !== undefined && { secret }), natives };
-  const transport = (await roomsOf(linked)).transportOf(linked, token);
+  const transport = roomsOf(linked).transportOf(linked, token);
   try {
     return await openStore<T>({ ...room, ports: { transport, storage } });
   } catch (error) {

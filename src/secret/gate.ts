@@ -6,13 +6,14 @@
  *   signal      [sealed, …]: XChaCha20-Poly1305, with its random nonce before it, of what would be said without a secret.
  *               It can be opened only as what it is: of this page load, for that one, and of this attempt
  */
+import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { equalBytes } from '@noble/ciphers/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { NodeId } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
-import type { Cipher } from './cipher.ts';
 import { listBytes, type RoomKeys, randomBytes } from './keys.ts';
 import { fingerprintOf, LinkProof } from './link-proof.ts';
 import { type Gate, nameLength, newName } from './open-gate.ts';
@@ -27,20 +28,18 @@ const decoder = new TextDecoder();
 export class ClosedGate implements Gate {
   readonly self: PeerName;
   readonly #keys: RoomKeys;
-  readonly #cipher: Cipher;
   /** Nonces of the signals that were opened, the oldest first. */
   readonly #opened = new Set<string>();
 
-  constructor(id: NodeId, keys: RoomKeys, cipher: Cipher) {
+  constructor(id: NodeId, keys: RoomKeys) {
     this.#keys = keys;
-    this.#cipher = cipher;
     const name = newName();
     this.self = { id, instance: name + this.#card(id, name) };
   }
 
   mayBeIn({ id, instance }: PeerName): boolean {
     const name = instance.slice(0, nameLength);
-    return instance === name + this.#card(id, name);
+    return equalBytes(utf8Of(instance), utf8Of(name + this.#card(id, name)));
   }
 
   seal(to: NodeId, signal: Signal): Signal {
@@ -81,7 +80,7 @@ export class ClosedGate implements Gate {
   }
 
   #box(nonce: Uint8Array, { id, instance }: PeerName, to: NodeId, { toInstance, attempt }: Signal) {
-    return this.#cipher(this.#keys.signal, nonce, listBytes(id, instance, to, toInstance, attempt));
+    return xchacha20poly1305(this.#keys.signal, nonce, listBytes(id, instance, to, toInstance, attempt));
   }
 
   #isNew(nonce: string): boolean {

@@ -4,7 +4,7 @@
  *
  *   HKDF-SHA-256 (RFC 5869): salt 'tabring/1', info: the list [use, app, room]
  */
-import { hmac } from '@noble/hashes/hmac.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Of } from '../core/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
@@ -33,13 +33,17 @@ export const createSecret = (): string => toBase64Url(randomBytes(secretBytes));
 export const isSecret = (text: unknown): text is string =>
   typeof text === 'string' && /^[\w-]{43}$/.test(text) && fromBase64Url(text)?.length === secretBytes;
 
-/** `secret` must be one. */
+/** `secret` must pass `isSecret`. */
 export function keysOf(secret: string, app: string, room: string): RoomKeys {
-  const root = hmac(sha256, utf8Of('tabring/1'), fromBase64Url(secret) ?? new Uint8Array());
-  // No key is longer than a hash, so that the first round is enough.
-  const key = (use: string, length = 32): Uint8Array =>
-    hmac(sha256, root, Uint8Array.of(...listBytes(use, app, room), 1)).subarray(0, length);
-  return { room: toBase64Url(key('room', 16)), presence: key('presence'), signal: key('signal'), link: key('link') };
+  const material = fromBase64Url(secret) ?? new Uint8Array();
+  const derive = (use: string, length: number): Uint8Array =>
+    hkdf(sha256, material, utf8Of('tabring/1'), listBytes(use, app, room), length);
+  return {
+    room: toBase64Url(derive('room', 16)),
+    presence: derive('presence', 32),
+    signal: derive('signal', 32),
+    link: derive('link', 32),
+  };
 }
 
 /** Different lists give different bytes, wherever one text ends and the next begins. */

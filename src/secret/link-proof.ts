@@ -14,6 +14,7 @@
  * The fingerprints are those of the certificates by which the browsers encrypt the connection. A node
  * in between has others, and cannot change anything in a proof on its way, not even the versions.
  */
+import { equalBytes } from '@noble/ciphers/utils.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { PeerName } from '../signaling/protocol.ts';
@@ -68,10 +69,6 @@ const listOf = ({ id, instance, fingerprint }: CertifiedPeer, hello: Uint8Array)
   fingerprint,
   toBase64Url(hello),
 ];
-
-/** Takes as long wherever the bytes differ. */
-const equalBytes = (one: Uint8Array, other: Uint8Array): boolean =>
-  one.length === other.length && one.reduce((differ, byte, at) => differ | (byte ^ (other[at] ?? 0)), 0) === 0;
 
 function isHello(bytes: Uint8Array): boolean {
   if (bytes.length < helloLength || bytes.length > helloLongest) return false;

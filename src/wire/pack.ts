@@ -1,6 +1,7 @@
 /**
  * Plain data to MessagePack bytes: maps, arrays, texts, bytes, numbers and booleans. Anything else
  * becomes nil, which no peer takes. All is written into one buffer, and the result is a copy.
+ * unpack.ts says why Tabring has its own MessagePack.
  */
 import { utf8Of } from '../core/utf8.ts';
 import { shortOf } from './short-field-names.ts';

@@ -1,7 +1,12 @@
 /**
- * MessagePack bytes from any source to plain data. The invariants: `unpack` never throws. It
- * makes room for an item only when it has read the one before, whatever length is claimed. The
- * result is one value of maps, arrays, texts, bytes, numbers and booleans, within the bounds.
+ * Reads MessagePack bytes from any source as plain data.
+ *
+ * This is not a library's decoder, because the bytes come from peers. `@msgpack/msgpack` allocates an array of the length
+ * that a header claims, so a few bytes of nested headers cost a tab much memory. This decoder checks each length before it
+ * allocates, and makes room for an item only when it has read the one before. Tests compare both directions with that library.
+ *
+ * The invariants: `unpack` never throws. Its result is one value of maps, arrays, texts, bytes, numbers and booleans,
+ * within the bounds below.
  */
 import { limits } from '../core/limits.ts';
 import { listMax } from './schema-parts.ts';

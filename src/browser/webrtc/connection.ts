@@ -6,13 +6,13 @@
  *   send ─► FrameWriter ─(end of turn, while the channel's buffer is low)─► channel
  *   channel ─► FrameReader ─► message (core) | payload (other links' introductions, goodbye)
  */
-import Peer, { type PeerOptions } from 'simple-peer';
 import type { KnownLink, Lane } from '../../api/ports.ts';
 import type { LinkProof } from '../../secret/link-proof.ts';
 import type { Gate } from '../../secret/open-gate.ts';
 import type { PeerName } from '../../signaling/protocol.ts';
 import { FrameReader, FrameWriter } from '../../wire/frames.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
+import { DataPeer, type DataPeerOptions } from './data-peer.ts';
 import { isHealing } from './link-payloads.ts';
 
 export type Closed = 'failed' | 'ended' | 'malformed' | 'overflow';
@@ -60,21 +60,14 @@ export type Natives = Pick<
   'WebSocket' | 'RTCPeerConnection' | 'RTCSessionDescription' | 'RTCIceCandidate'
 >;
 
-type Side = Pick<PeerOptions, 'initiator' | 'wrtc'>;
-
-/** simple-peer asks the browser for the addresses of a link before it reports the link. That takes time, and nothing needs them. */
-class Connection extends Peer {
-  override _maybeReady(): void {
-    if (this._channel?.readyState === 'open') this.emit('connect');
-  }
-}
+type Side = Pick<DataPeerOptions, 'initiator' | 'wrtc'>;
 
 /** The proof that ends with these descriptions (SDP) owe each other; undefined if none. */
 type Prove = (own: string, peers: string) => LinkProof | undefined;
 
 class WebRtcLink implements PeerLink {
   /** Undefined until the configuration is known. */
-  #peer: Peer | undefined;
+  #peer: DataPeer | undefined;
   readonly #begun: Promise<void>;
   readonly #side: Side;
   readonly #events: LinkEvents;
@@ -100,7 +93,7 @@ class WebRtcLink implements PeerLink {
 
   #begin(config: RTCConfiguration): void {
     if (this.#state === 'closed') return;
-    const peer = new Connection({ ...this.#side, trickle: true, config });
+    const peer = new DataPeer({ ...this.#side, config });
     this.#peer = peer;
     peer.on('signal', (step) => this.#state !== 'closed' && this.#events.signal(step));
     peer.on('connect', () => this.#connected());
@@ -150,7 +143,7 @@ class WebRtcLink implements PeerLink {
   #flush(): void {
     this.#flushing = false;
     const peer = this.#peer;
-    const channel = peer?._channel;
+    const channel = peer?.channel;
     if (this.#state !== 'open' || this.#isCut('send') || !peer || !channel) return;
     try {
       while (channel.bufferedAmount < bufferedBytes) {
@@ -192,9 +185,9 @@ class WebRtcLink implements PeerLink {
 
   #connected(): void {
     const peer = this.#peer;
-    if (this.#state !== 'connecting' || !peer?._channel) return;
-    const { localDescription, remoteDescription } = peer._pc ?? {};
-    this.#proof = this.#prove(localDescription?.sdp ?? '', remoteDescription?.sdp ?? '');
+    if (this.#state !== 'connecting' || !peer?.channel) return;
+    const { local, remote } = peer.descriptions;
+    this.#proof = this.#prove(local, remote);
     if (this.#proof === undefined) return this.#opened();
     this.#state = 'proving';
     this.#tell(this.#proof.hello);
@@ -219,7 +212,7 @@ class WebRtcLink implements PeerLink {
 
   #opened(): void {
     this.#state = 'open';
-    this.#peer?._channel?.addEventListener('bufferedamountlow', () => this.#flush());
+    this.#peer?.channel?.addEventListener('bufferedamountlow', () => this.#flush());
     this.#events.open();
   }
 

@@ -1,12 +1,13 @@
-/** The parts of simple-peer 9 that the transport uses, with the classes that scripts/simple-peer puts below it. */
+/** The parts of simple-peer 9 that the transport uses, as scripts/simple-peer builds it. */
 declare module 'simple-peer' {
   export interface PeerOptions {
     readonly initiator: boolean;
     readonly trickle: boolean;
+    /** In ms. */
+    readonly iceCompleteTimeout?: number;
     readonly config?: RTCConfiguration;
     /** Has the classes of WebRTC. */
     readonly wrtc: object;
-    readonly channelConfig?: RTCDataChannelInit;
   }
 
   interface PeerEvents {
@@ -27,12 +28,13 @@ declare module 'simple-peer' {
     send(data: Uint8Array): void;
     destroy(): void;
     emit(event: 'connect'): void;
-    /** Called when the channel has opened, and when ICE has connected. */
-    _maybeReady(): void;
     readonly destroyed: boolean;
-    /** The channel, once there is one: the only way to learn that its buffer has drained. */
-    readonly _channel: RTCDataChannel | null;
-    /** The connection, until it is destroyed: the only way to its descriptions. */
-    readonly _pc: RTCPeerConnection | null;
+
+    // Private members, for data-peer.ts alone.
+    /** Called when the channel has opened, and when ICE has connected. */
+    protected _maybeReady(): void;
+    protected readonly _channel: RTCDataChannel | null;
+    /** Null once the peer is destroyed. */
+    protected readonly _pc: RTCPeerConnection | null;
   }
 }

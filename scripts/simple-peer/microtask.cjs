@@ -1,2 +1,0 @@
-/** Each browser with WebRTC has `queueMicrotask`. */
-module.exports = (/** @type {() => void} */ call) => queueMicrotask(call);
