@@ -22,12 +22,21 @@ export function run(args: readonly string[]): Promise<void> {
       if (Object(error).code === 'EPIPE') return;
       throw error;
     }
-    const { keys, failed, unreached } = lines;
+    const { keys, failed, unreached, coverage } = lines;
     console.error(`Exported ${counted(keys - failed, 'key')}.`);
     if (failed > 0) console.error(`${counted(failed, 'key')} could not be read: the lines say why.`);
-    if (unreached.length > 0)
-      console.error(`Keys may be missing: ${counted(unreached.length, 'node')} of the room could not be asked.`);
-    if (failed + unreached.length > 0) process.exitCode = 1;
+    const away = counted(unreached.length, 'node');
+    if (coverage < 1) {
+      const share = Math.ceil((1 - coverage) * 100);
+      console.error(
+        `Keys may be missing: no owner answered for ${share}% of the ring, and ${away} could not be asked. Open the tabs that are away, and export again.`,
+      );
+    } else if (unreached.length > 0) {
+      console.error(
+        `Note: ${away} of the room could not be asked. Writes that no other node has seen yet are not in the file.`,
+      );
+    }
+    if (failed > 0 || coverage < 1) process.exitCode = 1;
   });
 }
 

@@ -1271,6 +1271,10 @@ export const german: readonly Translation[] = [
   [str`Read ${0}.`, str`${0} eingelesen.`],
   [str`${0} could not be read: the file says why.`, str`${0} nicht lesbar: Die Datei sagt, warum.`],
   [
+    'Changes that only absent tabs have are not in the file.',
+    'Änderungen, die nur abwesende Tabs haben, stehen nicht in der Datei.',
+  ],
+  [
     str`Some keys may be missing, since these tabs are away: ${0}.`,
     str`Vielleicht fehlen Schlüssel, weil diese Tabs weg sind: ${0}.`,
   ],

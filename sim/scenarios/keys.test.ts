@@ -43,7 +43,7 @@ test('[KEY-3] keys are listed in order, page by page', () => {
   expect(page('b/3')).toEqual(['b/4 b/5', false, 0]);
 });
 
-test('[KEY-3] if owners took over while all former ones were away, they say that they may lack keys', () => {
+test('[KEY-7] if owners took over while all former ones were away, they say that they may lack keys', () => {
   const cluster = new Cluster(3, { times: { outAfter: 30_000 } });
   const [one, two, three] = [cluster.host(0), cluster.host(1), cluster.host(2)];
   cluster.put(one, 'cart', 'apple', { w: 3 });
@@ -56,4 +56,6 @@ test('[KEY-3] if owners took over while all former ones were away, they say that
     'the former owners to be out',
   );
   for (const { partial = [] } of listed(cluster, four).values()) expect(partial.length).toBeGreaterThan(0);
+  const reply = cluster.answer(four, { kind: 'keys', prefix: '', after: '' });
+  expect(reply).toMatchObject({ unreached: { length: 3 }, coverage: expect.toSatisfy((share) => share < 1) });
 });

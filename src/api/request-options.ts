@@ -34,8 +34,16 @@ export interface KeysOptions extends RequestOptions {
 export interface KeyListing extends AsyncIterable<string> {
   /** The number of keys. It is an estimate until the last key has come. */
   readonly total: number;
-  /** Absent nodes that may hold keys that no reachable node has. If it is empty, the list is complete. */
+  /**
+   * The nodes that could not be asked. They may have writes that no other node has seen yet. If it is empty after the last key,
+   * the list is complete ([KEY-6]). A node that knows too little of its room to name them names itself.
+   */
   readonly unreached: NodeId[];
+  /**
+   * The share of the ring for which an owner with its data has answered, from 0 to 1 ([KEY-7]). Below 1, the keys of the rest are
+   * most likely missing. At 1, at most the writes that only the `unreached` nodes have are missing.
+   */
+  readonly coverage: number;
 }
 
 /** A copy of a key for `putCopy`. The result of `getCopy` is one. */

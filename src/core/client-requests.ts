@@ -54,12 +54,22 @@ export interface GetOutcome {
   readonly isPart?: true;
 }
 
+/** One page of keys. */
+export interface KeysOutcome {
+  /** The lists of the nodes that answered. */
+  readonly listed: ReadonlyMap<NodeId, MessageOf<'listed'>>;
+  /** The nodes that may have further keys ([KEY-6]). */
+  readonly unreached: readonly NodeId[];
+  /** The share of the partitions for which an owner has answered, from 0 to 1 ([KEY-7]). */
+  readonly coverage: number;
+}
+
 /** The answer to a client, one kind for each kind of request. */
 export type ClientReply =
   | { readonly kind: 'get'; readonly outcome: GetOutcome }
   | { readonly kind: 'put'; readonly outcome: PutOutcome }
   | { readonly kind: 'inspect'; readonly replicas: readonly ReplicaVersions[] }
-  | { readonly kind: 'keys'; readonly listed: ReadonlyMap<NodeId, MessageOf<'listed'>> }
+  | ({ readonly kind: 'keys' } & KeysOutcome)
   /** `isSettled`: all holders of the key agree on this. A version that was told earlier and is not here is gone. */
   | { readonly kind: 'watch'; readonly outcome: GetOutcome; readonly isSettled: boolean }
   | { readonly kind: 'done' }

@@ -5,6 +5,7 @@ import type { NodeOptions } from './config.ts';
 import { Gets } from './coordinator/get.ts';
 import { HedgeBudget } from './coordinator/hedging.ts';
 import { Inspections } from './coordinator/inspect.ts';
+import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { Watches } from './coordinator/watch.ts';
@@ -58,6 +59,7 @@ export function compose(options: NodeOptions) {
   const puts = new Puts(env, writer, budget, seenHere);
   const gets = new Gets(env, writer, loads, budget, seenHere);
   const inspections = new Inspections(env, loads);
+  const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica);
   const hints = new Hints(env, replica, sender, backoff);
   const sync = new Sync(env, replica, sender, handOff, backoff, forgetting);
@@ -68,6 +70,7 @@ export function compose(options: NodeOptions) {
     get: gets,
     load: loads,
     inspect: inspections,
+    list: listings,
     hint: hints,
     sync,
   };
@@ -88,6 +91,7 @@ export function compose(options: NodeOptions) {
     puts,
     gets,
     inspections,
+    listings,
     watches,
     topics: new Topics(env, watches, replica),
     forgetting,

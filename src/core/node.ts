@@ -96,7 +96,7 @@ export class RingNode {
   }
 
   #request(id: number, request: ClientRequest): void {
-    const { gets, puts, inspections, watches, membership } = this.#parts;
+    const { gets, puts, inspections, listings, watches, membership } = this.#parts;
     switch (request.kind) {
       case 'get':
         return gets.request(id, request);
@@ -105,7 +105,7 @@ export class RingNode {
       case 'inspect':
         return inspections.request(id, request);
       case 'keys':
-        return inspections.list(id, request);
+        return listings.request(id, request);
       case 'watch':
         return watches.watch(id, request.key);
       case 'unwatch':
@@ -134,7 +134,7 @@ export class RingNode {
   }
 
   #asked(from: NodeId, message: Exclude<Message, Answer | MessageOf<'relay'>>): void {
-    const { env, replica, loader, answers, watches, syncAnswers, sync, inspections, writer } = this.#parts;
+    const { env, replica, loader, answers, watches, syncAnswers, sync, listings, writer } = this.#parts;
     switch (message.type) {
       case 'store':
       case 'fetch':
@@ -155,8 +155,11 @@ export class RingNode {
       case 'compare':
         this.#reactions.roomHasRun(message.uptime);
         return syncAnswers.receive(from, message);
-      case 'descend':
       case 'list':
+        // With a prefix, a client asks for all keys, which a node knows only when it has read its disk ([KEY-8]).
+        if (message.prefix !== undefined) return loader.whenAllKnown(() => syncAnswers.receive(from, message));
+        return syncAnswers.receive(from, message);
+      case 'descend':
       case 'want':
       case 'synced':
         return syncAnswers.receive(from, message);
@@ -164,7 +167,7 @@ export class RingNode {
         if (message.uptime !== undefined) this.#reactions.roomHasRun(message.uptime);
         return sync.receive(from, message);
       case 'listed':
-        return (env.calls.purpose(message.id) === 'inspect' ? inspections : sync).receive(from, message);
+        return (env.calls.purpose(message.id) === 'list' ? listings : sync).receive(from, message);
       case 'leaves':
         return sync.receive(from, message);
       default:
@@ -208,8 +211,8 @@ export class RingNode {
 
   #timer(timer: Timer): void {
     const { env, detector, membership, watches, hints, scrub, gateways } = this.#parts;
-    const { puts: put, gets: get, inspections: inspect, loads: load } = this.#parts;
-    const waiting = { put, get, inspect, load, event: membership };
+    const { puts: put, gets: get, inspections: inspect, listings: list, loads: load } = this.#parts;
+    const waiting = { put, get, inspect, list, load, event: membership };
     const again = (ms: number): void => env.timers.repeat(env.now, ms, timer);
     switch (timer.kind) {
       case 'ping':

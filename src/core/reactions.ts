@@ -233,6 +233,8 @@ export class Reactions {
     this.ringMayHaveChanged();
     this.tryJoin();
     handOff.dropHandedOver();
+    // A node that is closed in its first minute must know at its next opening that it has its data.
+    if (handOff.hasFilledAll) this.noteAlive();
     this.#raiseAlarms();
   }
 
@@ -275,7 +277,7 @@ export class Reactions {
     const { env, uptime, replica, handOff } = this.#parts;
     const alive = uptime.note(env.now);
     if (!alive || !replica.isOpen) return;
-    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.partial() } }, false);
+    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.toStore() } }, false);
   }
 
   /** A new node notes the room's time as soon as it can: its tab may be closed before it has joined. */

@@ -4,6 +4,7 @@ import { compose } from './compose.ts';
 import { defaultOptions } from './config.ts';
 import { Gets } from './coordinator/get.ts';
 import { Inspections } from './coordinator/inspect.ts';
+import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { Watches } from './coordinator/watch.ts';
@@ -65,6 +66,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   get: Gets,
   load: Loads,
   inspect: Inspections,
+  list: Listings,
   hint: Hints,
   sync: Sync,
 };
@@ -102,7 +104,7 @@ test.each(Object.values(receivers))('$0.type goes to one part, $1', (message, re
   expect(taken).toEqual([receiver]);
 });
 
-const purposes: readonly PeerPurpose[] = ['put', 'get', 'load', 'inspect', 'hint', 'sync'];
+const purposes: readonly PeerPurpose[] = ['put', 'get', 'load', 'inspect', 'list', 'hint', 'sync'];
 
 test.each(Object.entries(answers))('%s goes to the part that has asked, and to no other', (_, answer) => {
   for (const purpose of purposes) {

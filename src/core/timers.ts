@@ -16,7 +16,7 @@ export type Timer =
   | {
       readonly kind: 'end';
       /** `event`: a client's change of the ring. */
-      readonly of: 'put' | 'get' | 'inspect' | 'load' | 'event';
+      readonly of: 'put' | 'get' | 'inspect' | 'list' | 'load' | 'event';
       readonly id: number;
     }
   | { readonly kind: 'lease' }

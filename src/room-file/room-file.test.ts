@@ -28,7 +28,7 @@ class Room {
     async function* each() {
       yield* names;
     }
-    return { [Symbol.asyncIterator]: each, total: names.length, unreached: [] };
+    return { [Symbol.asyncIterator]: each, total: names.length, unreached: [], coverage: 1 };
   };
 
   readonly getCopy = async (key: string): Promise<Versions<Uint8Array>> => {

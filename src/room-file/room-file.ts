@@ -17,8 +17,10 @@ export interface RoomExport extends AsyncIterable<string> {
   readonly total: number;
   /** The number of keys that could not be read. Their lines say why. */
   readonly failed: number;
-  /** Absent nodes that may hold keys that no reachable node has. If it is empty, the file is complete. */
+  /** The nodes that could not be asked. They may have writes that no other node has seen yet. If it is empty, the file is complete. */
   readonly unreached: NodeId[];
+  /** The share of the ring for which an owner has answered, from 0 to 1. Below 1, the file most likely lacks the keys of the rest. */
+  readonly coverage: number;
 }
 
 /** The outcome of one line of a file: a receipt, or the reason why the line was not imported. Lines count from 1. */
@@ -91,6 +93,9 @@ export function exportRoom<T>(
     },
     get unreached() {
       return keys.unreached;
+    },
+    get coverage() {
+      return keys.coverage;
     },
   };
 }

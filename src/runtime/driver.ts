@@ -68,6 +68,10 @@ export class Driver {
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
   #isCrowd = false;
+  /** When the node began to meet its peers. */
+  #startedAt = 0;
+  /** Counts the calls of `introducedWithin`, each of which has its own deadline. */
+  #waits = 0;
   #closing: Promise<void> | undefined;
 
   constructor({ ports, claim, bucket, node, fresh }: DriverHost, events: DriverEvents) {
@@ -123,6 +127,7 @@ export class Driver {
   }
 
   #meet(self: NodeId): void {
+    this.#startedAt = this.deadlines.now();
     this.#transport.start(self, {
       up: (peer) => this.#greetings.up(peer),
       down: (peer, saidGoodbye) => {
@@ -148,6 +153,20 @@ export class Driver {
     const present = await abortable(this.#transport.introduced(), this.closed);
     await abortable(this.#greetings.settled(), this.closed);
     return present;
+  }
+
+  /** Waits for `introduced`, but only until so many ms after the node's start. Rejects with ClosedError, or the signal's reason. */
+  async introducedWithin(ms: number, signal?: AbortSignal): Promise<void> {
+    const until = this.#startedAt + ms;
+    if (this.deadlines.now() >= until) return;
+    const name = `introduction ${this.#waits++}`;
+    const over = new Promise<void>((resolve) => {
+      this.deadlines.set(name, until, resolve);
+      // If the introducer refuses this tab, an alarm says so, and the node works with the links that it has.
+      const end = (): void => resolve();
+      this.introduced().then(end, end);
+    });
+    await abortable(over, signal, this.closed).finally(() => this.deadlines.clear(name));
   }
 
   /**

@@ -1,11 +1,25 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { ClosedError, ContextError } from '../api/errors.ts';
+import type { Stored } from '../api/ports.ts';
 import type { KeyListing } from '../api/request-options.ts';
 import type { MessageOf } from '../core/message.ts';
-import type { CoreView } from '../core/view.ts';
+import { MemoryStorage } from '../testing/memory-storage.ts';
+import { MemoryHub } from '../testing/memory-transport.ts';
 import { keysOf } from './keys.ts';
-import { type CartItems, heal, idOf, isolate, open, ring, sorted, until, within } from './store.fixture.ts';
+import {
+  type CartItems,
+  heal,
+  idOf,
+  isolate,
+  newDisk,
+  open,
+  optionsOn,
+  ring,
+  sorted,
+  until,
+  within,
+} from './store.fixture.ts';
 
 const all = async (keys: KeyListing): Promise<string[]> => {
   const found: string[] = [];
@@ -28,7 +42,7 @@ describe('keys', () => {
     await write(a, names(30));
     const keys = a.keys();
     expect(await within(all(keys))).toEqual(names(30).sort());
-    expect(keys).toMatchObject({ total: 30, unreached: [] });
+    expect(keys).toMatchObject({ total: 30, unreached: [], coverage: 1 });
     expect(a.view().keys).toBeLessThan(30);
     for (const store of opened) expect(await within(all(store.keys()))).toHaveLength(30);
   });
@@ -64,6 +78,8 @@ describe('keys', () => {
     expect(found).toContain('written alone');
     expect(found.length).toBeLessThan(41);
     expect(keys.unreached.sort()).toEqual(opened.slice(1).map(idOf).sort());
+    expect(keys.coverage).toBeCloseTo(3 / 5, 0.5);
+    expect(keys.coverage).toBeLessThan(1);
     heal(opened);
     await until(() => a.view().members.every(({ status }) => status === 'up'));
     const again = a.keys();
@@ -71,12 +87,85 @@ describe('keys', () => {
     expect(again.unreached).toEqual([]);
   });
 
-  test('[KEY-3] are all there while one of three owners is away', async () => {
+  test('[KEY-7] are all there while one of three owners is away', async () => {
     const { a, b, c, opened } = await ring(3);
     await write(a, names(40));
     isolate(opened, c);
     await until(() => a.view().members.some(({ status }) => status === 'unreachable'));
     const keys = b.keys();
+    expect(await within(all(keys))).toHaveLength(40);
+    expect(keys).toMatchObject({ unreached: [idOf(c)], coverage: 1 });
+  });
+
+  test.each([
+    { tabs: 2, w: 2 },
+    { tabs: 1, w: 1 },
+  ])('[KEY-6] are not called complete while $tabs offline tabs have a write that met W = $w', async ({ tabs, w }) => {
+    const { a, hub, opened } = await ring(3);
+    const laptop: Store<CartItems>[] = [];
+    while (laptop.length < tabs) laptop.push(await open(hub, undefined, { zone: 'laptop', join: 'now' }));
+    await until(() => laptop.every((tab) => tab.view().ring.hash === a.view().ring.hash));
+    isolate([...opened, ...laptop], ...laptop);
+    await until(() =>
+      laptop.every((tab) => tab.view().members.filter(({ status }) => status === 'up').length === tabs),
+    );
+    for (const tab of laptop) expect((await within(tab.put('order', ['tea'], { w }))).quorum).toBe('met');
+    const keys = a.keys();
+    expect(await within(all(keys))).toEqual([]);
+    expect(keys.unreached.sort()).toEqual(laptop.map(idOf).sort());
+  });
+
+  test('[KEY-7] are covered by the one node that stays, however often it restarts', async () => {
+    const { a, b, c, hub, disks } = await ring(3);
+    await write(a, names(40));
+    await vi.advanceTimersByTimeAsync(3000);
+    await Promise.all([a.close(), b.close()]);
+    let kept = c;
+    for (const openMs of [1000, 61_000, 1000]) {
+      await vi.advanceTimersByTimeAsync(openMs);
+      const keys = kept.keys();
+      expect(await within(all(keys))).toHaveLength(40);
+      expect([keys.unreached.length, keys.coverage]).toEqual([2, 1]);
+      await kept.close();
+      kept = await open(hub, disks[2]);
+    }
+  });
+
+  test.each([100, 3000])(
+    '[KEY-8] are all listed right after opening, if each part of the disk takes %i ms',
+    async (ms) => {
+      class InParts extends MemoryStorage {
+        override async open(onLost: () => void): Promise<Stored> {
+          const { entries, ...stored } = await super.open(onLost);
+          async function* rest() {
+            for (let at = 10; at < entries.length; at += 10) {
+              await new Promise((resolve) => setTimeout(resolve, ms));
+              yield entries.slice(at, at + 10);
+            }
+          }
+          return { ...stored, entries: entries.slice(0, 10), rest: rest() };
+        }
+      }
+      const [hub, disk] = [new MemoryHub(), newDisk()];
+      const before = await open(hub, disk);
+      await write(before, names(40));
+      await before.close();
+      const store = await open(hub, disk, { ports: { ...optionsOn(hub).ports, storage: new InParts(disk) } });
+      const keys = store.keys();
+      expect(await within(all(keys), 3 * ms + 100)).toHaveLength(40);
+      expect(keys).toMatchObject({ unreached: [], coverage: 1 });
+    },
+  );
+
+  test('[KEY-8] of the other nodes are listed right after a reload, before the links are up', async () => {
+    const { a, hub, disks } = await ring(5);
+    await write(a, names(40));
+    await a.close();
+    const transport = hub.transport();
+    const { start } = transport;
+    transport.start = (...args) => void setTimeout(() => start(...args), 1000);
+    const store = await open(hub, disks[0], { ports: { ...optionsOn(hub, disks[0]).ports, transport } });
+    const keys = store.keys();
     expect(await within(all(keys))).toHaveLength(40);
     expect(keys.unreached).toEqual([]);
   });
@@ -122,10 +211,13 @@ describe('pages of keys', () => {
     return { type: 'listed', id: 1, partition: 0, entries, more: left > 0, left } satisfies Page;
   };
   const version = { dot: ['aaaaaaaaaa', 1] as const, size: 1, time: 1 };
-  const view = () => ({ members: [], ring: { r: 2, primaries: [] } }) as unknown as CoreView;
   const listed = (...pages: readonly ((after: string) => Page)[]) => {
-    const ask = async ({ after }: { after: string }) => new Map(pages.map((page, at) => [`node${at}`, page(after)]));
-    return keysOf({ ask, view }, {});
+    const ask = async ({ after }: { after: string }) => ({
+      listed: new Map(pages.map((page, at) => [`node${at}`, page(after)])),
+      unreached: [],
+      coverage: 1,
+    });
+    return keysOf(ask, {});
   };
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
 

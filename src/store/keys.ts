@@ -3,37 +3,34 @@
  * merged. The invariant: the keys come in order, so that each comes once, whatever moves, comes or goes meanwhile.
  */
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
-import type { ClientRequest } from '../core/client-requests.ts';
+import type { ClientRequest, KeysOutcome } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
-import type { MessageOf } from '../core/message.ts';
 import { type KeyState, merge, nothing } from '../core/version/state.ts';
-import type { CoreView } from '../core/view.ts';
 import { checkKey, type Given } from './validation.ts';
-
-type Listed = ReadonlyMap<NodeId, MessageOf<'listed'>>;
 
 export type KeysRequest = Extract<ClientRequest, { kind: 'keys' }>;
 
-interface Room {
-  /** The lists of all nodes within reach. */
-  ask(request: KeysRequest): Promise<Listed>;
-  view(): CoreView;
-}
-
 /** Throws KeyError for a prefix that no key can have. */
-export function keysOf(room: Room, { prefix = '', deleted = false }: Partial<Given<KeysOptions>>): KeyListing {
+export function keysOf(
+  ask: (request: KeysRequest) => Promise<KeysOutcome>,
+  { prefix = '', deleted = false }: Partial<Given<KeysOptions>>,
+): KeyListing {
   // Typing may leave half a character at the end, which is no text. The keys are asked for by the rest.
   const whole = typeof prefix === 'string' ? prefix.replace(/[\uD800-\uDBFF]$/, '') : prefix;
   if (whole !== '') checkKey(whole);
   let total = 0;
   let unreached = new Set<NodeId>();
+  let coverage = 1;
   async function* keys(): AsyncGenerator<string, undefined> {
-    [total, unreached] = [0, new Set()];
+    total = 0;
+    unreached = new Set();
+    coverage = 1;
     let found = 0;
     for (let after: string | undefined = ''; after !== undefined; ) {
-      const listed = await room.ask({ kind: 'keys', prefix: whole, after });
-      const { states, last, left } = pageOf(listed, after);
-      for (const node of missed(room.view(), listed)) unreached.add(node);
+      const outcome = await ask({ kind: 'keys', prefix: whole, after });
+      const { states, last, left } = pageOf(outcome.listed, after);
+      for (const node of outcome.unreached) unreached.add(node);
+      coverage = Math.min(coverage, outcome.coverage);
       const wanted = states.filter(([key, { live }]) => key.startsWith(prefix) && (deleted || live.length > 0));
       found += wanted.length;
       total = found + left;
@@ -49,12 +46,15 @@ export function keysOf(room: Room, { prefix = '', deleted = false }: Partial<Giv
     get unreached() {
       return [...unreached];
     },
+    get coverage() {
+      return coverage;
+    },
   };
 }
 
 /** Merges the lists, up to the first key after which a node has more. `left`: about how many keys follow. */
 function pageOf(
-  listed: Listed,
+  listed: KeysOutcome['listed'],
   after: string,
 ): { states: [string, KeyState][]; last: string | undefined; left: number } {
   const pages = [...listed.values()];
@@ -73,14 +73,4 @@ function pageOf(
   const copiesLeft = pages.reduce((sum, { entries, left = 0 }) => sum + entries.length + left, 0) - copies;
   const left = last === undefined ? 0 : Math.round((copiesLeft * states.size) / Math.max(1, copies));
   return { states: inOrder, last, left };
-}
-
-/** The nodes that may have keys which no other node has: all absent ones, unless R owners of each partition lack nothing. */
-function missed({ members, ring }: CoreView, listed: Listed): NodeId[] {
-  const away = members.flatMap(({ id, status }) => (status === 'left' || listed.has(id) ? [] : [id]));
-  if (away.length === 0) return away;
-  const lacking = new Map([...listed].map(([node, { partial }]) => [node, new Set(partial)]));
-  const isThere = (owners: readonly NodeId[], partition: number): boolean =>
-    owners.filter((node) => lacking.get(node)?.has(partition) === false).length >= Math.min(ring.r, owners.length);
-  return ring.primaries.every(isThere) ? [] : away;
 }

@@ -205,8 +205,11 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   keys(options: KeysOptions = {}): KeyListing {
     const given = this.#given(options);
-    const ask = async (page: KeysRequest) => expectReply(await this.#driver.request(page, given.signal), 'keys').listed;
-    return keysOf({ ask, view: () => this.#opened().view() }, given);
+    const ask = async (page: KeysRequest) => {
+      await this.#firstLinks(given.signal);
+      return expectReply(await this.#driver.request(page, given.signal), 'keys');
+    };
+    return keysOf(ask, given);
   }
 
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
@@ -305,6 +308,11 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** A node that was in the ring before opens without its links. Requests that need the other nodes wait for these. */
+  #firstLinks(signal: AbortSignal | undefined): Promise<void> {
+    return this.#driver.introducedWithin(this.#opened().env.times.requestTimeout, signal);
   }
 
   async #read(key: string, r: number, signal: AbortSignal | undefined): Promise<GetOutcome> {

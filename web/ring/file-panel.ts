@@ -79,12 +79,13 @@ export class FilePanel extends LitElement {
       link.click();
       // The browser begins to save it when this task has ended.
       setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-      const { keys, failed, unreached } = lines;
+      const { keys, failed, unreached, coverage } = lines;
       return () =>
         [
           msg(str`Saved ${count(keys - failed, 'key')}.`),
           failed > 0 ? msg(str`${count(failed, 'key')} could not be read: the file says why.`) : '',
-          unreached.length > 0
+          coverage === 1 && unreached.length > 0 ? msg('Changes that only absent tabs have are not in the file.') : '',
+          coverage < 1
             ? msg(
                 str`Some keys may be missing, since these tabs are away: ${listed(unreached.map((node) => names(node).name))}.`,
               )

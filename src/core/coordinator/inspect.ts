@@ -1,7 +1,4 @@
-/**
- * For people who look on: what each node of a key's preference list holds of it right now
- * ([MON-4]), and which keys each node within reach lists ([KEY-3]). It repairs nothing.
- */
+/** For people who look on: what each node of a key's preference list holds of it right now ([MON-4]). It repairs nothing. */
 import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
@@ -17,8 +14,6 @@ interface Inspection {
   readonly replicas: Map<NodeId, ReplicaVersions>;
   readonly waiting: Set<NodeId>;
   readonly values: boolean;
-  /** Set if the client has asked which keys there are. */
-  readonly listed?: Map<NodeId, MessageOf<'listed'>>;
 }
 
 export class Inspections implements CallOwner {
@@ -46,22 +41,6 @@ export class Inspections implements CallOwner {
     for (const node of waiting) env.out.send(node, { type: 'fetch', id, key, ...(!values && { brief: true }) });
     env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'inspect', id });
     if (waiting.size === 0) this.end(id);
-  }
-
-  list(client: number, { prefix, after }: Extract<ClientRequest, { kind: 'keys' }>): void {
-    const env = this.#env;
-    const waiting = new Set([env.self, ...env.reached()].filter((node) => env.isUsable(node)));
-    const id = env.calls.begin('inspect', ...waiting);
-    this.#inspections.set(id, { client, key: '', replicas: new Map(), waiting, values: false, listed: new Map() });
-    const message = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;
-    for (const node of waiting) env.out.send(node, message);
-    env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'inspect', id });
-  }
-
-  receive(from: NodeId, message: MessageOf<'listed'>): void {
-    const { waiting, listed } = this.#inspections.get(message.id) ?? {};
-    if (waiting?.has(from)) listed?.set(from, message);
-    this.#heard(message.id, from);
   }
 
   answered(from: NodeId, answer: Answer): void {
@@ -99,10 +78,7 @@ export class Inspections implements CallOwner {
     if (inspection === undefined) return;
     this.#inspections.delete(id);
     this.#env.calls.end(id);
-    const { client, replicas, listed } = inspection;
-    this.#env.out.reply(
-      client,
-      listed ? { kind: 'keys', listed } : { kind: 'inspect', replicas: [...replicas.values()] },
-    );
+    const { client, replicas } = inspection;
+    this.#env.out.reply(client, { kind: 'inspect', replicas: [...replicas.values()] });
   }
 }

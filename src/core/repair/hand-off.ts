@@ -11,6 +11,7 @@
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Ring } from '../ring/fold.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Backoff } from './backoff.ts';
@@ -34,6 +35,8 @@ export class HandOff {
   /** Partitions that were complete when this node's last run ended, and the nodes that were out by then. */
   #had = new Set<Partition>();
   #wereOut: ReadonlySet<NodeId> = new Set();
+  #ringAtOpening: Ring | undefined;
+  #storedAsPartial: readonly Partition[] = [];
   /** The number of partitions. In a ring with another number, their ids mean nothing. */
   #partitions = 0;
   /** Peers that do not know that this node may lack something: it begins the comparison, whatever their ids. */
@@ -66,6 +69,7 @@ export class HandOff {
     this.#partial = new Set(partial);
     this.#had = new Set(partitionsOf(ring, self).filter((partition) => !this.#partial.has(partition)));
     this.#wereOut = ring.out;
+    this.#ringAtOpening = ring;
     this.#partitions = ring.partitions;
   }
 
@@ -132,6 +136,35 @@ export class HandOff {
   partial(partitions = partitionsOf(this.#env.ring, this.#env.self)): { readonly partial?: readonly Partition[] } {
     const partial = partitions.filter((partition) => this.#env.owns(partition) && !this.isWhole(partition));
     return partial.length > 0 ? { partial } : {};
+  }
+
+  /**
+   * The partitions that this node owns and has never had completely, or has lost some of ([KEY-7]). Unlike `partial`, it leaves out
+   * those that lack at most the writes of the time in which this node was closed.
+   */
+  unfilled(): Partition[] {
+    const { partial = [] } = this.partial();
+    return partial.filter((partition) => !this.#isAsStored(partition));
+  }
+
+  /**
+   * The partitions that the next run of this node must take as incomplete. If the ring is as it was at the opening, the next
+   * run can judge the others as this run does. So a node that restarts twice while all others are away still knows what it had.
+   */
+  toStore(): { readonly partial?: readonly Partition[] } {
+    const partial = this.#env.ring === this.#ringAtOpening ? this.unfilled() : (this.partial().partial ?? []);
+    this.#storedAsPartial = partial;
+    return partial.length > 0 ? { partial } : {};
+  }
+
+  /** Whether the partitions that the disk calls incomplete have all become complete since. */
+  get hasFilledAll(): boolean {
+    return this.#storedAsPartial.length > 0 && this.#storedAsPartial.every((partition) => this.#whole.has(partition));
+  }
+
+  /** Whether the partition was complete when this node's last run ended, and storage has lost nothing of it since. */
+  #isAsStored(partition: Partition): boolean {
+    return this.#had.has(partition) && this.#replica.losses.of(partition) === 0;
   }
 
   /** Whether this node has learnt all from the nodes that were within reach at some time since its last loss. */

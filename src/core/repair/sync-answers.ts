@@ -98,7 +98,7 @@ export class SyncAnswers {
       entries.push({ key, seen, live, stored });
     }
     const left = all.length - entries.length;
-    const ofAll = prefix === undefined ? {} : { left, ...this.#handOff.partial() };
+    const ofAll = prefix === undefined ? {} : { left, partial: this.#handOff.unfilled() };
     this.#env.out.send(from, { type: 'listed', id, partition, entries, more: left > 0, ...ofAll });
   }
 

@@ -20,6 +20,10 @@ export class EntryLoader {
   readonly #early = new Set<string>();
   /** By key, what to run once the key is known. */
   readonly #waiting = new Map<string, (() => void)[]>();
+  /** What to run once all keys are known. */
+  readonly #waitingForAll: (() => void)[] = [];
+  /** Counts the entries that have come from storage. */
+  loaded = 0;
 
   constructor(env: Pick<Environment, 'out' | 'read' | 'second'>, replica: Replica) {
     this.#env = env;
@@ -53,6 +57,7 @@ export class EntryLoader {
   *take(): SlicedWork {
     for (const [key, entry] of this.#parts.shift() ?? []) {
       if (!this.#early.has(key)) this.#load(key, entry);
+      this.loaded += 1;
       yield;
     }
     this.#isReady = true;
@@ -69,6 +74,7 @@ export class EntryLoader {
     this.#replica.complete();
     this.#early.clear();
     for (const key of this.#waiting.keys()) this.#known(key);
+    for (const run of this.#waitingForAll.splice(0)) run();
   }
 
   isKnown(key: string): boolean {
@@ -81,6 +87,12 @@ export class EntryLoader {
     if (waiting) waiting.push(run);
     else if (this.isKnown(key)) run();
     else this.#read(key, [run]);
+  }
+
+  /** Runs this at once, or when all entries are loaded. */
+  whenAllKnown(run: () => void): void {
+    if (this.#replica.isOpen) run();
+    else this.#waitingForAll.push(run);
   }
 
   #read(key: string, runs: (() => void)[]): void {

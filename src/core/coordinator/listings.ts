@@ -1,0 +1,108 @@
+/**
+ * One page of `keys()` ([KEY-3]): asks each node within reach for its next keys, and says what the answers may lack.
+ * The invariant: `unreached` is empty only if every node that this node knows of has answered ([KEY-6]).
+ * Scenarios: sim/scenarios/keys.test.ts.
+ */
+import type { Answer, CallOwner } from '../calls.ts';
+import type { ClientRequest } from '../client-requests.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import type { EntryLoader } from '../replica/entry-loader.ts';
+import { primariesOf } from '../ring/preference.ts';
+
+interface Listing {
+  readonly id: number;
+  readonly client: number;
+  /** The nodes that this node knew of when it asked. One that leaves meanwhile may have handed its keys over too late. */
+  readonly known: readonly NodeId[];
+  readonly waiting: Set<NodeId>;
+  readonly listed: Map<NodeId, MessageOf<'listed'>>;
+  /** How many entries this node had read from its disk when the deadline was set. */
+  loaded: number;
+}
+
+export class Listings implements CallOwner {
+  readonly #env: Environment;
+  readonly #loader: Pick<EntryLoader, 'loaded'>;
+  readonly #listings = new Map<number, Listing>();
+
+  constructor(env: Environment, loader: Pick<EntryLoader, 'loaded'>) {
+    this.#env = env;
+    this.#loader = loader;
+  }
+
+  request(client: number, { prefix, after }: Extract<ClientRequest, { kind: 'keys' }>): void {
+    const env = this.#env;
+    const waiting = new Set([env.self, ...env.reached()].filter((node) => env.isUsable(node)));
+    const id = env.calls.begin('list', ...waiting);
+    const listing: Listing = { id, client, known: this.#knownNodes(), waiting, listed: new Map(), loaded: 0 };
+    this.#listings.set(id, listing);
+    const message = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;
+    for (const node of waiting) env.out.send(node, message);
+    this.#setDeadline(listing);
+  }
+
+  /** Each of these nodes may have a write that no other node has: a tab takes writes while it is offline. */
+  #knownNodes(): NodeId[] {
+    const env = this.#env;
+    return [env.self, ...env.ring.members.keys(), ...env.ring.out, ...env.linked(), ...env.unlinked];
+  }
+
+  #setDeadline(listing: Listing): void {
+    const { timers, now, times } = this.#env;
+    listing.loaded = this.#loader.loaded;
+    timers.at(now + times.requestTimeout, { kind: 'end', of: 'list', id: listing.id });
+  }
+
+  receive(from: NodeId, message: MessageOf<'listed'>): void {
+    const listing = this.#listings.get(message.id);
+    if (listing?.waiting.has(from)) listing.listed.set(from, message);
+    this.#stopWaiting(message.id, from);
+  }
+
+  /** A gateway refuses if it cannot reach the node. */
+  answered(from: NodeId, answer: Answer): void {
+    if (answer.type === 'refused') this.#stopWaiting(answer.id, from);
+  }
+
+  suspected(peer: NodeId, id: number): void {
+    this.#stopWaiting(id, peer);
+  }
+
+  #stopWaiting(id: number, node: NodeId): void {
+    const listing = this.#listings.get(id);
+    if (listing?.waiting.delete(node) && listing.waiting.size === 0) this.#reply(listing);
+  }
+
+  /** The deadline. It moves while this node is still reading its own disk and gets further ([KEY-8]). */
+  end(id: number): void {
+    const listing = this.#listings.get(id);
+    if (listing === undefined) return;
+    const isLoading = listing.waiting.has(this.#env.self) && this.#loader.loaded > listing.loaded;
+    if (isLoading) this.#setDeadline(listing);
+    else this.#reply(listing);
+  }
+
+  #reply({ id, client, known, listed }: Listing): void {
+    const env = this.#env;
+    this.#listings.delete(id);
+    env.calls.end(id);
+    const unreached = [...new Set([...known, ...this.#knownNodes()])].filter((node) => !listed.has(node));
+    // If all nodes have answered, it does not matter which of them has a key. A visitor in a crowd cannot ask former members.
+    const coverage = unreached.length === 0 && !env.crowd.isVisitor ? 1 : this.#coverage(listed);
+    // If keys may be missing and no absent node is known, the node names itself: an empty list means complete.
+    if (unreached.length === 0 && coverage < 1) unreached.push(env.self);
+    env.out.reply(client, { kind: 'keys', listed, unreached, coverage });
+  }
+
+  /** The share of the partitions for which an owner has answered that was given their data ([KEY-7]). */
+  #coverage(listed: Listing['listed']): number {
+    const lacking = new Map([...listed].map(([node, { partial }]) => [node, new Set(partial)]));
+    const owners = primariesOf(this.#env.ring);
+    const covered = owners.filter((nodes, partition) =>
+      nodes.some((node) => lacking.get(node)?.has(partition) === false),
+    );
+    return covered.length / Math.max(1, owners.length);
+  }
+}
