@@ -234,6 +234,40 @@ describe('on slow links', () => {
     expect(cluster.mark('link overflowed')).toBe(0);
   });
 
+  describe('a reader with 60 values of 1 MB to load from one owner', () => {
+    function reading() {
+      const cluster = new Cluster(2, { replication: { n: 1, r: 1, w: 1 }, limits: { cacheBytes: 0 } });
+      const [reader, owner] = cluster.hosts as [Host, Host];
+      const keys = keysOf(200)
+        .filter((key) => cluster.owners(key).includes(owner))
+        .slice(0, 60);
+      for (const key of keys) cluster.put(owner, key, long(key, 1_000_000));
+      const since = cluster.world.now;
+      const asked = keys.map((key) => cluster.beginGet(reader, key));
+      cluster.until(() => cluster.arrivals('fetched', since).length === keys.length, 'the names of the values');
+      return { cluster, reader, owner, asked };
+    }
+
+    test('[VER-4] [NET-1] does not ask for all of them at once when it suspects the owner', () => {
+      const { cluster, reader, owner } = reading();
+      // The link stalls in one direction, as it does after a burst of lost packets.
+      cluster.world.network.limit(owner.id, reader.id, 5000);
+      cluster.world.network.slow(owner.id, reader.id, 4000);
+      cluster.until(() => cluster.status(reader, owner) !== 'up', 'the suspicion');
+      cluster.wait(1000);
+      expect(cluster.mark('link overflowed')).toBe(0);
+    });
+
+    test('[VER-4] [NET-1] does not ask for all of them at once when it gives them up', () => {
+      const { cluster, reader, owner, asked } = reading();
+      // The owner answers pings, and sends no value.
+      cluster.freeze(owner);
+      cluster.world.network.limit(owner.id, reader.id, 5000);
+      timed(cluster, asked);
+      expect(cluster.sends('load').length - cluster.sends('loaded').length).toBeLessThanOrEqual(4);
+    });
+  });
+
   test('[WATCH-1] a watcher loads a value of 1 MB once, even if that takes longer than half a lease', () => {
     const { cluster, owners, outsider } = onDisk(1_000_000);
     for (const owner of owners) cluster.world.network.limit(owner.id, outsider.id, 50);

@@ -122,7 +122,7 @@ export class Loads implements CallOwner {
   }
 
   suspected(peer: NodeId, id: number): void {
-    this.#end(peer, id, nothing);
+    this.#giveUp(peer, id);
   }
 
   /** Asks other nodes as well, if the budget allows it. */
@@ -142,8 +142,21 @@ export class Loads implements CallOwner {
       const longest = Math.max(...loads.map(({ versions }) => sizeOf(versions)));
       const until = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + patienceFor(longest, times);
       if (now < until) timers.at(until, { kind: 'end', of: 'load', id });
-      else this.#end(peer, id, nothing);
+      else this.#giveUp(peer, id);
     }
+  }
+
+  /**
+   * The peer is silent, but may still answer this load. The loads that wait for their turn end first: otherwise each
+   * would take the place of one that was given up, and the peer would answer all of them at once ([NET-1]).
+   */
+  #giveUp(peer: NodeId, id: number): void {
+    const loads = this.#turns.get(peer) ?? [];
+    if (!loads.some((load) => load.id === id)) return;
+    const waiting = loads.filter((load) => !load.isUnderWay);
+    // The last one goes first, so that no load moves up into the window.
+    for (const load of waiting.toReversed()) this.#end(peer, load.id, nothing);
+    this.#end(peer, id, nothing);
   }
 
   #end(peer: NodeId, id: number, found: KeyState<Version>): void {
