@@ -77,12 +77,14 @@ export function keepLinks(): void {
         for (const copy of copies) Reflect.apply(send, channel, copy);
         return;
       }
+      // The browser's `send` copies the bytes at once, and the sender writes its next frame into the same buffer.
+      const frame = data[0] instanceof Uint8Array ? Uint8Array.from(data[0]) : data[0];
       touched.delayed++;
       way.waiting++;
       const late = new Promise((resolve) => setTimeout(resolve, Math.random() * delayMs));
       way.last = Promise.all([way.last, late]).then(() => {
         way.waiting--;
-        if (channel.readyState === 'open') for (const copy of copies) Reflect.apply(send, channel, copy);
+        if (channel.readyState === 'open') for (const _ of copies) Reflect.apply(send, channel, [frame]);
       });
     },
   });
