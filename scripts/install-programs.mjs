@@ -1,6 +1,6 @@
 /**
- * Installs the programs that the tests lack: a Chromium (Playwright's, or else the distribution's), a WebKit, a Node.js
- * with SQLite, and tools for tests of networks, power cuts and proxies. If none is missing, it runs nothing.
+ * Installs the programs that the tests lack: a Chromium (Playwright's, or else the distribution's), a WebKit, a Firefox, a
+ * Node.js with SQLite, and tools for tests of networks, power cuts and proxies. If none is missing, it runs nothing.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
@@ -73,8 +73,7 @@ export function provideNewerNode() {
 }
 
 /**
- * Packages with the programs that namespaces.ts, disk-image.ts, webkit.ts, turn.ts and proxies.ts in e2e/support
- * call.
+ * Packages with the programs that the helpers in e2e/support call.
  */
 const tools = {
   nftables: ['nft'],
@@ -83,6 +82,7 @@ const tools = {
   mount: ['mount', 'umount', 'losetup'],
   'webkit2gtk-driver': ['WebKitWebDriver'],
   xvfb: ['Xvfb'],
+  'firefox-esr': ['firefox-esr'],
   coturn: ['turnserver'],
   'nginx-light': ['nginx'],
   caddy: ['caddy'],
@@ -123,7 +123,7 @@ export function provideTools() {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return;
   const lacking = lackingTools();
   if (lacking.length === 0) return;
-  console.log('Installing what the tests of WebKit, networks, power cuts and proxies need …');
+  console.log('Installing what the tests of WebKit, Firefox, networks, power cuts and proxies need …');
   installWithoutServices(lacking);
   const still = lackingTools();
   if (still.length > 0) console.log(`Could not install ${still.join(', ')}. The tests that need them are skipped.`);
