@@ -40,11 +40,8 @@ const imports = `Promise.all(['tabring', 'tabring/testing', 'tabring/sim'].map((
 /** 10 comes with Node 20 and 22, 11 with Node 24. */
 for (const version of ['10', '11'])
   for (const [source, specOf] of Object.entries({ 'a git repository': committed, 'the packed file': tarball })) {
-    // For a repository, npm installs all that the build needs, which takes a minute.
-    const isThorough = specOf === committed;
-    test(`npm ${version} installs the package from ${source}`, { tag: isThorough ? '@thorough' : [] }, async ({
-      empty,
-    }) => {
+    test(`npm ${version} installs the package from ${source}`, async ({ empty }) => {
+      // For a repository, npm installs all that the build needs, which takes a minute.
       test.setTimeout(400_000);
       const npm = await npmOf(version);
       if (npm === undefined) return skip(`npm ${version} is not to be had here`);

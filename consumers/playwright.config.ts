@@ -1,6 +1,6 @@
 /**
- * The package as other projects use it: packed, installed in its own project, and processed by their tools. Tests with
- * the tag `@thorough` run with THOROUGH=1.
+ * The package as other projects use it: packed, installed in its own project, and processed by their tools. All of these
+ * tests are part of `npm run test:long`.
  */
 import { defineConfig } from '@playwright/test';
 import { launchOptions } from '../e2e/support/launch.ts';
@@ -11,9 +11,8 @@ export default defineConfig({
   testIgnore: 'app/**',
   outputDir: '../test-results/consumers',
   globalSetup: './pack.ts',
-  ...(process.env.THOROUGH !== '1' && { grepInvert: /@thorough/ }),
+  projects: [{ name: 'long', retries: 1 }],
   workers: 1,
-  retries: 0,
   forbidOnly: true,
   timeout: 60_000,
   reporter: [['list'], ['json', { outputFile: '../test-results/consumers.json' }]],

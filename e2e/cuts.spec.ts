@@ -1,10 +1,11 @@
 /**
- * The halves of a ring edit the same carts apart: while frames are dropped on living links, while links break, and
+ * Network partitions. Both sides edit the same carts: while frames are dropped on living links, while links break, and
  * while the network is gone for so long that the browser gives the links up.
  */
-import { type CDPSession, expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { audit, editCarts, readCarts, reconcilerScript } from './support/carts.ts';
-import { type Cluster, nth } from './support/cluster.ts';
+import { type Cluster, nth, patienceMs } from './support/cluster.ts';
+import { Networks } from './support/faults/network.ts';
 import { figure, test } from './support/fixtures.ts';
 import { keepLinks } from './support/page-scripts.ts';
 import type { Tab } from './support/tab.ts';
@@ -30,16 +31,16 @@ async function editApart(sides: readonly (readonly Tab[])[]) {
 }
 
 /** Waits until all tabs read the same in all carts, and all replicas are equal. Returns how many ms that took. */
-function cartsEqual(cluster: Cluster, withinMs: number): Promise<number> {
+function cartsEqual(cluster: Cluster): Promise<number> {
   return cluster.until(async () => {
     const read = await cluster.all((tab) => readCarts(tab, carts));
     expect(new Set(read.map((maps) => JSON.stringify(maps))).size).toBe(1);
     await cluster.expectReplicasEqual(carts);
-  }, withinMs);
+  });
 }
 
 /** Each side sees all of the others gone. */
-async function expectApart(sides: readonly (readonly Tab[])[], withinMs: number): Promise<void> {
+async function expectApart(sides: readonly (readonly Tab[])[]): Promise<void> {
   for (const side of sides) {
     const far = sides.filter((other) => other !== side).flat();
     for (const tab of side) {
@@ -47,25 +48,24 @@ async function expectApart(sides: readonly (readonly Tab[])[], withinMs: number)
         const { members } = await tab.view();
         const statuses = far.map(({ id }) => members.find((member) => member.id === id)?.status);
         expect(statuses).toEqual(far.map(() => 'unreachable'));
-      }).toPass({ timeout: withinMs, intervals: [100] });
+      }).toPass({ timeout: patienceMs, intervals: [100] });
     }
   }
 }
 
-/** Waits for the clock. */
+/** The length of the partition is part of the test: a long one outlasts the timeouts of links and requests. */
 function hasPassed(from: number, ms: number): Promise<void> {
   return expect.poll(() => performance.now() - from, { timeout: ms + 10_000 }).toBeGreaterThan(ms);
 }
 
-for (const { seconds, healMs, breaks } of [
-  { seconds: 6, healMs: 5000, breaks: false },
-  { seconds: 40, healMs: 15_000, breaks: true },
+for (const { seconds, breaks } of [
+  { seconds: 6, breaks: false },
+  { seconds: 40, breaks: true },
 ]) {
   const what = breaks ? 'in which links break' : 'over living links';
-  test(`[MEM-5] [AE-1] [VER-2] carts edited on both sides of a cut of ${seconds} s, ${what}, lose nothing`, {
-    tag: breaks ? '@thorough' : [],
-  }, async ({ cluster }) => {
-    test.setTimeout(150_000);
+  test(`[MEM-5] [AE-1] [VER-2] carts edited on both sides of a cut of ${seconds} s, ${what}, lose nothing`, async ({
+    cluster,
+  }) => {
     const tabs = await cluster.open(5, { scripts: [reconcilers, keepLinks] });
     await cluster.agreed();
     const sides = [tabs.slice(0, 2), tabs.slice(2)];
@@ -73,11 +73,11 @@ for (const { seconds, healMs, breaks } of [
     await cluster.cut(...sides);
     const edits = await editApart(sides);
     figure(`${2 * editsOfASide} edits took ${Math.round(performance.now() - from)} ms from the cut on`);
-    await expectApart(sides, 10_000);
+    await expectApart(sides);
     if (breaks) await cluster.all((tab) => tab.page.evaluate(() => links.breakAll()));
     await hasPassed(from, seconds * 1000);
     await cluster.heal();
-    figure(`equal everywhere ${await cartsEqual(cluster, healMs)} ms after the heal`);
+    figure(`equal everywhere ${await cartsEqual(cluster)} ms after the heal`);
     expect(edits.flatMap(({ errors }) => errors)).toEqual([]);
     expect(audit(edits, await readCarts(nth(tabs, 0), carts))).toEqual({
       lost: [],
@@ -85,50 +85,36 @@ for (const { seconds, healMs, breaks } of [
       removedButPresent: [],
       miscounted: [],
     });
-    await cluster.hintsDrained(10_000);
+    await cluster.hintsDrained();
     await cluster.expectHeld(carts);
     await cluster.agreed();
   });
 }
 
-/** Has to run before the page's first connection. Otherwise, the browser's throttling does not reach WebRTC. */
-async function throttled(page: Page, sessions: Map<Page, CDPSession>): Promise<void> {
-  const session = await page.context().newCDPSession(page);
-  sessions.set(page, session);
-  await session.send('Network.enable');
-  await session.send('Network.emulateNetworkConditions', online);
-}
-
-const online = { offline: false, latency: 1, downloadThroughput: -1, uploadThroughput: -1 };
-
-test('[NET-2] [MEM-5] two tabs whose network is gone for long lose nothing, and are linked again', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
-  test.setTimeout(150_000);
-  const sessions = new Map<Page, CDPSession>();
-  const prepare = (page: Page) => throttled(page, sessions);
-  const tabs = await cluster.open(5, { scripts: [reconcilers, keepLinks], prepare });
+test('[NET-2] [MEM-5] two tabs whose network is gone for long lose nothing, and are linked again', async ({
+  cluster,
+}) => {
+  const networks = new Networks();
+  const tabs = await cluster.open(5, { scripts: [reconcilers, keepLinks], prepare: networks.arm });
   await cluster.agreed();
   const away = tabs.slice(0, 2);
   const sides = [tabs.slice(2), ...away.map((tab) => [tab])];
   const made = await Promise.all(tabs.map((tab) => tab.page.evaluate(() => links.connections.length)));
 
   const from = performance.now();
-  for (const { page } of away) {
-    await sessions.get(page)?.send('Network.emulateNetworkConditions', { ...online, offline: true });
-  }
+  for (const { page } of away) await networks.become(page, { offline: true });
   const edits = await editApart(sides);
   figure(`${sides.length * editsOfASide} edits took ${Math.round(performance.now() - from)} ms from the cut on`);
-  await expectApart(sides, 10_000);
+  await expectApart(sides);
   for (const [at, { page }] of away.entries()) {
     const states = (count: number) => links.connections.slice(0, count).map(({ connectionState }) => connectionState);
     const givenUp = async () => (await page.evaluate(states, made[at] ?? 0)).every((state) => state === 'closed');
-    await expect.poll(givenUp, { timeout: 40_000 }).toBe(true);
+    await expect.poll(givenUp, { timeout: 60_000 }).toBe(true);
   }
   figure(`the browser had given up all links after ${Math.round(performance.now() - from)} ms`);
 
-  for (const { page } of away) await sessions.get(page)?.send('Network.emulateNetworkConditions', online);
-  figure(`equal everywhere ${await cartsEqual(cluster, 15_000)} ms after the network was back`);
+  for (const { page } of away) await networks.become(page, {});
+  figure(`equal everywhere ${await cartsEqual(cluster)} ms after the network was back`);
   expect(edits.flatMap(({ errors }) => errors)).toEqual([]);
   expect(audit(edits, await readCarts(nth(tabs, 0), carts))).toEqual({
     lost: [],
@@ -139,13 +125,11 @@ test('[NET-2] [MEM-5] two tabs whose network is gone for long lose nothing, and 
   await cluster.agreed();
   const madeSince = await Promise.all(tabs.map((tab) => tab.page.evaluate(() => links.connections.length)));
   expect(madeSince.every((count, at) => count > (made[at] ?? 0))).toBe(true);
-  await cluster.hintsDrained(10_000);
+  await cluster.hintsDrained();
   await cluster.expectHeld(carts);
 });
 
-test('one press splits the whole room, also for later tabs, and one Heal unites it', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('one press splits the whole room, also for later tabs, and one Heal unites it', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const { page } = nth(tabs, 0);
@@ -158,17 +142,15 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   await expect(page.getByRole('list', { name: 'Commands to all tabs of the room' })).toHaveText('~control/partition');
   await expect(page.getByRole('list', { name: 'Stored in this tab' })).toHaveCount(0);
   const late = nth(await cluster.open(1), 0);
-  await expect(banner(late)).toContainText('This tab joined while the room was split', { timeout: 15_000 });
+  await expect(banner(late)).toContainText('This tab joined while the room was split');
   await banner(nth(tabs, 0)).getByRole('button', { name: 'Reconnect' }).click();
   for (const tab of [...tabs, late]) {
-    await expect(banner(tab)).toBeHidden({ timeout: 15_000 });
-    await expect(tab.page.getByTestId('health')).toContainText('4 tabs connected', { timeout: 15_000 });
+    await expect(banner(tab)).toBeHidden();
+    await expect(tab.page.getByTestId('health')).toContainText('4 tabs connected');
   }
 });
 
-test('Heal reaches a tab that was alone on its side and was reloaded meanwhile', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('Heal reaches a tab that was alone on its side and was reloaded meanwhile', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const banner = ({ page }: Tab) => page.getByTestId('cut-banner');

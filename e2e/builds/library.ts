@@ -1,17 +1,14 @@
 /**
  * Bundles the library of a checkout as one module that a plain page can load. The library is of an earlier build, to be
- * kept as test data (`npx tsx e2e/builds/library.ts <checkout> <file>`), or of this build, changed by a plugin.
+ * kept as compressed test data (`npx tsx e2e/builds/library.ts <checkout> <file.js.gz>`), or of this build, changed by a
+ * plugin.
  */
 import { writeFile } from 'node:fs/promises';
+import { gzipSync } from 'node:zlib';
 import { build, type Plugin } from 'vite';
 import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 
-/** It is built code: neither types nor style of it are looked at. */
-const banner = `// @ts-nocheck
-// biome-ignore-all lint: it is built.
-// biome-ignore-all format: it is built.
-// biome-ignore-all assist: it is built.
-/*! Tabring (MIT) with @noble/ciphers and @noble/hashes (MIT), idb (ISC), pure-rand (MIT),
+const banner = `/*! Tabring (MIT) with @noble/ciphers and @noble/hashes (MIT), idb (ISC), pure-rand (MIT),
  * simple-peer (MIT) and what that contains, and valibot (MIT); their licenses are in LICENSES.txt. */`;
 
 export async function bundleLibrary(root: string, plugins: Plugin[] = []): Promise<string> {
@@ -35,5 +32,5 @@ export async function bundleLibrary(root: string, plugins: Plugin[] = []): Promi
 
 const [, script, checkout, file] = process.argv;
 if (script === import.meta.filename && checkout !== undefined && file !== undefined) {
-  await writeFile(file, await bundleLibrary(checkout));
+  await writeFile(file, gzipSync(await bundleLibrary(checkout), { level: 9 }));
 }

@@ -3,19 +3,25 @@
  */
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 import { protocols } from '../../src/wire/version.ts';
 import { bundleLibrary } from './library.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const fileHere = (name: string): Promise<string> => readFile(new URL(name, import.meta.url), 'utf8');
+
+const recorded = async (build: string): Promise<string> =>
+  gunzipSync(await readFile(new URL(`${build}.js.gz`, import.meta.url))).toString();
 
 /** The first release sends no greeting ([NET-5]). Its ring is recorded as well. */
 export const firstRelease = 'tabring-0.1.0';
-export const lastRelease = 'tabring-0.2.0';
+/** It sends a greeting, and cannot talk with this build. */
+export const secondRelease = 'tabring-0.2.0';
+/** It talks with this build. */
+export const lastRelease = 'tabring-4fdff1c';
 
 /** `newer` cannot talk with earlier builds. `talks` can, and sends messages that this build does not know. */
-export type BuildName = typeof firstRelease | typeof lastRelease | 'this' | 'newer' | 'talks';
+export type BuildName = typeof firstRelease | typeof secondRelease | typeof lastRelease | 'this' | 'newer' | 'talks';
 
 export async function buildAll(): Promise<Readonly<Record<BuildName, string>>> {
   const { protocol, oldest } = protocols;
@@ -32,8 +38,9 @@ export async function buildAll(): Promise<Readonly<Record<BuildName, string>>> {
     "pack({ ...message, later: { deep: [1, 'x', true] } })",
   );
   return {
-    [firstRelease]: await fileHere(`${firstRelease}.js`),
-    [lastRelease]: await fileHere(`${lastRelease}.js`),
+    [firstRelease]: await recorded(firstRelease),
+    [secondRelease]: await recorded(secondRelease),
+    [lastRelease]: await recorded(lastRelease),
     this: await bundleLibrary(root),
     newer: await bundleLibrary(root, [numbered(next)]),
     talks: await bundleLibrary(root, [numbered(oldest), sayingMore]),

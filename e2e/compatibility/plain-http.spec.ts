@@ -72,9 +72,10 @@ test('[ID-3] tabs that open at the same moment, or with a copy of another sessio
   expect(new Set((await copy.view()).members.map(({ zone }) => zone)).size).toBe(1);
 });
 
-test('[ID-3] a tab that stood still keeps its node, and a tab with a copy of its session has another', {
-  tag: '@thorough',
-}, async ({ browser, cluster }) => {
+test('[ID-3] a tab that stood still keeps its node, and a tab with a copy of its session has another', async ({
+  browser,
+  cluster,
+}) => {
   const context = await cluster.newContext();
   const still = await cluster.openIn(context);
   const [name, id] = await still.page.evaluate(() => Object.entries(sessionStorage)[0] ?? ['', '']);
@@ -97,10 +98,9 @@ test('[ID-3] a tab that stood still keeps its node, and a tab with a copy of its
   expect((await still.put('key', 'after the sleep')).quorum).toBe('met');
 });
 
-test('[ID-3] [ID-2] the data of a closed and of a crashed tab are handed over, and their databases and locks go', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
-  test.setTimeout(90_000);
+test('[ID-3] [ID-2] the data of a closed and of a crashed tab are handed over, and their databases and locks go', async ({
+  cluster,
+}) => {
   const context = await cluster.newContext();
   const one = await cluster.openIn(context);
   const [two, three] = [await cluster.openIn(context), await cluster.openIn(context)];
@@ -124,7 +124,7 @@ test('[ID-3] [ID-2] the data of a closed and of a crashed tab are handed over, a
   expect((await nth(cluster.tabs, 1).getAll(keys)).map(({ values }) => values)).toEqual(keys.map((key) => [key]));
   await cluster.until(async () => {
     expect((await databases(one.page)).filter((name) => [two, three].some(({ id }) => name.endsWith(id)))).toEqual([]);
-  }, 10_000);
+  });
 });
 
 test('[SEC-1] a room with a secret works in a browser without WebCrypto', async ({ cluster, server }) => {

@@ -6,10 +6,11 @@ import type { RunningServer } from '../../signaling-server/server.ts';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
 import { addWinsMap, type NodeView } from '../../src/index.ts';
 import { readDatabases, writeDatabases } from '../builds/databases.ts';
-import { type BuildName, buildAll, firstRelease, lastRelease } from '../builds/other-builds.ts';
+import { type BuildName, buildAll, firstRelease, lastRelease, secondRelease } from '../builds/other-builds.ts';
 import { heldBy, recordingOf } from '../builds/recording.ts';
 import { addressOf, serveBuilds } from '../builds/served.ts';
 import { Cluster, nth } from '../support/cluster.ts';
+import { seen } from '../support/faults/links.ts';
 import { pageFolder } from '../support/fixtures.ts';
 import { keepLinks } from '../support/page-scripts.ts';
 import type { Tab } from '../support/tab.ts';
@@ -75,10 +76,11 @@ const putAlone = async (tab: Tab, key: string, value: unknown): Promise<void> =>
 /** If this many messages counted as malformed, they would end a link. */
 const many = 50;
 
-for (const release of [firstRelease, lastRelease] as const)
-  test(`[NET-5] [STO-4] a tab of ${release} and a new one work apart, and unite when the old one is reloaded`, {
-    tag: release === firstRelease ? '@thorough' : [],
-  }, async ({ cluster, openBuild }) => {
+for (const release of [firstRelease, secondRelease] as const)
+  test(`[NET-5] [STO-4] a tab of ${release} and a new one work apart, and unite when the old one is reloaded`, async ({
+    cluster,
+    openBuild,
+  }) => {
     const old = await openBuild(release);
     await old.page.evaluate(() => {
       const { add, emptyMap } = library.addWinsMap;
@@ -130,40 +132,96 @@ for (const release of [firstRelease, lastRelease] as const)
     await cluster.expectHeld(['old', 'new', 'both', 'cart/main']);
   });
 
-test('[STO-4] a ring of the last release that is reloaded tab by tab keeps its nodes and all their data', async ({
+test('[NET-5] [STO-4] [HINT-1] tabs of the last release and of this build are one ring, and an upgraded tab keeps its hints', async ({
   cluster,
   openBuild,
 }) => {
-  const context = await cluster.newContext();
-  for (let count = 0; count < 3; count++) await openBuild(lastRelease, await context.newPage());
+  const [old, otherOld] = [await openBuild(lastRelease), await openBuild(lastRelease)];
+  const [tab, away] = [await openBuild('this'), await openBuild('this')];
   await cluster.agreed();
-  const [a, b] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
-  await Promise.all([a.put('siblings', ['from a']), b.put('siblings', ['from b'])]);
-  await a.put('receipt', 1);
-  await a.put('receipt', 2, { context: (await a.put('receipt', 3)).context });
-  await a.put('long', 'x'.repeat(200_000));
-  await a.put('empty', '');
-  const remove = (tab: Tab, key: string, context: string) =>
-    tab.page.evaluate(([key, context]) => tabring.delete(key, { context }), [key, context] as const);
-  await remove(b, 'deleted', (await a.put('deleted', 1)).context);
-  const { context: seen } = await a.put('deleted beside a version', 'seen');
-  await b.put('deleted beside a version', 'not seen');
-  await remove(a, 'deleted beside a version', seen);
-  const keys = ['siblings', 'receipt', 'long', 'empty', 'deleted', 'deleted beside a version'];
-  const got = await a.getAll(keys, { r: 3 });
+  const expectEverywhere = async (key: string, values: readonly string[]): Promise<void> => {
+    for (const reader of cluster.tabs)
+      await expect.poll(async () => (await reader.get(key, { r: 3 })).values.toSorted()).toEqual(values);
+  };
 
-  for (const old of cluster.tabs.slice()) {
-    cluster.forget(old);
-    expect((await openBuild('this', old.page)).id).toBe(old.id);
+  // Each build replaces and deletes what the other one has written, with the context of its own get.
+  for (const [one, other] of [
+    [old, tab],
+    [tab, old],
+  ] as const) {
+    const key = `from ${one.id}`;
+    const long = 'x'.repeat(200_000);
+    await one.put(key, long);
+    await expectEverywhere(key, [long]);
+    await other.put(key, 'replaced', { context: (await other.get(key)).context });
+    await expectEverywhere(key, ['replaced']);
+    await one.page.evaluate((key) => tabring.delete(key), key);
+    await expectEverywhere(key, []);
   }
+
+  await cluster.cut([old, otherOld], [tab, away]);
+  await Promise.all([old.put('both', 'old'), tab.put('both', 'new')]);
+  await cluster.heal();
   await cluster.agreed();
-  const told = ({ values, found, quorum }: (typeof got)[number]) => ({ values, found, quorum });
-  for (const tab of cluster.tabs) expect((await tab.getAll(keys, { r: 3 })).map(told)).toEqual(got.map(told));
-  for (const [at, key] of keys.entries())
-    await nth(cluster.tabs, at % 3).put(key, 'replaced', { context: got[at]?.context ?? '' });
-  for (const tab of cluster.tabs)
-    expect((await tab.getAll(keys)).map(({ values }) => values)).toEqual(keys.map(() => ['replaced']));
+  await expectEverywhere('both', ['new', 'old']);
+  for (const { rejected } of await cluster.all((each) => each.view())) expect(rejected).toEqual({});
+
+  await cluster.hintsDrained();
+  const profile = away.page.context();
+  await cluster.closeTab(away);
+  await seen(cluster, [tab], [away], ['unreachable']);
+  const keys = Array.from({ length: 60 }, (_, at) => `meanwhile ${at}`);
+  // With W = N, each receipt waits until a stand-in has the hint on disk.
+  await Promise.all(keys.map((key) => tab.put(key, key, { w: 3 })));
+  const hintsOf = async (each: Tab) => (await each.held()).filter(({ role }) => role === 'hint').map(({ key }) => key);
+  for (const before of [old, otherOld]) {
+    const hints = await hintsOf(before);
+    expect(hints).not.toEqual([]);
+    cluster.forget(before);
+    const upgraded = await openBuild('this', before.page);
+    expect(upgraded.id).toBe(before.id);
+    await expect.poll(() => hintsOf(upgraded)).toEqual(expect.arrayContaining(hints));
+  }
+  expect((await openBuild('this', await profile.newPage())).id).toBe(away.id);
+  await cluster.agreed();
+  await cluster.expectHeld(keys);
 });
+
+for (const release of [secondRelease, lastRelease] as const)
+  test(`[STO-4] a ring of ${release} that is reloaded tab by tab keeps its nodes and all their data`, async ({
+    cluster,
+    openBuild,
+  }) => {
+    const context = await cluster.newContext();
+    for (let count = 0; count < 3; count++) await openBuild(release, await context.newPage());
+    await cluster.agreed();
+    const [a, b] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
+    await Promise.all([a.put('siblings', ['from a']), b.put('siblings', ['from b'])]);
+    await a.put('receipt', 1);
+    await a.put('receipt', 2, { context: (await a.put('receipt', 3)).context });
+    await a.put('long', 'x'.repeat(200_000));
+    await a.put('empty', '');
+    const remove = (tab: Tab, key: string, context: string) =>
+      tab.page.evaluate(([key, context]) => tabring.delete(key, { context }), [key, context] as const);
+    await remove(b, 'deleted', (await a.put('deleted', 1)).context);
+    const { context: earlier } = await a.put('deleted beside a version', 'seen');
+    await b.put('deleted beside a version', 'not seen');
+    await remove(a, 'deleted beside a version', earlier);
+    const keys = ['siblings', 'receipt', 'long', 'empty', 'deleted', 'deleted beside a version'];
+    const got = await a.getAll(keys, { r: 3 });
+
+    for (const old of cluster.tabs.slice()) {
+      cluster.forget(old);
+      expect((await openBuild('this', old.page)).id).toBe(old.id);
+    }
+    await cluster.agreed();
+    const told = ({ values, found, quorum }: (typeof got)[number]) => ({ values, found, quorum });
+    for (const tab of cluster.tabs) expect((await tab.getAll(keys, { r: 3 })).map(told)).toEqual(got.map(told));
+    for (const [at, key] of keys.entries())
+      await nth(cluster.tabs, at % 3).put(key, 'replaced', { context: got[at]?.context ?? '' });
+    for (const tab of cluster.tabs)
+      expect((await tab.getAll(keys)).map(({ values }) => values)).toEqual(keys.map(() => ['replaced']));
+  });
 
 test('[NET-5] two builds that both greet, and cannot talk, each say so, and what to do there', async ({
   cluster,

@@ -15,7 +15,7 @@ import {
 import { survive } from '../support/faults/survive.ts';
 import { test } from '../support/fixtures.ts';
 
-test('[MEM-5] [AE-1] halves: neither side hears of the other', { tag: '@thorough' }, ({ cluster }) =>
+test('[MEM-5] [AE-1] halves: neither side hears of the other', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const [left, right] = [tabs.slice(0, 2), tabs.slice(2)];
     const heal = await silent(between(left, right));
@@ -23,10 +23,9 @@ test('[MEM-5] [AE-1] halves: neither side hears of the other', { tag: '@thorough
     await seen(cluster, right, left, ['unreachable']);
     await carts.progress(10);
     await heal();
-  }),
-);
+  }));
 
-test('[MEM-3] ring: each tab hears only its two neighbours', { tag: '@thorough' }, ({ cluster }) =>
+test('[MEM-3] ring: each tab hears only its two neighbours', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const [a, b, c, d] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
     const heal = await silent([
@@ -37,10 +36,9 @@ test('[MEM-3] ring: each tab hears only its two neighbours', { tag: '@thorough' 
     await seen(cluster, [b], [d], ['suspect']);
     await carts.progress(10);
     await heal();
-  }),
-);
+  }));
 
-test('[MEM-3] bridge: two hear the third, but not each other', { tag: '@thorough' }, ({ cluster }) =>
+test('[MEM-3] bridge: two hear the third, but not each other', ({ cluster }) =>
   survive(cluster, { tabs: 3 }, async ({ tabs, carts }) => {
     const [a, b, bridge] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
     const heal = await silent([[a, b]]);
@@ -48,73 +46,63 @@ test('[MEM-3] bridge: two hear the third, but not each other', { tag: '@thorough
     await carts.progress(10);
     await sees([a, b], [bridge], ['up']);
     await heal();
-  }),
-);
+  }));
 
-test(
-  '[MEM-3] one way: a tab that is heard, but hears no other, does not count as dead',
-  { tag: '@thorough' },
-  ({ cluster }) =>
-    survive(cluster, {}, async ({ tabs, carts }) => {
-      const [a, b] = [nth(tabs, 0), nth(tabs, 1)];
-      await faultTowards(a, b, { lost: 1 });
-      await seen(cluster, [a, b], [a, b], ['suspect']);
-      for (let round = 0; round < 5; round++) {
-        await carts.progress(5);
-        await sees([a, b], [a, b], ['suspect']);
-        await sees(tabs.slice(2), tabs, ['up']);
-      }
-      await faultTowards(a, b, {});
-    }),
-);
+test('[MEM-3] one way: a tab that is heard, but hears no other, does not count as dead', ({ cluster }) =>
+  survive(cluster, {}, async ({ tabs, carts }) => {
+    const [a, b] = [nth(tabs, 0), nth(tabs, 1)];
+    await faultTowards(a, b, { lost: 1 });
+    await seen(cluster, [a, b], [a, b], ['suspect']);
+    for (let round = 0; round < 5; round++) {
+      await carts.progress(5);
+      await sees([a, b], [a, b], ['suspect']);
+      await sees(tabs.slice(2), tabs, ['up']);
+    }
+    await faultTowards(a, b, {});
+  }));
 
 // All of five questions in a row, or their answers, may be lost. Then the store does not know the outcome, and says so
 // ([PUT-1]).
-test('[AE-1] [GET-2] loss: every fifth frame does not arrive', { tag: '@thorough' }, ({ cluster }) =>
+test('[AE-1] [GET-2] loss: every fifth frame does not arrive', ({ cluster }) =>
   survive(cluster, { refusal: /UnknownOutcomeError/ }, async ({ tabs, carts }) => {
     await faultBetween(everyLink(tabs), { lost: 0.2 });
     expect(await takenForDead(tabs, tabs, carts.progress(4))).toBeLessThan(0.1);
-    await cluster.until(async () => expect((await touched(tabs)).lost).toBeGreaterThan(50), 15_000);
+    await cluster.until(async () => expect((await touched(tabs)).lost).toBeGreaterThan(50));
     await faultBetween(everyLink(tabs), {});
-  }),
-);
+  }));
 
-test('[PUT-1] repetition: every second frame arrives twice', { tag: '@thorough' }, ({ cluster }) =>
+test('[PUT-1] repetition: every second frame arrives twice', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     await faultBetween(everyLink(tabs), { repeated: 0.5 });
     await carts.progress(30);
-    await cluster.until(async () => expect((await touched(tabs)).repeated).toBeGreaterThan(100), 15_000);
+    await cluster.until(async () => expect((await touched(tabs)).repeated).toBeGreaterThan(100));
     await faultBetween(everyLink(tabs), {});
-  }),
-);
+  }));
 
-test(
-  '[VER-2] [GET-3] delay: frames take up to a third of a second, and overtake those on other links',
-  { tag: '@thorough' },
-  ({ cluster }) =>
-    survive(cluster, {}, async ({ tabs, carts }) => {
-      await faultBetween(everyLink(tabs), { delayMs: 300 });
-      await carts.progress(6);
-      await cluster.until(async () => expect((await touched(tabs)).delayed).toBeGreaterThan(100), 15_000);
-      await faultBetween(everyLink(tabs), {});
-    }),
-);
+test('[VER-2] [GET-3] delay: frames take up to a third of a second, and overtake those on other links', ({ cluster }) =>
+  survive(cluster, {}, async ({ tabs, carts }) => {
+    await faultBetween(everyLink(tabs), { delayMs: 300 });
+    await carts.progress(6);
+    await cluster.until(async () => expect((await touched(tabs)).delayed).toBeGreaterThan(100));
+    // Late frames are whole, so no tab has a reason to reject one.
+    for (const { rejected } of await cluster.all((tab) => tab.view())) expect(rejected).toEqual({});
+    await faultBetween(everyLink(tabs), {});
+  }));
 
-test('[MEM-3] [HINT-1] flapping: the links of a tab come and go', { tag: '@thorough' }, ({ cluster }) =>
+test('[MEM-3] [HINT-1] flapping: the links of a tab come and go', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const links = between(tabs.slice(0, 1), tabs.slice(1));
     for (let flap = 0; flap < 4; flap++) {
       const { lost } = await touched(tabs);
       const heal = await silent(links);
       await carts.progress(3, tabs.slice(1));
-      await cluster.until(async () => expect((await touched(tabs)).lost).toBeGreaterThan(lost + 10), 15_000);
+      await cluster.until(async () => expect((await touched(tabs)).lost).toBeGreaterThan(lost + 10));
       await heal();
       await carts.progress(3, tabs.slice(1));
     }
-  }),
-);
+  }));
 
-test('[NET-8] broken links: every connection of a tab ends, again and again', { tag: '@thorough' }, ({ cluster }) =>
+test('[NET-8] broken links: every connection of a tab ends, again and again', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const { page } = nth(tabs, 0);
     for (let round = 0; round < 3; round++) {
@@ -124,7 +112,6 @@ test('[NET-8] broken links: every connection of a tab ends, again and again', { 
       await cluster.until(async () => {
         expect(await page.evaluate(() => links.connections.length)).toBeGreaterThanOrEqual(made + 3);
         expect((await nth(tabs, 0).view()).links.map(({ state }) => state)).toEqual(['open', 'open', 'open']);
-      }, 15_000);
+      });
     }
-  }),
-);
+  }));

@@ -62,17 +62,16 @@ const test = base.extend<Fixtures, { networked: Networked | string }>({
   },
 });
 
-test('[MEM-5] [AE-1] networks: two halves that no packet crosses', { tag: '@thorough' }, ({ surviveApart }) =>
+test('[MEM-5] [AE-1] networks: two halves that no packet crosses', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
     await networks.drop(networks.between([0, 1], [2, 3]));
     await seen(cluster, tabs.slice(0, 2), tabs.slice(2), ['unreachable']);
     await seen(cluster, tabs.slice(2), tabs.slice(0, 2), ['unreachable']);
     await carts.progress(10);
     await networks.drop([]);
-  }),
-);
+  }));
 
-test('[MEM-3] networks: two of them reach the others, but not each other', { tag: '@thorough' }, ({ surviveApart }) =>
+test('[MEM-3] networks: two of them reach the others, but not each other', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
     const [a, b, ...bridges] = [nth(tabs, 0), nth(tabs, 1), ...tabs.slice(2)];
     await networks.drop(networks.between([0], [1]));
@@ -81,66 +80,54 @@ test('[MEM-3] networks: two of them reach the others, but not each other', { tag
     await sees([a, b], bridges, ['up']);
     await sees([a, b], [a, b], ['suspect']);
     await networks.drop([]);
-  }),
-);
+  }));
 
-test(
-  '[MEM-3] networks: packets between two of them pass in one direction only',
-  { tag: '@thorough' },
-  ({ surviveApart }) =>
-    surviveApart(async (networks, { cluster, tabs, carts }) => {
-      const [a, b] = [nth(tabs, 0), nth(tabs, 1)];
-      await networks.drop([{ from: 0, to: 1 }]);
-      await seen(cluster, [a, b], [a, b], ['suspect']);
-      for (let round = 0; round < 5; round++) {
-        await carts.progress(4);
-        await sees([a, b], [a, b], ['suspect']);
-        await sees(tabs.slice(2), tabs, ['up']);
-      }
-      await networks.drop([]);
-    }),
-);
+test('[MEM-3] networks: packets between two of them pass in one direction only', ({ surviveApart }) =>
+  surviveApart(async (networks, { cluster, tabs, carts }) => {
+    const [a, b] = [nth(tabs, 0), nth(tabs, 1)];
+    await networks.drop([{ from: 0, to: 1 }]);
+    await seen(cluster, [a, b], [a, b], ['suspect']);
+    for (let round = 0; round < 5; round++) {
+      await carts.progress(4);
+      await sees([a, b], [a, b], ['suspect']);
+      await sees(tabs.slice(2), tabs, ['up']);
+    }
+    await networks.drop([]);
+  }));
 
-test(
-  '[MEM-3] networks: one loses packets in both directions: at one in ten, the others do not call it dead',
-  { tag: '@thorough' },
-  ({ surviveApart }) =>
-    surviveApart(async (networks, { cluster, tabs, carts }) => {
-      const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
-      const lose = (share: number) =>
-        networks.drop([
-          { from: 0, share },
-          { to: 0, share },
-        ]);
-      await lose(30);
-      await carts.progress(5, others);
-      await lose(10);
+test('[MEM-3] networks: one loses packets in both directions: at one in ten, the others do not call it dead', ({
+  surviveApart,
+}) =>
+  surviveApart(async (networks, { cluster, tabs, carts }) => {
+    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    const lose = (share: number) =>
+      networks.drop([
+        { from: 0, share },
+        { to: 0, share },
+      ]);
+    await lose(30);
+    await carts.progress(5, others);
+    await lose(10);
+    await seen(cluster, others, [victim], ['up']);
+    expect(await takenForDead(others, [victim], carts.progress(15, others))).toBeLessThan(0.1);
+    await networks.drop([]);
+  }));
+
+test('[MEM-3] [HINT-1] networks: a cable is pulled and put back, again and again', ({ surviveApart }) =>
+  surviveApart(async (networks, { cluster, tabs, carts }) => {
+    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    for (let flap = 0; flap < 3; flap++) {
+      await networks.plug(0, 'down');
+      await seen(cluster, others, [victim], ['suspect', 'unreachable']);
+      await carts.progress(3, others);
+      await networks.plug(0, 'up');
       await seen(cluster, others, [victim], ['up']);
-      expect(await takenForDead(others, [victim], carts.progress(15, others))).toBeLessThan(0.1);
-      await networks.drop([]);
-    }),
-);
+    }
+  }));
 
-test(
-  '[MEM-3] [HINT-1] networks: a cable is pulled and put back, again and again',
-  { tag: '@thorough' },
-  ({ surviveApart }) =>
-    surviveApart(async (networks, { cluster, tabs, carts }) => {
-      const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
-      for (let flap = 0; flap < 3; flap++) {
-        await networks.plug(0, 'down');
-        await seen(cluster, others, [victim], ['suspect', 'unreachable']);
-        await carts.progress(3, others);
-        await networks.plug(0, 'up');
-        await seen(cluster, others, [victim], ['up']);
-      }
-    }),
-);
-
-test('[NET-1] networks: one of 200 kilobits a second', { tag: '@thorough' }, ({ surviveApart }) =>
+test('[NET-1] networks: one of 200 kilobits a second', ({ surviveApart }) =>
   surviveApart(async (networks, { carts }) => {
     await networks.bandwidth(0, 200);
     await carts.progress(5);
     await networks.bandwidth(0, undefined);
-  }),
-);
+  }));

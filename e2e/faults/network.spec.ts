@@ -6,21 +6,21 @@ import { seen } from '../support/faults/links.ts';
 import { Networks } from '../support/faults/network.ts';
 import { survive } from '../support/faults/survive.ts';
 
-test('[NET-1] packets come late and out of order', { tag: '@thorough' }, ({ cluster }) => {
+test('[NET-1] packets come late and out of order', ({ cluster }) => {
   const networks = new Networks();
   return survive(cluster, { prepare: networks.arm }, async ({ tabs, carts }) => {
-    const from = performance.now();
-    await carts.progress(5);
-    const before = performance.now() - from;
     for (const { page } of tabs) await networks.become(page, { latency: 100, packetReordering: true });
-    const struckAt = performance.now();
+    await cluster.until(async () => {
+      const { members } = await nth(tabs, 0).view();
+      const slow = members.filter(({ rttMs = 0 }) => rttMs > 100);
+      expect(slow).toHaveLength(tabs.length - 1);
+    });
     await carts.progress(5);
-    expect(performance.now() - struckAt).toBeGreaterThan(before);
     for (const { page } of tabs) await networks.become(page, {});
   });
 });
 
-test('[NET-1] a network of 20 kB a second', { tag: '@thorough' }, ({ cluster }) => {
+test('[NET-1] a network of 20 kB a second', ({ cluster }) => {
   const networks = new Networks();
   return survive(cluster, { prepare: networks.arm }, async ({ tabs, carts }) => {
     const { page } = nth(tabs, 0);
@@ -30,9 +30,7 @@ test('[NET-1] a network of 20 kB a second', { tag: '@thorough' }, ({ cluster }) 
   });
 });
 
-test('[NET-2] [HINT-1] a tab without a network for 6 s keeps its links and misses nothing', { tag: '@thorough' }, ({
-  cluster,
-}) => {
+test('[NET-2] [HINT-1] a tab without a network for 6 s keeps its links and misses nothing', ({ cluster }) => {
   const networks = new Networks();
   return survive(cluster, { prepare: networks.arm }, async ({ tabs, carts }) => {
     const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
@@ -41,7 +39,7 @@ test('[NET-2] [HINT-1] a tab without a network for 6 s keeps its links and misse
     await networks.become(victim.page, { offline: true });
     await seen(cluster, others, [victim], ['unreachable']);
     await carts.progress(5);
-    await expect.poll(() => performance.now() - from, { timeout: 10_000 }).toBeGreaterThan(6000);
+    await expect.poll(() => performance.now() - from).toBeGreaterThan(6000);
     await networks.become(victim.page, {});
     await cluster.agreed();
     expect(await victim.page.evaluate(() => links.connections.length)).toBe(made);

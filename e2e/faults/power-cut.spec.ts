@@ -105,7 +105,7 @@ class Writers {
   async write(tabs: readonly Tab[], count: number): Promise<void> {
     const enough = this.acked.size + count;
     for (const tab of tabs) for (let at = 0; at < atOnce; at++) void this.#writeIn(tab);
-    await this.#cluster.until(async () => expect(this.acked.size).toBeGreaterThan(enough), 20_000);
+    await this.#cluster.until(async () => expect(this.acked.size).toBeGreaterThan(enough));
   }
 
   async #writeIn(tab: Tab): Promise<void> {
@@ -169,7 +169,6 @@ for (let cut = 1; cut <= cuts; cut++) {
   }) => {
     const reason = await DiskImage.unavailable();
     if (reason !== undefined) return skip(reason);
-    test.setTimeout(120_000);
     await withMachines(cluster, startDevice, async (machines) => {
       const writers = new Writers(cluster);
       const nodes = nodesOf(machines);
@@ -184,12 +183,12 @@ for (let cut = 1; cut <= cuts; cut++) {
   });
 }
 
-test('the same with disks that take strict for relaxed loses acks: the test above can fail', {
-  tag: '@thorough',
-}, async ({ cluster, startDevice }) => {
+test('the same with disks that take strict for relaxed loses acks: the test above can fail', async ({
+  cluster,
+  startDevice,
+}) => {
   const reason = await DiskImage.unavailable();
   if (reason !== undefined) return skip(reason);
-  test.setTimeout(90_000);
   const start = (profile: string) => startDevice(profile, { scripts: [forceRelaxed] });
   await withMachines(cluster, start, async (machines) => {
     const writers = new Writers(cluster);

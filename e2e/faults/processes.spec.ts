@@ -12,58 +12,49 @@ for (const [seconds, what] of [
   [3, 'the others go on without it'],
   [6, 'it takes back what it thought of the others'],
 ] as const) {
-  test(
-    `[MEM-3] a tab's process stands still for ${seconds} s: ${what}`,
-    { tag: seconds === 3 ? '@thorough' : [] },
-    ({ cluster, browser }) =>
-      survive(cluster, {}, async ({ tabs, carts }) => {
-        const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
-        const from = performance.now();
-        const goOn = stopProcess(await rendererOf(browser, victim.page));
-        try {
-          await seen(cluster, others, [victim], ['suspect', 'unreachable']);
-          await carts.progress(10, others);
-          await expect.poll(() => performance.now() - from, { timeout: 10_000 }).toBeGreaterThan(seconds * 1000);
-        } finally {
-          goOn();
-        }
-        // It has heard no peer for as long as no peer has heard it, and must not call them dead for that.
-        await sees([victim], others, ['up', 'suspect']);
-      }),
-  );
-}
-
-test(
-  '[MEM-4] a hidden tab with timers of 1 Hz, then still for 4 s, is never called dead',
-  { tag: '@thorough' },
-  ({ cluster, browser }) =>
-    survive(cluster, { scripts: [hideable] }, async ({ tabs, carts }) => {
+  test(`[MEM-3] a tab's process stands still for ${seconds} s: ${what}`, ({ cluster, browser }) =>
+    survive(cluster, {}, async ({ tabs, carts }) => {
       const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
-      await victim.page.evaluate(() => lifecycle.hide());
-      await seen(cluster, others, [victim], ['hidden']);
-      await carts.progress(5);
       const from = performance.now();
       const goOn = stopProcess(await rendererOf(browser, victim.page));
       try {
-        while (performance.now() - from < 4000) await sees(others, [victim], ['hidden']);
+        await seen(cluster, others, [victim], ['suspect', 'unreachable']);
+        await carts.progress(10, others);
+        await expect.poll(() => performance.now() - from).toBeGreaterThan(seconds * 1000);
       } finally {
         goOn();
       }
-      await victim.page.evaluate(() => lifecycle.show());
-      await seen(cluster, others, [victim], ['up']);
-    }),
-);
+      // It has heard no peer for as long as no peer has heard it, and must not call them dead for that.
+      await sees([victim], others, ['up', 'suspect']);
+    }));
+}
 
-test('[MEM-4] two tabs on a processor six times as slow', { tag: '@thorough' }, ({ cluster }) =>
+test('[MEM-4] a hidden tab with timers of 1 Hz, then still for 4 s, is never called dead', ({ cluster, browser }) =>
+  survive(cluster, { scripts: [hideable] }, async ({ tabs, carts }) => {
+    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    await victim.page.evaluate(() => lifecycle.hide());
+    await seen(cluster, others, [victim], ['hidden']);
+    await carts.progress(5);
+    const from = performance.now();
+    const goOn = stopProcess(await rendererOf(browser, victim.page));
+    try {
+      while (performance.now() - from < 4000) await sees(others, [victim], ['hidden']);
+    } finally {
+      goOn();
+    }
+    await victim.page.evaluate(() => lifecycle.show());
+    await seen(cluster, others, [victim], ['up']);
+  }));
+
+test('[MEM-4] two tabs on a processor six times as slow', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const sessions = await Promise.all(tabs.slice(0, 2).map(({ page }) => page.context().newCDPSession(page)));
     for (const session of sessions) await session.send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await carts.progress(8);
     for (const session of sessions) await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  }),
-);
+  }));
 
-test('[ID-1] [HINT-1] a tab crashes and is opened again', { tag: '@thorough' }, ({ cluster }) =>
+test('[ID-1] [HINT-1] a tab crashes and is opened again', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
     await cluster.crash(victim);
@@ -73,10 +64,9 @@ test('[ID-1] [HINT-1] a tab crashes and is opened again', { tag: '@thorough' }, 
     expect(again.id).toBe(victim.id);
     expect(again.epoch).toBeGreaterThan(victim.epoch);
     carts.editIn(again);
-  }),
-);
+  }));
 
-test('[NET-2] [ID-1] a tab is closed and opened again, three times', { tag: '@thorough' }, ({ cluster }) =>
+test('[NET-2] [ID-1] a tab is closed and opened again, three times', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const others = tabs.slice(1);
     let victim = nth(tabs, 0);
@@ -92,12 +82,12 @@ test('[NET-2] [ID-1] a tab is closed and opened again, three times', { tag: '@th
       carts.editIn(victim);
       await carts.progress(3);
     }
-  }),
-);
+  }));
 
-test('[ID-1] [SIG-4] a browser that is killed right after its first tab opened is the same profile, and is let in', {
-  tag: '@thorough',
-}, async ({ cluster, startDevice }) => {
+test('[ID-1] [SIG-4] a browser that is killed right after its first tab opened is the same profile, and is let in', async ({
+  cluster,
+  startDevice,
+}) => {
   const [witness] = await cluster.open(1);
   const device = await startDevice();
   const victim = await cluster.openIn(device.context);
@@ -138,25 +128,24 @@ test('[SEC-3] a browser that is killed right after its room got another secret f
   }
 });
 
-test(
-  '[STO-1] [ID-1] a browser is killed with both of its tabs, and is started again on its profile',
-  { tag: '@thorough' },
-  ({ cluster, startDevice }) =>
-    survive(cluster, { tabs: 3 }, async ({ tabs, carts }) => {
-      const device = await startDevice();
-      const victims = [await cluster.openIn(device.context), await cluster.openIn(device.context)];
-      for (const victim of victims) carts.editIn(victim);
-      await cluster.agreed();
-      const { zone } = (await nth(victims, 0).view()).self;
-      await carts.progress(10);
-      for (const victim of victims) cluster.forget(victim);
-      await device.kill();
-      await seen(cluster, tabs, victims, ['unreachable']);
-      await carts.progress(10);
-      const { context } = await startDevice(device.profile);
-      const again = [await cluster.openIn(context), await cluster.openIn(context)];
-      expect(again.map(({ id }) => id).toSorted()).toEqual(victims.map(({ id }) => id).toSorted());
-      for (const tab of again) expect((await tab.view()).self.zone).toBe(zone);
-      for (const tab of again) carts.editIn(tab);
-    }),
-);
+test('[STO-1] [ID-1] a browser is killed with both of its tabs, and is started again on its profile', ({
+  cluster,
+  startDevice,
+}) =>
+  survive(cluster, { tabs: 3 }, async ({ tabs, carts }) => {
+    const device = await startDevice();
+    const victims = [await cluster.openIn(device.context), await cluster.openIn(device.context)];
+    for (const victim of victims) carts.editIn(victim);
+    await cluster.agreed();
+    const { zone } = (await nth(victims, 0).view()).self;
+    await carts.progress(10);
+    for (const victim of victims) cluster.forget(victim);
+    await device.kill();
+    await seen(cluster, tabs, victims, ['unreachable']);
+    await carts.progress(10);
+    const { context } = await startDevice(device.profile);
+    const again = [await cluster.openIn(context), await cluster.openIn(context)];
+    expect(again.map(({ id }) => id).toSorted()).toEqual(victims.map(({ id }) => id).toSorted());
+    for (const tab of again) expect((await tab.view()).self.zone).toBe(zone);
+    for (const tab of again) carts.editIn(tab);
+  }));

@@ -1,7 +1,7 @@
 /** An introducer that is gone, says nothing, or lies, while tabs edit carts everywhere, and links break. */
 import { expect } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
-import { nth } from '../support/cluster.ts';
+import { type Cluster, nth } from '../support/cluster.ts';
 import { Introducer } from '../support/faults/introducer.ts';
 import { type Ring, survive } from '../support/faults/survive.ts';
 import { pageFolder, test } from '../support/fixtures.ts';
@@ -16,7 +16,14 @@ async function breakAndMend(ring: Ring): Promise<void> {
   await cluster.until(async () => {
     expect(await page.evaluate(() => links.connections.length)).toBeGreaterThan(made);
     await expectLinked(ring);
-  }, 20_000);
+  });
+}
+
+/** Waits until each tab reports this state of its connection to the signaling server. */
+function signalingIs(cluster: Cluster, state: 'open' | 'connecting'): Promise<number> {
+  return cluster.until(async () => {
+    for (const { signaling } of await cluster.all((tab) => tab.view())) expect(signaling).toBe(state);
+  });
 }
 
 /** Each tab has an open link to each of the others. */
@@ -26,39 +33,37 @@ async function expectLinked({ tabs }: Ring): Promise<void> {
   }
 }
 
-test('[SIG-1] [MEM-5] the introducer is gone, and comes back', { tag: '@thorough' }, async ({ cluster, server }) => {
+test('[SIG-1] [MEM-5] the introducer is gone, and comes back', async ({ cluster, server }) => {
   let again: Awaited<ReturnType<typeof startServer>> | undefined;
   try {
     await survive(cluster, {}, async (ring) => {
       await server.close();
       await breakAndMend(ring);
       again = await startServer({ dist: pageFolder(), port: server.port });
-      await cluster.until(async () => {
-        for (const { signaling } of await cluster.all((tab) => tab.view())) expect(signaling).toBe('open');
-      }, 15_000);
+      await signalingIs(cluster, 'open');
     });
   } finally {
     await again?.close();
   }
 });
 
-test('[SIG-1] a grey introducer takes connections and says nothing', { tag: '@thorough' }, ({ cluster }) => {
+test('[SIG-1] the signaling server takes connections and says nothing', ({ cluster }) => {
   const introducer = new Introducer();
   return survive(cluster, { prepare: introducer.stand }, async (ring) => {
     await introducer.become('grey');
     await breakAndMend(ring);
-    for (const { signaling } of await cluster.all((tab) => tab.view())) expect(signaling).toBe('connecting');
+    // A tab whose socket closes stays `open` until its first try to get another one has failed ([SIG-6]).
+    await signalingIs(cluster, 'connecting');
     await introducer.become('honest');
+    await signalingIs(cluster, 'open');
   });
 });
 
-test('[SIG-1] [NET-3] an introducer lies: what it breaks is whole again once it is honest', { tag: '@thorough' }, ({
-  cluster,
-}) => {
+test('[SIG-1] [NET-3] an introducer lies: what it breaks is whole again once it is honest', ({ cluster }) => {
   const introducer = new Introducer();
   return survive(cluster, { prepare: introducer.stand }, async (ring) => {
     await introducer.become('lying');
-    await cluster.until(async () => expect(introducer.lies).toBeGreaterThan(20), 10_000);
+    await cluster.until(async () => expect(introducer.lies).toBeGreaterThan(20));
     await ring.carts.progress(5);
     await introducer.become('honest');
     await cluster.until(() => expectLinked(ring), 45_000);

@@ -84,7 +84,7 @@ test('[API-3] a room that is left while it opens leaves no socket, no worker and
     expect(page.workers()).toHaveLength(1);
     const locks = await page.evaluate(async () => (await navigator.locks.query()).held?.map(({ name }) => name));
     expect(locks).toHaveLength(1);
-  }, 15_000);
+  });
   const { links } = await other.view();
   expect(links.filter(({ state }) => state === 'open')).toEqual([]);
 });
@@ -101,30 +101,29 @@ async function silentPresences(url: string, room: string, count: number): Promis
   };
 }
 
-test('[MEM-8] presences that never answer keep no tab from the others, and no tab founds a ring apart', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[MEM-8] presences that never answer keep no tab from the others, and no tab founds a ring apart', async ({
+  cluster,
+  server,
+}) => {
   await cluster.open(2);
   await cluster.agreed();
   const end = await silentPresences(server.url, cluster.room, 60);
   const from = performance.now();
   const [third] = await cluster.open(1);
   figure(`with 60 presences that never answer the third tab was open after ${Math.round(performance.now() - from)} ms`);
-  await cluster.agreed(3000);
+  await cluster.agreed();
   await third?.put('key', 'value');
   // A link that breaks is made again, too.
   await third?.page.reload();
   cluster.tabs = cluster.tabs.filter((tab) => tab !== third);
   if (third !== undefined) await cluster.adopt(third.page);
-  const again = await cluster.agreed(10_000);
+  const again = await cluster.agreed();
   figure(`after a reload all were one ring again in ${again} ms`);
   for (const tab of cluster.tabs) expect((await tab.get('key')).values).toEqual(['value']);
   end();
 });
 
-test('[MEM-8] a tab that meets only presences that never answer founds its ring', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[MEM-8] a tab that meets only presences that never answer founds its ring', async ({ cluster, server }) => {
   const end = await silentPresences(server.url, cluster.room, 3);
   const from = performance.now();
   const [tab] = await cluster.open(1);

@@ -12,9 +12,9 @@ function onlyRelays(): void {
   };
 }
 
-test('[NET-6] [PUT-4] two tabs that cannot be linked say so, and that a write is saved on one tab', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[NET-6] [PUT-4] two tabs that cannot be linked say so, and that a write is saved on one tab', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(2, { scripts: [onlyRelays] });
   for (const tab of tabs) {
     const { quorum, acks } = await tab.put('key', tab.id);
@@ -25,7 +25,7 @@ test('[NET-6] [PUT-4] two tabs that cannot be linked say so, and that a write is
     await cluster.until(async () => {
       const alarm = (await tab.view()).alarms.find(({ code }) => code === 'no-links');
       expect(alarm?.message).toMatch(/Another tab is in this room.*NAT.*turn:/);
-    }, 25_000);
+    });
     await expect(tab.page.getByTestId('health')).not.toHaveAttribute('data-level', 'good');
   }
 });

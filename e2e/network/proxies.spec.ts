@@ -63,48 +63,45 @@ function watchSignaling(): void {
 const noticed = ({ page }: Tab) =>
   page.evaluate(() => ({ states: [...Reflect.get(globalThis, 'signalingStates')], links: links.connections.length }));
 
-for (const isBack of [false, true]) {
-  const title = isBack
-    ? '[SIG-6] when the killed server is back, open tabs follow their room to it, and meet who came there meanwhile'
-    : '[SIG-6] behind nginx a killed server’s rooms move to the other one, and open tabs notice nothing';
-  test(title, { tag: isBack ? '@thorough' : [] }, async ({ browser }) => {
-    if (isBack) test.setTimeout(300_000);
-    const lack = lackOf('nginx');
-    if (lack !== undefined) return skip(lack);
-    await using one = await Server.start();
-    await using two = await Server.start();
-    await using proxy = await startProxy('nginx', [one.address, two.address]);
-    const cluster = new Cluster(browser, proxy.url, 'kitchen');
-    try {
-      const tabs = await cluster.open(2, { scripts: [keepLinks] });
-      await cluster.agreed();
-      await nth(tabs, 0).put('before', 1);
-      for (const { page } of tabs) await page.evaluate(watchSignaling);
-      const before = await cluster.all(noticed);
+test('[SIG-6] behind nginx, rooms move from a killed server to the other one and back, and open tabs notice nothing', async ({
+  browser,
+}) => {
+  // Tabs find the server that is back when they renew their socket, once a minute.
+  test.setTimeout(300_000);
+  const lack = lackOf('nginx');
+  if (lack !== undefined) return skip(lack);
+  await using one = await Server.start();
+  await using two = await Server.start();
+  await using proxy = await startProxy('nginx', [one.address, two.address]);
+  const cluster = new Cluster(browser, proxy.url, 'kitchen');
+  try {
+    const tabs = await cluster.open(2, { scripts: [keepLinks] });
+    await cluster.agreed();
+    await nth(tabs, 0).put('before', 1);
+    for (const { page } of tabs) await page.evaluate(watchSignaling);
+    const before = await cluster.all(noticed);
 
-      const [dying, other] = (await one.tabs()) === 2 ? [one, two] : [two, one];
-      expect([await dying.tabs(), await other.tabs()]).toEqual([2, 0]);
-      const from = performance.now();
-      await dying.kill();
-      await expect.poll(() => other.tabs(), { intervals: [10] }).toBe(2);
-      figure(`both tabs were at the other server after ${Math.round(performance.now() - from)} ms`);
-      expect((await nth(tabs, 1).put('after', 2)).quorum).toBe('met');
-      expect(await cluster.all(noticed)).toEqual(before.map(({ links }) => ({ states: ['open'], links })));
-      expect(cluster.errors).toEqual([]);
+    const [dying, other] = (await one.tabs()) === 2 ? [one, two] : [two, one];
+    expect([await dying.tabs(), await other.tabs()]).toEqual([2, 0]);
+    const from = performance.now();
+    await dying.kill();
+    await expect.poll(() => other.tabs(), { intervals: [10] }).toBe(2);
+    figure(`both tabs were at the other server after ${Math.round(performance.now() - from)} ms`);
+    expect((await nth(tabs, 1).put('after', 2)).quorum).toBe('met');
+    expect(await cluster.all(noticed)).toEqual(before.map(({ links }) => ({ states: ['open'], links })));
+    expect(cluster.errors).toEqual([]);
 
-      if (isBack) {
-        await dying.start();
-        // nginx tries it again after 10 s.
-        await expect.poll(async () => (await fetch(`http://${dying.address}/healthz`)).status).toBe(200);
-        await expect.poll(() => dying.tabs(), { timeout: 120_000 }).toBe(2);
-        expect(await other.tabs()).toBe(0);
-        expect(await cluster.all(noticed)).toEqual(before.map(({ links }) => ({ states: ['open'], links })));
-      }
-      const [newcomer] = await cluster.open(1);
-      await cluster.agreed();
-      expect((await newcomer?.get('before'))?.values).toEqual([1]);
-    } finally {
-      await cluster.close();
-    }
-  });
-}
+    await dying.start();
+    // nginx tries it again after 10 s.
+    await expect.poll(async () => (await fetch(`http://${dying.address}/healthz`)).status).toBe(200);
+    await expect.poll(() => dying.tabs(), { timeout: 120_000 }).toBe(2);
+    expect(await other.tabs()).toBe(0);
+    expect(await cluster.all(noticed)).toEqual(before.map(({ links }) => ({ states: ['open'], links })));
+
+    const [newcomer] = await cluster.open(1);
+    await cluster.agreed();
+    expect((await newcomer?.get('before'))?.values).toEqual([1]);
+  } finally {
+    await cluster.close();
+  }
+});

@@ -5,11 +5,9 @@ import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { keepLinks } from '../support/page-scripts.ts';
 
-test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, and later unite with a newcomer', async ({
-  cluster,
-  server,
-}) => {
-  test.setTimeout(90_000);
+test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, and later unite with a newcomer', {
+  tag: '@short',
+}, async ({ cluster, server }) => {
   const tabs = await cluster.open(3, { scripts: [keepLinks] });
   await cluster.agreed();
   const context = await cluster.newContext();
@@ -21,7 +19,7 @@ test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, a
   await cluster.until(async () => {
     const views = await cluster.all((tab) => tab.view());
     expect(views.map(({ signaling }) => signaling)).toEqual(['connecting', 'connecting', 'connecting']);
-  }, 10_000);
+  });
   for (const [at, tab] of tabs.entries()) {
     expect((await tab.put(`without ${at}`, at)).quorum).toBe('met');
     for (const reader of tabs) expect((await reader.get(`without ${at}`)).values).toEqual([at]);
@@ -35,7 +33,7 @@ test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, a
     for (const { links } of await cluster.all((tab) => tab.view())) {
       expect(links.map(({ state }) => state)).toEqual(['open', 'open']);
     }
-  }, 15_000);
+  });
   figure(`a broken link was made again through the third tab in ${mended} ms`);
   await cluster.agreed();
 
@@ -58,7 +56,7 @@ test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, a
     expect((await tab.put('with', 'all')).quorum).toBe('met');
     // The others try again with backoff.
     const states = async () => (await cluster.all((other) => other.view())).map(({ signaling }) => signaling);
-    await expect.poll(states, { timeout: 10_000 }).toEqual(['open', 'open', 'open', 'open']);
+    await expect.poll(states).toEqual(['open', 'open', 'open', 'open']);
   } finally {
     await cluster.close();
     await again.close();

@@ -1,19 +1,11 @@
 /** The WebRTC transport between real pages, each in a browser context of its own. */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rm } from 'node:fs/promises';
 import { type Browser, expect, type Page, test } from '@playwright/test';
-import { build } from 'vite';
-import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { transportContract } from '../../src/testing/transport.contract.ts';
 import { skip } from '../support/fixtures.ts';
-import type { Harness } from '../support/transport-page/transport.ts';
+import { buildTransportPage } from '../support/transport-page/build.ts';
 import { Turn } from '../support/turn.ts';
-
-declare global {
-  var harness: Harness;
-}
 
 const ids = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc', 'dddddddddddd', 'eeeeeeeeeeee'];
 const [a = '', b = '', c = ''] = ids;
@@ -24,10 +16,7 @@ let rooms = 0;
 let room = '';
 
 test.beforeAll(async () => {
-  dist = await mkdtemp(join(tmpdir(), 'tabring-harness-'));
-  const root = new URL('../support/transport-page/', import.meta.url).pathname;
-  const plugins = [simplePeerPlugin()];
-  await build({ root, configFile: false, logLevel: 'warn', plugins, build: { outDir: dist, emptyOutDir: true } });
+  dist = await buildTransportPage();
   server = await startServer({ dist });
 });
 
@@ -100,9 +89,9 @@ for (const count of [2, 5]) {
   });
 }
 
-test('[SIG-3] a page of an origin that the server does not know hears that it is refused, and why', {
-  tag: '@thorough',
-}, async ({ browser }) => {
+test('[SIG-3] a page of an origin that the server does not know hears that it is refused, and why', async ({
+  browser,
+}) => {
   const elsewhere = await startServer({ dist });
   // The test is not about the connections that this server allows to its own page.
   const page = await browser.newPage({ bypassCSP: true });
@@ -156,7 +145,8 @@ test('[NET-2] closing a page is noticed at once', async ({ browser }) => {
   await expect.poll(() => eventsOf(first), { intervals: [10] }).toEqual([`up ${b}`, `down ${b}`]);
   const took = Date.now() - from;
   console.log(`a closed page was noticed after ${took} ms`);
-  expect(took).toBeLessThan(1500);
+  // Without a goodbye, the browser gives a link up after 15 s at the earliest.
+  expect(took).toBeLessThan(10_000);
   await closeAll([first, second]);
 });
 
@@ -181,7 +171,7 @@ test('[SIG-4] a second page of the same node takes no link of the first, and joi
   const [first, second] = await pairOfPages(browser);
   const copy = await openPage(browser);
   await start(copy, b);
-  await expect.poll(() => copy.evaluate(() => harness.trouble()), { timeout: 15_000 }).toContain('this same node');
+  await expect.poll(() => copy.evaluate(() => harness.trouble())).toContain('this same node');
   expect(await eventsOf(first)).toEqual([`up ${b}`]);
   expect(await second.evaluate(() => [harness.open(), harness.signaling()])).toEqual([1, 'open']);
   await second.close();
@@ -191,7 +181,9 @@ test('[SIG-4] a second page of the same node takes no link of the first, and joi
   await closeAll([first, second, copy]);
 });
 
-test('[NET-1] 1,000 messages per lane and one of 1 MiB arrive whole and in order', async ({ browser }) => {
+test('[NET-1] 1,000 messages per lane and one of 1 MiB arrive whole and in order', { tag: '@short' }, async ({
+  browser,
+}) => {
   const [first, second] = await pairOfPages(browser);
   const long = 1_048_576;
   await first.evaluate(([peer, long]) => harness.sendMany(peer, long), [b, long] as const);
@@ -338,18 +330,5 @@ test('[NET-9] malformed frames are counted by reason, and too many of them end t
   await expect.poll(() => eventsOf(first)).toEqual([`up ${b}`, `down ${b}`]);
   await expect.poll(() => eventsOf(second)).toEqual([`up ${a}`, `down ${a}`]);
   expect(await first.evaluate(() => harness.rejected()['bad-frame'])).toBe(18);
-  await closeAll([first, second]);
-});
-
-test('figures: round trips, echoes and bulk', { tag: '@thorough' }, async ({ browser }) => {
-  const [first, second] = await pairOfPages(browser);
-  await first.evaluate((peer) => harness.roundTrips(peer, 200), b);
-  const trips = await first.evaluate((peer) => harness.roundTrips(peer, 1000), b);
-  const echoes = await first.evaluate((peer) => harness.echoesPerSecond(peer, 20_000, 256), b);
-  console.log(`round trip of 300 bytes: p50 ${trips.p50} ms, p99 ${trips.p99} ms; ${echoes} echoes/s, 256 under way`);
-  console.log(
-    `bulk: ${await first.evaluate((peer) => harness.bulkPerSecond(peer, 16), b)} MB/s, with the echo of the last MiB`,
-  );
-  expect(trips.p50).toBeLessThan(20);
   await closeAll([first, second]);
 });

@@ -45,13 +45,11 @@ async function missedByTab(page: Page): Promise<string[]> {
   return walk.evaluate(({ left }) => [...left].map((one) => `${one.localName} ${one.ariaLabel ?? one.textContent}`));
 }
 
-/** A shop and a ring. The other scenes add little. */
-const shown = new Set(['merged', 'ring-states']);
-
 for (const scene of Object.keys(fixtures)) {
-  test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, {
-    tag: shown.has(scene) ? [] : '@thorough',
-  }, async ({ page, server }) => {
+  test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, async ({
+    page,
+    server,
+  }) => {
     await show(page, server.url, scene);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });

@@ -90,7 +90,7 @@ test('the teacher’s link works in another browser and after a reload, and one 
   await expect(bar(other)).toContainText('You are the teacher');
 });
 
-test('a pupil whose tab is killed reads who did it', { tag: '@thorough' }, async ({ cluster }) => {
+test('a pupil whose tab is killed reads who did it', async ({ cluster }) => {
   const [{ page }, pupil] = await openClass(cluster);
   await visit(page, 'Ring');
   await button(page, 'Kill others').click();

@@ -7,9 +7,7 @@ import { problemsOf } from '../support/accessibility.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-test('the docs site builds, and readers cut, write to, heal and merge the ring of its first page', {
-  tag: '@thorough',
-}, async ({ page }) => {
+test('the docs site builds, and readers cut, write to, heal and merge the ring of its first page', async ({ page }) => {
   // The build takes half a minute, and far longer on a busy machine.
   test.setTimeout(480_000);
   execFileSync('npm', ['run', '--silent', 'docs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });

@@ -15,9 +15,10 @@ async function host(cluster: Cluster, url: string): Promise<Tab> {
 
 const hasPantry = async (tab: Tab): Promise<void> => expect((await tab.get('pantry')).values).toEqual(['saffron']);
 
-test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[HOST-3] the address bar is the invitation on each page of the room, and every way back to the room works', async ({
+  cluster,
+  server,
+}) => {
   const first = await host(cluster, server.url);
   const link = await invitation(first);
   expect(link).toMatch(/\?s=[\w-]{43}$/);
@@ -120,9 +121,10 @@ test('[SEC-1] a room whose secret an earlier build has stored opens by its old a
 
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 
-test('[HOST-2] [HOST-3] links with parameters, or with an encoded #, lead into the room, also without the server', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[HOST-2] [HOST-3] links with parameters, or with an encoded #, lead into the room, also without the server', async ({
+  cluster,
+  server,
+}) => {
   const first = await host(cluster, server.url);
   const link = await invitation(first);
   const forms = [

@@ -6,7 +6,10 @@ import { test } from '../support/fixtures.ts';
 
 const isLessons = (address: URL | string): boolean => /\/learn-[^/]*\.js$/.test(String(address));
 
-test('the first lesson by keyboard, forwards and back; its question can be failed', async ({ page, server }) => {
+test('the first lesson by keyboard, forwards and back; its question can be failed', { tag: '@short' }, async ({
+  page,
+  server,
+}) => {
   const complaints: string[] = [];
   page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
   await page.goto(`${server.url}/#/learn`);
@@ -83,7 +86,7 @@ async function answer(page: Page, lesson: string): Promise<void> {
   await expect(page.locator('.disks')).toBeVisible();
 }
 
-test('@thorough each lesson is gone through by keyboard, to its end and back, its question answered; axe finds nothing, in the dark either', async ({
+test('each lesson is gone through by keyboard, to its end and back, its question answered; axe finds nothing, in the dark either', async ({
   page,
   server,
 }) => {
@@ -124,7 +127,7 @@ const open = (page: Page, name: string) =>
 const receipt = (page: Page) => page.getByTestId('receipt');
 const goal = (page: Page) => page.getByTestId('goal-state');
 /** After a cut, links and versions need some seconds to come together. */
-const reached = (page: Page) => expect(goal(page)).toHaveText('✓ Reached', { timeout: 30_000 });
+const reached = (page: Page) => expect(goal(page)).toHaveText('✓ Reached');
 const notYet = (page: Page) => expect(goal(page)).toContainText('Not reached yet');
 
 /** From the end of a lesson into the room. */
@@ -135,9 +138,7 @@ async function setOut(page: Page, lesson: string): Promise<void> {
   await notYet(page);
 }
 
-test('the goal of a lesson follows the user into the room, where two united versions reach it', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('the goal of a lesson follows the user into the room, where two united versions reach it', async ({ cluster }) => {
   await cluster.open(2);
   await cluster.agreed();
   const [{ page }, other] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
@@ -152,7 +153,7 @@ test('the goal of a lesson follows the user into the room, where two united vers
   await expect(receipt(page)).toContainText('Saved here only');
   await expect(receipt(other.page)).toContainText('Saved here only');
   await press(page, 'Reconnect');
-  await expect(page.getByTestId('merge-notice')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByTestId('merge-notice')).toBeVisible();
   await reached(page);
   await expect(page.getByTestId('goal').getByRole('listitem')).toHaveCount(4);
 
@@ -162,7 +163,7 @@ test('the goal of a lesson follows the user into the room, where two united vers
   await expect(goal(page)).toHaveText('✓ Reached');
 });
 
-test('@thorough the goals of the other lessons can be reached, and none by half of its steps', async ({ cluster }) => {
+test('the goals of the other lessons can be reached, and none by half of its steps', async ({ cluster }) => {
   await cluster.open(2);
   await cluster.agreed();
   const { page } = nth(cluster.tabs, 0);

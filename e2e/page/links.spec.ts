@@ -14,13 +14,10 @@ const health = (page: Page) => page.getByTestId('health');
 
 /** Three tabs have six directions, each of which is in one of these states. */
 async function expectCells(page: Page, counts: Readonly<Record<string, number>>): Promise<void> {
-  for (const [state, count] of Object.entries(counts))
-    await expect(cells(page, state)).toHaveCount(count, { timeout: 15_000 });
+  for (const [state, count] of Object.entries(counts)) await expect(cells(page, state)).toHaveCount(count);
 }
 
-test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const [{ page }, sender, receiver] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
@@ -44,18 +41,16 @@ test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', {
   await page.getByTestId('links').getByRole('button', { name: to }).click();
   const viewpoint = page.getByTestId('viewpoint');
   await expect(viewpoint.getByRole('heading')).toHaveText(`As ${to} sees it`);
-  await expect(viewpoint).toContainText(`Cannot reach${from}`, { timeout: 15_000 });
+  await expect(viewpoint).toContainText(`Cannot reach${from}`);
   await page.reload();
-  await expect(viewpoint).toContainText(`Cannot reach${from}`, { timeout: 15_000 });
+  await expect(viewpoint).toContainText(`Cannot reach${from}`);
 
   await sender.page.evaluate(() => tabring.faults.heal());
   await expectCells(page, { open: 6 });
-  await expect(viewpoint).toContainText('none: all tabs answer', { timeout: 15_000 });
+  await expect(viewpoint).toContainText('none: all tabs answer');
 });
 
-test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const [{ page }, silent, other] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
@@ -71,9 +66,7 @@ test('[MON-3] a healed cut is not shown, even if one of its ends has not answere
   await expectCells(page, { open: 6 });
 });
 
-test('[MON-3] two tabs in a cut see different rooms, and tabs behind the cut stay unknown', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[MON-3] two tabs in a cut see different rooms, and tabs behind the cut stay unknown', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const [alone, together] = [nth(tabs, 0), nth(tabs, 1)];

@@ -10,11 +10,9 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 const idOf = (page: Page) => page.evaluate(() => globalThis.tabring.view().self.id);
 
-test('[HOST-2] a page that is reloaded without its server is the same node with its cart, and works on', async ({
-  browser,
-  page,
-  server,
-}) => {
+test('[HOST-2] a page that is reloaded without its server is the same node with its cart, and works on', {
+  tag: '@short',
+}, async ({ browser, page, server }) => {
   await page.goto(server.url);
   await add(page, 'Sourdough');
   await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');

@@ -7,9 +7,9 @@ import { nameOf } from '../support/tab.ts';
 const openPage = (page: Page, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 
-test('one press kills all other tabs of the room, and each comes back as the same node with the cart', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('one press kills all other tabs of the room, and each comes back as the same node with the cart', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const pages = tabs.map(({ page }) => page);
@@ -18,7 +18,7 @@ test('one press kills all other tabs of the room, and each comes back as the sam
   for (const each of pages) await expect(each.getByTestId('line-honey')).toBeVisible();
   await openPage(page, 'Ring');
   await page.getByRole('button', { name: 'Kill others' }).click();
-  for (const each of pages.slice(1)) await expect(each.getByTestId('killed')).toBeVisible({ timeout: 15_000 });
+  for (const each of pages.slice(1)) await expect(each.getByTestId('killed')).toBeVisible();
   await expect(page.getByTestId('health')).toContainText('1 of 3 tabs connected');
   await openPage(page, 'Shop');
   await add(page, 'Lemons');
@@ -32,9 +32,9 @@ test('one press kills all other tabs of the room, and each comes back as the sam
   expect((await cluster.all((tab) => tab.view())).map(({ self }) => self.id).toSorted()).toEqual(cluster.ids);
 });
 
-test('one press pauses a tab: the others go on without it, and it does its waiting work afterwards', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('one press pauses a tab: the others go on without it, and it does its waiting work afterwards', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const [{ page }, { page: paused }] = [nth(tabs, 0), nth(tabs, 1)];
@@ -43,7 +43,7 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
   await page.getByRole('link', { name: 'Tabs', exact: true }).click();
   await page.getByTestId('members').getByRole('button', { name }).click();
   await page.getByRole('button', { name: 'Pause for 15 s' }).click();
-  await expect(paused.locator('[data-code="paused"]')).toBeVisible({ timeout: 15_000 });
+  await expect(paused.locator('[data-code="paused"]')).toBeVisible();
   await add(paused, 'Lemons');
   await openPage(page, 'Shop');
   await expect(page.getByTestId('health')).toContainText(`${name} out of reach`);
@@ -56,9 +56,9 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
   }
 });
 
-test('[HINT-1] before a tab is killed, the page says how many keys will lack an owner, and hints keep as many', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[HINT-1] before a tab is killed, the page says how many keys will lack an owner, and hints keep as many', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   const [first, killed] = [nth(tabs, 0), nth(tabs, 1)];
@@ -71,7 +71,7 @@ test('[HINT-1] before a tab is killed, the page says how many keys will lack an 
   expect(effects).toContain('No key moves.');
   const { hash } = (await first.view()).ring;
   await page.getByRole('button', { name: 'Yes, kill it' }).click();
-  await expect(page.getByTestId('health')).toContainText('4 of 5 tabs connected', { timeout: 15_000 });
+  await expect(page.getByTestId('health')).toContainText('4 of 5 tabs connected');
   await first.putAll(keys.map((key) => [key, key]));
   const others = tabs.filter((tab) => tab !== killed);
   /** For how many keys in a hundred a node keeps a hint for this tab. */
@@ -81,7 +81,8 @@ test('[HINT-1] before a tab is killed, the page says how many keys will lack an 
     );
     return (100 * new Set(hints.flat().map(({ key }) => key)).size) / keys.length;
   };
-  const said = Number(/Of (\d+)% of all keys an owner is missing/.exec(effects)?.[1]);
+  const said = Number(/(\d+)% of all keys lack an owner/.exec(effects)?.[1]);
+  expect(said, effects).toBeGreaterThan(0);
   await expect.poll(async () => Math.abs((await kept()) - said)).toBeLessThanOrEqual(2);
   await expect(page.getByTestId('health')).toContainText('5 tabs connected', { timeout: 45_000 });
   await expect.poll(kept).toBe(0);

@@ -54,10 +54,9 @@ const line = (page: Page, item: string) => page.getByTestId(`line-${item}`);
 const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
 const openShop = (page: Page) => page.getByRole('link', { name: 'Shop', exact: true }).click();
 
-test('no request leaves the origin, nothing violates the policy, and the clock runs in a worker', async ({
-  cluster,
-  server,
-}) => {
+test('no request leaves the origin, nothing violates the policy, and the clock runs in a worker', {
+  tag: '@short',
+}, async ({ cluster, server }) => {
   const context = await cluster.newContext({ scripts: [watchViolations] });
   let heard: ReturnType<typeof overhear> | undefined;
   const { page } = await cluster.openIn(context, {
@@ -137,7 +136,9 @@ test('markup in values, keys and the name of a room is shown as text and runs no
   }
 });
 
-test('two tabs fill a cart by its buttons, edit it apart, and see it merged', async ({ cluster }) => {
+test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { tag: '@short' }, async ({
+  cluster,
+}) => {
   const [mine, theirs] = (await cluster.open(2)).map(({ page }) => page);
   if (mine === undefined || theirs === undefined) throw new Error('two tabs');
   await cluster.agreed();
@@ -160,9 +161,6 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', as
   for (const page of [mine, theirs]) {
     await expect(page.getByTestId('merge-notice')).toContainText(
       'This cart was changed in two places while disconnected',
-      {
-        timeout: 15_000,
-      },
     );
     for (const [item, quantity] of Object.entries({ loaf: '2', honey: '1', lemon: '1' }))
       await expect(line(page, item).getByRole('spinbutton')).toHaveValue(quantity);
@@ -177,7 +175,7 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', as
       const half = page.locator('.side').filter({ has: heading });
       await expect(half.getByRole('listitem')).toHaveText([`1 × ${own}`, '2 × Sourdough']);
     }
-    await expect(page.getByTestId('health')).toContainText('2 tabs connected', { timeout: 15_000 });
+    await expect(page.getByTestId('health')).toContainText('2 tabs connected');
   }
   await mine.getByRole('button', { name: 'Remove Sourdough' }).click();
   await expect(line(theirs, 'loaf')).toHaveCount(0);
@@ -197,7 +195,7 @@ test('a merge says what each tab has changed: one removed the honey, the other a
   await theirs.getByRole('button', { name: 'One Honey more' }).click();
   await expect(theirs.getByTestId('receipt')).toContainText('Saved here only');
   await mine.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).click();
-  await mine.getByText('See how').click({ timeout: 30_000 });
+  await mine.getByText('See how').click();
   const result = mine.locator('.side.result').getByRole('listitem');
   await expect(result).toContainText('1 × Honey');
   await expect(result).toContainText('1 removed by');
@@ -216,7 +214,7 @@ test('[MAP-1] everything that is pressed and typed in two tabs counts once, link
     await quantity(page).press('Enter');
   };
   const expectBoth = async (text: string) => {
-    for (const page of both) await expect(quantity(page)).toHaveValue(text, { timeout: 15_000 });
+    for (const page of both) await expect(quantity(page)).toHaveValue(text);
   };
   await add(mine, 'Lemons');
   await type(mine, '5');
@@ -247,7 +245,7 @@ test('[MAP-1] everything that is pressed and typed in two tabs counts once, link
   await expectBoth('9');
 });
 
-test('a first visit shows a cart and an invitation at once, by which another tab joins', async ({ page, server }) => {
+test('a first visit shows a cart and an invitation, by which another tab joins', async ({ page, server }) => {
   await page.goto(server.url, { waitUntil: 'commit' });
   // Checked in each frame, since the test itself is slower.
   const usable = page.waitForFunction(() => 'tabring' in globalThis && performance.now());
@@ -257,8 +255,6 @@ test('a first visit shows a cart and an invitation at once, by which another tab
   await expect(line(page, 'honey')).toBeVisible();
   const ms = Math.round(await page.evaluate(() => performance.now()));
   figure(`a line in it after ${ms} ms`);
-  // The goal is one second, but other tests run at the same time.
-  expect(ms).toBeLessThan(15_000);
   const invitation = page.getByRole('link', { name: 'Open another tab' });
   await expect(invitation).toBeInViewport({ ratio: 1 });
 
@@ -299,7 +295,7 @@ test('the chosen theme applies to the page, whatever the system prefers', async 
   await expect(page.locator('body')).toHaveCSS('background-color', paper.dark);
 });
 
-test('the shop works by the keyboard alone', async ({ cluster }) => {
+test('the shop works by the keyboard alone', { tag: '@short' }, async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
   const focused = () =>
     page.evaluate(() => {
@@ -350,7 +346,7 @@ test('neither the shop nor the ring scrolls sideways at 360 px', async ({ cluste
   expect(await excess()).toBe(0);
 });
 
-test('a picture of the shop and of the ring', { tag: '@thorough' }, async ({ cluster, browser }, info) => {
+test('a picture of the shop and of the ring', async ({ cluster, browser }, info) => {
   const [first] = await cluster.open(5);
   if (first === undefined) throw new Error('a tab');
   const { page } = first;

@@ -30,12 +30,20 @@ const tooSmall = (page: Page): Promise<string[]> =>
       .map(({ name, box }) => `${name}: ${Math.round(box.width)} × ${Math.round(box.height)}`);
   });
 
-const often = ['merged', 'ring-states', 'ring-write', 'settings-applied', 'evictable'];
+const scenes = [
+  'merged',
+  'ring-states',
+  'ring-write',
+  'settings-applied',
+  'evictable',
+  'helpers',
+  'teacher',
+  'pupil',
+  'replay',
+];
 
-for (const scene of [...often, 'helpers', 'teacher', 'pupil', 'replay']) {
-  test(`on a phone each control is at least 44 px high and wide: ${scene}`, {
-    tag: often.includes(scene) ? [] : '@thorough',
-  }, async ({ page, server }) => {
+for (const scene of scenes) {
+  test(`on a phone each control is at least 44 px high and wide: ${scene}`, async ({ page, server }) => {
     await show(page, server.url, scene);
     await expect.poll(() => tooSmall(page)).toEqual([]);
   });

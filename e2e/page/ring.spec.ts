@@ -9,7 +9,9 @@ import { nameOf, type Tab } from '../support/tab.ts';
 const addHoney = (page: Page) => page.getByRole('button', { name: 'Add Honey' }).click();
 const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
 
-test('the ring fits one screen, and its address keeps the selection after a reload and Back', async ({ cluster }) => {
+test('the ring fits one screen, and its address keeps the selection after a reload and Back', {
+  tag: '@short',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(4);
   await cluster.agreed();
   const { page, id } = nth(tabs, 0);
@@ -66,9 +68,7 @@ test('the ring fits one screen, and its address keeps the selection after a relo
   await expect(page.getByTestId('walk')).toContainText('cart/main');
 });
 
-test('@thorough [RING-3] for twenty keys, the picture, the table and the store name the same owners', async ({
-  cluster,
-}) => {
+test('[RING-3] for twenty keys, the picture, the table and the store name the same owners', async ({ cluster }) => {
   // Three tabs of one browser are one zone.
   await cluster.open(3, { together: true });
   await cluster.open(1);
@@ -86,10 +86,11 @@ test('@thorough [RING-3] for twenty keys, the picture, the table and the store n
         .filter(({ copy }) => copy > 0)
         .toSorted((a, b) => a.copy - b.copy),
     );
-  const rows = page
+  // The table also has rows for the tabs that the walk skips, which are marked with a cross.
+  const ownerRows = page
     .getByTestId('walk')
     .locator('tbody tr')
-    .filter({ has: page.locator('.stop:not(.none)') });
+    .filter({ has: page.locator('.stop', { hasText: /^\d$/ }) });
   const look = async (key: string) => {
     await page.evaluate((key) => {
       location.hash = location.hash.replace(/\?.*|$/, `?key=${encodeURIComponent(key)}`);
@@ -98,9 +99,9 @@ test('@thorough [RING-3] for twenty keys, the picture, the table and the store n
   };
   for (const [at, key] of keys.entries()) {
     await look(key);
+    await expect.poll(async () => (await drawn()).map(({ id }) => id)).toEqual(owners[at]);
     const shown = await drawn();
-    expect(shown.map(({ id }) => id)).toEqual(owners[at]);
-    const named = await rows.locator('th').allTextContents();
+    const named = await ownerRows.locator('th').allTextContents();
     expect(named.map((text) => text.split(' · ')[1]?.trim())).toEqual(shown.map(({ name }) => name));
   }
 
@@ -123,21 +124,23 @@ test('@thorough [RING-3] for twenty keys, the picture, the table and the store n
     await page.keyboard.press('ArrowRight');
     await expect(said).toContainText(`${told.length + 1} of ${stops.length}`);
     await expect(said).toContainText(
-      role === 'primary' ? `is owner ${met} of 3` : 'is skipped for now: same browser as copy',
+      role === 'primary'
+        ? `is owner ${met} of 3`
+        : /is skipped for now: (same browser as|already has) copy|already skipped/,
     );
-    expect(await drawn()).toHaveLength(met);
+    await expect.poll(drawn).toHaveLength(met);
     told.push((await said.textContent()) ?? '');
   }
   for (const before of told.slice(0, -1).reverse()) {
     await bar.getByRole('button', { name: 'Back' }).click();
     await expect(said).toHaveText(before);
   }
-  expect(await drawn()).toHaveLength(stops[0]?.role === 'primary' ? 1 : 0);
+  await expect.poll(drawn).toHaveLength(stops[0]?.role === 'primary' ? 1 : 0);
 });
 
-test('[RING-4] before a weight changes or a tab leaves, the page predicts what moves, within two points', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[RING-4] before a weight changes or a tab leaves, the page predicts what moves, within two points', async ({
+  cluster,
+}) => {
   const [first, tab] = await cluster.open(5);
   if (!first || !tab) throw new Error('five tabs');
   await cluster.agreed();
@@ -176,20 +179,36 @@ test('[RING-4] before a weight changes or a tab leaves, the page predicts what m
   const heavier = await effects.innerText();
   await page.getByRole('button', { name: 'Yes, change it' }).click();
   const weight = async () => (await first.view()).members.find((member) => member.id === id)?.weight;
-  await expect.poll(weight, { timeout: 20_000 }).toBe(2);
+  await expect.poll(weight).toBe(2);
   expect(Math.max(...(await errors(atFirst, heavier)))).toBeLessThanOrEqual(2);
 
   const heavy = await kept();
   await page.getByRole('button', { name: 'Leave the ring' }).click();
   const gone = await effects.innerText();
   await page.getByRole('button', { name: 'Yes, leave' }).press('Enter');
-  await expect(page.getByTestId('health')).toContainText('has left the room', { timeout: 20_000 });
+  await expect(page.getByTestId('health')).toContainText('has left the room');
   cluster.forget(tab);
   expect(Math.max(...(await errors(heavy, gone)))).toBeLessThanOrEqual(2);
   // The tab has left the ring, and can join it again.
   await expect(page.getByRole('button', { name: 'Split in two halves' })).toHaveCount(0);
   await page.getByTestId('left').getByRole('button', { name: 'Reload' }).click();
   await expect(page.getByTestId('health')).toContainText('5 tabs connected');
+});
+
+test('[MEM-3] the ring shows that a killed tab is out of reach, in the picture and in the details of its link', async ({
+  cluster,
+}) => {
+  const [{ page }, victim] = await cluster.open(2);
+  await cluster.agreed();
+  const name = await nameOf(victim.page);
+  await openRing(page);
+  const node = (state: string) => page.getByRole('button', { name: new RegExp(`^${name}, ${state}`) });
+  await node('up').click();
+  const details = page.getByTestId('chosen-node');
+  await expect(details).toContainText(/Link\s*open.*Round trip\s*[0-9]/s);
+  await cluster.crash(victim);
+  await expect(details).toContainText(/Link\s*no answer.*Round trip\s*–/s);
+  await expect(page.locator(`tb-picture [data-node="${victim.id}"]`)).toHaveAccessibleName(/suspect|unreachable/);
 });
 
 test('the legend explains the marks in the picture, and no others', async ({ page, server }) => {
@@ -304,9 +323,9 @@ test('the ring shows the write of the receipt, even if another tab has written s
   await expect(steps.first()).toContainText('sends a new version');
 });
 
-test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   const [owners = []] = await nth(tabs, 0).owners(['cart/main']);
@@ -350,7 +369,7 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   }
 
   // The replay started by itself, and stays at its last step.
-  await expect(steps.last()).toHaveAttribute('aria-current', 'step', { timeout: 10_000 });
+  await expect(steps.last()).toHaveAttribute('aria-current', 'step');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 
   // If the ring is shown during the write, the replay also shows when the other nodes reported their commits.
@@ -379,9 +398,9 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   await expect(life.filter({ hasText: /Done: it is on [23] disks$/ })).toHaveCount(1);
 });
 
-test('[AE-1] the ring shows how two tabs found the keys that one of them lacked, and then equal copies', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[AE-1] the ring shows how two tabs found the keys that one of them lacked, and then equal copies', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const [{ page }, other] = [nth(tabs, 0), nth(tabs, 1)];

@@ -6,7 +6,7 @@ import { test } from '../support/fixtures.ts';
 
 const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
 
-test('[FILE-1] the page saves a room to a file, and merges a file into a room', async ({
+test('[FILE-1] the page saves a room to a file, and merges a file into a room', { tag: '@short' }, async ({
   cluster,
   server,
   browser,

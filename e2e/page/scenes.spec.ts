@@ -3,7 +3,7 @@
  * are a quarter as large, in a font of the tests. So they do not show how machines draw details, but they do show a
  * label that has moved.
  *
- *   THOROUGH=1 npm run test:e2e -- scenes --update-snapshots     keeps new ones: look at what has changed
+ *   npm run test:e2e -- scenes --update-snapshots     keeps new ones: look at what has changed
  */
 import { readdir, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -16,9 +16,6 @@ const looks = {
   // A quarter of 390 is no whole number, and browsers draw half a pixel in different ways.
   phone: { width: 392, height: 844 },
 };
-/** Each look in one scheme, and with THOROUGH=1 in both. */
-const schemesOf = (look: keyof typeof looks): ('light' | 'dark')[] =>
-  process.env.THOROUGH === '1' ? ['light', 'dark'] : [look === 'desk' ? 'light' : 'dark'];
 /** Widths, and the size of letters. A page of 1280 px that is shown at twice its size has 640 px. */
 const narrow = [
   [320, ''],
@@ -112,15 +109,15 @@ test('each scene looks like its picture, and none scrolls sideways, also on smal
   browser,
   server,
 }) => {
-  // Up to 200 pictures, while another test has one of two processors.
-  test.setTimeout(360_000);
+  // Over 200 pictures, while another test has one of two processors.
+  test.setTimeout(600_000);
   const page = await openGallery(browser, server.url);
   for (const scene of await scenesOf(page)) {
     await page.setViewportSize(looks.desk);
     await show(page, scene);
     for (const look of ['desk', 'phone'] as const) {
       await setLook(page, look);
-      for (const colorScheme of schemesOf(look)) {
+      for (const colorScheme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme });
         await page.clock.runFor(100);
         const picture = await pictureOf(page);

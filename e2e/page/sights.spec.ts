@@ -8,7 +8,6 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
 const speakGerman = (page: Page) => page.getByRole('button', { name: 'DE, Deutsch' }).click();
 const theRing = (page: Page) => page.getByRole('heading', { name: 'The ring', exact: true });
-const soon = { timeout: 5000 };
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -22,9 +21,9 @@ test('after a reload on the ring, the page still leads back to its cart, and inv
   await expect(theRing(page)).toBeVisible();
   await page.reload();
   await expect(theRing(page)).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Open another tab' })).toHaveAttribute('href', /cart\/party$/, soon);
+  await expect(page.getByRole('link', { name: 'Open another tab' })).toHaveAttribute('href', /cart\/party$/);
   await link(page, 'Shop');
-  await expect(page.getByTestId('line-honey')).toBeVisible(soon);
+  await expect(page.getByTestId('line-honey')).toBeVisible();
 });
 
 test('a reload of a lesson does not lose the room', async ({ page, server }) => {
@@ -39,7 +38,7 @@ test('a reload of a lesson does not lose the room', async ({ page, server }) => 
   await link(page, 'Shop');
   await expect(page.getByTestId('health')).toHaveText('Only you');
   expect(page.url()).toBe(cart);
-  await expect(page.getByTestId('line-honey')).toBeVisible(soon);
+  await expect(page.getByTestId('line-honey')).toBeVisible();
 });
 
 test('the lines of the cart stay in place while a change is saved, so a second press counts, too', async ({
@@ -59,7 +58,7 @@ test('the lines of the cart stay in place while a change is saved, so a second p
     await page.mouse.click(more.x + more.width / 2, more.y + more.height / 2);
     await expect(page.getByTestId('receipt')).toContainText('Saving');
   }
-  await expect(page.getByRole('spinbutton', { name: 'Quantity of Eggs' })).toHaveValue('3', soon);
+  await expect(page.getByRole('spinbutton', { name: 'Quantity of Eggs' })).toHaveValue('3');
 });
 
 test('a wrong quantity is reported until it is corrected, in the language of the page', async ({ cluster }) => {
@@ -70,9 +69,9 @@ test('a wrong quantity is reported until it is corrected, in the language of the
   const problem = page.getByTestId('problem');
   await expect(problem).toContainText('The quantity of Lemons was not changed');
   await speakGerman(page);
-  await expect(problem).toContainText('Die Menge wurde nicht geändert', soon);
+  await expect(problem).toContainText('Die Menge wurde nicht geändert');
   await page.getByRole('button', { name: 'Zitronen: eins mehr' }).click();
-  await expect(problem).toHaveCount(0, soon);
+  await expect(problem).toHaveCount(0);
 });
 
 test('messages about an answer, and about a refused key, follow the language', async ({ cluster, server }) => {
@@ -82,7 +81,7 @@ test('messages about an answer, and about a refused key, follow the language', a
   await page.getByRole('button', { name: 'Find' }).click();
   await expect(page.getByTestId('key-problem')).toContainText('shorten it');
   await speakGerman(page);
-  await expect.soft(page.getByTestId('key-problem')).toContainText('Kürze ihn', soon);
+  await expect.soft(page.getByTestId('key-problem')).toContainText('Kürze ihn');
   await page.getByRole('button', { name: 'EN, English' }).click();
 
   await page.goto(`${server.url}/#/learn/walk?step=9`);
@@ -90,7 +89,7 @@ test('messages about an answer, and about a refused key, follow the language', a
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(page.getByTestId('verdict')).toContainText('Not Ant.');
   await speakGerman(page);
-  await expect(page.getByTestId('verdict')).toContainText('Nicht Ameise.', soon);
+  await expect(page.getByTestId('verdict')).toContainText('Nicht Ameise.');
 });
 
 test('the goal of the first lesson is not reached by a node that was chosen before the key', async ({ cluster }) => {
@@ -134,10 +133,10 @@ test('the ring covers none of its buttons, with a goal and a cut above it, in bo
     { width: 1280, height: 800 },
   ]) {
     await page.setViewportSize(viewport);
-    await expect.poll(overlap, { ...soon, message: JSON.stringify(viewport) }).toBeLessThanOrEqual(0);
+    await expect.poll(overlap, { message: JSON.stringify(viewport) }).toBeLessThanOrEqual(0);
   }
   await speakGerman(page);
-  await expect.poll(overlap, soon).toBeLessThanOrEqual(0);
+  await expect.poll(overlap).toBeLessThanOrEqual(0);
   const title = page.locator('tb-life h2');
   const [box, text] = [await title.boundingBox(), await title.evaluate((heading) => heading.scrollWidth)];
   expect(text).toBeLessThanOrEqual(Math.ceil(box?.width ?? 0));
@@ -151,7 +150,7 @@ test('a long key neither covers the ring nor makes a phone scroll sideways', asy
   await link(page, 'Ring');
   await expect(page.getByTestId('life')).toContainText('This tab saves');
   const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  await expect.poll(excess, soon).toBe(0);
+  await expect.poll(excess).toBe(0);
   const [middle, picture] = [
     await page.locator('p.middle').boundingBox(),
     await page.locator('tb-picture').boundingBox(),
@@ -194,7 +193,7 @@ test('a link that is too long for a QR code is still shown', async ({ cluster, s
   const cart = encodeURIComponent('ä'.repeat(500));
   const { page } = nth(await cluster.open(1, { url: `${server.url}/#/r/kitchen/cart/${cart}` }), 0);
   await page.getByRole('button', { name: 'More about this link' }).click();
-  await expect(page.getByTestId('invite-link')).toContainText(cart, soon);
+  await expect(page.getByTestId('invite-link')).toContainText(cart);
 });
 
 test('at twice the size, the bar of the shop never covers the focus', async ({ cluster }) => {
@@ -237,7 +236,7 @@ test('after a change to another part of the page, its head is in view, with the 
   await add(page, 'Sardines');
   await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
   await expect(theRing(page)).toBeVisible();
-  await expect.poll(isAtTop, soon).toBe(0);
+  await expect.poll(isAtTop).toBe(0);
 });
 
 test('a long name in the cart stays within it', async ({ cluster }) => {
@@ -249,7 +248,7 @@ test('a long name in the cart stays within it', async ({ cluster }) => {
   const name = page.getByTestId(`line-${item}`).locator('.name');
   await expect(name).toContainText(item);
   const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  await expect.poll(excess, soon).toBe(0);
+  await expect.poll(excess).toBe(0);
   expect(await name.evaluate((element) => element.scrollWidth - element.clientWidth)).toBeLessThanOrEqual(0);
   await page.getByRole('button', { name: `Remove ${item}` }).click();
   await expect(page.getByRole('button', { name: 'Undo' })).toBeInViewport({ ratio: 1 });
@@ -326,7 +325,7 @@ test('if all others are away, neither the title of the ring nor the words in it 
     await page.setViewportSize(viewport);
     for (const language of ['DE, Deutsch', 'EN, English']) {
       await page.getByRole('button', { name: language }).click();
-      await expect.poll(covered, { ...soon, message: `${language} ${viewport.width}` }).toEqual([[], 0]);
+      await expect.poll(covered, { message: `${language} ${viewport.width}` }).toEqual([[], 0]);
     }
   }
 });

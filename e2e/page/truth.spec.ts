@@ -56,8 +56,8 @@ test('[PUT-3] [HINT-1] a stand-in keeps the copy of an owner that is gone, which
   await expect(hints).toHaveText(`1 for ${goneName}`);
   const back = await cluster.openIn(context);
   expect(await nameOf(back.page)).toBe(goneName);
-  await expect(hints).toHaveText('none', { timeout: 20_000 });
-  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs', { timeout: 20_000 });
+  await expect(hints).toHaveText('none');
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
   // The receipt agrees with the disks: the stand-in has given up its copy.
   await cluster.expectHeld(['cart/main']);
   await expect(page.getByTestId('receipt').getByRole('listitem')).toHaveCount(3);
@@ -85,9 +85,7 @@ test('[XFER-1] a change is shown as saved even after all owners of the cart have
   await expect(receipt).toContainText('Saved on 1 tab');
 });
 
-test('[XFER-1] a cart in two browsers stays saved while two more tabs join at once', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('[XFER-1] a cart in two browsers stays saved while two more tabs join at once', async ({ cluster }) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const { page } = nth(tabs, 0);
@@ -135,22 +133,22 @@ test('[MEM-3] a one-way link, a silent tab and a closed tab each have their own 
   await expect(health(page)).toContainText('changes are saved on 1 of 2 tabs');
   await expect(health(page)).toHaveAttribute('data-level', 'degraded');
   await page.evaluate(() => tabring.faults.heal());
-  await expect(health(page)).toHaveAttribute('data-level', 'good', { timeout: 15_000 });
+  await expect(health(page)).toHaveAttribute('data-level', 'good');
 
   // A tab that is killed after the end of a cut is out of reach, and not cut off.
   await openRing(page);
   await page.getByRole('button', { name: 'Disconnect this tab' }).click();
   await expect(health(page)).toContainText(`cut off from ${name}`);
   await page.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).click();
-  await expect(health(page)).toHaveAttribute('data-level', 'good', { timeout: 15_000 });
+  await expect(health(page)).toHaveAttribute('data-level', 'good');
   await cluster.crash(other);
-  await expect(health(page)).toContainText(`${name} out of reach`, { timeout: 15_000 });
+  await expect(health(page)).toContainText(`${name} out of reach`);
   await expect(page.getByTestId('cut-banner')).toHaveCount(0);
 });
 
-test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way link has its direction', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way link has its direction', async ({
+  cluster,
+}) => {
   const [here, other, killed] = await cluster.open(3);
   if (here === undefined || other === undefined || killed === undefined) throw new Error('three tabs');
   await cluster.agreed();
@@ -176,8 +174,7 @@ test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way 
     ),
   );
   await cluster.crash(killed);
-  for (const { page } of [here, other])
-    await expect(health(page)).toContainText(`${gone} out of reach`, { timeout: 15_000 });
+  for (const { page } of [here, other]) await expect(health(page)).toContainText(`${gone} out of reach`);
   for (const texts of said) {
     const all = (await texts.jsonValue()).join('\n');
     expect(all).not.toContain('does not receive');
@@ -212,7 +209,7 @@ test('receipts, and changes by other tabs, are announced', async ({ cluster }) =
   await expect(mine.getByRole('status')).toContainText('In another tab: Honey removed.');
 });
 
-test('on a phone each press of Add shows its receipt without scrolling', { tag: '@thorough' }, async ({ cluster }) => {
+test('on a phone each press of Add shows its receipt without scrolling', async ({ cluster }) => {
   const { page } = nth(await cluster.open(2), 0);
   await cluster.agreed();
   await page.setViewportSize({ width: 390, height: 844 });
@@ -295,13 +292,20 @@ test('news do not disturb a user who types a quantity, and a wrong quantity is r
 });
 
 /** Pages on which the pressed control goes away. */
-const [pages, otherPages] = [
-  ['merged', 'ring-states'],
-  ['removed', 'settings-applied', 'unsaved', 'failed', 'alone', 'late-return', 'ring-isolated'],
+const scenes = [
+  'merged',
+  'ring-states',
+  'removed',
+  'settings-applied',
+  'unsaved',
+  'failed',
+  'alone',
+  'late-return',
+  'ring-isolated',
 ];
-for (const name of [...pages, ...otherPages]) {
-  const tag = pages.includes(name) ? [] : '@thorough';
-  test(`no press moves the focus to the body: ${name}`, { tag }, async ({ page, server }) => {
+
+for (const name of scenes) {
+  test(`no press moves the focus to the body: ${name}`, async ({ page, server }) => {
     const address = `${server.url}/#/states/${name}`;
     const pressable = page.locator('tb-app').getByRole('button').or(page.locator('tb-app').getByRole('link'));
     const open = async (): Promise<void> => {

@@ -41,7 +41,9 @@ test('globalThis.tabring is the open store, with every method', async ({ cluster
   expect(found).toEqual({ missing: [], isTarget: true, isDisposable: true, faults: ['function', 'function'] });
 });
 
-test('view(), explain(), inspect(), receipts and versions have the documented shapes', async ({ cluster }) => {
+test('view(), explain(), inspect(), receipts and versions have the documented shapes', { tag: '@short' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(4);
   expect(cluster.tabs.map(({ id }) => id)).toEqual(tabs.map(({ id }) => id));
   await cluster.agreed();
@@ -137,7 +139,7 @@ test('[CFG-1] configure() refuses impossible settings, and its changes hold in a
   expect(changed.version).toBeGreaterThan(0);
   await cluster.until(async () => {
     expect(await cluster.all(configOf)).toEqual([changed, changed, changed]);
-  }, 10_000);
+  });
   expect((await second.put('key', 1)).acks).toHaveLength(3);
 
   // Settings that are not named stay, and a later change has a higher version.
@@ -146,7 +148,9 @@ test('[CFG-1] configure() refuses impossible settings, and its changes hold in a
   expect((await configOf(second)).version).toBeGreaterThan(changed.version);
 });
 
-test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at once', async ({ cluster }) => {
+test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at once', { tag: '@short' }, async ({
+  cluster,
+}) => {
   const [first, second] = await cluster.open(2);
   if (first === undefined || second === undefined) throw new Error('two tabs');
   await cluster.agreed();
@@ -161,9 +165,9 @@ test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at
   expect((await first.get('list')).values).toEqual([['new']]);
 });
 
-test('[WATCH-1] watch() and the change event hear of each new state, and do not miss the last one', async ({
-  cluster,
-}) => {
+test('[WATCH-1] watch() and the change event hear of each new state, and do not miss the last one', {
+  tag: '@short',
+}, async ({ cluster }) => {
   const [writer, watcher] = await cluster.open(2);
   if (writer === undefined || watcher === undefined) throw new Error('two tabs');
   await cluster.agreed();

@@ -45,10 +45,9 @@ function startWriting(tab: Tab, absent: string): Promise<void> {
   }, absent);
 }
 
-test('[PUT-3] [MEM-3] [HINT-1] [ID-1] if a tab crashes, no put fails, and the next tab of its profile is the same node', async ({
-  cluster,
-}) => {
-  test.setTimeout(90_000);
+test('[PUT-3] [MEM-3] [HINT-1] [ID-1] if a tab crashes, no put fails, and the next tab of its profile is the same node', {
+  tag: '@short',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   const victim = nth(tabs, 2);
@@ -61,13 +60,13 @@ test('[PUT-3] [MEM-3] [HINT-1] [ID-1] if a tab crashes, no put fails, and the ne
       expect(members.find(({ id }) => id === victim.id)?.status).toMatch(/suspect|unreachable/);
     }
     // This takes some 2 s on an idle machine, and longer beside other tests.
-  }, 10_000);
+  });
   figure(`a crash was suspected by all after ${suspected} ms`);
   await cluster.until(async () => {
     for (const writer of writers) expect(await writer.page.evaluate(() => writing.hinted)).toBeGreaterThan(5);
     const views = await cluster.all((tab) => tab.view());
     expect(views.reduce((sum, { hints }) => sum + hints.held, 0)).toBeGreaterThan(10);
-  }, 20_000);
+  });
 
   const context = victim.page.context();
   const from = performance.now();
@@ -92,15 +91,13 @@ test('[PUT-3] [MEM-3] [HINT-1] [ID-1] if a tab crashes, no put fails, and the ne
     `${keys.length} puts, ${written.reduce((sum, { hinted }) => sum + hinted, 0)} hinted, the slowest ${slowest} ms`,
   );
 
-  figure(`hints were delivered ${await cluster.hintsDrained(20_000)} ms later`);
-  await cluster.until(() => cluster.expectReplicasEqual(keys), 20_000);
+  figure(`hints were delivered ${await cluster.hintsDrained()} ms later`);
+  await cluster.until(() => cluster.expectReplicasEqual(keys));
   await cluster.expectHeld(keys);
   expect((await again.getAll(keys)).map(({ values }) => values)).toEqual(keys.map((key) => [key]));
 });
 
-test('[PUT-4] a tab that is left alone takes puts and answers gets, and its receipts say so', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[PUT-4] a tab that is left alone takes puts and answers gets, and its receipts say so', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const last = nth(tabs, 1);
@@ -116,7 +113,7 @@ test('[PUT-4] a tab that is left alone takes puts and answers gets, and its rece
     const { members, alarms } = await last.view();
     expect(members.filter(({ status }) => status === 'unreachable').length).toBe(2);
     expect(alarms.map(({ code }) => code)).toContain('isolated');
-  }, 10_000);
+  });
   const receipt = await last.put('alone', 2);
   expect(receipt).toMatchObject({ acks: [last.id], quorum: 'under', durable: 1 });
   for (const [key, value] of [...keys.map((key) => [key, key] as const), ['in the moment', 1], ['alone', 2]] as const) {

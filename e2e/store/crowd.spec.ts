@@ -27,7 +27,7 @@ async function openHall(cluster: Cluster): Promise<Tab[]> {
       const linked = links.filter(({ state }) => state === 'open').map(({ peer }) => peer);
       expect([linked.length, linked.toSorted()]).toEqual([2, crowd?.gateways.toSorted()]);
     }
-  }, 20_000);
+  });
   return visitors;
 }
 
@@ -68,9 +68,7 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   await expectInAll(cluster, 'basil');
 });
 
-test('one press of a visitor kills all other tabs, also visitors that it does not know', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('one press of a visitor kills all other tabs, also visitors that it does not know', async ({ cluster }) => {
   const visitor = nth(await openHall(cluster), 0);
   await show(visitor, 'Ring');
   await press(visitor, 'Kill others');

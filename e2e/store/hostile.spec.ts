@@ -44,7 +44,9 @@ async function expectUnaffected(cluster: Cluster, tag: string): Promise<void> {
   }
 }
 
-test('[KEY-1] a wrong key, a wrong value, and a context of another key are refused by name', async ({ cluster }) => {
+test('[KEY-1] a wrong key, a wrong value, and a context of another key are refused by name', { tag: '@short' }, async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
   const tab = nth(tabs, 0);
@@ -154,9 +156,7 @@ test('[NET-3] malformed, oversized, lying and unknown frames are counted, and to
 
   const made = await sender.page.evaluate(() => links.connections.length);
   await sendRaw(sender, new Array(30).fill(unsound[0]));
-  await expect
-    .poll(() => sender.page.evaluate(() => links.connections.length), { timeout: 15_000 })
-    .toBeGreaterThan(made);
+  await expect.poll(() => sender.page.evaluate(() => links.connections.length)).toBeGreaterThan(made);
   await expectUnaffected(cluster, 'many');
 });
 
@@ -169,9 +169,10 @@ function sendRaw(tab: Tab, frames: readonly (readonly number[])[]): Promise<void
   }, frames);
 }
 
-test('[SIG-2] a client that sends rubbish to the introducer loses its connection, and affects no other', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[SIG-2] a client that sends rubbish to the introducer loses its connection, and affects no other', async ({
+  cluster,
+  server,
+}) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   await nth(tabs, 0).put('bystander', 'safe');
@@ -213,9 +214,10 @@ test('[SIG-2] a client that sends rubbish to the introducer loses its connection
   await expectUnaffected(cluster, 'newcomer');
 });
 
-test('[SIG-4] a stranger that claims to be each tab ends no link, keeps no tab out, and is told so', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[SIG-4] a stranger that claims to be each tab ends no link, keeps no tab out, and is told so', async ({
+  cluster,
+  server,
+}) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
   await nth(tabs, 0).put('bystander', 'safe');
@@ -248,7 +250,7 @@ test('[SIG-4] a stranger that claims to be each tab ends no link, keeps no tab o
   cluster.forget(reloaded);
   await reloaded.page.reload();
   const again = await cluster.adopt(reloaded.page);
-  await cluster.until(async () => expect((await again.view()).signaling).toBe('open'), 5000);
+  await cluster.until(async () => expect((await again.view()).signaling).toBe('open'));
   clearInterval(squatters);
   expect(again.id).toBe(reloaded.id);
   await cluster.open(1);

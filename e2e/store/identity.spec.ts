@@ -74,7 +74,9 @@ test('[VER-1] after each opening, a tab writes under another name, and replaces 
   expect(Object.keys(replica?.versions[0]?.seen ?? {}).toSorted()).toEqual(dots.map(actorOf).toSorted());
 });
 
-test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epoch', async ({ cluster }) => {
+test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epoch', { tag: '@short' }, async ({
+  cluster,
+}) => {
   const [tab] = await cluster.open(1);
   if (tab === undefined) throw new Error('a tab');
   await tab.put('key', 'before');
@@ -89,9 +91,10 @@ test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epo
   expect((await again.get('key')).values).toEqual(['after']);
 });
 
-test('[STO-2] [VER-3] if storage is wiped under a running tab, it opens a new store, and no acknowledged write is lost', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[STO-2] [VER-3] if storage is wiped under a running tab, it opens a new store, and no acknowledged write is lost', async ({
+  cluster,
+  server,
+}) => {
   const tabs = await cluster.open(4);
   await cluster.agreed();
   const victim = nth(tabs, 1);
@@ -115,9 +118,9 @@ test('[STO-2] [VER-3] if storage is wiped under a running tab, it opens a new st
     const actors = (await dotsOf(victim, [key])).map(actorOf);
     expect(actors).toHaveLength(1);
     expect(actors).not.toContain(actor);
-  }, 10_000);
+  });
   await cluster.expectHeld(keys);
-  await cluster.until(() => cluster.expectReplicasEqual(keys), 20_000);
+  await cluster.until(() => cluster.expectReplicasEqual(keys));
   figure(`the wiped tab had its replicas again ${Math.round(performance.now() - from)} ms after the wipe`);
 
   const more = keys.map((key) => `${key} after`);
@@ -144,7 +147,7 @@ test('[ID-1] [STO-6] no tab takes the node of another open tab, even after site 
       await tab.put(time, time);
       const { alarms } = await tab.view();
       expect(alarms.map(({ code }) => code)).toEqual(['storage-cleared']);
-    }, 10_000);
+    });
   }
   const other = await cluster.openIn(context);
   expect(other.id).not.toBe(tab.id);

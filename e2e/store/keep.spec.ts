@@ -36,9 +36,7 @@ const copied = (tab: Tab, keys: readonly string[]): Promise<void> =>
     }
   }).toPass();
 
-test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', async ({ cluster }) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   const data = await mkdtemp(join(tmpdir(), 'tabring-'));

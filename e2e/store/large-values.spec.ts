@@ -5,9 +5,9 @@ import { test } from '../support/fixtures.ts';
 
 const bytes = 1_000_000;
 
-test('[VER-4] [NET-1] 100 values of 1 MB are read at once by a tab that keeps none of them, and no link breaks', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[VER-4] [NET-1] 100 values of 1 MB are read at once by a tab that keeps none of them, and no link breaks', async ({
+  cluster,
+}) => {
   await cluster.open(4);
   await cluster.agreed();
   const [writer, reader] = [nth(cluster.tabs, 0), nth(cluster.tabs, 3)];

@@ -38,7 +38,7 @@ test('[STO-5] the page asks the browser to keep what it stores when somebody pre
   const [tab] = await cluster.open(1);
   if (tab === undefined) throw new Error('a tab');
   const { page } = tab;
-  await cluster.until(async () => expect((await tab.view()).storage).toBeDefined(), 5000);
+  await cluster.until(async () => expect((await tab.view()).storage).toBeDefined());
   const { usageBytes = 0, quotaBytes = 0, persisted } = (await tab.view()).storage ?? {};
   expect({ persisted, isWithin: usageBytes < quotaBytes }).toEqual({ persisted: false, isWithin: true });
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
@@ -73,20 +73,18 @@ test('[STO-5] a device that is nearly full is an alarm before a write is refused
   const usage = await tab.page.evaluate(async () => (await navigator.storage.estimate()).usage ?? 0);
   await setQuota(context, tab.page, server.url, Math.ceil(usage * 1.08));
   const crowded = await reloaded(cluster, tab);
-  await cluster.until(
-    async () => expect(await codesOf(crowded)).toEqual(['storage-nearfull', 'storage-evictable']),
-    5000,
-  );
+  await cluster.until(async () => expect(await codesOf(crowded)).toEqual(['storage-nearfull', 'storage-evictable']));
   await expectAllRead(crowded);
   await setQuota(context, tab.page, server.url);
   const roomy = await reloaded(cluster, crowded);
-  await cluster.until(async () => expect((await roomy.view()).storage).toBeDefined(), 5000);
+  await cluster.until(async () => expect((await roomy.view()).storage).toBeDefined());
   expect(await codesOf(roomy)).toEqual([]);
 });
 
-test('[STO-6] [MEM-6] a profile cleared while its tab is closed comes back as a new node, and its old one goes out', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[STO-6] [MEM-6] a profile cleared while its tab is closed comes back as a new node, and its old one goes out', async ({
+  cluster,
+  server,
+}) => {
   const context = await cluster.newContext();
   const tab = await cluster.openIn(context);
   const others = await cluster.open(3);
@@ -106,14 +104,15 @@ test('[STO-6] [MEM-6] a profile cleared while its tab is closed comes back as a 
     const { members } = await nth(others, 0).view();
     expect(members.find(({ id }) => id === tab.id)?.status).toBe('out');
   };
-  await cluster.until(isOut, 30_000);
+  await cluster.until(isOut);
   await cluster.expectHeld(keys);
   figure(`a cleared profile was a new node, and its old one out, after ${Math.round(performance.now() - from)} ms`);
 });
 
-test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both say so, and are the same nodes when loaded again', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both say so, and are the same nodes when loaded again', async ({
+  cluster,
+  server,
+}) => {
   const context = await cluster.newContext();
   const pair = [await cluster.openIn(context), await cluster.openIn(context)];
   await cluster.open(3);
@@ -123,7 +122,7 @@ test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both sa
   await cluster.expectHeld(keys);
   await clear(nth(pair, 0).page, server.url);
   for (const tab of pair) {
-    await cluster.until(async () => expect(await codesOf(tab)).toEqual(['storage-cleared']), 5000);
+    await cluster.until(async () => expect(await codesOf(tab)).toEqual(['storage-cleared']));
     await expect(tab.page.getByTestId('alarm')).toContainText('The data of this tab was deleted');
     await expectAllRead(tab);
   }
@@ -135,7 +134,7 @@ test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both sa
     expect(again.epoch).toBeGreaterThan(1);
     await cluster.agreed();
     await expectAllRead(again);
-    await cluster.until(async () => expect(await codesOf(again)).toEqual([]), 5000);
+    await cluster.until(async () => expect(await codesOf(again)).toEqual([]));
   }
   await cluster.expectHeld(keys);
 });
@@ -165,12 +164,9 @@ test('[STO-6] of a tab that is alone, what it acknowledges after its site data w
     void next();
     return state;
   });
-  await cluster.until(async () => expect(await writes.evaluate(({ begun }) => begun)).toBeGreaterThan(20), 10_000);
+  await cluster.until(async () => expect(await writes.evaluate(({ begun }) => begun)).toBeGreaterThan(20));
   await clear(page, server.url);
-  await cluster.until(
-    async () => expect(await writes.evaluate(({ acked }) => acked.length)).toBeGreaterThan(50),
-    20_000,
-  );
+  await cluster.until(async () => expect(await writes.evaluate(({ acked }) => acked.length)).toBeGreaterThan(50));
   const { acked, refused } = await writes.evaluate((state) => {
     state.goesOn = false;
     return { acked: [...state.acked], refused: [...state.refused] };

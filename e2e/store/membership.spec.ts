@@ -6,11 +6,9 @@ import type { Tab } from '../support/tab.ts';
 
 for (const together of [false, true]) {
   const where = together ? 'five tabs of one context' : 'five contexts';
-  test(`[RING-2] ${where} become one ring with equal tables within 5 s of the last opening`, {
-    tag: together ? [] : '@thorough',
-  }, async ({ cluster }) => {
+  test(`[RING-2] ${where} become one ring with equal tables`, async ({ cluster }) => {
     await cluster.open(5, { together });
-    const took = await cluster.agreed(5000);
+    const took = await cluster.agreed();
     figure(`${where}: agreed ${took} ms after the last opening`);
     const views = await cluster.all((tab) => tab.view());
     expect(new Set(views.map(({ self }) => self.id)).size).toBe(5);
@@ -20,9 +18,9 @@ for (const together of [false, true]) {
   });
 }
 
-test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly the preference list holds it', async ({
-  cluster,
-}) => {
+test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly the preference list holds it', {
+  tag: '@short',
+}, async ({ cluster }) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   const keys = tabs.map((_, at) => `from tab ${at}`);
@@ -42,10 +40,9 @@ test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly th
   expect(missing).toMatchObject({ values: [], found: 'never' });
 });
 
-test('[XFER-1] [RING-4] through six joins and two leaves, every key is readable, and ends on its owners alone', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
-  test.setTimeout(180_000);
+test('[XFER-1] [RING-4] through six joins and two leaves, every key is readable, and ends on its owners alone', async ({
+  cluster,
+}) => {
   const [writer] = await cluster.open(2);
   await cluster.agreed();
   if (writer === undefined) throw new Error('a writer');

@@ -41,10 +41,9 @@ const rejectedBy = async (tab: Tab) => (await tab.view()).rejected;
 const openChannels = (page: Page): Promise<number> =>
   page.evaluate(() => links.channels.filter(({ readyState }) => readyState === 'open').length);
 
-test('[SEC-1] pages with the secret are in, and the introducer and pages at the door learn nothing', async ({
-  cluster,
-  server,
-}) => {
+test('[SEC-1] pages with the secret are in, and the introducer and pages at the door learn nothing', {
+  tag: '@short',
+}, async ({ cluster, server }) => {
   const frames: string[] = [];
   const prepare = async (page: Page): Promise<void> => {
     page.on('websocket', (socket) => {
@@ -83,7 +82,7 @@ test('[SEC-1] pages with the secret are in, and the introducer and pages at the 
   // The introducer lists the first two intruders as present, and one of them has asked for links. The last intruder has
   // made some.
   await expect
-    .poll(() => rejectedBy(first), { timeout: 15_000 })
+    .poll(() => rejectedBy(first))
     .toMatchObject({
       presence: expect.any(Number),
       signal: expect.any(Number),
@@ -103,14 +102,15 @@ test('[SEC-1] pages with the secret are in, and the introducer and pages at the 
   const mended = await cluster.until(async () => {
     expect(await second.page.evaluate(() => links.connections.length)).toBeGreaterThan(made);
     for (const { page } of cluster.tabs) expect(await openChannels(page)).toBe(2);
-  }, 15_000);
+  });
   figure(`a broken link of a closed room was made again through the third tab in ${mended} ms`);
   expect((await second.put('pantry', 'thyme')).quorum).toBe('met');
 });
 
-test('[SEC-3] the link of a room is replaced while its tabs write, and the old link opens it no more', {
-  tag: '@thorough',
-}, async ({ cluster, server }) => {
+test('[SEC-3] the link of a room is replaced while its tabs write, and the old link opens it no more', async ({
+  cluster,
+  server,
+}) => {
   const [first] = await cluster.open(1, { url: server.url });
   if (first === undefined) throw new Error('a tab');
   const old = await invitation(first);

@@ -21,9 +21,9 @@ function writeFromGets(tab: Tab, key: string): Promise<void> {
   );
 }
 
-test('[VER-2] two interleaved writers with contexts from their receipts leave at most two siblings', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[VER-2] two interleaved writers with contexts from their receipts leave at most two siblings', async ({
+  cluster,
+}) => {
   const writers = (await cluster.open(3)).slice(0, 2);
   await cluster.agreed();
   const contexts = new Map<Tab, string>();
@@ -38,9 +38,7 @@ test('[VER-2] two interleaved writers with contexts from their receipts leave at
   expect(values.toSorted()).toEqual(writers.map(({ id }) => `${id} ${putsOfAWriter - 1}`).toSorted());
 });
 
-test('[VER-2] two writers at once with contexts from gets leave at most two siblings', { tag: '@thorough' }, async ({
-  cluster,
-}) => {
+test('[VER-2] two writers at once with contexts from gets leave at most two siblings', async ({ cluster }) => {
   const writers = (await cluster.open(3)).slice(0, 2);
   await cluster.agreed();
   await Promise.all(writers.map((writer) => writeFromGets(writer, 'key')));
@@ -51,9 +49,9 @@ test('[VER-2] two writers at once with contexts from gets leave at most two sibl
   expect(values.some((value) => last.some((other) => other === value))).toBe(true);
 });
 
-test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 100 until it has read', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 100 until it has read', async ({
+  cluster,
+}) => {
   const [writer] = await cluster.open(3);
   if (writer === undefined) throw new Error('a writer');
   await cluster.agreed();

@@ -28,29 +28,26 @@ class Wires {
   }
 }
 
-test('[SIG-3] an open socket that is dead is replaced, and at once if the network is back', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[SIG-3] an open socket that is dead is replaced, and at once if the network is back', async ({ cluster }) => {
   const wires = new Wires();
   const [tab] = await cluster.open(1, { prepare: wires.stand });
   if (tab === undefined) throw new Error('a tab');
   expect(wires.made).toHaveLength(1);
   wires.cut();
-  const found = await cluster.until(async () => expect(wires.made).toHaveLength(2), 20_000);
+  const found = await cluster.until(async () => expect(wires.made).toHaveLength(2));
   figure(`a dead socket was made again after ${found} ms`);
-  await cluster.until(async () => expect((await tab.view()).signaling).toBe('open'), 5000);
+  await cluster.until(async () => expect((await tab.view()).signaling).toBe('open'));
 
   wires.cut();
   await tab.page.evaluate(() => window.dispatchEvent(new Event('online')));
-  await cluster.until(async () => expect(wires.made).toHaveLength(3), 1000);
-  await cluster.until(async () => expect((await tab.view()).signaling).toBe('open'), 5000);
+  // Without the event, the heartbeat would need longer than this to find the dead socket.
+  await cluster.until(async () => expect(wires.made).toHaveLength(3), 4000);
+  await cluster.until(async () => expect((await tab.view()).signaling).toBe('open'));
   await cluster.open(1);
   await cluster.agreed();
 });
 
-test('[SIG-3] a full room says so, and lets the tab in as soon as there is a place', { tag: '@thorough' }, async ({
-  browser,
-}) => {
+test('[SIG-3] a full room says so, and lets the tab in as soon as there is a place', async ({ browser }) => {
   const server = await startServer({ dist: pageFolder(), limits: { peersPerRoom: 2 } });
   const cluster = new Cluster(browser, server.url, 'full');
   try {
@@ -58,7 +55,7 @@ test('[SIG-3] a full room says so, and lets the tab in as soon as there is a pla
     if (first === undefined) throw new Error('a tab');
     const third = await (await cluster.newContext()).newPage();
     await third.goto(cluster.address);
-    await expect(third.getByText(/has no place: the room is full/)).toBeVisible({ timeout: 15_000 });
+    await expect(third.getByText(/has no place: the room is full/)).toBeVisible();
     expect(await third.evaluate(() => 'tabring' in globalThis)).toBe(false);
     await cluster.closeTab(first);
     await cluster.adopt(third);
@@ -114,24 +111,20 @@ async function hidingProxy(port: number): Promise<{ url: string; close: () => Pr
   };
 }
 
-test('[SIG-3] a server that does not know the page’s origin is not reported as away', {
-  tag: '@thorough',
-}, async ({ browser, server }) => {
+test('[SIG-3] a server that does not know the page’s origin is not reported as away', async ({ browser, server }) => {
   const proxy = await hidingProxy(server.port);
   const cluster = new Cluster(browser, proxy.url, 'origin');
   try {
     const page = await (await cluster.newContext()).newPage();
     await page.goto(cluster.address);
-    await expect(page.getByText(/takes no socket of this page.*TABRING_ORIGINS/)).toBeVisible({ timeout: 20_000 });
+    await expect(page.getByText(/takes no socket of this page.*TABRING_ORIGINS/)).toBeVisible();
   } finally {
     await cluster.close();
     await proxy.close();
   }
 });
 
-test('[API-4] a database that never answers is named as the cause, and is tried again', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[API-4] a database that never answers is named as the cause, and is tried again', async ({ cluster }) => {
   const context = await cluster.newContext({
     scripts: [
       () => {
@@ -149,10 +142,8 @@ test('[API-4] a database that never answers is named as the cause, and is tried 
   });
   const page = await context.newPage();
   await page.goto(cluster.address);
-  await expect(page.getByRole('heading', { name: 'Waiting for this browser’s storage' })).toBeVisible({
-    timeout: 10_000,
-  });
-  await expect(page.getByText(/the database does not open/)).toBeVisible({ timeout: 25_000 });
+  await expect(page.getByRole('heading', { name: 'Waiting for this browser’s storage' })).toBeVisible();
+  await expect(page.getByText(/the database does not open/)).toBeVisible();
   await page.evaluate(() => Reflect.get(globalThis, 'answers')());
   await cluster.adopt(page);
 });
@@ -173,5 +164,5 @@ test('[API-4] a worker that never starts does not stop the clock', async ({ clus
   await cluster.closeTab(second);
   await cluster.until(async () => {
     expect((await first.view()).members.map(({ status }) => status)).toContain('unreachable');
-  }, 10_000);
+  });
 });

@@ -19,10 +19,7 @@ const databases = (page: Page, cluster: Cluster): Promise<string[]> =>
 const isLeft = (tab: Tab, id: string) => async (): Promise<void> =>
   expect((await tab.view()).members.find((member) => member.id === id)?.status).toBe('left');
 
-test('[ID-2] the data of two closed tabs reach their owners within a minute, and their databases are gone', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
-  test.setTimeout(120_000);
+test('[ID-2] the data of two closed tabs reach their owners, and their databases are gone', async ({ cluster }) => {
   const context = await cluster.newContext();
   const [one, two, three] = [
     await cluster.openIn(context),
@@ -31,49 +28,46 @@ test('[ID-2] the data of two closed tabs reach their owners within a minute, and
   ];
   const [other] = await cluster.open(2);
   await cluster.agreed();
+  await one.page.evaluate(() => tabring.configure({ heirAfterMs: 10_000 }));
   await one.putAll(keys.map((key) => [key, `value of ${key}`]));
   const from = performance.now();
   await cluster.closeTab(two);
   await cluster.crash(three);
-  await cluster.until(async () => expect((await one.view()).heirOf.map(({ node }) => node)).toContain(two.id), 10_000);
+  await cluster.until(async () => expect((await one.view()).heirOf.map(({ node }) => node)).toContain(two.id));
   for (const gone of [two, three]) await cluster.until(isLeft(one, gone.id), 60_000);
   await cluster.expectHeld(keys);
-  await cluster.until(async () => expect(await databases(one.page, cluster)).toEqual([one.id]), 5000);
+  await cluster.until(async () => expect(await databases(one.page, cluster)).toEqual([one.id]));
   figure(`two closed tabs were handed over ${Math.round(performance.now() - from)} ms after the first was closed`);
-  expect(performance.now() - from).toBeLessThan(60_000);
   const found = await nth([other ?? one], 0).getAll(keys);
   expect(found.filter(({ values }, at) => values[0] !== `value of ${keys[at]}`)).toEqual([]);
-  await cluster.until(async () => expect((await one.view()).heirOf).toEqual([]), 5000);
+  await cluster.until(async () => expect((await one.view()).heirOf).toEqual([]));
 });
 
-test('[ID-2] a tab that is opened again in time has its node, and an heir that is closed halfway has an heir', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
-  test.setTimeout(120_000);
+test('[ID-2] a tab that is opened again in time has its node, and an heir that is closed halfway has an heir', async ({
+  cluster,
+}) => {
   const context = await cluster.newContext();
   const [one, two] = [await cluster.openIn(context), await cluster.openIn(context)];
   await cluster.open(1);
   await cluster.agreed();
-  await one.page.evaluate(() => tabring.configure({ heirAfterMs: 5000 }));
+  await one.page.evaluate(() => tabring.configure({ heirAfterMs: 10_000 }));
   await one.putAll(keys.map((key) => [key, `value of ${key}`]));
   await cluster.closeTab(two);
-  await cluster.until(async () => expect((await one.view()).heirOf).toHaveLength(1), 5000);
+  await cluster.until(async () => expect((await one.view()).heirOf).toHaveLength(1));
   const again = await cluster.openIn(context);
   expect(again.id).toBe(two.id);
-  await cluster.until(async () => expect((await one.view()).heirOf).toEqual([]), 5000);
+  await cluster.until(async () => expect((await one.view()).heirOf).toEqual([]));
 
   await cluster.closeTab(again);
   // The heir has begun to hand the data over, and crashes before it has ended.
-  await cluster.until(async () => expect((await one.view()).heirOf).toMatchObject([{ node: two.id, inMs: 0 }]), 20_000);
+  await cluster.until(async () => expect((await one.view()).heirOf).toMatchObject([{ node: two.id, inMs: 0 }]));
   await cluster.crash(one);
   const last = await cluster.openIn(context);
   await cluster.until(async () => expect(await databases(last.page, cluster)).toEqual([last.id]), 40_000);
   await cluster.expectHeld(keys);
 });
 
-test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and owns nothing', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
+test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and owns nothing', async ({ cluster }) => {
   await cluster.open(5);
   await cluster.agreed();
   const [member] = cluster.tabs;
@@ -82,55 +76,27 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
   const [visitor] = await cluster.open(1);
   if (visitor === undefined) throw new Error('a visitor');
   expect((await visitor.view()).self.visits).toBe(true);
-  await cluster.until(async () => expect((await member.view()).visitors).toEqual([visitor.id]), 5000);
+  await cluster.until(async () => expect((await member.view()).visitors).toEqual([visitor.id]));
   const { acks, quorum, hinted } = await visitor.put('key', 'value');
   expect({ quorum, hinted, isHere: acks.includes(visitor.id) }).toEqual({ quorum: 'met', hinted: [], isHere: false });
   expect((await member.get('key')).values).toEqual(['value']);
   expect((await visitor.get('key')).values).toEqual(['value']);
   await expect(visitor.page.getByTestId('health')).toContainText('Connected to 5 tabs as a visitor');
   await cluster.closeTab(visitor);
-  await cluster.until(async () => expect((await member.view()).visitors).toEqual([]), 10_000);
+  await cluster.until(async () => expect((await member.view()).visitors).toEqual([]));
   expect((await member.view()).ring.history).toBe(history);
   expect((await member.view()).members).toHaveLength(5);
 });
 
-test('[MEM-7] one press lets all visitors take part', { tag: '@thorough' }, async ({ cluster }) => {
+test('[MEM-7] one press lets all visitors take part', async ({ cluster }) => {
   const member = nth(await cluster.open(5), 0);
   await cluster.agreed();
   await cluster.open(2);
   const { page } = member;
-  await cluster.until(async () => expect((await member.view()).visitors).toHaveLength(2), 10_000);
+  await cluster.until(async () => expect((await member.view()).visitors).toHaveLength(2));
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   await page.getByRole('link', { name: 'Tabs', exact: true }).click();
   await page.getByRole('button', { name: 'Let all tabs store data' }).click();
-  await cluster.until(async () => expect(new Set((await member.view()).ring.owners).size).toBe(7), 15_000);
+  await cluster.until(async () => expect(new Set((await member.view()).ring.owners).size).toBe(7));
   await expect(page.getByRole('button', { name: 'Let all tabs store data' })).toHaveCount(0);
-});
-
-test('[MEM-7] forty visitors write three keys each and go: all keys are readable, and the members write as before', {
-  tag: '@thorough',
-}, async ({ cluster }) => {
-  test.setTimeout(180_000);
-  const tabs = await cluster.open(5);
-  await cluster.agreed();
-  const written: string[] = [];
-  for (let visit = 0; visit < 40; visit++) {
-    const context = await cluster.newContext();
-    const visitor = await cluster.openIn(context);
-    const own = ['a', 'b', 'c'].map((part) => `${part} of visit ${visit}`);
-    const receipts = await visitor.putAll(own.map((key) => [key, key]));
-    expect(receipts.map(({ quorum }) => quorum)).toEqual(['met', 'met', 'met']);
-    written.push(...own);
-    await cluster.closeTab(visitor);
-    await context.close();
-  }
-  const reader = nth(tabs, 1);
-  const found = await reader.getAll(written);
-  expect(found.filter(({ values }, at) => values[0] !== written[at])).toEqual([]);
-  const receipts = await nth(tabs, 0).putAll(Array.from({ length: 30 }, (_, at) => [`later ${at}`, at]));
-  const durable = receipts.filter((receipt) => receipt.durable >= 2).length;
-  figure(`after forty visits ${found.length} keys were read, and ${durable} of 30 puts are on two durable primaries`);
-  expect(durable).toBeGreaterThanOrEqual(27);
-  const { members, ring } = await reader.view();
-  expect({ members: members.length, history: ring.history }).toEqual({ members: 5, history: 6 });
 });

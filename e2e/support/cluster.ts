@@ -9,6 +9,9 @@ import { Tab } from './tab.ts';
 
 const intervals = [50];
 
+/** How long a test waits for a state. The bound ends a test that has failed, and says nothing about speed. */
+export const patienceMs = 30_000;
+
 export class Cluster extends TabRing<Tab> {
   readonly room: string;
   /** Exceptions that no code of a page caught. */
@@ -43,6 +46,10 @@ export class Cluster extends TabRing<Tab> {
     return super.adopt(page);
   }
 
+  override agreed(withinMs = patienceMs): Promise<number> {
+    return super.agreed(withinMs);
+  }
+
   async crash(tab: Tab): Promise<void> {
     this.forget(tab);
     await tab.crash();
@@ -53,14 +60,14 @@ export class Cluster extends TabRing<Tab> {
   }
 
   /** Repeats the assertions until they hold. Returns how many ms that took. */
-  async until(check: () => Promise<void>, withinMs: number): Promise<number> {
+  async until(check: () => Promise<void>, withinMs = patienceMs): Promise<number> {
     const from = performance.now();
     await expect(check).toPass({ timeout: withinMs, intervals });
     return Math.round(performance.now() - from);
   }
 
   /** Waits until each key is on exactly its owners, as their own, and nowhere else. Returns how many ms that took. */
-  expectHeld(keys: readonly string[], withinMs = 30_000): Promise<number> {
+  expectHeld(keys: readonly string[], withinMs = patienceMs): Promise<number> {
     return this.until(async () => {
       const owners = await nth(this.tabs, 0).owners(keys);
       const expected = new Map(
@@ -76,11 +83,11 @@ export class Cluster extends TabRing<Tab> {
   }
 
   /** No tab holds a hint for another. */
-  hintsDrained(withinMs: number): Promise<number> {
+  hintsDrained(): Promise<number> {
     return this.until(async () => {
       const views = await this.all((tab) => tab.view());
       expect(views.map(({ hints }) => hints.held)).toEqual(views.map(() => 0));
-    }, withinMs);
+    });
   }
 
   /** Asserts that all replicas of each key are reachable and hold the same versions. */

@@ -5,8 +5,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { delimiter, join } from 'node:path';
+import { freePort } from './free-port.ts';
 
 const programs = ['WebKitWebDriver', 'Xvfb'];
 
@@ -15,15 +15,6 @@ export const lackingPrograms = (): string[] =>
   programs.filter(
     (name) => !(process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, name))),
   );
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  server.close();
-  if (address === null || typeof address === 'string') throw new Error('a port');
-  return address.port;
-}
 
 /** The number of a new display. */
 async function displayOf(server: ChildProcess): Promise<string> {

@@ -77,12 +77,12 @@ export class Carts {
   }
 
   /** Waits until all tabs read the same in all carts, and all replicas are equal. Returns how many ms that took. */
-  equal(withinMs: number): Promise<number> {
+  equal(): Promise<number> {
     return this.#cluster.until(async () => {
       const read = await this.#cluster.all((tab) => this.read(tab));
       expect(new Set(read.map((maps) => JSON.stringify(maps))).size).toBe(1);
       await this.#cluster.expectReplicasEqual(this.keys);
-    }, withinMs);
+    });
   }
 
   /** Each cart, merged, as this tab reads it from all its replicas. */

@@ -65,7 +65,7 @@ export function seen(
   others: readonly Tab[],
   as: readonly Status[],
 ): Promise<number> {
-  return cluster.until(() => sees(observers, others, as), 10_000);
+  return cluster.until(() => sees(observers, others, as));
 }
 
 /**

@@ -5,7 +5,7 @@
 import { expect } from '@playwright/test';
 import type { OpenOptions } from '../../../src/testing/playwright.ts';
 import type { Cluster } from '../cluster.ts';
-import { figure, test } from '../fixtures.ts';
+import { figure } from '../fixtures.ts';
 import { keepLinks } from '../page-scripts.ts';
 import type { Tab } from '../tab.ts';
 import { Carts } from './carts-under-fault.ts';
@@ -15,8 +15,6 @@ export interface Setting extends Pick<OpenOptions, 'prepare' | 'scripts'> {
   readonly tabs?: number | (() => Promise<Tab[]>);
   /** Errors that a tab may give in place of a receipt; none by default. */
   readonly refusal?: RegExp;
-  /** The time from the last edit until all replicas are equal; default 15 s. */
-  readonly stableMs?: number;
 }
 
 export interface Ring {
@@ -30,8 +28,7 @@ export interface Ring {
 export type Story = (ring: Ring) => Promise<void>;
 
 export async function survive(cluster: Cluster, setting: Setting, story: Story): Promise<void> {
-  test.setTimeout(180_000);
-  const { tabs: wanted = 4, stableMs = 15_000, scripts = [], refusal, ...open } = setting;
+  const { tabs: wanted = 4, scripts = [], refusal, ...open } = setting;
   const openAll = () => cluster.open(Number(wanted), { ...open, scripts: [keepLinks, ...scripts] });
   const tabs = await (typeof wanted === 'function' ? wanted() : openAll());
   await cluster.agreed();
@@ -42,9 +39,9 @@ export async function survive(cluster: Cluster, setting: Setting, story: Story):
   await carts.progress(3);
   await carts.stop();
 
-  const stable = await carts.equal(stableMs);
+  const stable = await carts.equal();
   const [reader] = cluster.tabs;
-  if (reader === undefined) throw new Error('somebody is left');
+  if (reader === undefined) throw new Error('no tab is left to read the carts');
   const { attempted, acked, recovered, ...wrong } = carts.audit(await carts.read(reader));
   figure(
     `additions: ${attempted} attempted, ${acked} acked, ${wrong.lost.length} lost, ${wrong.unexpected.length} ` +
@@ -54,6 +51,6 @@ export async function survive(cluster: Cluster, setting: Setting, story: Story):
   expect(wrong).toEqual({ lost: [], unexpected: [], removedButPresent: [], duplicates: [], miscounted: [] });
   expect(carts.errors.filter((error) => !refusal?.test(error))).toEqual([]);
   await cluster.agreed();
-  await cluster.hintsDrained(10_000);
+  await cluster.hintsDrained();
   await cluster.expectHeld(carts.keys);
 }
