@@ -16,9 +16,21 @@ import {
   type Version,
   versionAt,
 } from '../version/state.ts';
+import type { Target } from './fanout.ts';
 
 /** The answer of one node to a get. */
 export type Finding = Pick<MessageOf<'fetched'>, 'seen' | 'live' | 'settled' | 'lost'>;
+
+/** Whether a node's answer counts towards R. The versions of an answer that does not count are shown all the same. */
+export function countsTowardsR({ primary, isFormer }: Target, { seen, settled, lost }: Finding): boolean {
+  // An old owner is asked beside the N nodes.
+  if (isFormer) return false;
+  // The node has lost a version of the key, which other nodes may have ([GET-8]).
+  if (lost) return false;
+  if (seen.length > 0) return true;
+  // The node knows nothing of the key. That is evidence only if it is an owner with all data of the partition ([GET-6], [GET-7]).
+  return primary && settled;
+}
 
 export class Answers {
   readonly found = new Map<NodeId, Finding>();

@@ -1,47 +1,51 @@
 /**
- * Gets ([GET-1] to [GET-4]). Any node can coordinate: it asks R of the first N usable nodes, merges their
- * answers and replies. Then it waits briefly for stragglers, and repairs the primaries that lack something.
+ * Gets ([GET-1] to [GET-4]). The node whose client reads is the coordinator.
  *
- *   asking ─► R have answered, and lack nothing ─► long values have come ─► replied ─► all have answered, or time is up: repair
- *      ├ one is late, or may lack something ─► the others of the N ─┤
- *      └ the session has seen more ─► the whole preference list ────┘
+ *   request ─► to R of the first N reachable nodes ─► R answers count ─► long values are loaded ─► reply ─► end: read repair
+ *                ├ a node is suspected or late: the next node is asked
+ *                ├ an owner may lack data: the other owners and the old owners are asked
+ *                └ the answers lack what the session has seen: the whole preference list is asked
  *
- * While a partition moves, a new owner may still lack data of an old one ([XFER-1]). If one of the
- * R nodes says so, the coordinator also waits for the old owners. answers.ts merges the answers.
- * Scenarios: sim/scenarios/gets.test.ts.
+ * The invariant: a client gets one reply. It says `met` only if R answers count, and they have all that the session has seen.
+ * answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
-import type { GetOutcome } from '../client-requests.ts';
-import { mustBeStrict } from '../config.ts';
+import type { ClientRequest, GetOutcome } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
-import { bytesOf } from '../replica/replica.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
-import { contextOf, type KeyContext, lacks, partOf, sizeOf, versionAt, wholeOf } from '../version/state.ts';
-import { Answers } from './answers.ts';
+import { contextOf, partOf, sizeOf, wholeOf } from '../version/state.ts';
+import { Answers, countsTowardsR } from './answers.ts';
 import { type Fanout, readersOf, type Target } from './fanout.ts';
 import { type HedgeBudget, PeerLatencies } from './hedging.ts';
 import type { Loads } from './loads.ts';
+import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
+
+type Quorum = GetOutcome['quorum'];
 
 interface Get {
   readonly id: number;
   readonly client: number;
   readonly key: string;
-  readonly answers: Answers;
-  /** The dots that the session and this node have seen of the key. */
+  /** The dots that the session and this node have seen of the key. Answers need not repeat them ([VER-21]). */
   readonly known: Seen;
-  readonly askedAt: Map<NodeId, number>;
   readonly fanout: Fanout;
-  /** R, and how many answers count for it. */
+  readonly askedAt: Map<NodeId, number>;
+  readonly answers: Answers;
+  /** R. */
   readonly needed: number;
+  /** How many answers count towards R. */
   counted: number;
-  /** Whether an owner has answered that it may lack something. */
+  /**
+   * `asking`: the get waits for answers. `loading`: it waits for long values, which the answers have only named.
+   * `replied`: it waits for late answers, so that read repair reaches their owners too.
+   */
+  stage: 'asking' | 'loading' | 'replied';
+  /** Whether an owner has answered that it may lack data, as a new owner does while a partition moves ([XFER-1]). */
   isUnsettled: boolean;
+  /** Whether the whole preference list was asked. */
   isWidened: boolean;
-  isReplied: boolean;
-  /** The quorum that the client is told once the long values have come. */
-  decided: GetOutcome['quorum'] | undefined;
 }
 
 export class Gets implements CallOwner {
@@ -49,7 +53,7 @@ export class Gets implements CallOwner {
   readonly #writer: Writer;
   readonly #loads: Loads;
   readonly #budget: HedgeBudget;
-  readonly #lateness: PeerLatencies;
+  readonly #latencies: PeerLatencies;
   readonly #seenHere: (key: string) => Seen;
   readonly #gets = new Map<number, Get>();
 
@@ -58,62 +62,50 @@ export class Gets implements CallOwner {
     this.#writer = writer;
     this.#loads = loads;
     this.#budget = budget;
-    this.#lateness = new PeerLatencies(env);
+    this.#latencies = new PeerLatencies(env);
     this.#seenHere = seenHere;
   }
 
-  request(client: number, { key, r, session }: { key: string; r: number; session: KeyContext }): void {
+  request(client: number, { key, r, session }: Extract<ClientRequest, { kind: 'get' }>): void {
     const env = this.#env;
     this.#budget.earn();
-    const fanout = readersOf(env, key);
-    const known = joinSeen(this.#seenHere(key), session.seen);
     const needed = Math.min(r || env.ring.r, env.copies);
-    // Owners come first, and among them this node, which costs nothing. A late node will likely be late again, and comes last.
-    fanout.spare(needed, ({ node, primary }) =>
-      this.#lateness.isLate(node) ? 3 : !primary ? 2 : node === env.self ? 0 : 1,
-    );
+    const fanout = readersOf(env, key);
+    fanout.spare(needed, (target) => this.#rank(target));
     const get: Get = {
       id: env.calls.begin('get'),
       client,
       key,
-      known,
-      needed,
+      known: joinSeen(this.#seenHere(key), session.seen),
       fanout,
-      answers: new Answers(session),
       askedAt: new Map(),
+      answers: new Answers(session),
+      needed,
       counted: 0,
+      stage: 'asking',
       isUnsettled: false,
       isWidened: false,
-      isReplied: false,
-      decided: undefined,
     };
     this.#gets.set(get.id, get);
     for (const target of fanout.targets) this.#ask(get, target);
     this.#hedgeLater(get);
-    this.#endIn(get.id, env.times.requestTimeout);
+    this.#endIn(get, env.times.requestTimeout);
     this.#settle(get);
   }
 
+  /** The order in which nodes are asked: this node if it is an owner, the other owners, stand-ins, and last the late nodes ([GET-11]). */
+  #rank({ node, primary }: Target): number {
+    if (this.#latencies.isLate(node)) return 3;
+    if (!primary) return 2;
+    return node === this.#env.self ? 0 : 1;
+  }
+
   #ask({ id, key, known, askedAt }: Get, { node }: Target): void {
-    askedAt.set(node, this.#env.now);
-    this.#env.calls.asked(id, node);
-    const isLong = node !== this.#env.self && known.length > this.#env.limits.writersTold;
-    this.#env.out.send(node, { type: 'fetch', id, key, ...(isLong && { knows: digestOf(known) }) });
-  }
-
-  /** The nodes that were asked do not suffice: asks the rest of the first N as well. Returns false if there are none. */
-  #askSpares(get: Get): boolean {
-    const spares = get.fanout.addSpares();
-    for (const spare of spares) this.#ask(get, spare);
-    return spares.length > 0;
-  }
-
-  #askHolders(get: Get, holders: readonly NodeId[]): void {
-    for (const node of holders) {
-      const target =
-        this.#env.isReadable(node) && get.fanout.add({ node, primary: false, hintFor: [], isFormer: true });
-      if (target) this.#ask(get, target);
-    }
+    const { calls, out, limits, now, self } = this.#env;
+    askedAt.set(node, now);
+    calls.asked(id, node);
+    const hasManyWriters = node !== self && known.length > limits.writersTold;
+    out.send(node, { type: 'fetch', id, key, ...(hasManyWriters && { knows: digestOf(known) }) });
   }
 
   answered(from: NodeId, answer: Answer): void {
@@ -123,21 +115,19 @@ export class Gets implements CallOwner {
     if (!state) return this.#failed(get, from);
     const target = get.fanout.answered(from);
     if (target === undefined) return;
-    get.answers.add(from, { ...answer, ...state });
+    const { now, out } = this.#env;
+    const finding = { ...answer, ...state };
+    get.answers.add(from, finding);
     this.#writer.hears(get.key, state.seen);
-    this.#lateness.answered(from, this.#env.now - (get.askedAt.get(from) ?? this.#env.now));
-    const { primary, isFormer } = target;
-    const { settled, lost } = answer;
-    const isMiss = state.seen.length === 0;
-    if (!primary && !isFormer && !isMiss) this.#env.out.mark('fallback-read');
-    if (primary && !settled) {
+    this.#latencies.answered(from, now - (get.askedAt.get(from) ?? now));
+    const isStandIn = !target.primary && !target.isFormer;
+    if (isStandIn && state.seen.length > 0) out.mark('fallback-read');
+    if (target.primary && !answer.settled) {
       get.isUnsettled = true;
       this.#askSpares(get);
-      this.#askHolders(get, answer.holders ?? []);
+      this.#askOldOwners(get, answer.holders ?? []);
     }
-    // An answer does not count if its node has lost some of the key. Nor does a miss of a stand-in, or of an owner that may lack something.
-    const counts = !lost && !(isMiss && !(primary && settled));
-    if (counts && !isFormer) get.counted += 1;
+    if (countsTowardsR(target, finding)) get.counted += 1;
     this.#settle(get);
   }
 
@@ -152,72 +142,84 @@ export class Gets implements CallOwner {
     this.#settle(get);
   }
 
-  /** The peer is suspected: when it is back, its response times may differ. */
+  /** The peer is suspected. Its response times are dropped, since they may differ when it is back. */
   forget(peer: NodeId): void {
-    this.#lateness.forget(peer);
+    this.#latencies.forget(peer);
   }
 
-  /** Some nodes are silent: asks others as well. */
+  /** Nodes are late: asks one further node for each of them ([GET-3]). */
   hedge(id: number): void {
     const get = this.#gets.get(id);
-    if (get === undefined || get.decided) return;
-    const { now } = this.#env;
+    if (get?.stage !== 'asking') return;
+    const { now, out } = this.#env;
     for (const { node } of get.fanout.waiting) {
-      // A node that was asked later than the others has some time left.
-      if (now - (get.askedAt.get(node) ?? now) < this.#lateness.patience([node])) continue;
-      this.#lateness.missed(node);
+      const waitedMs = now - (get.askedAt.get(node) ?? now);
+      if (waitedMs < this.#latencies.patience([node])) continue;
+      this.#latencies.missed(node);
       if (this.#budget.isSpent) continue;
       const standIn = get.fanout.late(node);
       if (standIn === undefined) continue;
       this.#budget.spend(id, standIn.node);
-      this.#env.out.mark('hedge');
+      out.mark('hedge');
       this.#ask(get, standIn);
     }
-    // The new nodes may be silent, too.
+    // The further nodes may be late, too.
     this.#hedgeLater(get);
   }
 
   #hedgeLater({ id, fanout }: Get): void {
     const { timers, now } = this.#env;
     const waiting = fanout.waiting.flatMap(({ node, isFormer }) => (isFormer ? [] : [node]));
-    timers.at(now + this.#lateness.patience(waiting), { kind: 'hedge', of: 'get', id });
+    timers.at(now + this.#latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
   }
 
-  #endIn(id: number, ms: number): void {
-    this.#env.timers.at(this.#env.now + ms, { kind: 'end', of: 'get', id });
-  }
-
-  /** Stops waiting for answers. Replies if the client has no reply yet, else repairs. */
-  end(id: number): void {
-    const get = this.#gets.get(id);
-    if (get === undefined) return;
-    get.fanout.giveUp();
-    if (get.decided === undefined) return this.#decide(get, 'under');
-    // Long values are under way: the get ends when they have come ([REQ-1]).
-    if (!get.isReplied) return;
-    this.#gets.delete(id);
-    this.#env.calls.end(id);
-    this.#repair(get);
-  }
-
-  /** Replies if the answers suffice, else asks further nodes. */
+  /** Takes the next step after each answer or failure. */
   #settle(get: Get): void {
-    const { answers, fanout, counted, needed, decided } = get;
-    const isOver = fanout.waiting.length === 0;
-    if (decided) {
-      if (isOver) this.end(get.id);
-    } else if (counted >= needed && !mayLack(get) && answers.coversSession) this.#decide(get, 'met');
-    else if (isOver && !this.#askSpares(get) && (answers.coversSession || !this.#widen(get)))
-      this.#decide(get, 'under');
+    const isWaiting = get.fanout.waiting.length > 0;
+    if (get.stage !== 'asking') {
+      if (!isWaiting) this.end(get.id);
+      return;
+    }
+    const { coversSession } = get.answers;
+    const isMet = get.counted >= get.needed && !this.#awaitsOwners(get) && coversSession;
+    if (isMet) return this.#conclude(get, 'met');
+    if (isWaiting) return;
+    // All nodes that were asked have answered or failed, and that is not enough.
+    if (this.#askSpares(get)) return;
+    if (!coversSession && this.#askWholeList(get)) return;
+    this.#conclude(get, 'under');
   }
 
-  /** The session has seen more than these answers have: another node must have it ([GET-4]). */
-  #widen(get: Get): boolean {
+  /** Whether the get must wait though R answers count, since the key may be on its way to new owners ([GET-9]). */
+  #awaitsOwners({ answers, isUnsettled, fanout }: Get): boolean {
+    if (isUnsettled) return fanout.waiting.some(({ isFormer, primary }) => isFormer || primary);
+    const isMiss = answers.state.seen.length === 0;
+    return isMiss && fanout.waiting.some(({ isFormer }) => isFormer);
+  }
+
+  /** Asks the rest of the first N nodes. Returns false if none is left. */
+  #askSpares(get: Get): boolean {
+    const spares = get.fanout.addSpares();
+    for (const spare of spares) this.#ask(get, spare);
+    return spares.length > 0;
+  }
+
+  /** Asks the old owners that a new owner has named. A visitor in a crowd does not know them by itself. */
+  #askOldOwners(get: Get, nodes: readonly NodeId[]): void {
+    for (const node of nodes) {
+      if (!this.#env.isReadable(node)) continue;
+      const target = get.fanout.add({ node, primary: false, hintFor: [], isFormer: true });
+      if (target) this.#ask(get, target);
+    }
+  }
+
+  /** Asks all reachable members, once: any of them may keep a hint ([GET-12]). Returns false if none is left. */
+  #askWholeList(get: Get): boolean {
     if (get.isWidened) return false;
     get.isWidened = true;
     const { primaries, fallbacks } = this.#env.preferenceOf(get.key);
-    const rest = [...primaries, ...fallbacks].filter((node) => this.#env.isUsable(node));
-    const added = rest.flatMap(
+    const reachable = [...primaries, ...fallbacks].filter((node) => this.#env.isUsable(node));
+    const added = reachable.flatMap(
       (node) => get.fanout.add({ node, primary: primaries.includes(node), hintFor: [] }) ?? [],
     );
     for (const target of added) this.#ask(get, target);
@@ -225,68 +227,65 @@ export class Gets implements CallOwner {
     return added.length > 0;
   }
 
-  #decide(get: Get, quorum: GetOutcome['quorum']): void {
-    get.decided = quorum;
-    if (get.answers.missing.length === 0) this.#reply(get, quorum);
-    else this.#loads.complete(get.key, get.answers, () => this.#loaded(get, quorum));
+  /** The get has the answers that it can have: it loads their long values, and replies. */
+  #conclude(get: Get, quorum: Quorum): void {
+    if (get.answers.missing.length === 0) return this.#reply(get, quorum);
+    get.stage = 'loading';
+    this.#loads.complete(get.key, get.answers, () => this.#loaded(get, quorum));
   }
 
-  /** If a node that has named a value has left since, or has handed the key over, further nodes are asked. */
-  #loaded(get: Get, quorum: GetOutcome['quorum']): void {
+  /** A node that has named a value may have left since, or handed the key over. Then the get asks further nodes for it. */
+  #loaded(get: Get, quorum: Quorum): void {
     const { answers, fanout } = get;
-    const lacks = answers.missing.length > 0 && sizeOf(answers.shown.live) <= this.#env.limits.readBytes;
-    if (!lacks || !(fanout.waiting.length > 0 || this.#askSpares(get) || this.#widen(get)))
-      return this.#reply(get, quorum);
-    get.decided = undefined;
-    this.#endIn(get.id, this.#env.times.requestTimeout);
+    const isTooLarge = sizeOf(answers.shown.live) > this.#env.limits.readBytes;
+    if (answers.missing.length === 0 || isTooLarge) return this.#reply(get, quorum);
+    const expectsAnswers = fanout.waiting.length > 0 || this.#askSpares(get) || this.#askWholeList(get);
+    if (!expectsAnswers) return this.#reply(get, quorum);
+    get.stage = 'asking';
+    this.#endIn(get, this.#env.times.requestTimeout);
   }
 
-  #reply(get: Get, decided: GetOutcome['quorum']): void {
-    get.isReplied = true;
-    const { answers, client } = get;
-    const { shown } = answers;
-    const siblings = answers.withValues(shown.live);
-    const lacks = siblings.length < shown.live.length;
-    // If no node could send a value, the reader has seen nothing.
-    const context = contextOf(siblings.length > 0 ? shown : partOf(shown, []));
-    const isPart = lacks && siblings.length > 0;
-    const quorum = lacks ? 'under' : decided;
-    const replicas = [...answers.found.keys()];
-    const outcome: GetOutcome = { siblings, context, replicas, quorum, ...(isPart && { isPart }) };
-    this.#env.out.reply(client, { kind: 'get', outcome });
+  #reply(get: Get, quorum: Quorum): void {
+    const { out, timers, times } = this.#env;
+    get.stage = 'replied';
+    out.reply(get.client, { kind: 'get', outcome: outcomeOf(get.answers, quorum) });
     if (get.fanout.waiting.length === 0) return this.end(get.id);
-    this.#env.timers.drop(get.id);
-    this.#endIn(get.id, this.#env.times.straggler);
+    timers.drop(get.id);
+    this.#endIn(get, times.straggler);
   }
 
-  /** Sends stale primaries what they lack ([GET-2]). Long values are left to [AE-1], which does not send all at once. */
-  #repair({ key, answers, fanout }: Get): void {
-    const { out, calls, limits, options } = this.#env;
-    const { state } = answers;
-    if (bytesOf(state.live) > Math.min(limits.answerBytes, limits.partBytes)) return;
-    for (const { node, primary } of fanout.targets) {
-      const found = answers.found.get(node);
-      // A node whose disk has just refused the state does not get it again: the other holders know when to try.
-      if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
-      const versions = answers.withValues(state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined));
-      out.mark('read-repair');
-      out.send(node, {
-        type: 'store',
-        id: calls.nextId(),
-        key,
-        ...partOf(state, versions),
-        hintFor: [],
-        reason: 'repair',
-        strict: mustBeStrict(options),
-      });
+  #endIn({ id }: Get, ms: number): void {
+    this.#env.timers.at(this.#env.now + ms, { kind: 'end', of: 'get', id });
+  }
+
+  /** Stops waiting for answers: the time is up, or all nodes have answered. */
+  end(id: number): void {
+    const get = this.#gets.get(id);
+    if (get === undefined) return;
+    get.fanout.giveUp();
+    switch (get.stage) {
+      case 'asking':
+        return this.#conclude(get, 'under');
+      case 'loading':
+        // Loads have deadlines of their own, and the get replies when they end ([REQ-2]).
+        return;
+      case 'replied':
+        this.#gets.delete(id);
+        this.#env.calls.end(id);
+        return readRepair(this.#env, get.key, get.answers, get.fanout.targets);
+      default:
+        get.stage satisfies never;
     }
   }
 }
 
-/**
- * A miss counts only after the old owners have answered. If an owner may lack
- * something, the coordinator waits for the old owners and for all other owners.
- */
-const mayLack = ({ answers, isUnsettled, fanout }: Get): boolean =>
-  (answers.state.seen.length === 0 || isUnsettled) &&
-  fanout.waiting.some(({ isFormer, primary }) => isFormer || (primary && isUnsettled));
+/** The reply to the client. It is `under` if a value is missing, whatever the number of answers. */
+function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
+  const { shown } = answers;
+  const siblings = answers.withValues(shown.live);
+  const replicas = [...answers.found.keys()];
+  if (siblings.length === shown.live.length) return { siblings, context: contextOf(shown), replicas, quorum };
+  if (siblings.length > 0) return { siblings, context: contextOf(shown), replicas, quorum: 'under', isPart: true };
+  // No node could send a value. The context leaves these versions out, so that a put with it does not replace them unread.
+  return { siblings, context: contextOf(partOf(shown, [])), replicas, quorum: 'under' };
+}

@@ -1,7 +1,7 @@
 /**
- * Loads values that answers have only named, since they are long ([VER-4]). A version never changes, so any node that
- * has it can send it. If it was replaced meanwhile, the node sends its replacement. At most 4 MiB are under way from
- * each peer, so that no link overflows. The invariant: each caller is answered once, with the values that have come.
+ * Loads long values, which the answers to gets and watches only name ([VER-14]). A version never changes, so any node that
+ * has it can send it. If the version was replaced meanwhile, the node sends its replacement. At most `windowBytes` are under way
+ * from each peer, so that no link overflows. The invariant: each caller is called back once, with the values that have come.
  * Scenarios: sim/scenarios/large-values.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
@@ -26,10 +26,10 @@ interface Load {
 
 export class Loads implements CallOwner {
   readonly #env: Environment;
-  /** By peer, in order: first the loads that are under way. */
-  readonly #turns = new Map<NodeId, Load[]>();
+  /** The queue of each peer: first the loads that are under way, then those that wait for room in the window. */
+  readonly #queues = new Map<NodeId, Load[]>();
 
-  /** When each peer has last sent something. */
+  /** When each peer has last answered a load. */
   readonly #heardAt = new Map<NodeId, number>();
   readonly #budget: HedgeBudget;
 
@@ -43,19 +43,23 @@ export class Loads implements CallOwner {
     const { calls, timers, now, times } = this.#env;
     const id = calls.begin('load', peer);
     const load: Load = { id, key, versions, then, askedAt: now, isUnderWay: false, ...(late && { late }) };
-    const loads = [...(this.#turns.get(peer) ?? []), load];
-    this.#turns.set(peer, loads);
+    const loads = [...(this.#queues.get(peer) ?? []), load];
+    this.#queues.set(peer, loads);
     timers.at(now + patienceFor(sizeOf(versions), times), { kind: 'end', of: 'load', id });
     const bytes = loads.reduce((sum, load) => sum + sizeOf(load.versions), 0);
     if (late) timers.at(now + lateAfter(bytes, times), { kind: 'hedge', of: 'load', id });
-    this.#goOn(peer);
+    this.#fillWindow(peer);
     return id;
   }
 
-  /** Asks for each value that the answers lack, from a node that has named it. Calls back when no more can be had. */
+  /**
+   * Loads each value that the answers lack from one node that has named it. If that node fails or is late, the next one is asked.
+   * Calls back when all values are here, or when no node is left to ask.
+   */
   complete(key: string, answers: Answers, then: () => void): void {
-    /** The loads that are under way, and those of them that are not late. */
-    let [underWay, inTime] = [0, 0];
+    let underWay = 0;
+    /** How many of the loads under way are not late. Further nodes are asked only when there is none. */
+    let inTime = 0;
     let isOver = false;
     const goOn = (isHedge = false): void => {
       if (isOver) return;
@@ -84,7 +88,7 @@ export class Loads implements CallOwner {
     goOn();
   }
 
-  /** Leaves out values above the limit for one reader ([VER-6]). */
+  /** Chooses a node for each missing value, among those not asked for it yet. Values beyond `readBytes` are left out ([VER-18]). */
   #toAsk(answers: Answers): (readonly [NodeId, VersionMetadata[]])[] {
     const { readBytes, partBytes } = this.#env.limits;
     const asks = new Map<NodeId, VersionMetadata[]>();
@@ -102,10 +106,11 @@ export class Loads implements CallOwner {
     return [...asks].flatMap(([node, versions]) => partsOf(versions, partBytes).map((batch) => [node, batch] as const));
   }
 
-  #goOn(peer: NodeId): void {
+  /** Sends the waiting loads that fit into the peer's window. The first one always fits. */
+  #fillWindow(peer: NodeId): void {
     const { out, limits } = this.#env;
     let underWay = 0;
-    for (const load of this.#turns.get(peer) ?? []) {
+    for (const load of this.#queues.get(peer) ?? []) {
       const bytes = sizeOf(load.versions);
       underWay += bytes;
       if (load.isUnderWay) continue;
@@ -125,18 +130,18 @@ export class Loads implements CallOwner {
     this.#giveUp(peer, id);
   }
 
-  /** Asks other nodes as well, if the budget allows it. */
+  /** The load is late: another node is asked as well, as soon as the budget allows it. */
   hedge(id: number): void {
-    const load = [...this.#turns.values()].flat().find((each) => each.id === id);
+    const load = [...this.#queues.values()].flat().find((each) => each.id === id);
     const { timers, now, times } = this.#env;
     if (!this.#budget.isSpent) load?.late?.();
     else if (load) timers.at(now + times.hedgeAfter, { kind: 'hedge', of: 'load', id });
   }
 
-  /** Ends the load, unless the peer has sent other values meanwhile: they come one after the other. */
+  /** The deadline of a load. A peer sends values one after the other, so each value that arrives moves the deadlines of the others. */
   end(id: number): void {
     const { timers, now, times } = this.#env;
-    for (const [peer, loads] of this.#turns) {
+    for (const [peer, loads] of this.#queues) {
       const load = loads.find((each) => each.id === id);
       if (load === undefined) continue;
       const longest = Math.max(...loads.map(({ versions }) => sizeOf(versions)));
@@ -160,17 +165,17 @@ export class Loads implements CallOwner {
   }
 
   #end(peer: NodeId, id: number, found: KeyState<Version>): void {
-    const loads = this.#turns.get(peer) ?? [];
+    const loads = this.#queues.get(peer) ?? [];
     const load = loads.find((each) => each.id === id);
     if (load === undefined) return;
     const left = loads.filter((each) => each !== load);
-    if (left.length > 0) this.#turns.set(peer, left);
+    if (left.length > 0) this.#queues.set(peer, left);
     else {
-      this.#turns.delete(peer);
+      this.#queues.delete(peer);
       this.#heardAt.delete(peer);
     }
     this.#env.calls.end(id);
-    this.#goOn(peer);
+    this.#fillWindow(peer);
     load.then(found);
   }
 }

@@ -1,11 +1,14 @@
 /**
- * This node's watchers ([WATCH-1]). A watcher has a lease at the key's first N usable nodes, renewed at half its time and
- * whenever the members change. Each renewal names the last state that the replica told. If the replica has another state, it
- * answers with that: so gaps close, and no watcher misses the final state. Clients see the merge of what the replicas told.
- * A visitor in a crowd has its lease at its home instead, which watches for it (crowd/topics.ts).
+ * This node's watches, one for each key ([WATCH-1]).
+ *
+ *   watch ─► a lease at each of the first N reachable nodes ─► a replica sends its state ─► long values are loaded ─► reply
+ *              └ renewed at half its time, and when nodes come or go
+ *
+ * Clients see the merge of the states that the replicas have sent. Each renewal names the last state from that replica, and a
+ * replica with another state sends it. The invariant: lost messages never make a watcher miss the final state.
+ * A visitor in a crowd has its lease at its first gateway instead. This *home* watches the key for it (crowd/topics.ts).
  * Scenarios: sim/scenarios/watch.test.ts.
  */
-
 import type { ClientReply } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
@@ -16,7 +19,7 @@ import { Answers, type Finding } from './answers.ts';
 import { readersOf } from './fanout.ts';
 import type { Loads } from './loads.ts';
 
-/** A state as watchers are told it, with the values that could be had. */
+/** The merged state of a watched key, with the values that could be loaded. */
 export interface WatchedState {
   readonly state: KeyState<Told>;
   readonly siblings: readonly Version[];
@@ -27,21 +30,25 @@ interface Watch {
   readonly clients: Set<number>;
   /** Passes each state on to visitors. */
   passOn: ((shown: WatchedState) => void) | undefined;
-  /** The gateway that watches for this node, the number of the last state that it told, and when it was last asked. */
+  /** For a visitor in a crowd. `seq`: the number of the last state that the home has sent; 0 before the first. */
   home: { readonly node: NodeId; seq: number; askedAt: number } | undefined;
+  /** The nodes that send this node each change of the key. */
   leases: readonly NodeId[];
-  /** The last state that each replica told. */
+  /** The last state that each replica has sent. */
   readonly told: Map<NodeId, Finding>;
   /** Values that were shown, by the names of their dots. */
   values: Map<string, Uint8Array>;
-  /** The last reply, the state in it, and the name of that state. */
+  /** The last reply, for clients that begin to watch later. */
   reply: Extract<ClientReply, { kind: 'watch' }> | undefined;
+  /** The state in that reply, for visitors that begin to watch later. */
   last: WatchedState | undefined;
+  /** The name of that state, so that it is not shown twice. */
   shown: string | undefined;
-  /** Whether no replica has told anything since the last renewal. */
+  /** Whether no replica has sent a state since the last renewal. */
   isQuiet: boolean;
-  /** While long values are loaded: `shows` at the start, and whether replicas have told more since. */
+  /** Set while long values are loaded. `shows`: its value when the loading began. `isBehind`: newer states have come since. */
   loading: { readonly shows: number; isBehind: boolean } | undefined;
+  /** Counts the replies. */
   shows: number;
 }
 
@@ -66,7 +73,7 @@ export class Watches {
     for (const [key, watch] of this.#watches) if (watch.clients.delete(client)) this.#endIfUnused(key, watch);
   }
 
-  /** Watches a key for visitors; with undefined, no longer. */
+  /** Watches a key on behalf of visitors. Without `passOn`, it stops doing so. */
   share(key: string, passOn: Watch['passOn']): void {
     const watch = passOn ? this.#begin(key) : this.#watches.get(key);
     if (watch === undefined) return;
@@ -106,7 +113,10 @@ export class Watches {
     this.#env.out.send(node, { type: 'watch', key, lease: 0, ...(isHome && { shared: 0 }) });
   }
 
-  /** Asks the home again: soon if it has told nothing, else so rarely that a larger crowd sends it no more ([CROWD-7]). */
+  /**
+   * A visitor repeats its request to its home, in case a message was lost. It does so soon if the home has not answered yet.
+   * Otherwise the pause grows with the number of the home's visitors, so that a larger crowd sends no more messages ([CROWD-7]).
+   */
   remind(): void {
     const { now, times, crowd, home: node } = this.#env;
     if (node === undefined) return;
@@ -120,7 +130,7 @@ export class Watches {
     this.#env.out.send(home.node, { type: 'watch', key, lease: this.#env.times.watchLease, shared: home.seq });
   }
 
-  /** Renews all leases; at their time, and when nodes came or went. */
+  /** Renews all leases. It is called by the timer, and when nodes come or go. */
   renew(): void {
     for (const [key, watch] of this.#watches) this.#lease(key, watch);
   }
@@ -145,7 +155,7 @@ export class Watches {
     // A long state may be overtaken by a later one.
     if (!watch?.leases.includes(from) || (home && (shared ?? -1) < home.seq)) return;
     const state = wholeOf(message, watch.told.get(from)?.seen ?? []);
-    // If the watcher has missed some news, it asks for the whole state.
+    // The message may have only the news of `seen`. If this node has missed earlier news, it asks for the whole state.
     if (home) {
       home.seq = state ? (shared ?? 0) : 0;
       this.#askHome(key, home);
@@ -156,7 +166,7 @@ export class Watches {
     this.#show(key, watch);
   }
 
-  /** Shows what the replicas have told, once its values are here. */
+  /** Merges the states of the replicas, loads the long values, and replies to the clients. */
   #show(key: string, watch: Watch): void {
     const answers = new Answers(nothing, watch.values);
     for (const [node, said] of watch.told) answers.add(node, said);
@@ -211,7 +221,7 @@ export class Watches {
     const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
     const direct = home === undefined ? readers : readers.filter((node) => node === self);
     watch.leases = home === undefined ? direct : [home, ...direct];
-    // An absent owner comes back with its data, so what it told stays. The words of other nodes go with their leases.
+    // The state of an absent owner is kept, since the owner comes back with it. The state of any other node ends with its lease.
     const stays = (node: NodeId) => watch.leases.includes(node) || (home === undefined && primaries.includes(node));
     const gone = [...watch.told.keys()].filter((node) => !stays(node));
     if (watch.home?.node !== home) {

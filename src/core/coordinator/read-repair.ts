@@ -1,0 +1,30 @@
+/** Read repair ([GET-2]): after a get, the coordinator sends each owner that has answered what that owner lacked. */
+import { mustBeStrict } from '../config.ts';
+import type { Environment } from '../environment.ts';
+import { bytesOf } from '../replica/replica.ts';
+import { lacks, partOf, versionAt } from '../version/state.ts';
+import type { Answers } from './answers.ts';
+import type { Target } from './fanout.ts';
+
+export function readRepair(env: Environment, key: string, answers: Answers, asked: readonly Target[]): void {
+  const { out, calls, limits, options } = env;
+  const { state } = answers;
+  // Long values are left to anti-entropy, which limits the bytes under way ([GET-10]).
+  if (bytesOf(state.live) > Math.min(limits.answerBytes, limits.partBytes)) return;
+  for (const { node, primary } of asked) {
+    const found = answers.found.get(node);
+    // If the owner's disk has just refused the state, it would refuse it again. Anti-entropy tries later, after a pause.
+    if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
+    const versions = answers.withValues(state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined));
+    out.mark('read-repair');
+    out.send(node, {
+      type: 'store',
+      id: calls.nextId(),
+      key,
+      ...partOf(state, versions),
+      hintFor: [],
+      reason: 'repair',
+      strict: mustBeStrict(options),
+    });
+  }
+}
