@@ -115,7 +115,15 @@ export const walls = {
   },
   'src/room-file': {
     is: 'a room as a file, and back',
-    imports: ['src/api', 'src/core', 'src/core/version', 'src/store/bulk-requests.ts', 'src/wire/token.ts'],
+    imports: [
+      'src/api',
+      'src/core',
+      'src/core/version',
+      'src/runtime/random-id.ts',
+      'src/store/{bulk-requests,keyed-queue,validation}.ts',
+      'src/wire/token.ts',
+    ],
+    tests: ['src/store/store.fixture.ts', 'node:fs'],
   },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: ['src/runtime/random-id.ts'] },
   'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['valibot'] },

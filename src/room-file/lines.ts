@@ -1,7 +1,6 @@
 /**
- * The records of a file that people may have saved again, edited, or made by hand: with a byte order mark, in UTF-16, with
- * the line ends of any system, as one array, or printed over several lines. The invariant: a damaged record is reported
- * with the number of its line, and stops nothing else. The file is read piece by piece, so it may be longer than memory.
+ * The lines of a file that people may have saved again: with a byte order mark, in UTF-16, with the line ends of any system.
+ * The file is read piece by piece, so it may be longer than memory.
  */
 
 /** A file that `importRoom` can read: text or bytes, whole or in pieces. */
@@ -11,15 +10,6 @@ export type FileSource =
   | ReadableStream<Uint8Array>
   | Iterable<string | Uint8Array>
   | AsyncIterable<string | Uint8Array>;
-
-/** A record, or the problem with it. `isDoubtful`: some of its characters may have been lost. */
-export interface Piece {
-  /** The line where it begins, from 1. */
-  readonly line: number;
-  readonly record?: unknown;
-  readonly problem?: string;
-  readonly isDoubtful: boolean;
-}
 
 /** Characters: more than a key with all of its siblings can take. */
 const lineMax = 134_217_728;
@@ -68,7 +58,7 @@ async function* textsOf(source: FileSource): AsyncGenerator<string> {
 }
 
 /** Lines without their ends; undefined for a line that is longer than any key can be. */
-async function* linesOf(source: FileSource): AsyncGenerator<string | undefined> {
+export async function* linesOf(source: FileSource): AsyncGenerator<string | undefined> {
   let line: string | undefined = '';
   // The end of a line may be two characters, and come in two pieces.
   let end = '';
@@ -83,61 +73,4 @@ async function* linesOf(source: FileSource): AsyncGenerator<string | undefined> 
     }
   }
   yield line;
-}
-
-/** Lines that people put around records: the brackets of an array, comments, the fence of a code block. */
-const around = /^\s*([[\]],?|#.*|\/\/.*|```.*)\s*$/;
-
-/** A comma with nothing behind it. Texts match first, so that their commas stay. */
-const spareComma = /("(?:[^"\\]|\\.)*")|,(?=\s*(?:[}\]]|$))/g;
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return JSON.parse(text.replace(spareComma, '$1'));
-  }
-}
-
-const indentOf = (line: string): number => line.search(/\S/);
-
-export async function* recordsOf(source: FileSource): AsyncGenerator<Piece> {
-  let at = 0;
-  /** The lines of a record that was printed over several of them. */
-  let open: { readonly line: number; readonly indent: number; readonly texts: string[] } | undefined;
-  for await (const line of linesOf(source)) {
-    at += 1;
-    const text = line?.replaceAll('\uFEFF', '');
-    if (text === undefined) {
-      yield { line: at, problem: 'it is longer than any key can be: is this the file of a room?', isDoubtful: false };
-      continue;
-    }
-    if (text.trim() === '') continue;
-    if (open !== undefined) {
-      const isInside = indentOf(text) > open.indent;
-      const isEnd = !isInside && /^\s*\},?\s*$/.test(text);
-      if (isInside || isEnd) open.texts.push(text);
-      if (isInside) continue;
-      yield* piecesOf(open.texts.join('\n'), open.line);
-      open = undefined;
-      if (isEnd) continue;
-    }
-    if (/^\s*\{\s*$/.test(text)) open = { line: at, indent: indentOf(text), texts: [text] };
-    else if (!around.test(text)) yield* piecesOf(text, at);
-  }
-  if (open !== undefined) yield* piecesOf(open.texts.join('\n'), open.line);
-}
-
-function* piecesOf(text: string, line: number): Generator<Piece> {
-  const isDoubtful = text.includes('\uFFFD');
-  try {
-    const data = parsed(text);
-    for (const record of Array.isArray(data) ? data : [data]) yield { line, record, isDoubtful };
-  } catch (error) {
-    const hasQuotes = /^\s*\{\s*[“”„«»]/.test(text);
-    const problem = hasQuotes
-      ? 'it has quotation marks of a text program: write "'
-      : `it is no JSON: ${(error as Error).message}`;
-    yield { line, problem, isDoubtful };
-  }
 }

@@ -1,22 +1,23 @@
 /**
  * A key as one line of a room's file ([FILE-1]): its values as a person can read and edit them, and its history. The invariant:
- * an unchanged line is the very copy that was written. A changed one is a write that replaces what the line had seen.
+ * the history tells an untouched line, which is the very copy that was written, from an edited one.
  *
  *   {"key":"list","value":["tea"],"history":"…"}
  *   {"key":"list","siblings":[{"value":["tea"]},{"text":"no JSON"},{"base64":"AP8="}],"history":"…"}
  *   {"key":"gone","deleted":true,"history":"…"}
+ *
+ * A history has up to three parts, with dots between them: the context of the key, a checksum of the values, and, if the line has
+ * characters that a shell may turn into question marks, the number of its real question marks.
  */
 import type { KeyCopy } from '../api/request-options.ts';
-import { compareDots, type Dot } from '../core/ids.ts';
 import { md5Of, utf8Of } from '../core/utf8.ts';
-import { joinSeen, seenOf } from '../core/version/seen.ts';
-import { nothing } from '../core/version/state.ts';
+import { type KeyContext, nothing } from '../core/version/state.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
 
 /** The bytes of a value: as JSON if `JSON.stringify` writes the same ones, else as text, else in base64. */
 type Entry = { readonly value: unknown } | { readonly text: string } | { readonly base64: string };
 
-const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
+export const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
   typeof data === 'object' && data !== null && !Array.isArray(data);
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -54,58 +55,82 @@ function bytesIn(entry: Readonly<Record<string, unknown>>): Uint8Array {
 }
 
 /** The same in whatever order objects have their members: some programs sort them. */
-const checkOf = (values: readonly Uint8Array[]): string =>
+export const checksumOf = (values: readonly Uint8Array[]): string =>
   nameOf(values.map((value) => JSON.stringify(entryOf(value), inOrder)).join());
 
 const inOrder = (_: string, data: unknown): unknown =>
   isRecord(data) ? Object.fromEntries(Object.entries(data).sort(([one], [other]) => (one < other ? -1 : 1))) : data;
 
 /** Ten letters, as in the names of writers: equal texts have equal names. */
-const nameOf = (text: string): string =>
+export const nameOf = (text: string): string =>
   Array.from(md5Of(text).subarray(0, 10), (byte) => 'abcdefghijklmnopqrstuvwxyz234567'[byte % 32]).join('');
 
-/** Without the times of the dots: these belong to one room, and two rooms with the same keys have the same file. */
-function historyOf(key: string, { values, context }: KeyCopy): string {
-  const { seen, live } = decodeToken(context, key) ?? nothing;
-  return `${encodeToken(key, { seen: seen.map(([actor, , spans]) => [actor, 0, spans]), live })}.${checkOf(values)}`;
-}
+/** Characters that editors hide, drop or take for the end of a line, and U+FFFD, which stands for a character that was lost. */
+const fragile = /[\u007f-\u00a0\u2028-\u202e\u2066-\u2069\ufeff\ufffd-\uffff]/g;
 
-export function lineOf(key: string, copy: KeyCopy): string {
-  const entries = copy.values.map(entryOf);
+const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+
+export const textOf = (record: object): string => `${JSON.stringify(record).replace(fragile, escaped)}\n`;
+
+const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
+
+const questionMarksIn = (text: string): number => text.length - text.replaceAll('?', '').length;
+
+export function lineOf(key: string, { values, context }: KeyCopy): string {
+  const entries = values.map(entryOf);
   const [entry = { deleted: true }, ...others] = entries;
-  const record = { key, ...(others.length > 0 ? { siblings: entries } : entry), history: historyOf(key, copy) };
-  return textOf(record);
+  const record = { key, ...(others.length > 0 ? { siblings: entries } : entry) };
+  const { seen, live } = decodeToken(context, key) ?? nothing;
+  // The times of the dots belong to one room, and two rooms with the same keys have the same file.
+  const undated = encodeToken(key, { seen: seen.map(([actor, , spans]) => [actor, 0, spans]), live });
+  const history = [undated, checksumOf(values)];
+  const text = textOf(record);
+  if (!isAscii(text)) history.push(String(questionMarksIn(text)));
+  return textOf({ ...record, history: history.join('.') });
 }
 
-export const textOf = (record: object): string =>
-  // A character that is lost when the file is saved must not be taken for one that was there.
-  `${JSON.stringify(record).replaceAll('\uFFFD', '\\ufffd')}\n`;
+/** What a line says of its key. */
+export interface KeyLine {
+  readonly key: string;
+  /** None if the key is deleted. */
+  readonly values: Uint8Array[];
+  /** The writes that the export had seen. Empty for a line without a history of this key. */
+  readonly history: KeyContext;
+  /** Whether the values are those of the live versions in `history`. */
+  readonly isUntouched: boolean;
+}
 
-/** `isDoubtful`: some of its characters may have been lost. Throws a TypeError that says what is wrong with the record. */
-export function copyIn(record: unknown, isDoubtful: boolean): { readonly key: string; readonly copy: KeyCopy } {
+function historyIn({ history }: Readonly<Record<string, unknown>>) {
+  const [context = '', checksum, questionMarks] = typeof history === 'string' ? history.split('.') : [];
+  return { context, checksum, questionMarks };
+}
+
+function valuesIn(record: Readonly<Record<string, unknown>>): Uint8Array[] {
+  const { deleted, siblings } = record;
+  const hasValue = ['value', 'text', 'base64'].some((name) => record[name] !== undefined && record[name] !== null);
+  const forms = [hasValue, Array.isArray(siblings), deleted === true].filter(Boolean);
+  if (forms.length > 1) throw new TypeError('it has more than one of a value, "siblings" and "deleted": keep one');
+  if (deleted === true) return [];
+  const entries: unknown[] = Array.isArray(siblings) ? siblings : [record];
+  return entries.map((entry) => bytesIn(isRecord(entry) ? entry : {}));
+}
+
+/** Throws a TypeError that says what is wrong with the record. */
+export function keyLineOf(record: unknown): KeyLine {
   if (!isRecord(record) || typeof record.key !== 'string') throw new TypeError('it has no "key" that is text');
-  const { key, siblings, history, error } = record;
+  const { key, error } = record;
   if (error !== undefined) throw new TypeError(`the key could not be read when the file was made: ${error}`);
-  const entries = record.deleted === true ? [] : Array.isArray(siblings) ? siblings : [record];
-  const values = entries.map((entry: unknown) => bytesIn(isRecord(entry) ? entry : {}));
-  const [context = '', check] = typeof history === 'string' ? history.split('.') : [];
-  const known = decodeToken(context, key);
-  if (known?.live.length === values.length && check === checkOf(values)) return { key, copy: { values, context } };
-  if (isDoubtful) throw new TypeError('some of its characters were lost when the file was saved: save it as UTF-8');
-  return { key, copy: edited(key, values, known?.seen ?? []) };
+  const values = valuesIn(record);
+  const { context, checksum } = historyIn(record);
+  const history = decodeToken(context, key);
+  const isUntouched = history?.live.length === values.length && checksum === checksumOf(values);
+  return { key, values, history: history ?? nothing, isUntouched };
 }
 
-/** A write for a line that a person has changed. Its name comes from its content, so that the same line is the same write each time. */
-function edited(key: string, values: readonly Uint8Array[], seen: (typeof nothing)['seen']): KeyCopy {
-  const writes = new Map(values.map((value) => [nameOf(`${key} ${checkOf([value])}`), value]));
-  if (writes.size + seen.length === 0)
-    throw new TypeError('it deletes what it does not name: delete the key in the room');
-  const live = [...writes]
-    .map(([actor, value]) => ({ dot: [actor, 1] as Dot, value }))
-    .sort((a, b) => compareDots(a.dot, b.dot));
-  const dots = live.map(({ dot }) => dot);
-  return {
-    values: live.map(({ value }) => value),
-    context: encodeToken(key, { seen: joinSeen(seen, seenOf(dots.toSorted(compareDots), 0)), live }),
-  };
+/** Whether the record was exported with characters above ASCII, has none of them left, and has gained question marks. */
+export function hasGainedQuestionMarks(record: unknown): boolean {
+  if (!isRecord(record)) return false;
+  const { questionMarks } = historyIn(record);
+  const text = textOf(record);
+  return questionMarks !== undefined && isAscii(text) && questionMarksIn(text) > Number(questionMarks);
 }

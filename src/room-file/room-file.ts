@@ -1,13 +1,11 @@
 /**
- * A room as a file, and back ([FILE-1]): functions beside the store, so that a page that does not use them does not
- * load them. The invariant: each key has a line of its own, in order, and the outcome of each line is reported.
+ * A room as a file ([FILE-1]): a function beside the store, so that a page that does not use it does not load it.
+ * The invariant: each key has a line of its own, in order.
  */
-import type { NodeId, Receipt, Store } from '../api/api.ts';
+import type { NodeId, Store } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
-import type { KeysOptions, RequestOptions } from '../api/request-options.ts';
-import { outcomesOf } from '../store/bulk-requests.ts';
-import { type FileSource, type Piece, recordsOf } from './lines.ts';
-import { copyIn, lineOf, textOf } from './record.ts';
+import type { KeysOptions } from '../api/request-options.ts';
+import { lineOf, textOf } from './record.ts';
 
 /** The result of `exportRoom`: iterate it for the lines of the file. */
 export interface RoomExport extends AsyncIterable<string> {
@@ -22,9 +20,6 @@ export interface RoomExport extends AsyncIterable<string> {
   /** The share of the ring for which an owner has answered, from 0 to 1. Below 1, the file most likely lacks the keys of the rest. */
   readonly coverage: number;
 }
-
-/** The outcome of one line of a file: a receipt, or the reason why the line was not imported. Lines count from 1. */
-export type LineOutcome = { line: number; key: string | undefined } & PromiseSettledResult<Receipt>;
 
 /** The keys that are read at once, and the length of all their values: no line may come out of turn. */
 const atOnce = 128;
@@ -98,32 +93,4 @@ export function exportRoom<T>(
       return keys.coverage;
     },
   };
-}
-
-/**
- * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`. A damaged line
- * does not stop the others. Leaving the loop ends the import.
- */
-export async function* importRoom<T>(
-  store: Pick<Store<T>, 'putCopy'>,
-  file: FileSource,
-  options: RequestOptions & { w?: number } = {},
-): AsyncGenerator<LineOutcome, undefined> {
-  const take = ({ line, record, problem, isDoubtful }: Piece) => {
-    const place: { line: number; key: string | undefined } = { line, key: undefined };
-    const request = async (signal: AbortSignal, came: (bytes: number) => void) => {
-      if (problem !== undefined) throw new SyntaxError(problem);
-      const { key, copy } = copyIn(record, isDoubtful);
-      place.key = key;
-      came(copy.values.reduce((sum, { length }) => sum + length, 0));
-      return store.putCopy(key, copy, { ...options, signal });
-    };
-    return { key: place, request };
-  };
-  const requests = { isBusy: false, room: () => new Promise<void>((resolve) => setTimeout(resolve, 100)) };
-  const outcomes = outcomesOf(recordsOf(file), { signals: [options.signal], requests, answerBytes: 1_048_576, take });
-  for await (const { key: place, index: _, ...outcome } of outcomes) {
-    if (outcome.status === 'rejected' && outcome.reason instanceof ClosedError) throw outcome.reason;
-    yield { ...(place as Pick<LineOutcome, 'line' | 'key'>), ...outcome };
-  }
 }

@@ -25,6 +25,8 @@ interface Put {
   readonly client: number;
   readonly key: string;
   readonly write: KeyState<Version>;
+  /** A copied write goes as a repair: it is no new sibling, so the limits on siblings do not refuse it ([VER-17]). */
+  readonly reason: 'put' | 'repair';
   /**
    * `news`: the part of the write that owners are told, since they most
    * likely know the rest. Those in `toldNews` may ask for all ([VER-9]).
@@ -79,6 +81,7 @@ export class Puts implements CallOwner {
       client,
       key,
       write,
+      reason: request.dot === undefined ? 'put' : 'repair',
       news,
       toldNews: new Set(),
       fanout,
@@ -114,7 +117,8 @@ export class Puts implements CallOwner {
   }
 
   /** Targets that are told the same share one message, so that it is encoded once. */
-  #ship({ id, key, write, news, toldNews, strictAt }: Put, targets: readonly Target[], tellsAll = false): void {
+  #ship(put: Put, targets: readonly Target[], tellsAll = false): void {
+    const { id, key, write, reason, news, toldNews, strictAt } = put;
     const { calls, out, options, self } = this.#env;
     const messages = new Map<string, MessageOf<'store'>>();
     for (const { node, hintFor } of targets) {
@@ -123,7 +127,7 @@ export class Puts implements CallOwner {
       const isNews = !tellsAll && node !== self && hintFor.length === 0;
       if (isNews) toldNews.add(node);
       const told = `${strict} ${hintFor.join()} ${isNews}`;
-      const about = { hintFor, reason: 'put', strict } as const;
+      const about = { hintFor, reason, strict };
       const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
       messages.set(told, message);
       calls.asked(id, node);

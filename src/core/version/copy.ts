@@ -1,0 +1,34 @@
+/**
+ * A copy of a key's state as writes, one for each version ([COPY-1]). The invariant: each write is a part of the state that is true
+ * by itself ([VER-4]). So the writes may arrive in any order, and a write that is missing costs no other version.
+ */
+import type { Dot } from '../ids.ts';
+import type { Seen } from './seen.ts';
+import { type KeyContext, partOf } from './state.ts';
+
+/** The fields of a put that repeats a write under its own name. */
+export interface CopiedWrite {
+  readonly dot: Dot;
+  readonly deleted: boolean;
+  readonly context: KeyContext;
+  /** A copy does not know when it was written. A node that has the write itself keeps its own time ([VER-19]). */
+  readonly time: 0;
+}
+
+const lastOfEachWriter = (seen: Seen): Dot[] => seen.map(([actor, , spans]) => [actor, spans.at(-1) ?? 0]);
+
+function copiedWrite(dot: Dot, seen: Seen, deleted: boolean): CopiedWrite {
+  // Another room counts other times. A put dates the writers of `live` by its own time, so all writers are named there ([DEL-3]).
+  const context: KeyContext = {
+    seen: seen.map(([actor, , spans]) => [actor, 0, spans]),
+    live: lastOfEachWriter(seen).map((last) => ({ dot: last })),
+  };
+  return { dot, deleted, context, time: 0 };
+}
+
+/** In the order of `live`. A deleted key has one write, and a key that was never written has none. */
+export function copiedWrites(copy: KeyContext): CopiedWrite[] {
+  const [last] = lastOfEachWriter(copy.seen);
+  if (copy.live.length === 0 && last) return [copiedWrite(last, copy.seen, true)];
+  return copy.live.map((version) => copiedWrite(version.dot, partOf(copy, [version]).seen, false));
+}

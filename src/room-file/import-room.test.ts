@@ -1,0 +1,267 @@
+/** Imports into rings of real stores. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import type { Store } from '../api/api.ts';
+import { utf8Of } from '../core/utf8.ts';
+import { type CartItems, ring, within } from '../store/store.fixture.ts';
+import { type ImportOptions, importRoom } from './import-room.ts';
+import type { FileSource } from './lines.ts';
+import { exportRoom } from './room-file.ts';
+
+type Room = Store<CartItems>;
+
+const newRoom = async (): Promise<Room> => (await ring(1)).a;
+
+function all<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const gather = async () => {
+    const found: T[] = [];
+    for await (const item of items) found.push(item);
+    return found;
+  };
+  return within(gather());
+}
+
+const fileOf = async (room: Room): Promise<string> => (await all(exportRoom(room))).join('');
+
+/** The effect or the error of each line, in the order of the file. */
+async function take(room: Room, file: FileSource, options: ImportOptions = {}): Promise<string[]> {
+  const outcomes = await all(importRoom(room, file, options));
+  return outcomes
+    .toSorted((one, other) => one.line - other.line)
+    .map((outcome) => (outcome.status === 'fulfilled' ? outcome.effect : String(outcome.reason.message)));
+}
+
+async function textsOf(room: Room, key: string): Promise<string[]> {
+  const { values } = await within(room.getCopy(key));
+  return values.map((value) => new TextDecoder('utf-8', { ignoreBOM: true }).decode(value)).sort();
+}
+
+const set = (room: Room, key: string, item: string) => within(room.update(key, () => [item]));
+
+const recorded = (name: string): string =>
+  readFileSync(new URL(`../../e2e/builds/tabring-4fdff1c0.${name}.jsonl`, import.meta.url), 'utf8');
+
+describe('an edited line', () => {
+  test('[FILE-2] can set a value that an earlier edit had set', async () => {
+    const room = await newRoom();
+    await set(room, 'theme', 'system');
+    for (const wanted of ['dark', 'light', 'dark', 'light', 'system']) {
+      const edited = JSON.stringify({ ...JSON.parse(await fileOf(room)), value: wanted });
+      expect([await take(room, edited), await take(room, edited)]).toEqual([['replaced'], ['same']]);
+      expect(await textsOf(room, 'theme')).toEqual([`"${wanted}"`]);
+    }
+  });
+
+  test('[FILE-2] can set a value that a line without history had set', async () => {
+    const room = await newRoom();
+    await take(room, '{"key":"theme","value":"dark"}');
+    await set(room, 'theme', 'light');
+    await take(room, (await fileOf(room)).replace('["light"]', '"dark"'));
+    expect(await textsOf(room, 'theme')).toEqual(['"dark"']);
+  });
+
+  test('[FILE-2] keeps a sibling that two edits in a row leave as it is', async () => {
+    const room = await newRoom();
+    for (const item of ['tea', 'one']) await within(room.put('list', [item]));
+    await take(room, (await fileOf(room)).replace('"one"', '"two"'));
+    await take(room, (await fileOf(room)).replace('"two"', '"three"'));
+    expect(await textsOf(room, 'list')).toEqual(['["tea"]', '["three"]']);
+  });
+
+  test('[FILE-3] is refused if it has a value and is deleted as well', async () => {
+    const line = '{"key":"a","deleted":true,"value":1}';
+    expect(await take(await newRoom(), line)).toEqual([expect.stringContaining('keep one')]);
+  });
+});
+
+describe('a backup', () => {
+  /** Since the backup, all keys but one have changed. */
+  async function afterMistakes() {
+    const { a: room } = await ring(3);
+    for (const key of ['cart/deleted', 'cart/overwritten', 'made again', 'same']) await set(room, key, 'good');
+    await within(room.delete('made again'));
+    const file = await fileOf(room);
+    await within(room.delete('cart/deleted'));
+    for (const key of ['cart/overwritten', 'made again', 'not in the file']) await set(room, key, 'later');
+    return { room, file };
+  }
+
+  test('[FILE-6] says of each line what it has done', async () => {
+    const { room, file } = await afterMistakes();
+    expect(await take(room, file)).toEqual(['newer', 'newer', 'newer', 'same']);
+    const lines = ['{"key":"new","value":1}', '{"key":"new","value":1}', '{"key":"new","value":2}'];
+    expect(await take(room, [...lines, '{"key":"same","value":["good"]}'].join('\n'))).toEqual([
+      'added',
+      'same',
+      'sibling',
+      'same',
+    ]);
+    expect(await textsOf(room, 'same')).toEqual(['["good"]']);
+  });
+
+  test('[FILE-5] is restored over newer values and deletions, as often as needed', async () => {
+    const { room, file } = await afterMistakes();
+    expect(await take(room, file, { restore: true })).toEqual(['added', 'replaced', 'deleted', 'same']);
+    const restored = await fileOf(room);
+    expect(await textsOf(room, 'cart/overwritten')).toEqual(['["good"]']);
+    expect(await textsOf(room, 'made again')).toEqual([]);
+    expect(await textsOf(room, 'not in the file')).toEqual(['["later"]']);
+    for (const restore of [true, false]) expect(await take(room, file, { restore })).toEqual(Array(4).fill('same'));
+    expect(await fileOf(room)).toBe(restored);
+    await within(room.delete('cart/deleted'));
+    await take(room, file, { restore: true });
+    expect(await textsOf(room, 'cart/deleted')).toEqual(['["good"]']);
+  });
+
+  test('[FILE-5] is restored for a prefix', async () => {
+    const { room, file } = await afterMistakes();
+    expect(await take(room, file, { restore: true, prefix: 'cart/' })).toEqual(['added', 'replaced']);
+    expect(await textsOf(room, 'made again')).toEqual(['["later"]']);
+  });
+
+  test('[FILE-5] is restored with its siblings, and by the last line of a key', async () => {
+    const room = await newRoom();
+    const file = '{"key":"a","value":0}\n{"key":"a","siblings":[{"value":1},{"value":1},{"value":2}]}';
+    await take(room, `${file}\n{"key":"never","deleted":true}`, { restore: true });
+    expect(await textsOf(room, 'a')).toEqual(['1', '1', '2']);
+    expect((await within(room.get('never'))).found).toBe('deleted');
+  });
+
+  test('[FILE-6] can be tried: a dry run names the effects and errors, and writes nothing', async () => {
+    const { room, file } = await afterMistakes();
+    const before = await fileOf(room);
+    const more = `${file}{"key":"","value":1}\n{"key":"long","text":"${'x'.repeat(1_048_577)}"}`;
+    const tried = await take(room, more, { restore: true, dryRun: true });
+    expect(await fileOf(room)).toBe(before);
+    expect(tried).toEqual(await take(room, more, { restore: true }));
+  });
+
+  test('[FILE-6] writes nothing if an option is misspelt', async () => {
+    const room = await newRoom();
+    const options = { w: 1, dryrun: true };
+    expect(await take(room, '{"key":"a","value":1}', options)).toEqual([expect.stringContaining('"dryrun"')]);
+    expect(await fileOf(room)).toBe('');
+  });
+
+  test('[FILE-2] goes into a store that has only putCopy', async () => {
+    const room = await newRoom();
+    await all(importRoom({ putCopy: room.putCopy }, '{"key":"a","value":1}'));
+    expect(await textsOf(room, 'a')).toEqual(['1']);
+  });
+
+  test.each([
+    ['108 siblings', 108, 1],
+    ['six siblings of 0.9 MB', 6, 900_000],
+  ])('[COPY-1] [VER-17] with %s is imported whole', async (_, count, length) => {
+    const siblings = Array.from({ length: count }, (_, at) => ({ text: `${at}`.repeat(length) }));
+    const [room, other] = [await newRoom(), await newRoom()];
+    expect(await take(room, JSON.stringify({ key: 'photos', siblings }))).toEqual(['added']);
+    const file = await fileOf(room);
+    expect([await take(room, file), await take(other, file)]).toEqual([['same'], ['added']]);
+    expect(await textsOf(other, 'photos')).toHaveLength(count);
+  });
+});
+
+describe('a file of an earlier build', () => {
+  const withoutQuestionMarks = (file: string): unknown[] =>
+    file
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line.replace(/\.\d"\}$/, '"}')));
+
+  test('[FILE-2] makes the same room, with the same versions', async () => {
+    const room = await newRoom();
+    await take(room, recorded('room'));
+    expect(withoutQuestionMarks(await fileOf(room))).toEqual(withoutQuestionMarks(recorded('room')));
+  });
+
+  test('[FILE-2] does not repeat an edit that this build has imported', async () => {
+    const room = await newRoom();
+    // That build imported the edit to "dark". Then a tab wrote "light".
+    await take(room, recorded('later'));
+    expect(await take(room, recorded('room').replace('"system"', '"dark"'), { prefix: 'theme' })).toEqual(['newer']);
+    expect(await textsOf(room, 'theme')).toEqual(['"light"']);
+  });
+});
+
+describe('characters', () => {
+  test('[FILE-4] of any kind stay, in keys and values', async () => {
+    const [room, other] = [await newRoom(), await newRoom()];
+    const odd = [
+      '\uFEFF',
+      '\u2028',
+      '\u0085',
+      '\0',
+      '\r',
+      '\uFFFD',
+      '\u202E',
+      'e\u0301',
+      '👨‍👩‍👧',
+      'Ã¶',
+      'ö?',
+      ',}',
+      '1e999',
+    ];
+    for (const text of odd) await set(room, `${text}id`, `a${text}b`);
+    const file = await fileOf(room);
+    expect(await take(room, file)).toEqual(odd.map(() => 'same'));
+    await take(other, file);
+    expect([await fileOf(room), await fileOf(other)]).toEqual([file, file]);
+  });
+
+  const readAs = (label: string, text: string): string => new TextDecoder(label).decode(utf8Of(text));
+  const garbled: Record<string, (file: string) => string> = {
+    437: (file) => file.replaceAll('ö', '├╢').replaceAll('ß', '├ƒ').replaceAll('€', 'Γé¼'),
+    850: (file) => file.replaceAll('ö', '├Â').replaceAll('ß', '├ƒ').replaceAll('€', 'Ôé¼'),
+    1252: (file) => `ï»¿${file.replaceAll('ö', 'Ã¶').replaceAll('ß', 'ÃŸ').replaceAll('€', 'â‚¬')}`,
+    866: (file) => readAs('ibm866', file),
+    1251: (file) => readAs('windows-1251', file),
+  };
+
+  test.each(Object.entries(garbled))('[FILE-8] that code page %s has garbled are repaired', async (_, garble) => {
+    const [room, other] = [await newRoom(), await newRoom()];
+    await set(room, 'größe', '5 €');
+    const file = await fileOf(room);
+    expect(await take(other, garble(file))).toEqual(['added']);
+    expect(await fileOf(other)).toBe(file);
+    expect(await take(other, garble(file.replace('5 €', '6 €')))).toEqual([expect.stringContaining('code page')]);
+  });
+
+  test('[FILE-8] that have become question marks are refused, and edits of them are not', async () => {
+    const room = await newRoom();
+    await set(room, 'größe', 'L');
+    await set(room, 'question', 'Привет?');
+    const file = await fileOf(room);
+    const refused = expect.stringContaining('have become "?"');
+    expect(await take(room, file.replace(/\P{ASCII}/gu, '?'))).toEqual([refused, refused]);
+    expect(await fileOf(room)).toBe(file);
+    for (const edit of ['Пока??', 'Íñigo', 'Hello?', 'Hello\\u003f\\u003f'])
+      expect(await take(room, file.replace('Привет?', edit), { dryRun: true })).toEqual(['same', 'replaced']);
+  });
+});
+
+test('[FILE-9] a number keeps its digits, or its line is refused', async () => {
+  const room = await newRoom();
+  const line = (number: string): string => `{"key":"${number}","value":{"id":${number}}}`;
+  for (const number of ['9007199254740993', '12345678901234567890', '0.12345678901234567890', '1e400', '-1e-400'])
+    expect(await take(room, line(number))).toEqual([expect.stringContaining(`the number ${number} would be stored`)]);
+  for (const number of ['9007199254740991', '1.50', '-0.0', '1E+21', '1e-07', '0.1', '100'])
+    expect(await take(room, line(number))).toEqual(['added']);
+  await take(room, '{"key":"id","text":"12345678901234567890"}');
+  expect(await take(room, await fileOf(room), { prefix: 'id' })).toEqual(['same']);
+  expect(await textsOf(room, 'id')).toEqual(['12345678901234567890']);
+});
+
+test.each([
+  ['CSV', 'key,value\na,1\nb,2\n'],
+  ['HTML', '<!doctype html>\n<title>404</title>\n'],
+  ['JSON of another kind', JSON.stringify({ name: 'shop', scripts: { key: 'a' } }, null, 2)],
+  ['JSON of another kind', '[1,2,3]'],
+  ['SQLite', 'SQLite format 3\0\u0010\n\0'],
+  ['ZIP', 'PK\u0003\u0004\n\0'],
+  ['gzip', new Uint8Array([0x1f, 0x8b, 8, 0, 10, 200, 10, 7])],
+  ['binary data', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0])],
+  ['other text', 'Dear all, here it is.\n'.repeat(5000)],
+])('[FILE-7] a file of another kind has one outcome: %s', async (kind, file) => {
+  expect(await take(await newRoom(), [file])).toEqual([expect.stringMatching(`^this is no export.*${kind}`)]);
+});

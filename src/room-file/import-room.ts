@@ -1,0 +1,131 @@
+/**
+ * A file into a room ([FILE-2], [FILE-5]). The invariant: each line that is taken has one outcome, which says what the line has
+ * done to its key ([FILE-6]).
+ */
+import type { Receipt, Store } from '../api/api.ts';
+import { ClosedError, SiblingsTooLargeError } from '../api/errors.ts';
+import type { RequestOptions } from '../api/request-options.ts';
+import { nothing } from '../core/version/state.ts';
+import { outcomesOf, type Taken } from '../store/bulk-requests.ts';
+import { KeyedQueue } from '../store/keyed-queue.ts';
+import { checkValue } from '../store/validation.ts';
+import { decodeToken } from '../wire/token.ts';
+import { type LineEffect, mergeLine, type Present, restoreLine } from './changes.ts';
+import type { FileSource } from './lines.ts';
+import { type ParsedLine, parseFile } from './parse.ts';
+import type { KeyLine } from './record.ts';
+
+/** The options of `importRoom`. */
+export interface ImportOptions extends RequestOptions {
+  /** How many nodes must commit each key; default: the ring's W. */
+  w?: number;
+  /** Takes only keys that begin with this text. The other lines have no outcome. */
+  prefix?: string;
+  /** Makes the values of the file the present ones, also where the room has newer ones. Keys that are not in the file stay. */
+  restore?: boolean;
+  /** Writes nothing. The outcomes say what each line would do, and have no receipt. */
+  dryRun?: boolean;
+}
+
+/** The outcome of one line of a file: its effect and receipt, or the reason why it was not imported. Lines count from 1. */
+export type LineOutcome<R = Receipt> = { line: number; key: string | undefined } & (
+  | (PromiseFulfilledResult<R> & { effect: LineEffect })
+  | PromiseRejectedResult
+);
+
+/** Without `getCopy`, the room counts as empty when effects are named, and nothing can be restored. */
+type Target<T> = Pick<Store<T>, 'putCopy'> & Partial<Pick<Store<T>, 'getCopy'>>;
+
+type Place = Pick<LineOutcome, 'line' | 'key'>;
+
+interface Done {
+  readonly effect: LineEffect;
+  readonly receipt: Receipt | undefined;
+}
+
+/** The pause before a line is tried again that the store had no room for, in ms. */
+const againMs = 100;
+
+/**
+ * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`, unless
+ * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
+ * the loop ends the import.
+ */
+export function importRoom<T>(
+  store: Target<T>,
+  file: FileSource,
+  options?: ImportOptions & { dryRun?: false },
+): AsyncGenerator<LineOutcome, undefined>;
+export function importRoom<T>(
+  store: Target<T>,
+  file: FileSource,
+  options: ImportOptions,
+): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined>;
+export async function* importRoom<T>(
+  store: Target<T>,
+  file: FileSource,
+  options: ImportOptions = {},
+): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
+  const { prefix = '', restore = false, dryRun = false, ...ofWrites } = options;
+  if (typeof prefix !== 'string' || typeof restore !== 'boolean' || typeof dryRun !== 'boolean')
+    throw new TypeError('importRoom: prefix must be a string, and restore and dryRun must be true or false');
+  if (store.getCopy === undefined && (restore || dryRun))
+    throw new TypeError('importRoom: restore and dryRun need a store with getCopy');
+  // If files were joined, a key has several lines. Each of them is judged after the one before.
+  const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
+
+  async function apply(line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
+    // A dry run names the values that a put would refuse, too.
+    line.values.forEach(checkValue);
+    const present = await read(store, line.key, signal);
+    came(Math.max(sizeOf(line.values), sizeOf(present.values ?? [])));
+    const { effect, copy } = restore ? restoreLine(line, present) : mergeLine(line, present);
+    return { effect, receipt: dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal }) };
+  }
+
+  const take = (parsed: ParsedLine): Taken<Done> => ({
+    key: { line: parsed.line, key: parsed.key } satisfies Place,
+    async request(signal, came) {
+      if ('problem' in parsed) throw parsed.problem;
+      const { content } = parsed;
+      // Long lines narrow the window before the next one is taken.
+      came(sizeOf(content.values));
+      return turns.run(content.key, () => apply(content, signal, came), { signal });
+    },
+  });
+
+  const outcomes = outcomesOf(withPrefix(parseFile(file), prefix), {
+    signals: [options.signal],
+    requests: { isBusy: false, room: () => new Promise((resolve) => setTimeout(resolve, againMs)) },
+    answerBytes: 1_048_576,
+    take,
+  });
+  for await (const outcome of outcomes) {
+    const place = outcome.key as Place;
+    if (outcome.status === 'fulfilled') {
+      yield { ...place, status: 'fulfilled', value: outcome.value.receipt, effect: outcome.value.effect };
+    } else if (outcome.reason instanceof ClosedError) {
+      throw outcome.reason;
+    } else {
+      yield { ...place, status: 'rejected', reason: outcome.reason };
+    }
+  }
+}
+
+const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);
+
+/** A damaged line without a key stays, since it may be one of those that are asked for. */
+async function* withPrefix(lines: AsyncIterable<ParsedLine>, prefix: string): AsyncGenerator<ParsedLine> {
+  for await (const parsed of lines) if (parsed.key?.startsWith(prefix) ?? true) yield parsed;
+}
+
+async function read<T>(store: Target<T>, key: string, signal: AbortSignal): Promise<Present> {
+  if (store.getCopy === undefined) return { context: nothing, values: [] };
+  try {
+    const { context, values } = await store.getCopy(key, { signal });
+    return { context: decodeToken(context, key) ?? nothing, values };
+  } catch (error) {
+    if (!(error instanceof SiblingsTooLargeError)) throw error;
+    return { context: decodeToken(error.context, key) ?? nothing, values: undefined };
+  }
+}

@@ -1,0 +1,137 @@
+/**
+ * The records of a file that people may have edited or made by hand: one a line, as an array, or printed over several lines. The
+ * invariant: a damaged record is reported with the number of its line, and stops nothing else ([FILE-3]).
+ */
+import { isPlausible, ungarbled } from './code-pages.ts';
+import { parseJson } from './json.ts';
+import { type FileSource, linesOf } from './lines.ts';
+import { otherFileError } from './other-file.ts';
+import { hasGainedQuestionMarks, isRecord, type KeyLine, keyLineOf } from './record.ts';
+
+/** What a record says of its key, or why it cannot be used. */
+export type ParsedLine = {
+  /** The line where the record begins, from 1. */
+  readonly line: number;
+  readonly key: string | undefined;
+} & ({ readonly content: KeyLine } | { readonly problem: unknown });
+
+interface RecordText {
+  readonly line: number;
+  /** Undefined if it is longer than any key can be. */
+  readonly text: string | undefined;
+}
+
+/** If so many records come before the first one with a key, the file is something else, and the rest is not read. */
+const foreignMax = 1000;
+
+/** Yields each record. A file that has records, and none with a key, yields a single OtherFileError. */
+export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine> {
+  /** The records before the first one with a key; undefined once that has come. */
+  let heldBack: ParsedLine[] | undefined = [];
+  let first: RecordText | undefined;
+  for await (const record of recordTextsOf(source)) {
+    first ??= record;
+    const parsed = parseText(record);
+    if (heldBack === undefined) {
+      yield* parsed;
+    } else if (parsed.some(({ key }) => key !== undefined) || beginsWithKey.test(record.text ?? '')) {
+      yield* heldBack;
+      yield* parsed;
+      heldBack = undefined;
+    } else {
+      heldBack = heldBack.concat(parsed);
+      if (heldBack.length >= foreignMax) break;
+    }
+  }
+  if (first === undefined || heldBack === undefined || heldBack.length === 0) return;
+  yield { line: first.line, key: undefined, problem: otherFileError(first.text ?? '') };
+}
+
+/** A record of a room, though it may be damaged, or in the quotes of a shell. */
+const beginsWithKey = /^[\s'"[]*\{\s*\\?["'“”„«»]?key\b/;
+
+/** Lines that people put around records: the brackets of an array, comments, the fence of a code block, and cmd's Ctrl+Z. */
+const around = /^\s*([[\]],?|#.*|\/\/.*|```.*|\cZ)\s*$/;
+
+/** Also as code pages show it. Files that were joined have one before each part. Within a text, U+FEFF is data. */
+const byteOrderMark = /^(\uFEFF|ï»¿|п»ї|∩╗┐|´╗┐|\?{1,3}(?=[[{]))+/;
+
+const indentOf = (line: string): number => line.search(/\S/);
+
+async function* recordTextsOf(source: FileSource): AsyncGenerator<RecordText> {
+  let line = 0;
+  /** A record that is printed over several lines, and has not ended yet. */
+  let open: { readonly line: number; readonly indent: number; readonly texts: string[] } | undefined;
+  for await (const marked of linesOf(source)) {
+    line += 1;
+    const text = marked?.replace(byteOrderMark, '');
+    if (text === undefined) {
+      yield { line, text };
+      continue;
+    }
+    if (text.trim() === '') continue;
+    if (open !== undefined) {
+      const isInside = indentOf(text) > open.indent;
+      const isEnd = !isInside && /^\s*\},?\s*$/.test(text);
+      if (isInside || isEnd) open.texts.push(text);
+      if (isInside) continue;
+      yield { line: open.line, text: open.texts.join('\n') };
+      open = undefined;
+      if (isEnd) continue;
+    }
+    if (/^\s*\{\s*$/.test(text)) open = { line, indent: indentOf(text), texts: [text] };
+    else if (!around.test(text)) yield { line, text };
+  }
+  if (open !== undefined) yield { line: open.line, text: open.texts.join('\n') };
+}
+
+const isUntouched = (parsed: ParsedLine): boolean => 'content' in parsed && parsed.content.isUntouched;
+
+/** If a code page has garbled untouched records, their checksums tell which page it was, and the records are repaired. */
+function parseText({ line, text }: RecordText): ParsedLine[] {
+  if (text === undefined)
+    return [{ line, key: undefined, problem: new SyntaxError('it is longer than any key can be') }];
+  const asGiven = parseRecords(line, text);
+  if (asGiven.every(isUntouched)) return asGiven;
+  const originals = ungarbled(text);
+  for (const original of originals) {
+    const repaired = parseRecords(line, original);
+    if (repaired.every(isUntouched)) return repaired;
+  }
+  if (!originals.some(isPlausible)) return asGiven;
+  const problem = new TypeError(
+    'a code page has garbled some of its characters: save the original as UTF-8, or write them as escapes, such as \\u00f6',
+  );
+  return asGiven.map((parsed) =>
+    'content' in parsed && !isUntouched(parsed) ? { line, key: parsed.key, problem } : parsed,
+  );
+}
+
+function parseRecords(line: number, text: string): ParsedLine[] {
+  let data: unknown;
+  try {
+    data = parseJson(text);
+  } catch (problem) {
+    return [{ line, key: undefined, problem }];
+  }
+  const hasLostCharacters = text.includes('\uFFFD');
+  const hasQuestionMarks = text.includes('?');
+  const records: unknown[] = Array.isArray(data) ? data : [data];
+  return records.map((record) => {
+    const key = isRecord(record) && typeof record.key === 'string' ? record.key : undefined;
+    try {
+      const content = keyLineOf(record);
+      if (content.isUntouched) return { line, key, content };
+      if (hasLostCharacters)
+        throw new TypeError('some of its characters were lost when the file was saved: save it as UTF-8');
+      if (hasQuestionMarks && hasGainedQuestionMarks(record)) {
+        throw new TypeError(
+          'some of its characters have become "?": name the original file instead of piping it, or write a "?" of your own as \\u003f',
+        );
+      }
+      return { line, key, content };
+    } catch (problem) {
+      return { line, key, problem };
+    }
+  });
+}
