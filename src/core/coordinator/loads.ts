@@ -156,7 +156,7 @@ export class Loads implements CallOwner {
    * would take the place of one that was given up, and the peer would answer all of them at once ([NET-1]).
    */
   #giveUp(peer: NodeId, id: number): void {
-    const loads = this.#turns.get(peer) ?? [];
+    const loads = this.#queues.get(peer) ?? [];
     if (!loads.some((load) => load.id === id)) return;
     const waiting = loads.filter((load) => !load.isUnderWay);
     // The last one goes first, so that no load moves up into the window.
