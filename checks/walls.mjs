@@ -414,7 +414,8 @@ export const walls = {
   },
   'signaling-server': {
     is: 'serves the page and introduces its tabs, in one process',
-    imports: ['src/signaling', 'node:*', 'ws', 'mrmime', 'valibot', '@vitejs/plugin-basic-ssl'],
+    imports: ['src/signaling', 'node:*', 'ws', 'send', 'mrmime', 'ipaddr.js', 'node-forge', 'valibot'],
+    tests: ['@vitejs/plugin-basic-ssl'],
   },
   cli: {
     is: 'for Node: the command `tabring`, and the plugin `tabring/vite`',

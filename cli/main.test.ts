@@ -1,12 +1,13 @@
-/** The command as it is shipped: bundled, in a folder without other files. */
+/** The command as it is shipped: bundled, in a folder with nothing else but the installed packages. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { version } from '../package.json';
+import { dependencies, version } from '../package.json';
 import { buildCli } from '../scripts/build-cli.mjs';
 import { TestClient } from '../signaling-server/test-client.ts';
 
@@ -16,6 +17,7 @@ const ends: (() => unknown)[] = [];
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'tabring-cli-'));
   buildCli(join(folder, 'cli'));
+  await symlink(fileURLToPath(new URL('../node_modules', import.meta.url)), join(folder, 'node_modules'), 'junction');
   await mkdir(join(folder, 'site/assets'), { recursive: true });
   await writeFile(join(folder, 'site/index.html'), '<!doctype html><script type="module" src="/assets/a.js"></script>');
   await writeFile(join(folder, 'site/assets/a.js'), 'export {};');
@@ -28,7 +30,8 @@ afterEach(async () => {
 const environment = { ...process.env, PORT: '0', HOST: '', TABRING_ORIGINS: '' };
 
 function start(file: string, args: readonly string[], env: NodeJS.ProcessEnv = environment) {
-  const child = spawn(file, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  // A killed server cannot remove its snapshot of the page, so that goes into this test's folder.
+  const child = spawn(file, args, { cwd: folder, env: { ...env, TMPDIR: folder }, stdio: ['ignore', 'pipe', 'pipe'] });
   ends.push(() => child.kill('SIGKILL'));
   return child;
 }
@@ -114,4 +117,25 @@ test('tabring serve ends with the npm that started it, although npm’s shell pa
   const ended = once(shell, 'close');
   shell.kill('SIGTERM');
   await ended;
+});
+
+test.skipIf(process.platform === 'win32')(
+  'serve starts with more files than it may open at once',
+  async () => {
+    const many = join(folder, 'many');
+    await mkdir(many);
+    await writeFile(join(many, 'index.html'), '<!doctype html>');
+    for (let count = 0; count < 1500; count += 1) await writeFile(join(many, `${count}.png`), `file ${count}`);
+    const server = start('sh', ['-c', 'ulimit -n 256 && exec "$0" cli/main.js serve --static many', process.execPath]);
+    const response = await fetch(`${await addressOf(server)}/1499.png`);
+    expect(await response.text()).toBe('file 1499');
+  },
+  30_000,
+);
+
+test('the command imports its dependencies, so that users can audit and update them', async () => {
+  const names = await readdir(join(folder, 'cli'));
+  const code = (await Promise.all(names.map((name) => readFile(join(folder, 'cli', name), 'utf8')))).join('\n');
+  expect(code).toContain('from "ws"');
+  expect(Object.keys(dependencies).filter((name) => code.includes(`node_modules/${name}/`))).toEqual([]);
 });

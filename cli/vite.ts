@@ -5,9 +5,9 @@
  * @module
  */
 import type { EventEmitter } from 'node:events';
-import { Proxies } from '../signaling-server/addresses.ts';
 import { limitsFromEnvironment } from '../signaling-server/limits.ts';
 import { listOf, originsFromEnvironment } from '../signaling-server/origins.ts';
+import { Proxies } from '../signaling-server/proxies.ts';
 import { Signaling } from '../signaling-server/signaling.ts';
 import { turnFromEnvironment } from '../signaling-server/turn.ts';
 import { onWebSocket } from '../signaling-server/upgrades.ts';

@@ -81,7 +81,8 @@ test('the package has the licenses of all code that it contains', async () => {
     ...(await Promise.all(bundles)).join().matchAll(/^\/\/ node_modules.*/gm),
   ];
   const contained = sources.flatMap((source) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(String(source))?.[1] ?? []);
-  expect(contained).toEqual(expect.arrayContaining(['simple-peer', 'ws']));
+  expect(contained).toContain('simple-peer');
+  expect(contained).not.toContain('ws');
   expect(contained.filter((name) => !isNamed(name))).toEqual([]);
 });
 

@@ -33,9 +33,8 @@ export default async function pack(): Promise<() => Promise<void>> {
   await cp(join(folder, name), tarball());
   execFileSync('tar', ['-xzf', tarball(), '-C', installed, '--strip-components', '1']);
 
-  const { dependencies } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
-  const copied = Object.keys(dependencies).map((name) =>
-    cp(join(root, 'node_modules', name), join(folder, 'node_modules', name), { recursive: true }),
+  const copied = (await productionPackages()).map((path) =>
+    cp(join(root, path), join(folder, path), { recursive: true }),
   );
   await Promise.all(copied);
   // Other packages that an application has. A test runner that is installed twice refuses to run.
@@ -44,4 +43,19 @@ export default async function pack(): Promise<() => Promise<void>> {
     await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   }
   return () => rm(folder, { recursive: true, force: true });
+}
+
+/** The paths of the declared dependencies and of theirs, as npm has installed them in this repository. */
+async function productionPackages(): Promise<string[]> {
+  const { packages } = JSON.parse(await readFile(join(root, 'package-lock.json'), 'utf8'));
+  const paths = new Set<string>(['']);
+  // A Set also iterates over what is added meanwhile.
+  for (const path of paths) {
+    for (const name of Object.keys(packages[path].dependencies ?? {})) {
+      const nested = `${path}/node_modules/${name}`;
+      paths.add(nested in packages ? nested : `node_modules/${name}`);
+    }
+  }
+  // A nested package is copied with its parent.
+  return [...paths].filter((path) => path.lastIndexOf('node_modules/') === 0);
 }

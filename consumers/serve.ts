@@ -2,8 +2,8 @@
 import { createServer, type RequestListener } from 'node:http';
 import sirv from 'sirv';
 import { createServer as createVite } from 'vite';
-import { Proxies } from '../signaling-server/addresses.ts';
 import { limitsWith } from '../signaling-server/limits.ts';
+import { Proxies } from '../signaling-server/proxies.ts';
 import { Signaling } from '../signaling-server/signaling.ts';
 
 interface Served extends AsyncDisposable {

@@ -1,4 +1,7 @@
-/** Bundles the command `tabring` and the plugin `tabring/vite` for Node, with all packages that they need. */
+/**
+ * Bundles the command `tabring` and the plugin `tabring/vite` for Node. Declared dependencies stay imports, so that
+ * users can audit and update them.
+ */
 import { chmodSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +12,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** @param {string} outdir relative to the repository */
 export function buildCli(outdir) {
-  const { peerDependencies } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
+  const { dependencies, peerDependencies } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
   const ownPeer = resolve(root, outdir, `${simplePeer}.js`);
   buildSimplePeer(ownPeer);
   buildSync({
@@ -23,10 +26,7 @@ export function buildCli(outdir) {
     format: 'esm',
     platform: 'node',
     target: 'node20.19',
-    // `ws` uses the first two if they are installed.
-    external: ['bufferutil', 'utf-8-validate', ...Object.keys(peerDependencies)],
-    // Bundled CommonJS modules load Node's modules by `require`.
-    banner: { js: `import { createRequire } from 'node:module';\nconst require = createRequire(import.meta.url);` },
+    external: [...Object.keys(dependencies), ...Object.keys(peerDependencies)],
     logLevel: 'warning',
   });
   for (const end of ['', '.map']) rmSync(ownPeer + end);

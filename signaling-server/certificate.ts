@@ -5,11 +5,11 @@
  * With `--https` alone, the server makes a self-signed one. A browser then warns once and treats the page as secure,
  * but runs no service worker for it. On iPhones, it opens no WebSocket.
  */
-import { mkdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { getCertificate } from '@vitejs/plugin-basic-ssl';
+import { selfSignedCertificate } from './self-signed.ts';
 
 /** Both in PEM. */
 export interface Certificate {
@@ -29,11 +29,8 @@ export async function certificateIfAsked(
   if (key)
     throw new RangeError('TABRING_KEY is set, but TABRING_CERT is not set: set it to the file of the certificate');
   if (!args.includes('--https')) return undefined;
-  // The plugin uses this file until the certificate expires after 30 days, so browsers do not warn again at each start.
   const folder = join(cache || join(homedir(), '.cache'), 'tabring');
-  // Only this user can read the key. If the folder cannot be made, each start makes a new certificate.
-  await mkdir(folder, { recursive: true, mode: 0o700 }).catch(() => undefined);
-  const pem = await getCertificate(folder, 'Tabring');
+  const pem = await selfSignedCertificate(folder);
   return { key: pem, cert: pem };
 }
 

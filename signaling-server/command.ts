@@ -29,7 +29,9 @@ export async function serve(command: Command): Promise<{ server: RunningServer; 
     proxies: listOf(environment.TABRING_PROXIES),
     turn: turnFromEnvironment(environment),
     certificate,
-    ...(dist === undefined ? {} : { dist, isDemo }),
+    dist,
+    // Without a page, all answers have the strict headers of the demo.
+    isDemo: dist === undefined || isDemo,
   });
   const notes = [
     environment.PORT ? undefined : portNote(standardPort, server.url),

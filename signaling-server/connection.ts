@@ -41,7 +41,7 @@ export class Connection {
   readonly #handlers: ConnectionHandlers;
   readonly #bucket: TokenBucket;
   /** Limits pings, and pongs without a ping: a page sends neither. */
-  readonly #unasked: TokenBucket;
+  readonly #unsolicited: TokenBucket;
   readonly #waiting: ClientMessage[] = [];
   readonly #joinTimer: NodeJS.Timeout;
   readonly #pingTimer: NodeJS.Timeout;
@@ -50,8 +50,9 @@ export class Connection {
   #missed = 0;
   /** Pings that the client has not answered. Other clients can cause many, by claiming its id ([SIG-4]). */
   #pings = 0;
-  #asking: Promise<boolean> | undefined;
-  #tell: (answers: boolean) => void = () => undefined;
+  /** The probe that waits for an answer, and the function that ends it. */
+  #probe: Promise<boolean> | undefined;
+  #settleProbe: (answers: boolean) => void = () => undefined;
 
   constructor(socket: WebSocket, limits: Limits, handlers: ConnectionHandlers) {
     this.#socket = socket;
@@ -59,27 +60,27 @@ export class Connection {
     this.#handlers = handlers;
     const rate = () => new TokenBucket(limits.messagesPerSecond, limits.messageBurst, performance.now());
     this.#bucket = rate();
-    this.#unasked = rate();
+    this.#unsolicited = rate();
     this.#joinTimer = setTimeout(() => this.end('join', 1008, 'no join'), limits.joinTimeoutMs);
     this.#pingTimer = setInterval(() => this.#ping(), limits.pingIntervalMs);
     socket.on('message', (data, isBinary) => this.#receive(data, isBinary));
-    socket.on('ping', () => this.#takeUnasked());
+    socket.on('ping', () => this.#countUnsolicited());
     socket.on('pong', () => {
       this.#heard();
       if (this.#pings > 0) this.#pings -= 1;
-      else this.#takeUnasked();
+      else this.#countUnsolicited();
     });
     // After a protocol error, ws itself closes the socket, with 1002, 1007 or 1009.
     socket.on('error', () => {
       handlers.refused('frame');
-      this.#depart();
+      this.#retire();
     });
     socket.on('close', () => {
       clearTimeout(this.#joinTimer);
       clearInterval(this.#pingTimer);
       clearTimeout(this.#drainTimer);
       clearTimeout(this.#closeTimer);
-      this.#tell(false);
+      this.#settleProbe(false);
       handlers.closed(this);
     });
   }
@@ -93,20 +94,20 @@ export class Connection {
   }
 
   /** Asks the client whether it is there. Callers that ask at the same time share one ping. */
-  answers(): Promise<boolean> {
+  probe(): Promise<boolean> {
     if (!this.open) return Promise.resolve(false);
     // A paused socket reads no pongs. The server heard from the client just before the pause.
     if (this.#socket.isPaused) return Promise.resolve(true);
-    this.#asking ??= new Promise<boolean>((resolve) => {
-      const timer = setTimeout(() => this.#tell(false), this.#limits.answerTimeoutMs);
-      this.#tell = (answers) => {
+    this.#probe ??= new Promise<boolean>((resolve) => {
+      const timer = setTimeout(() => this.#settleProbe(false), this.#limits.answerTimeoutMs);
+      this.#settleProbe = (answers) => {
         clearTimeout(timer);
-        this.#asking = undefined;
+        this.#probe = undefined;
         resolve(answers);
       };
       this.#sendPing();
     });
-    return this.#asking;
+    return this.#probe;
   }
 
   /** Ends a client that does not answer. */
@@ -114,7 +115,7 @@ export class Connection {
     if (!this.open) return;
     this.#handlers.refused('silent');
     this.#socket.terminate();
-    this.#depart();
+    this.#retire();
   }
 
   send(message: ServerMessage): void {
@@ -132,9 +133,9 @@ export class Connection {
    * Passes on another client's message. A receiver that is behind misses it. If it does not answer either, it is
    * dropped.
    */
-  async pass(message: ServerMessage): Promise<void> {
+  async relay(message: ServerMessage): Promise<void> {
     if (this.#socket.bufferedAmount <= this.#limits.sendBufferBytes / 2) this.send(message);
-    else if (!(await this.answers())) this.#dropSlow();
+    else if (!(await this.probe())) this.#dropSlow();
   }
 
   #dropSlow(): void {
@@ -154,23 +155,23 @@ export class Connection {
   close(code: number, text: string): void {
     this.#socket.resume();
     this.#socket.close(code, text);
-    this.#depart();
+    this.#retire();
   }
 
-  #depart(): void {
+  #retire(): void {
     this.#waiting.length = 0;
-    this.#tell(false);
+    this.#settleProbe(false);
     this.#closeTimer ??= setTimeout(() => this.#socket.terminate(), this.#limits.closeTimeoutMs);
     this.#handlers.ended(this);
   }
 
   #heard(): void {
     this.#missed = 0;
-    this.#tell(true);
+    this.#settleProbe(true);
   }
 
-  #takeUnasked(): void {
-    if (!this.#unasked.take(performance.now())) this.end('flood', 1008, 'too many pings');
+  #countUnsolicited(): void {
+    if (!this.#unsolicited.take(performance.now())) this.end('flood', 1008, 'too many pings');
   }
 
   #receive(data: RawData, isBinary: boolean): void {
@@ -197,12 +198,12 @@ export class Connection {
   }
 
   #handle(message: ClientMessage): void {
-    const objection = this.#handlers.message(this, message);
-    if (objection !== undefined) this.end('frame', 1008, objection);
+    const violation = this.#handlers.message(this, message);
+    if (violation !== undefined) this.end('frame', 1008, violation);
   }
 
   #ping(): void {
-    // As in `answers`: a paused socket reads no pongs.
+    // As in `probe`: a paused socket reads no pongs.
     if (this.#socket.isPaused) return;
     if (this.#missed >= this.#limits.pingMisses) return this.cut();
     this.#missed += 1;

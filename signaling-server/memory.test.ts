@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { giveMemoryBack } from './memory.ts';
+import { collectGarbageWhenIdle } from './memory.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers());
 test('[SIG-5] the server frees memory after a crowd has left, but not while many clients come and go', () => {
   const server = new EventEmitter();
   const collect = vi.fn();
-  const stop = giveMemoryBack(server, collect);
+  const stop = collectGarbageWhenIdle(server, collect);
   const comeAndGo = (count: number): void => {
     for (let at = 0; at < count; at++) {
       const socket = new EventEmitter();

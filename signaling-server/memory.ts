@@ -9,26 +9,26 @@ import { runInNewContext } from 'node:vm';
 
 const tickMs = 2000;
 /** So many ended connections are a crowd. */
-const crowd = 1000;
+const crowdMin = 1000;
 /** The crowd has left if at most so many connections ended in a tick. */
-const quiet = 50;
+const quietMax = 50;
 const collections = 4;
 
 /** Returns a function that stops it. */
-export function giveMemoryBack(server: EventEmitter, collect: () => void = collector()): () => void {
+export function collectGarbageWhenIdle(server: EventEmitter, collect: () => void = collector()): () => void {
   let ended = 0;
-  let before = 0;
-  let due = 0;
+  let endedAtLastTick = 0;
+  let collectionsDue = 0;
   server.on('connection', (socket: EventEmitter) => socket.once('close', () => ended++));
   const timer = setInterval(() => {
-    const isQuiet = ended - before <= quiet;
-    if (isQuiet && ended >= crowd) {
-      due = collections;
+    const isQuiet = ended - endedAtLastTick <= quietMax;
+    if (isQuiet && ended >= crowdMin) {
+      collectionsDue = collections;
       ended = 0;
     }
-    before = ended;
-    if (!isQuiet || due === 0) return;
-    due -= 1;
+    endedAtLastTick = ended;
+    if (!isQuiet || collectionsDue === 0) return;
+    collectionsDue -= 1;
     collect();
   }, tickMs);
   timer.unref();

@@ -22,10 +22,10 @@ export interface OriginRule {
  * Origins of installed apps. No website can have them, and an app can send any `Origin` by itself, so a refusal would
  * protect nobody. Extensions and `http://localhost` are different, and have to be listed.
  */
-const ofInstalledApps: readonly string[] = ['capacitor://localhost', 'ionic://localhost', 'tauri://localhost'];
+const installedAppOrigins: readonly string[] = ['capacitor://localhost', 'ionic://localhost', 'tauri://localhost'];
 
 /** The reason to refuse the request; undefined if there is none. */
-export function objectionTo(
+export function checkOrigin(
   { headers }: Pick<IncomingMessage, 'headers'>,
   rule: OriginRule,
 ): 'host' | 'origin' | undefined {
@@ -33,7 +33,7 @@ export function objectionTo(
   // Browsers write the names of some extensions in capital letters.
   const origin = headers.origin?.toLowerCase();
   if (origin === undefined) return rule.allowNoOrigin ? undefined : 'origin';
-  if (ofInstalledApps.includes(origin) || rule.origins.some((known) => covers(known, origin))) return undefined;
+  if (installedAppOrigins.includes(origin) || rule.origins.some((known) => covers(known, origin))) return undefined;
   if (host === undefined || (origin !== `http://${host}` && origin !== `https://${host}`)) return 'origin';
   return isOwnHost(host, rule.hosts) ? undefined : 'host';
 }

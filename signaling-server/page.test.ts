@@ -102,10 +102,6 @@ describe('the page', () => {
     expect([await policy('HEAD'), await policy('GET')]).toEqual(['cross-origin', 'same-origin']);
   });
 
-  it.each(['bytes=9-2', 'bytes=0-3', 'bytes=900-'])('a request for the range %s gets the whole file', async (Range) => {
-    expect(await get('/', { Range })).toMatchObject({ status: 200, body: '<!doctype html><title>Tabring</title>' });
-  });
-
   it('is found with and without .html, and hidden files are not', async () => {
     for (const path of ['/index.html', '/index', '/?a=b', '/caf%C3%A9.html'])
       expect((await get(path)).status).toBe(200);

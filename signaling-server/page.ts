@@ -2,8 +2,8 @@
  * The HTTP side: a built page, `/healthz` and `/metrics`. The demo has strict security headers, and so have all answers
  * of a server without a page. Any other page may load what it needs from anywhere, and have its own router.
  */
-import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
-import { type BuiltFiles, fileAt, sendFile } from './files.ts';
+import { type IncomingMessage, type RequestListener, type ServerResponse, STATUS_CODES } from 'node:http';
+import type { StaticFiles } from './static-files.ts';
 
 /** Nothing leaves the origin, nothing is inline, and no string becomes code. */
 const contentSecurityPolicy = [
@@ -43,14 +43,17 @@ const answersAtOnce = 4;
 const requestsAtOnce = 64;
 
 /** Without `files`: signaling only. */
-export function pageHandler(files: BuiltFiles | undefined, isDemo: boolean, metrics: () => string): RequestListener {
+export function pageHandler(files: StaticFiles | undefined, isDemo: boolean, metrics: () => string): RequestListener {
   const headers = isDemo ? strict : lenient;
   const answering = new WeakMap<object, number>();
   return (request, response) => {
     const { socket } = request;
     const underWay = (answering.get(socket) ?? 0) + 1;
     // Each request waits in memory until the client has read the answers before it. A browser sends one at a time.
-    if (underWay > requestsAtOnce) return void socket.destroy();
+    if (underWay > requestsAtOnce) {
+      socket.destroy();
+      return;
+    }
     answering.set(socket, underWay);
     response.once('close', () => answering.set(socket, (answering.get(socket) ?? 1) - 1));
     if (underWay > answersAtOnce) return;
@@ -66,32 +69,65 @@ export function pageHandler(files: BuiltFiles | undefined, isDemo: boolean, metr
     const path = request.url?.split('?')[0] ?? '/';
     if (path === '/healthz') return answer(response, 200, 'ok\n');
     if (path === '/metrics') return answer(response, 200, metrics(), 'text/plain; version=0.0.4; charset=utf-8');
-    const page = pageBehind(request.url ?? '');
-    if (files !== undefined && page !== undefined) {
-      response.setHeader('Location', page);
-      return answer(response, 302, 'The page is at another address\n');
-    }
-    const file = files && (fileAt(files, path) ?? (isDemo ? undefined : ownAddress(files, request)));
-    if (file === undefined) return answer(response, 404, 'Not found\n');
-    const isHashed = isDemo && path.startsWith('/assets/');
-    response.setHeader('Cache-Control', isHashed ? 'public, max-age=31536000, immutable' : 'no-cache');
-    sendFile(file, request, response);
+    if (files === undefined) return answer(response, 404, 'Not found\n');
+    const serve = () => serveFile(files, isDemo, request, response).catch(() => fail(response, 500));
+    // A response gets the socket after those before it. Until then it opens no file, which nothing would close if the
+    // client left.
+    if (response.socket === null) response.once('socket', serve);
+    else void serve();
   };
 }
 
-/** A page with its own router has addresses that are no files. */
-const ownAddress = (files: BuiltFiles, { headers }: IncomingMessage) =>
-  headers.accept?.includes('text/html') ? fileAt(files, '/') : undefined;
+async function serveFile(
+  files: StaticFiles,
+  isDemo: boolean,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const url = request.url ?? '/';
+  const page = decodeFragment(url);
+  if (page !== undefined) return redirect(response, 302, page);
+
+  const [path = '/'] = url.split('?');
+  let file = await files.find(path);
+  // A page with its own router has addresses that are no files.
+  if (file === undefined && !isDemo && request.headers.accept?.includes('text/html')) file = await files.find('/');
+  if (file === undefined) return fail(response, 404);
+  if (file.lacksSlash) {
+    // Relative, since a proxy may serve the page from a folder.
+    const folder = path.slice(path.lastIndexOf('/') + 1);
+    return redirect(response, 301, `./${folder}/${url.slice(path.length)}`);
+  }
+
+  const isHashed = isDemo && path.startsWith('/assets/');
+  response.setHeader('Cache-Control', isHashed ? 'public, max-age=31536000, immutable' : 'no-cache');
+  await files.send(file, request, response, (status) => fail(response, status));
+}
 
 /**
  * If the `#` of a link was encoded on its way, the browser asks the server for the part behind it. This is the address
  * that the link meant. It is relative, since a proxy may serve the page from a folder.
  */
-function pageBehind(url: string): string | undefined {
-  const [, own] = /\/%(?:25)*23(.*)$/i.exec(url) ?? [];
-  if (own === undefined) return undefined;
-  const folders = own.replace(/\?.*/, '').split('/').length - 1;
-  return `${'../'.repeat(folders) || './'}#${own}`;
+function decodeFragment(url: string): string | undefined {
+  const [, fragment] = /\/%(?:25)*23(.*)$/i.exec(url) ?? [];
+  if (fragment === undefined) return undefined;
+  const folders = fragment.replace(/\?.*/, '').split('/').length - 1;
+  return `${'../'.repeat(folders) || './'}#${fragment}`;
+}
+
+function redirect(response: ServerResponse, status: 301 | 302, location: string): void {
+  response.setHeader('Location', location);
+  answer(response, status, 'The page is at another address\n');
+}
+
+/** Answers with an error instead of a file. If the file has begun, only a cut connection tells the client. */
+function fail(response: ServerResponse, status: number): void {
+  if (response.headersSent) {
+    response.destroy();
+    return;
+  }
+  for (const name of ['Content-Encoding', 'Content-Length', 'ETag']) response.removeHeader(name);
+  answer(response, status, status === 404 ? 'Not found\n' : `${STATUS_CODES[status]}\n`);
 }
 
 function answer(response: ServerResponse, status: number, text: string, type = 'text/plain; charset=utf-8'): void {

@@ -40,7 +40,7 @@ interface Room<Socket> {
   readonly joins: TokenBucket;
 }
 
-interface Place<Socket> {
+interface Registration<Socket> {
   readonly name: string;
   readonly room: Room<Socket>;
   readonly client: Client<Socket>;
@@ -67,20 +67,20 @@ export interface RoomBounds {
 }
 
 /** So many peers are named to a newcomer in a crowd: as many as it keeps, since each link is costly to make. */
-const namedAtOnce = 2;
+const peersForNewcomer = 2;
 
 /** Unambiguous, since all ids have the same length. */
-const keptAs = (room: string, id: string): string => id + room;
+const reservationKey = (room: string, id: string): string => id + room;
 
 export class Rooms<Socket> {
   readonly #bounds: RoomBounds;
   readonly #rooms = new Map<string, Room<Socket>>();
-  readonly #places = new Map<Socket, Place<Socket>>();
+  readonly #registrations = new Map<Socket, Registration<Socket>>();
   /**
    * The tokens of ids that have left, oldest first. One list for all rooms: with a list for each room, a stranger could
    * empty a room, or join it under many ids, and the server would forget the others.
    */
-  readonly #left = new Map<string, { readonly proof: string; readonly until: number }>();
+  readonly #reservations = new Map<string, { readonly proof: string; readonly until: number }>();
   #turns = 0;
 
   constructor(bounds: RoomBounds) {
@@ -92,11 +92,11 @@ export class Rooms<Socket> {
   }
 
   get peers(): number {
-    return this.#places.size;
+    return this.#registrations.size;
   }
 
   has(socket: Socket): boolean {
-    return this.#places.has(socket);
+    return this.#registrations.has(socket);
   }
 
   /**
@@ -109,15 +109,14 @@ export class Rooms<Socket> {
     const joins = (): TokenBucket => new TokenBucket(roomJoinsPerSecond, roomJoinBurst, now);
     const room = this.#rooms.get(name) ?? { clients: new Map(), joins: joins() };
     const before = room.clients.get(peer.id);
-    const isAgain = before?.peer.instance === peer.instance && proof !== undefined && before.proof === proof;
-    if (before !== undefined && !isAgain) return { ok: false, why: 'taken', holder: before.socket };
-    const last = this.#left.get(keptAs(name, peer.id));
+    const isReconnect = before?.peer.instance === peer.instance && proof !== undefined && before.proof === proof;
+    if (before !== undefined && !isReconnect) return { ok: false, why: 'taken', holder: before.socket };
+    const last = this.#reservations.get(reservationKey(name, peer.id));
     if (last !== undefined && last.until > now && last.proof !== proof) {
       return { ok: false, why: 'taken', holder: undefined };
     }
-    if (room.clients.size === 0 ? this.#rooms.size >= rooms : !before && room.clients.size >= peersPerRoom) {
-      return { ok: false, why: 'full' };
-    }
+    if (room.clients.size === 0 && this.#rooms.size >= rooms) return { ok: false, why: 'full' };
+    if (before === undefined && room.clients.size >= peersPerRoom) return { ok: false, why: 'full' };
     if (!room.joins.take(now)) return { ok: false, why: 'full' };
     const client = {
       socket,
@@ -125,52 +124,56 @@ export class Rooms<Socket> {
       isMember: before?.isMember ?? joining.isMember,
       turn: before?.turn ?? ++this.#turns,
     };
-    this.#left.delete(keptAs(name, peer.id));
+    this.#reservations.delete(reservationKey(name, peer.id));
     room.clients.set(peer.id, client);
     this.#rooms.set(name, room);
-    if (before !== undefined) this.#places.delete(before.socket);
-    this.#places.set(socket, { name, room, client });
+    if (before !== undefined) this.#registrations.delete(before.socket);
+    this.#registrations.set(socket, { name, room, client });
 
-    const isPart = this.#isCrowd(room) && { isPart: true };
-    const welcome = (to: Client<Socket>): Delivery<Socket> => ({
-      to: to.socket,
-      id: to.peer.id,
-      message: { type: 'welcome', peers: this.#named(room, to), ...isPart },
-    });
     // If this join makes the room a crowd, all hear of it, so that they stop linking to each other.
     const isFirst = before === undefined && room.clients.size === this.#bounds.crowdedAbove + 1;
-    const welcomes = (isFirst ? [...room.clients.values()] : [client]).map(welcome);
+    const welcomes = (isFirst ? [...room.clients.values()] : [client]).map((to) => this.#welcome(room, to));
     const joined: ServerMessage = { type: 'joined', peer };
-    const told = before === undefined ? this.#tell(room, client, joined) : this.turned(socket, joining.isMember);
+    const told =
+      before === undefined ? this.#notify(room, client, joined) : this.setMembership(socket, joining.isMember);
     return { ok: true, replaced: before?.socket, deliveries: [...welcomes, ...told] };
   }
 
   /** The node has become a member of its ring, or is one no longer. In a crowd, it and the other members hear of each other. */
-  turned(socket: Socket, isMember: boolean): Delivery<Socket>[] {
-    const place = this.#places.get(socket);
-    if (place === undefined || place.client.isMember === isMember) return [];
-    const { room, client } = place;
+  setMembership(socket: Socket, isMember: boolean): Delivery<Socket>[] {
+    const registration = this.#registrations.get(socket);
+    if (registration === undefined || registration.client.isMember === isMember) return [];
+    const { room, client } = registration;
     client.isMember = isMember;
     if (!isMember || !this.#isCrowd(room)) return [];
-    const members = this.#knowing(room, client);
+    const members = this.#subscribersOf(room, client);
     return [
       ...members.map(({ peer }): Delivery<Socket> => ({ to: socket, message: { type: 'joined', peer } })),
-      ...this.#tell(room, client, { type: 'joined', peer: client.peer }),
+      ...this.#notify(room, client, { type: 'joined', peer: client.peer }),
     ];
   }
 
   /** Removes a socket from its room, if it has one. */
   leave(socket: Socket, now: number): Delivery<Socket>[] {
-    const place = this.#places.get(socket);
-    if (place === undefined) return [];
-    const { name, room, client } = place;
+    const registration = this.#registrations.get(socket);
+    if (registration === undefined) return [];
+    const { name, room, client } = registration;
     const { peer, proof } = client;
-    const told = this.#tell(room, client, { type: 'left', peer });
-    this.#places.delete(socket);
+    const told = this.#notify(room, client, { type: 'left', peer });
+    this.#registrations.delete(socket);
     room.clients.delete(peer.id);
     if (room.clients.size === 0) this.#rooms.delete(name);
-    if (proof !== undefined) this.#keep(keptAs(name, peer.id), proof, now);
+    if (proof !== undefined) this.#reserve(reservationKey(name, peer.id), proof, now);
     return told;
+  }
+
+  #welcome(room: Room<Socket>, client: Client<Socket>): Delivery<Socket> {
+    const peers = this.#peersFor(room, client);
+    // `isPart` tells the client that the room has more peers than these.
+    const message: ServerMessage = this.#isCrowd(room)
+      ? { type: 'welcome', peers, isPart: true }
+      : { type: 'welcome', peers };
+    return { to: client.socket, id: client.peer.id, message };
   }
 
   #isCrowd(room: Room<Socket>): boolean {
@@ -178,21 +181,21 @@ export class Rooms<Socket> {
   }
 
   /** The others that have to know whether this client is there. */
-  #knowing(room: Room<Socket>, client: Client<Socket>): Client<Socket>[] {
+  #subscribersOf(room: Room<Socket>, client: Client<Socket>): Client<Socket>[] {
     const isForAll = !this.#isCrowd(room);
     return [...room.clients.values()].filter(
       (other) => other !== client && (isForAll || (client.isMember && other.isMember)),
     );
   }
 
-  #tell(room: Room<Socket>, client: Client<Socket>, message: ServerMessage): Delivery<Socket>[] {
-    return this.#knowing(room, client).map(({ socket: to }) => ({ to, message }));
+  #notify(room: Room<Socket>, client: Client<Socket>, message: ServerMessage): Delivery<Socket>[] {
+    return this.#subscribersOf(room, client).map(({ socket: to }) => ({ to, message }));
   }
 
   /** The peers whose names a client gets when it joins. */
-  #named(room: Room<Socket>, client: Client<Socket>): PeerName[] {
-    const known = this.#knowing(room, client);
-    const missing = this.#isCrowd(room) ? namedAtOnce - known.length : 0;
+  #peersFor(room: Room<Socket>, client: Client<Socket>): PeerName[] {
+    const known = this.#subscribersOf(room, client);
+    const missing = this.#isCrowd(room) ? peersForNewcomer - known.length : 0;
     const others = [...room.clients.values()].filter((other) => other !== client && !known.includes(other));
     // Other clients are named only if there is no member. It is the turn of those whose last turn is longest ago.
     const hasMember = [...known, ...others].some(({ isMember }) => isMember);
@@ -202,11 +205,11 @@ export class Rooms<Socket> {
     return [...known, ...inTurn].map(({ peer }) => peer);
   }
 
-  #keep(id: string, proof: string, now: number): void {
-    this.#left.set(id, { proof, until: now + this.#bounds.keptMs });
-    for (const [oldest, { until }] of this.#left) {
-      if (until > now && this.#left.size <= this.#bounds.keptIds) return;
-      this.#left.delete(oldest);
+  #reserve(id: string, proof: string, now: number): void {
+    this.#reservations.set(id, { proof, until: now + this.#bounds.keptMs });
+    for (const [oldest, { until }] of this.#reservations) {
+      if (until > now && this.#reservations.size <= this.#bounds.keptIds) return;
+      this.#reservations.delete(oldest);
     }
   }
 
@@ -215,11 +218,11 @@ export class Rooms<Socket> {
    * it. Undefined if there is nothing to tell.
    */
   relay(socket: Socket, id: string, payload: Signal): Delivery<Socket> | undefined {
-    const place = this.#places.get(socket);
-    const target = place?.room.clients.get(id);
-    if (place === undefined || target?.socket === socket) return undefined;
+    const registration = this.#registrations.get(socket);
+    const target = registration?.room.clients.get(id);
+    if (registration === undefined || target?.socket === socket) return undefined;
     if (target !== undefined) {
-      return { to: target.socket, message: { type: 'signal', from: place.client.peer, payload } };
+      return { to: target.socket, message: { type: 'signal', from: registration.client.peer, payload } };
     }
     const { toInstance: instance } = payload;
     return instance === '' ? undefined : { to: socket, message: { type: 'left', peer: { id, instance } } };

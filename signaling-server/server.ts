@@ -2,20 +2,21 @@
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { isIPv6 } from 'node:net';
-import { Proxies } from './addresses.ts';
 import type { Certificate } from './certificate.ts';
-import { Doors, descriptorsOfProcess, withinDescriptors } from './doors.ts';
-import { readFiles } from './files.ts';
+import { descriptorsOfProcess, withinDescriptors } from './descriptors.ts';
+import { HttpLimiter } from './http-limiter.ts';
 import { type Limits, limitsWith } from './limits.ts';
-import { giveMemoryBack } from './memory.ts';
+import { collectGarbageWhenIdle } from './memory.ts';
 import { type OriginRule, readOrigin } from './origins.ts';
 import { pageHandler } from './page.ts';
+import { Proxies } from './proxies.ts';
 import { Signaling } from './signaling.ts';
+import { StaticFiles } from './static-files.ts';
 import type { TurnOptions } from './turn.ts';
 import { onWebSocket } from './upgrades.ts';
 
 /** How late the server may notice that a connection has exceeded its time. */
-const lateMs = 500;
+const timeoutCheckMs = 500;
 
 export interface ServerOptions extends Partial<OriginRule> {
   /** 0, the default, takes a free port. */
@@ -27,8 +28,8 @@ export interface ServerOptions extends Partial<OriginRule> {
   readonly certificate?: Certificate | undefined;
   /** Addresses and subnets of trusted proxies, whose `X-Forwarded-For` counts. */
   readonly proxies?: readonly string[];
-  /** Folder of the built page, which is read once. Without it, the server only introduces tabs. */
-  readonly dist?: string;
+  /** Folder of the built page, which is copied at the start. Without it, the server only introduces tabs. */
+  readonly dist?: string | undefined;
   /** Whether the page is the demo, which may load less than another page may need. True by default. */
   readonly isDemo?: boolean;
   /** With a TURN server, each tab gets credentials for it. */
@@ -59,39 +60,46 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     proxies,
     options.turn,
   );
-  const doors = new Doors(limits, proxies, (reason) => signaling.refused(reason));
+  const httpLimiter = new HttpLimiter(limits, proxies, (reason) => signaling.refused(reason));
   const timeouts = {
     headersTimeout: limits.headersTimeoutMs,
     requestTimeout: limits.requestTimeoutMs,
     keepAliveTimeout: limits.keepAliveMs,
     // Node looks for late connections only every 30 s by default.
-    connectionsCheckingInterval: Math.min(lateMs, limits.headersTimeoutMs),
+    connectionsCheckingInterval: Math.min(timeoutCheckMs, limits.headersTimeoutMs),
   };
-  const files = dist === undefined ? undefined : await readFiles(dist);
-  const page = pageHandler(files, options.isDemo ?? true, () => signaling.metrics(doors.waiting));
   const server = certificate
-    ? createSecureServer({ ...timeouts, handshakeTimeout: limits.headersTimeoutMs, ...certificate }, page)
-    : createServer(timeouts, page);
+    ? createSecureServer({ ...timeouts, handshakeTimeout: limits.headersTimeoutMs, ...certificate })
+    : createServer(timeouts);
   server.timeout = limits.idleTimeoutMs;
-  doors.guard(server, limits.connections);
+  const files = dist === undefined ? undefined : await StaticFiles.open(dist);
+  const metrics = () => signaling.metrics(httpLimiter.waiting);
+  server.on('request', pageHandler(files, options.isDemo ?? true, metrics));
+  httpLimiter.attach(server, limits.connections);
   onWebSocket(server, (request, socket, head) => {
-    doors.release(request.socket);
+    httpLimiter.release(request.socket);
     signaling.upgrade(request, socket, head);
   });
-  await listen(server, port, host);
-  const stop = giveMemoryBack(server);
+  try {
+    await listen(server, port, host);
+  } catch (error) {
+    files?.close();
+    throw error;
+  }
+  const stopCollecting = collectGarbageWhenIdle(server);
   const address = server.address();
-  const taken = address !== null && typeof address === 'object' ? address.port : port;
+  const boundPort = address !== null && typeof address === 'object' ? address.port : port;
   return {
-    url: `${certificate ? 'https' : 'http'}://${isIPv6(host) ? `[${host}]` : host}:${taken}`,
-    port: taken,
+    url: `${certificate ? 'https' : 'http'}://${isIPv6(host) ? `[${host}]` : host}:${boundPort}`,
+    port: boundPort,
     connections: limits.connections,
     async close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      stop();
+      stopCollecting();
       signaling.close();
       server.closeAllConnections();
       await closed;
+      files?.close();
     },
   };
 }

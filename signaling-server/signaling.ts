@@ -1,5 +1,5 @@
 /**
- * The introducer on any HTTP server: takes WebSocket upgrades, and connects sockets to rooms ([SIG-1], [SIG-2]). It
+ * The signaling server on any HTTP server: takes WebSocket upgrades, and connects sockets to rooms ([SIG-1], [SIG-2]). It
  * stores nothing, and no log or metric has the clients' messages.
  */
 import { createHash } from 'node:crypto';
@@ -8,10 +8,11 @@ import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { type ClientMessage, closeCodes, type ServerMessage } from '../src/signaling/protocol.ts';
-import { Addresses, type Proxies } from './addresses.ts';
+import { AddressLimiter } from './address-limiter.ts';
 import { Connection, type Refusal } from './connection.ts';
 import type { Limits } from './limits.ts';
-import { type OriginRule, objectionTo } from './origins.ts';
+import { checkOrigin, type OriginRule } from './origins.ts';
+import type { Proxies } from './proxies.ts';
 import { type Delivery, Rooms } from './rooms.ts';
 import { credentialsOf, type TurnOptions } from './turn.ts';
 
@@ -26,7 +27,7 @@ export class Signaling {
   /** Connections whose join waits until the holder of their id has answered. */
   readonly #waiting = new Set<Connection>();
   readonly #proxies: Proxies;
-  readonly #addresses: Addresses;
+  readonly #addresses: AddressLimiter;
   readonly #turn: TurnOptions | undefined;
   readonly #refused = new Map<Refusal, number>();
   #relayed = 0;
@@ -37,7 +38,7 @@ export class Signaling {
     this.#limits = limits;
     this.#rule = rule;
     this.#proxies = proxies;
-    this.#addresses = new Addresses(limits);
+    this.#addresses = new AddressLimiter(limits);
     this.#turn = turn;
     this.#rooms = new Rooms(limits);
     this.#sockets = new WebSocketServer({
@@ -52,8 +53,8 @@ export class Signaling {
 
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     socket.on('error', () => socket.destroy());
-    const objection = objectionTo(request, this.#rule);
-    if (objection !== undefined) return this.#refuse(socket, objection, '403 Forbidden');
+    const refusal = checkOrigin(request, this.#rule);
+    if (refusal !== undefined) return this.#refuse(socket, refusal, '403 Forbidden');
     const isFull = this.#connections.size >= this.#limits.connections;
     if (isFull || this.#closing) return this.#refuse(socket, 'busy', '503 Service Unavailable');
     const address = this.#proxies.clientOf(request);
@@ -61,13 +62,16 @@ export class Signaling {
     if (excess === 'rate') return this.#refuse(socket, excess, '429 Too Many Requests');
     if (excess === 'busy') return this.#refuse(socket, excess, '503 Service Unavailable');
     let isSocket = false;
-    socket.once('close', () => !isSocket && this.#addresses.release(address));
+    socket.once('close', () => {
+      // The handshake has failed. A Connection releases its address itself.
+      if (!isSocket) this.#addresses.release(address);
+    });
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) => {
       isSocket = true;
       const connection = new Connection(webSocket, this.#limits, {
         message: (from, message) => this.#message(from, message),
         refused: (reason) => {
-          if (reason === 'flood') this.#addresses.punish(address, performance.now());
+          if (reason === 'flood') this.#addresses.penalize(address, performance.now());
           this.refused(reason);
         },
         ended: (from) => this.#leave(from),
@@ -108,14 +112,14 @@ export class Signaling {
   #message(from: Connection, message: ClientMessage): string | undefined {
     if (message.type === 'ping') {
       from.send({ type: 'pong' });
-      if (message.isMember !== undefined) this.#deliver(this.#rooms.turned(from, message.isMember));
+      if (message.isMember !== undefined) this.#deliver(this.#rooms.setMembership(from, message.isMember));
       return undefined;
     }
     if (message.type === 'signal') {
       if (!this.#rooms.has(from)) return 'join first';
       const delivery = this.#rooms.relay(from, message.to, message.payload);
       if (delivery?.message.type === 'signal') this.#relayed += 1;
-      void delivery?.to.pass(delivery.message);
+      void delivery?.to.relay(delivery.message);
       return undefined;
     }
     if (this.#rooms.has(from) || this.#waiting.has(from)) return 'joined already';
@@ -131,24 +135,30 @@ export class Signaling {
       this.#joins += 1;
       from.joined();
       joined.replaced?.end('replaced', closeCodes.replaced, 'replaced');
-      this.#deliver(
-        joined.deliveries.map(({ to, message, id }) => {
-          const iceServers = this.#turn && id !== undefined && [credentialsOf(this.#turn, id)];
-          return { to, message: iceServers && message.type === 'welcome' ? { ...message, iceServers } : message };
-        }),
-      );
-    } else if (joined.why === 'full') from.end('busy', closeCodes.busy, 'try again later');
-    else if (joined.holder === undefined) from.end('taken', closeCodes.taken, 'taken');
-    else void this.#contest(joined.holder, from, message);
+      this.#deliver(joined.deliveries.map((delivery) => this.#withTurnCredentials(delivery)));
+    } else if (joined.why === 'full') {
+      from.end('busy', closeCodes.busy, 'try again later');
+    } else if (joined.holder === undefined) {
+      from.end('taken', closeCodes.taken, 'taken');
+    } else {
+      void this.#resolveIdConflict(joined.holder, from, message);
+    }
+  }
+
+  /** If there is a TURN server, each welcome carries credentials for its receiver. */
+  #withTurnCredentials(delivery: Delivery<Connection>): Delivery<Connection> {
+    const { to, message, id } = delivery;
+    if (this.#turn === undefined || id === undefined || message.type !== 'welcome') return delivery;
+    return { to, message: { ...message, iceServers: [credentialsOf(this.#turn, id)] } };
   }
 
   /**
    * A socket may be dead and still open. So the server asks the holder of an id before it refuses another client for
    * it.
    */
-  async #contest(holder: Connection, from: Connection, message: Join): Promise<void> {
+  async #resolveIdConflict(holder: Connection, from: Connection, message: Join): Promise<void> {
     this.#waiting.add(from);
-    const isThere = await holder.answers();
+    const isThere = await holder.probe();
     this.#waiting.delete(from);
     if (!from.open) return;
     if (isThere) return from.end('taken', closeCodes.taken, 'taken');
@@ -182,7 +192,7 @@ export class Signaling {
     socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
   }
 
-  /** Counts a refusal, by this class or by the doors. */
+  /** Counts a refusal, by this class or by the HttpLimiter. */
   refused(reason: Refusal): void {
     this.#refused.set(reason, (this.#refused.get(reason) ?? 0) + 1);
   }

@@ -12,15 +12,18 @@ type TakeWebSocket = (request: IncomingMessage, socket: Duplex, head: Buffer) =>
 export function onWebSocket(server: EventEmitter, take: TakeWebSocket): void {
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     if (request.headers.upgrade?.toLowerCase() === 'websocket') take(request, socket, head);
-    else answerPlainly(server, request);
+    else answerWithoutUpgrade(server, request);
   });
 }
 
 /** If a client offers an upgrade, Node leaves the connection to the program, which has to do Node's work here. */
-function answerPlainly(server: EventEmitter, request: IncomingMessage): void {
+function answerWithoutUpgrade(server: EventEmitter, request: IncomingMessage): void {
   const socket: Socket = request.socket;
   socket.on('error', () => socket.destroy());
-  socket.on('timeout', () => server.emit('timeout', socket) || socket.destroy());
+  socket.on('timeout', () => {
+    const isHandled = server.emit('timeout', socket);
+    if (!isHandled) socket.destroy();
+  });
   const response = new ServerResponse(request);
   response.shouldKeepAlive = false;
   response.assignSocket(socket);

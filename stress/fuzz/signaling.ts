@@ -104,7 +104,7 @@ function room() {
       for (const { message: told } of joined.ok ? joined.deliveries : []) mustBeTaken(told);
     }
     if (message?.type === 'ping' && message.isMember !== undefined)
-      for (const { message: told } of rooms.turned(socket, message.isMember)) mustBeTaken(told);
+      for (const { message: told } of rooms.setMembership(socket, message.isMember)) mustBeTaken(told);
     if (rooms.peers > 4 || rooms.rooms > 4) throw new Error('more are in rooms than there are sockets');
   };
 }

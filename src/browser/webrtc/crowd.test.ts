@@ -44,7 +44,7 @@ class HallSocket extends EventTarget {
       joined.replaced?.close();
     } else if (message?.type === 'ping') {
       deliver([{ to: this, message: { type: 'pong' } }]);
-      if (message.isMember !== undefined) deliver(rooms.turned(this, message.isMember));
+      if (message.isMember !== undefined) deliver(rooms.setMembership(this, message.isMember));
     } else if (message?.type === 'signal') {
       const delivery = rooms.relay(this, message.to, message.payload);
       if (delivery) deliver([delivery]);

@@ -5,8 +5,9 @@ import { connect, type Socket } from 'node:net';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Addresses, blockOf, Proxies } from './addresses.ts';
-import { withinDescriptors } from './doors.ts';
+import { AddressLimiter } from './address-limiter.ts';
+import { withinDescriptors } from './descriptors.ts';
+import { blockOf, Proxies } from './proxies.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
 import { closed, metric, TestClient } from './test-client.ts';
 
@@ -58,7 +59,7 @@ describe('[SIG-5] connections before their upgrade', () => {
   });
 
   it('a client that does not read the answer is cut', async () => {
-    const dist = await mkdtemp(join(tmpdir(), 'tabring-doors-'));
+    const dist = await mkdtemp(join(tmpdir(), 'tabring-admission-'));
     await writeFile(join(dist, 'large.js'), 'x'.repeat(20_000_000));
     const url = await start({ limits: { idleTimeoutMs: 500 }, dist });
     await silent(url, 'GET /large.js HTTP/1.1\r\nHost: x\r\n\r\n');
@@ -97,7 +98,8 @@ describe('[SIG-5] connections before their upgrade', () => {
     const bounds = { connections: 10_000, requests: 512 };
     for (const descriptors of [256, 1024, 4096, 20_000, 1_000_000]) {
       const { connections, requests } = withinDescriptors(bounds, descriptors);
-      expect(connections + requests).toBeLessThan(Math.min(descriptors, 10_600));
+      // A request has a socket and a file.
+      expect(connections + 2 * requests).toBeLessThan(Math.min(descriptors, 11_100));
       expect(connections).toBeGreaterThan(requests);
     }
     expect(withinDescriptors(bounds, 1_000_000)).toEqual(bounds);
@@ -162,6 +164,8 @@ describe('[SIG-5] addresses', () => {
     ['2001:db8:0:0:1:2:3:4', '2001:db8:0:0::/64'],
     ['2001:0DB8:0:1::', '2001:db8:0:1::/64'],
     ['fe80::1%eth0', 'fe80:0:0:0::/64'],
+    ['fe80::1%br-lan.10', 'fe80:0:0:0::/64'],
+    ['::ffff:c000:207', '192.0.2.7'],
     ['', ''],
   ])('%s counts as %s', (address, block) => {
     expect(blockOf(address)).toBe(block);
@@ -189,13 +193,25 @@ describe('[SIG-5] addresses', () => {
     }
   });
 
+  it.each([
+    ['0.0.0.0/0', '192.0.2.7', true],
+    ['0.0.0.0/0', '2001:db8::7', false],
+    ['10.0.0.0/8', '::ffff:10.1.2.3', true],
+    ['10.0.0.0/8', '11.0.0.1', false],
+    ['::ffff:10.0.0.1', '10.0.0.1', true],
+    ['fd00::/8', 'fd12::1', true],
+    ['::1', '::2', false],
+  ])('whether the proxies %s include %s: %s', (proxy, address, isIncluded) => {
+    expect(new Proxies([proxy]).includes(address)).toBe(isIncluded);
+  });
+
   it('without a trusted proxy, the header is ignored', async () => {
     const url = await start({ limits: { connectionsPerAddress: 1 } });
     await from(url, '192.0.2.1');
     await expect(from(url, '192.0.2.2')).rejects.toThrow('503');
   });
 
-  it.each(['10.0.0.0/33', '10.0.0.0/x', '10.0.0.0/8/8', 'proxy.example', '::1/129', '10.0.0.1/'])(
+  it.each(['10.0.0.0/33', '10.0.0.0/x', '10.0.0.0/8/8', 'proxy.example', '::1/129', '10.0.0.1/', '10', '10.1/8'])(
     'the proxy %s is refused, and the error names the variable',
     (proxy) => {
       expect(() => new Proxies([proxy])).toThrow('TABRING_PROXIES');
@@ -222,7 +238,7 @@ describe('[SIG-5] addresses', () => {
   });
 
   it('the server forgets quiet addresses', () => {
-    const addresses = new Addresses({ connectionsPerAddress: 2, joinsPerSecond: 10, joinBurst: 10 });
+    const addresses = new AddressLimiter({ connectionsPerAddress: 2, joinsPerSecond: 10, joinBurst: 10 });
     for (let count = 0; count < 1000; count += 1) {
       expect(addresses.admit(`of ${count}`, count)).toBeUndefined();
       if (count > 0) addresses.release(`of ${count}`);
