@@ -16,6 +16,8 @@ export interface OriginRule {
   /** Names of this server besides those of this machine, e.g. `shop.example`. */
   readonly hosts: readonly string[];
   readonly allowNoOrigin: boolean;
+  /** Admits further names of this server, for a host program that has rules of its own. */
+  readonly isAllowedHost?: (name: string) => boolean;
 }
 
 /**
@@ -35,17 +37,19 @@ export function checkOrigin(
   if (origin === undefined) return rule.allowNoOrigin ? undefined : 'origin';
   if (installedAppOrigins.includes(origin) || rule.origins.some((known) => covers(known, origin))) return undefined;
   if (host === undefined || (origin !== `http://${host}` && origin !== `https://${host}`)) return 'origin';
-  return isOwnHost(host, rule.hosts) ? undefined : 'host';
+  return isOwnHost(host, rule) ? undefined : 'host';
 }
 
 const own = hostname().toLowerCase();
 
-function isOwnHost(host: string, hosts: readonly string[]): boolean {
+function isOwnHost(host: string, rule: OriginRule): boolean {
   const name = nameOf(host);
   if (name === undefined) return false;
   const isAddress = isIP(name.replace(/^\[(.*)\]$/, '$1')) !== 0;
   const isLoopback = name === 'localhost' || name.endsWith('.localhost');
-  return isAddress || isLoopback || name === own || name === `${own}.local` || hosts.includes(name);
+  const isMachine = name === own || name === `${own}.local`;
+  const isListed = rule.hosts.includes(name) || rule.isAllowedHost?.(name) === true;
+  return isAddress || isLoopback || isMachine || isListed;
 }
 
 /** Without the port, in small letters. */

@@ -18,7 +18,7 @@ import { onWebSocket } from './upgrades.ts';
 /** How late the server may notice that a connection has exceeded its time. */
 const timeoutCheckMs = 500;
 
-export interface ServerOptions extends Partial<OriginRule> {
+export interface ServerOptions extends Partial<Omit<OriginRule, 'isAllowedHost'>> {
   /** 0, the default, takes a free port. */
   readonly port?: number;
   /** Loopback by default. */
