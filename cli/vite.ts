@@ -1,22 +1,37 @@
 /**
  * A plugin for Vite that introduces tabs to each other on Vite's own port, in development and in preview. `openStore` finds it there without
- * an address. It leaves all other WebSockets alone, such as Vite's own.
+ * an address. If Vite is middleware, it uses the port of the application's server. It leaves all other WebSockets alone, such as Vite's own.
  *
  * @module
  */
-import type { EventEmitter } from 'node:events';
+import { EventEmitter } from 'node:events';
+import type { IncomingMessage } from 'node:http';
+import type { Duplex } from 'node:stream';
 import { limitsFromEnvironment } from '../signaling-server/limits.ts';
 import { listOf, originsFromEnvironment } from '../signaling-server/origins.ts';
 import { Proxies } from '../signaling-server/proxies.ts';
 import { Signaling } from '../signaling-server/signaling.ts';
 import { turnFromEnvironment } from '../signaling-server/turn.ts';
-import { onWebSocket } from '../signaling-server/upgrades.ts';
+import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
 
 /** The parts of Vite's servers that this plugin uses. Vite's own types differ from version to version. */
 interface ViteServer {
   readonly httpServer: EventEmitter | null;
-  readonly config: { readonly base: string };
+  readonly middlewares?: { use(handler: (request: object, response: unknown, next: () => void) => void): unknown };
+  readonly config: {
+    readonly base: string;
+    readonly server?: {
+      readonly allowedHosts?: AllowedHosts;
+      readonly middlewareMode?: unknown;
+      readonly hmr?: unknown;
+    };
+    readonly preview?: { readonly allowedHosts?: AllowedHosts };
+    readonly logger?: { warnOnce(message: string): void };
+  };
 }
+
+/** `true` allows all hosts. An entry that begins with a dot also allows all names below it. */
+type AllowedHosts = readonly string[] | true | undefined;
 
 /** The plugin, with the hooks that Vite calls. */
 export interface TabringPlugin {
@@ -25,45 +40,114 @@ export interface TabringPlugin {
   readonly enforce: 'post';
   configureServer(server: ViteServer): void;
   configurePreviewServer(server: ViteServer): void;
+  closeBundle(): void;
   transform(code: string, id: string, options?: { ssr?: boolean | undefined }): { code: string; map: null } | undefined;
 }
 
 /** Makes the plugin for `plugins` in vite.config. It reads the same environment variables as `tabring serve`. */
 export function tabring(): TabringPlugin {
+  /** The application's servers on which this plugin introduces tabs, and how to stop that. */
+  const borrowed = new Map<EventEmitter, () => void>();
   return {
     name: 'tabring',
     apply: 'serve',
     enforce: 'post',
-    configureServer: introduce,
-    configurePreviewServer: introduce,
+    configureServer(vite) {
+      if (vite.httpServer === null) introduceAsMiddleware(vite, borrowed);
+      else introduce(vite.httpServer, vite, vite.config.server?.allowedHosts);
+    },
+    configurePreviewServer(vite) {
+      if (vite.httpServer !== null) introduce(vite.httpServer, vite, vite.config.preview?.allowedHosts);
+    },
+    // Vite calls this when it closes or restarts. The application's server lives on.
+    closeBundle() {
+      for (const stop of borrowed.values()) stop();
+      borrowed.clear();
+    },
     transform: (code, id, { ssr = false } = {}) =>
       ssr || id.includes('/node_modules/') || !opensStores.test(code) ? undefined : { code: once + code, map: null },
   };
 }
 
-function introduce({ httpServer, config }: ViteServer): void {
-  if (httpServer === null) return;
+/** Vite has no server of its own. The configuration may name the application's; else the request for the page shows it. */
+function introduceAsMiddleware(vite: ViteServer, borrowed: Map<EventEmitter, () => void>): void {
+  const options = vite.config.server;
+  const borrow = (server: unknown): void => {
+    if (!(server instanceof EventEmitter) || borrowed.has(server)) return;
+    borrowed.set(server, introduce(server, vite, options?.allowedHosts));
+  };
+  borrow(memberOf(options?.middlewareMode, 'server'));
+  borrow(memberOf(options?.hmr, 'server'));
+  vite.middlewares?.use((request, _response, next) => {
+    const server = memberOf(memberOf(request, 'socket'), 'server');
+    if (server === undefined) vite.config.logger?.warnOnce(`[tabring] Vite runs without an HTTP server. ${advice}`);
+    borrow(server);
+    next();
+  });
+}
+
+const memberOf = (value: unknown, name: string): unknown => Reflect.get(Object(value), name);
+
+const advice =
+  'Tabs of other browsers cannot meet here: run "npx tabring serve --origin ORIGIN", and pass its address as `signaling`.';
+
+/** Takes the WebSockets of tabs on this server. Returns a function that stops it. */
+function introduce(server: EventEmitter, vite: ViteServer, allowedHosts: AllowedHosts): () => void {
   const { env } = process;
   const signaling = new Signaling(
     limitsFromEnvironment(env),
-    originsFromEnvironment(env),
+    { ...originsFromEnvironment(env), isAllowedHost: (name) => allows(allowedHosts, name) },
     new Proxies(listOf(env.TABRING_PROXIES)),
     turnFromEnvironment(env),
   );
-  onWebSocket(httpServer, (request, socket, head) => {
-    const [path = '/'] = request.url?.split('?') ?? [];
-    const isOfVite = request.headers['sec-websocket-protocol']?.startsWith('vite-');
-    if (!isOfVite && (path === '/' || path === config.base)) signaling.upgrade(request, socket, head);
-  });
-  httpServer.on('close', () => signaling.close());
+  const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    // An earlier listener has answered, or reads from the socket.
+    const isTaken = !socket.writable || socket.listenerCount('data') > 0;
+    if (isFromTab(request, vite)) {
+      if (isTaken)
+        vite.config.logger?.warnOnce(`[tabring] The application takes all WebSockets of its server. ${advice}`);
+      else signaling.upgrade(request, socket, head);
+    } else if (server.listenerCount('upgrade') === 1) {
+      // Without this listener, Node would have treated the request as an ordinary one.
+      answerWithoutUpgrade(server, request);
+    } else if (vite.httpServer !== null && !isWebSocket(request)) {
+      // Vite's own listener ignores other upgrades, and the client would wait for ever.
+      answerWithoutUpgrade(server, request);
+    }
+  };
+  const stop = (): void => {
+    server.off('upgrade', onUpgrade);
+    server.off('close', stop);
+    signaling.close();
+  };
+  server.on('upgrade', onUpgrade);
+  server.on('close', stop);
+  return stop;
+}
+
+const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === 'websocket';
+
+function isFromTab(request: IncomingMessage, { httpServer, config }: ViteServer): boolean {
+  if (!isWebSocket(request) || request.headers['sec-websocket-protocol']?.startsWith('vite-')) return false;
+  const [path = '/', query] = request.url?.split('?') ?? [];
+  if (path !== '/' && path !== config.base) return false;
+  // The application may have WebSockets of its own at the root of its server. A tab always names its room ([SIG-6]).
+  return httpServer !== null || new URLSearchParams(query).has('room');
+}
+
+/** The rule by which Vite serves the page itself. */
+function allows(allowedHosts: AllowedHosts, name: string): boolean {
+  if (allowedHosts === true) return true;
+  return (allowedHosts ?? []).some((host) => (host.startsWith('.') ? `.${name}`.endsWith(host) : name === host));
 }
 
 const opensStores = /\bimport\s*\{[^}]*\bopenStore\b[^}]*\}\s*from\s*['"]tabring['"]/;
 
 /**
  * If Vite replaces a module, the page stays, and so does the store that the old module opened. The new module would
- * open a second node in the page. So this code reloads the page, which continues as the same node.
+ * open a second node in the page. So this code reloads the page, which continues as the same node. In Vitest,
+ * `import.meta.hot` has no `data`.
  */
 const once =
-  'if (import.meta.hot) { if (import.meta.hot.data.opensStores) { location.reload(); await new Promise(() => {}); } ' +
+  'if (import.meta.hot?.data) { if (import.meta.hot.data.opensStores) { location.reload(); await new Promise(() => {}); } ' +
   'import.meta.hot.data.opensStores = true; } ';

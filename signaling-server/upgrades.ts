@@ -17,7 +17,7 @@ export function onWebSocket(server: EventEmitter, take: TakeWebSocket): void {
 }
 
 /** If a client offers an upgrade, Node leaves the connection to the program, which has to do Node's work here. */
-function answerWithoutUpgrade(server: EventEmitter, request: IncomingMessage): void {
+export function answerWithoutUpgrade(server: EventEmitter, request: IncomingMessage): void {
   const socket: Socket = request.socket;
   socket.on('error', () => socket.destroy());
   socket.on('timeout', () => {
