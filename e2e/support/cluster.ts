@@ -3,7 +3,7 @@
  * wait for a state that all tabs report, with a time limit.
  */
 import { type Browser, type BrowserContext, expect, type Page } from '@playwright/test';
-import { placeOf } from '../../src/browser/identity/namespace.ts';
+import { namespaceOf } from '../../src/browser/identity/namespace.ts';
 import { type OpenOptions, TabRing } from '../../src/testing/playwright.ts';
 import { Tab } from './tab.ts';
 
@@ -34,7 +34,7 @@ export class Cluster extends TabRing<Tab> {
 
   /** The prefix of the names of the room's databases. */
   get databases(): string {
-    return placeOf({ room: this.room, signaling: this.#url.replace('http', 'ws') }).prefix;
+    return namespaceOf({ room: this.room, signaling: this.#url.replace('http', 'ws') }).prefix;
   }
 
   override openIn(context: BrowserContext, options: OpenOptions = {}): Promise<Tab> {

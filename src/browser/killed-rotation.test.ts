@@ -7,15 +7,15 @@ import { createSecret } from '../secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
 import { FakeLocks, fakeStorage } from './identity/profile.fixture.ts';
 import { signaling } from './page.fixture.ts';
-import { SuccessiveTransport } from './webrtc/rotating-transport.ts';
+import { RotatingTransport } from './webrtc/rotating-transport.ts';
 
-/** `answers`: how many more times the database of places can be opened. Later openings get no answer. */
-const places = vi.hoisted(() => ({ answers: Number.POSITIVE_INFINITY, whenSilent: () => {} }));
+/** `answers`: how many more times the database of namespaces can be opened. Later openings get no answer. */
+const namespaces = vi.hoisted(() => ({ answers: Number.POSITIVE_INFINITY, whenSilent: () => {} }));
 vi.mock('idb', async (original) => {
   const idb = await original<typeof import('idb')>();
   const openDB = (name: string, ...of: [number, object]) => {
-    if (name !== 'tabring/places' || places.answers-- > 0) return idb.openDB(name, ...of);
-    places.whenSilent();
+    if (name !== 'tabring/places' || namespaces.answers-- > 0) return idb.openDB(name, ...of);
+    namespaces.whenSilent();
     return new Promise(() => undefined);
   };
   return { ...idb, openDB };
@@ -30,7 +30,7 @@ test.each([
 ])(
   '[SEC-5] a browser killed after %i writes of a rotation finds its data, by the old secret and the new one',
   async (writes) => {
-    const made = vi.spyOn(SuccessiveTransport.prototype, 'rotate');
+    const made = vi.spyOn(RotatingTransport.prototype, 'rotate');
     const room = { room: `killed after ${writes}`, signaling };
     const old = createSecret();
     const told: string[] = [];
@@ -38,14 +38,14 @@ test.each([
     const { id } = store.view().self;
     await store.put('k', value);
 
-    const stopped = new Promise<void>((resolve) => Object.assign(places, { answers: writes, whenSilent: resolve }));
+    const stopped = new Promise<void>((resolve) => Object.assign(namespaces, { answers: writes, whenSilent: resolve }));
     const rotated = store.rotate();
     rotated.catch(() => undefined);
     await Promise.race([rotated, stopped]);
     const [secret = ''] = made.mock.lastCall ?? [];
     expect(told).toEqual(writes === 2 ? [secret] : []);
     await store.faults.crash();
-    places.answers = Number.POSITIVE_INFINITY;
+    namespaces.answers = Number.POSITIVE_INFINITY;
     vi.stubGlobal('navigator', { locks: new FakeLocks() });
 
     // Before the first write, nobody knows the new secret.

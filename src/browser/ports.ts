@@ -6,7 +6,7 @@ import type { StoreOptions } from '../api/api.ts';
 import type { Ports } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import type { NodeId } from '../core/ids.ts';
-import { type Estates, type NodeClaim, randomSeed, type StoreHost } from '../runtime/host.ts';
+import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
 import {
   browserEdges,
@@ -17,7 +17,7 @@ import {
   isHistoryFree,
   profileOf,
 } from './identity/identity.ts';
-import { placeOf } from './identity/namespace.ts';
+import { namespaceOf } from './identity/namespace.ts';
 import { abandoned, inherit } from './identity/orphans.ts';
 import { remember } from './identity/web-storage.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -33,20 +33,20 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   if (given.storage !== undefined) {
     // The storage itself names the node, which stays the same when the room's secret is replaced. So does the token.
     const { secret: _, ...open } = options;
-    const { token } = await abortable(profileOf(placeOf(open).prefix, browserEdges), options.signal);
+    const { token } = await abortable(profileOf(namespaceOf(open).prefix, browserEdges), options.signal);
     const ports = { ...edgesOf(given), transport: rooms.transportOf(options, () => token), storage: given.storage };
     return { ports, onHidden };
   }
   const room = await abortable(rooms.find(options), options.signal);
-  const { place } = room;
+  const { namespace } = room;
   let claimed: ClaimedNode | undefined;
   /** For when the tab is loaded again. */
   const resumeHere = (): void => {
-    if (claimed) remember(browserEdges.session, room.place.prefix, claimed.node);
+    if (claimed) remember(browserEdges.session, room.namespace.prefix, claimed.node);
   };
   // The transport calls the introducer meanwhile.
   const transport = given.transport ?? room.transport(() => claimed?.token, resumeHere);
-  claimed = await claimNode(place).catch((error: unknown) => {
+  claimed = await claimNode(namespace).catch((error: unknown) => {
     if (given.transport === undefined) transport.stop();
     throw error;
   });
@@ -60,7 +60,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const ports = { ...edgesOf(given), transport, storage: new IdbStorage(database, holdAgain) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
-    given.transport === undefined ? { isHistoryFree: () => isHistoryFree(place, node), estates: estatesOf(room) } : {};
+    given.transport === undefined
+      ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: orphansOf(room) }
+      : {};
   const claim = claimOf(lost);
   const again = (): void => {
     claimed.remember();
@@ -92,14 +94,14 @@ function claimOf(lost: Promise<void>): NodeClaim {
 /** Nodes that this page has closed, and has not opened again. */
 const closedHere = new Set<NodeId>();
 
-function estatesOf(room: Room): Estates {
+function orphansOf(room: Room): Orphans {
   return {
-    free: () => abandoned(room.place),
+    free: () => abandoned(room.namespace),
     isClosedHere: (node) => closedHere.has(node),
     inherit: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
-      const inherited = await inherit(room.place, node);
+      const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
       const { database, token, release, lost } = inherited;
       const ports = {

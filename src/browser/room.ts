@@ -1,7 +1,7 @@
-/** A room as a store's host sees it: its place on this device, and its transports. */
+/** A room as a store's host sees it: its namespace on this device, and its transports. */
 import type { StoreOptions } from '../api/api.ts';
 import type { TransportPort } from '../api/ports.ts';
-import type { Place } from './identity/namespace.ts';
+import type { Namespace } from './identity/namespace.ts';
 import type { WebRtcOptions } from './webrtc/transport.ts';
 
 export type RoomOptions = StoreOptions<unknown> & Pick<WebRtcOptions, 'natives'>;
@@ -9,12 +9,12 @@ export type Token = WebRtcOptions['token'];
 
 export interface Room {
   /** Changes when the room's secret is replaced ([SEC-3]). */
-  readonly place: Place;
-  /** `moved` is given for the node of this tab, and is called when the room has another place. */
+  readonly namespace: Namespace;
+  /** `moved` is given for the node of this tab, and is called when the room has another namespace. */
   transport(token: Token, moved?: () => void): TransportPort;
   /** This tab has a node of the room. */
   entered?(): void;
-  /** Notes the place again, after the site's data were deleted ([STO-6]). */
+  /** Notes the namespace again, after the site's data were deleted ([STO-6]). */
   note?(): void;
 }
 

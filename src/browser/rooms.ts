@@ -1,15 +1,15 @@
 /** Chooses between rooms with and without a secret. */
-import { placeOf } from './identity/namespace.ts';
+import { namespaceOf } from './identity/namespace.ts';
 import type { RoomOptions, Rooms } from './room.ts';
 import { SecretRooms } from './secret-rooms.ts';
 import { WebRtcTransport } from './webrtc/transport.ts';
 
 const openRooms: Rooms = {
   find: async (options) => ({
-    place: placeOf(options),
+    namespace: namespaceOf(options),
     transport: (token) => openRooms.transportOf(options, token),
   }),
-  transportOf: (options, token) => new WebRtcTransport({ ...options, ...placeOf(options), token }),
+  transportOf: (options, token) => new WebRtcTransport({ ...options, ...namespaceOf(options), token }),
 };
 
 export const roomsOf = ({ secret }: Pick<RoomOptions, 'secret'>): Rooms =>

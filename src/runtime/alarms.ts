@@ -2,7 +2,7 @@
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import type { Deadlines } from './deadlines.ts';
 
-export class EdgeAlarms {
+export class DriverAlarms {
   readonly #raised = new Map<AlarmCode, Alarm>();
   readonly #clock: Pick<Deadlines, 'now'>;
   readonly #onRaise: (alarm: Alarm) => void;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { encodeDigest, whatDoYouSee } from '../wire/digest-messages.ts';
 import { Deadlines } from './deadlines.ts';
-import { Digests } from './digest-exchange.ts';
+import { DigestExchange } from './digest-exchange.ts';
 import { started } from './driver.fixture.ts';
 import { timerClock } from './timer-clock.ts';
 
@@ -16,7 +16,7 @@ async function digests() {
   const sendPayload = vi.fn();
   const own = vi.fn(() => ({ node: 'aaaaaaaaaaaa', at: 0, ...seen }));
   const transport = Object.assign(wire, { sendPayload });
-  return { is: new Digests(new Deadlines(timerClock()), transport, own), sendPayload, own };
+  return { is: new DigestExchange(new Deadlines(timerClock()), transport, own), sendPayload, own };
 }
 
 test('[MON-7] a peer that asks all the time is answered four times a second at most', async () => {

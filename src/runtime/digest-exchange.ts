@@ -28,7 +28,7 @@ class Question {
   }
 }
 
-export class Digests {
+export class DigestExchange {
   readonly #deadlines: Deadlines;
   readonly #transport: TransportPort;
   readonly #own: () => NodeDigest | undefined;

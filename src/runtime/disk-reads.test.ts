@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../api/ports.ts';
 import type { Entry, Found, Read } from '../core/storage.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { DriverDisk } from './disk.ts';
 import { timerClock } from './timer-clock.ts';
@@ -28,7 +28,7 @@ async function opened() {
   const storage = new RottenStorage();
   const answers: Found[] = [];
   const deadlines = new Deadlines(timerClock());
-  const disk = new DriverDisk(storage, deadlines, new EdgeAlarms(deadlines, () => undefined), {
+  const disk = new DriverDisk(storage, deadlines, new DriverAlarms(deadlines, () => undefined), {
     opened: () => undefined,
     entries: () => undefined,
     ended: () => undefined,

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../api/ports.ts';
 import type { StoredEntries } from '../core/storage.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { DriverDisk } from './disk.ts';
 import { timerClock } from './timer-clock.ts';
@@ -30,7 +30,7 @@ test('[STO-7] an unreadable page does not open the database again and again', as
   };
   const refused: number[] = [];
   const deadlines = new Deadlines(timerClock());
-  const disk: DriverDisk = new DriverDisk(storage, deadlines, new EdgeAlarms(deadlines, () => undefined), {
+  const disk: DriverDisk = new DriverDisk(storage, deadlines, new DriverAlarms(deadlines, () => undefined), {
     opened: ({ rest }) => {
       if (rest) void disk.readRest(rest);
     },

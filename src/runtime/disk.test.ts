@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../api/ports.ts';
 import type { Entry, Found, Opened, StoredEntries, WriteBatch } from '../core/storage.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { DriverDisk } from './disk.ts';
 import { timerClock } from './timer-clock.ts';
@@ -24,13 +24,13 @@ const sound: Entry = {
 /** Opens a disk whose data are not as they were written. */
 async function openedWith(
   stored: object,
-): Promise<{ opened: Opened; alarms: EdgeAlarms; disk: DriverDisk; answers: Found[] }> {
+): Promise<{ opened: Opened; alarms: DriverAlarms; disk: DriverDisk; answers: Found[] }> {
   const storage = new MemoryStorage();
   const open = storage.open.bind(storage);
   storage.open = async (onLost) => ({ ...(await open(onLost)), ...stored });
   storage.read = async () => ({ entry: sound, values: [], ...stored });
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const answers: Found[] = [];
   const disk = new DriverDisk(storage, deadlines, alarms, {
     opened: () => undefined,
@@ -81,7 +81,7 @@ test('[STO-7] entries that follow an opening come in parts, without damaged ones
   }
   storage.open = async (onLost) => ({ ...(await open(onLost)), rest: rest() });
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const told: unknown[] = [];
   const disk: DriverDisk = new DriverDisk(storage, deadlines, alarms, {
     opened: ({ rest }) => {
@@ -179,7 +179,7 @@ class BadConnections extends MemoryStorage {
 async function overBad() {
   const storage = new BadConnections();
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const ended: boolean[] = [];
   const disk = new DriverDisk(storage, deadlines, alarms, {
     opened: () => undefined,
@@ -260,7 +260,7 @@ test('[API-4] an opening without an answer fails after 20 s, with a named cause'
   storage.bad = 'all';
   const nobody = (): void => undefined;
   const deadlines = new Deadlines(timerClock());
-  const disk = new DriverDisk(storage, deadlines, new EdgeAlarms(deadlines, nobody), {
+  const disk = new DriverDisk(storage, deadlines, new DriverAlarms(deadlines, nobody), {
     opened: nobody,
     entries: nobody,
     ended: nobody,
@@ -291,7 +291,7 @@ test('[STO-2] an opening after a loss does not wait for ever either', async () =
 test('[STO-6] a database that was deleted while it was open is a named alarm', async () => {
   const memory = new MemoryDisk();
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const told: string[] = [];
   const disk = new DriverDisk(new MemoryStorage(memory), deadlines, alarms, {
     opened: ({ storeId }) => told.push(storeId),

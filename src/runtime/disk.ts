@@ -6,7 +6,7 @@
 
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
-import type { EdgeAlarms } from './alarms.ts';
+import type { DriverAlarms } from './alarms.ts';
 import { soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
 import { DiskReads } from './disk-reads.ts';
@@ -49,7 +49,7 @@ function refusable<T>(ask: () => Promise<T>): Promise<T> {
 export class DriverDisk {
   readonly #storage: StoragePort;
   readonly #deadlines: Deadlines;
-  readonly #alarms: EdgeAlarms;
+  readonly #alarms: DriverAlarms;
   readonly #handlers: DiskHandlers;
   #state: 'new' | 'open' | 'lost' | 'closed' = 'new';
   /** Counts openings. Answers of earlier ones are ignored. */
@@ -66,7 +66,7 @@ export class DriverDisk {
   readonly #writes = new Set<number>();
   readonly #reads: DiskReads;
 
-  constructor(storage: StoragePort, deadlines: Deadlines, alarms: EdgeAlarms, handlers: DiskHandlers) {
+  constructor(storage: StoragePort, deadlines: Deadlines, alarms: DriverAlarms, handlers: DiskHandlers) {
     this.#storage = storage;
     this.#deadlines = deadlines;
     this.#alarms = alarms;

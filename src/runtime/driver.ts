@@ -15,16 +15,16 @@ import type { Input, Notice, Ready, Send } from '../core/ready.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
 import { protocols } from '../wire/version.ts';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { DriverDisk } from './disk.ts';
 import { Greetings } from './greetings.ts';
 import type { NodeClaim, StoreHost } from './host.ts';
-import { Turns } from './input-queue.ts';
+import { InputQueue } from './input-queue.ts';
 import { LatencyHistogram } from './latency.ts';
 import { MessageFaults } from './message-faults.ts';
-import { Pace } from './overload-detector.ts';
-import { Requests } from './pending-requests.ts';
+import { OverloadDetector } from './overload-detector.ts';
+import { PendingRequests } from './pending-requests.ts';
 import { Quota } from './quota.ts';
 import { Traces } from './traces.ts';
 
@@ -49,18 +49,18 @@ export class Driver {
   readonly quota: Quota;
   readonly traces = new Traces();
   readonly latencies = { get: new LatencyHistogram(), put: new LatencyHistogram() };
-  readonly requests = new Requests(() => this.deadlines.now(), this.closed);
+  readonly requests = new PendingRequests(() => this.deadlines.now(), this.closed);
   readonly #transport: TransportPort;
   readonly #disk: DriverDisk;
   readonly #greetings: Greetings;
-  readonly #alarms: EdgeAlarms;
+  readonly #alarms: DriverAlarms;
   readonly #faults: MessageFaults;
-  readonly #pace: Pace;
+  readonly #overload: OverloadDetector;
   readonly #events: DriverEvents;
   readonly #claim: NodeClaim | undefined;
   /** The id of a new node, if the host has named it. */
   readonly #newNode: NodeId | undefined;
-  readonly #turns: Turns;
+  readonly #inputs: InputQueue;
   readonly #held = new HeldSends();
   /** The last message: it is encoded once for all its receivers. */
   #encoded: { readonly message: Message; readonly bytes: Uint8Array } | undefined;
@@ -80,28 +80,28 @@ export class Driver {
     this.#transport = ports.transport;
     this.#events = events;
     this.deadlines = new Deadlines(ports.clock);
-    this.#alarms = new EdgeAlarms(this.deadlines, (alarm) => {
+    this.#alarms = new DriverAlarms(this.deadlines, (alarm) => {
       if (alarm.code === 'storage-full') this.quota.look();
       events.alarm(alarm);
     });
     this.quota = new Quota(bucket, this.deadlines, this.#alarms, this.closed);
     this.#faults = new MessageFaults(this.#alarms);
-    this.#pace = new Pace(this.deadlines, this.#alarms);
-    this.#turns = new Turns(this.deadlines, {
+    this.#overload = new OverloadDetector(this.deadlines, this.#alarms);
+    this.#inputs = new InputQueue(this.deadlines, {
       step: (input) => this.#step(input),
       failed: (error) => this.#crash(error),
     });
     this.#disk = new DriverDisk(ports.storage, this.deadlines, this.#alarms, {
       opened: (stored) => this.#opened(stored),
-      entries: (entries, more) => this.#turns.feed({ type: 'entries', entries, more }),
-      ended: (write, complete, isClosed) => this.#turns.completed(write, complete, isClosed),
-      read: (id, found) => this.#turns.feed({ type: 'read', id, found }),
+      entries: (entries, more) => this.#inputs.feed({ type: 'entries', entries, more }),
+      ended: (write, complete, isClosed) => this.#inputs.completed(write, complete, isClosed),
+      read: (id, found) => this.#inputs.feed({ type: 'read', id, found }),
       cleared: () => events.cleared(),
     });
     this.#greetings = new Greetings(protocols, this.deadlines, this.#alarms, {
       send: (peer, greeting) => this.#transport.send(peer, greeting, 'control'),
-      up: (peer) => this.#turns.feed({ type: 'peer-up', peer }),
-      down: (peer, saidGoodbye) => this.#turns.feed({ type: 'peer-down', peer, saidGoodbye }),
+      up: (peer) => this.#inputs.feed({ type: 'peer-up', peer }),
+      down: (peer, saidGoodbye) => this.#inputs.feed({ type: 'peer-down', peer, saidGoodbye }),
     });
   }
 
@@ -119,7 +119,7 @@ export class Driver {
     this.#node = this.traces.around(self, node);
     this.quota.look();
     this.#opened(stored);
-    this.#turns.begin();
+    this.#inputs.begin();
     this.#stake();
     if (this.#newNode === undefined) this.#meet(self);
     const { history, entries } = stored;
@@ -135,13 +135,13 @@ export class Driver {
         this.#greetings.down(peer, saidGoodbye);
       },
       message: (peer, bytes) => this.#message(peer, bytes),
-      payload: (peer, bytes) => this.#turns.isPaused || this.#events.payload?.(peer, bytes) !== false,
+      payload: (peer, bytes) => this.#inputs.isPaused || this.#events.payload?.(peer, bytes) !== false,
       changed: () => this.#linksChanged(),
     });
   }
 
   #opened({ rest, ...opened }: Stored): void {
-    this.#turns.feed({ type: 'opened', opened, more: rest !== undefined });
+    this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
     if (rest) void this.#disk.readRest(rest);
   }
 
@@ -174,41 +174,41 @@ export class Driver {
    * `atTurn`: returns the request as it must be when its turn has come ([OVR-1]).
    */
   request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request): Promise<ClientReply> {
-    const send = (id: number): void => this.#turns.feed({ type: 'request', id, request: atTurn() });
+    const send = (id: number): void => this.#inputs.feed({ type: 'request', id, request: atTurn() });
     return this.requests.ask(request, send, signal);
   }
 
   /** Tells each reply until the returned function is called, or the driver is closed. OverloadedError, ClosedError. */
   watch(key: string, reply: (reply: ClientReply) => void): () => void {
     const watch = this.requests.watch(reply);
-    this.#turns.feed({ type: 'request', id: watch, request: { kind: 'watch', key } });
+    this.#inputs.feed({ type: 'request', id: watch, request: { kind: 'watch', key } });
     return () => {
       if (this.requests.unwatch(watch))
-        this.#turns.feed({ type: 'request', id: watch, request: { kind: 'unwatch', watch } });
+        this.#inputs.feed({ type: 'request', id: watch, request: { kind: 'unwatch', watch } });
     };
   }
 
   /** [MEM-4] */
   hidden(hidden: boolean): void {
     this.quota.hidden(hidden);
-    this.#turns.feed({ type: 'hidden', hidden });
+    this.#inputs.feed({ type: 'hidden', hidden });
   }
 
   /** [faults] The node takes no step for so many ms, as in a tab that its browser has frozen: messages and requests wait. */
   pause(ms: number): void {
-    if (this.#turns.isClosed) return;
-    this.#turns.pause();
+    if (this.#inputs.isClosed) return;
+    this.#inputs.pause();
     this.#alarms.raise('paused', paused);
     this.deadlines.set('pause', this.deadlines.now() + ms, () => {
       this.#alarms.clear('paused');
-      this.#turns.resume();
+      this.#inputs.resume();
       this.#events.linksChanged();
     });
   }
 
   /** [faults] Ends as if the tab had died, without a goodbye. `close` does the rest. */
   die(): void {
-    this.#turns.close();
+    this.#inputs.close();
     this.#transport.stop(true);
   }
 
@@ -222,7 +222,7 @@ export class Driver {
 
   async #close(reason: ClosedError): Promise<void> {
     this.#end.abort(reason);
-    this.#turns.close();
+    this.#inputs.close();
     this.requests.close(reason);
     this.#transport.stop();
     this.#held.clear();
@@ -244,10 +244,10 @@ export class Driver {
   #linksChanged(): void {
     this.#alarms.update(this.#transport.troubles?.() ?? {});
     const isCrowd = this.#transport.isCrowd?.() ?? false;
-    if (isCrowd !== this.#isCrowd) this.#turns.feed({ type: 'crowd', isCrowd });
+    if (isCrowd !== this.#isCrowd) this.#inputs.feed({ type: 'crowd', isCrowd });
     this.#isCrowd = isCrowd;
     const unlinked = this.#transport.unlinked?.() ?? [];
-    if (unlinked.join() !== this.#unlinked.join()) this.#turns.feed({ type: 'unlinked', peers: unlinked });
+    if (unlinked.join() !== this.#unlinked.join()) this.#inputs.feed({ type: 'unlinked', peers: unlinked });
     this.#unlinked = unlinked;
     this.#events.linksChanged();
   }
@@ -261,7 +261,7 @@ export class Driver {
     });
     if (message.type === 'rejected') return message.reason === 'unknown-type' && this.#greetings.isNewer(peer);
     if (message.type === 'history' || unsound > 0) this.#faults.history(peer, unsound);
-    this.#turns.feed({ type: 'message', from: peer, message });
+    this.#inputs.feed({ type: 'message', from: peer, message });
     return true;
   }
 
@@ -269,7 +269,7 @@ export class Driver {
     if (this.#node === undefined) throw new Error('there is a node before its turns begin');
     const now = this.deadlines.now();
     const ready = this.#node.step(now, input);
-    this.#pace.stepped(now, input, ready);
+    this.#overload.stepped(now, input, ready);
     this.#perform(ready);
     if (input.type === 'written' || input.type === 'write-failed')
       for (const send of this.#held.release(input.id, input.type === 'written')) this.#send(send);
@@ -288,10 +288,10 @@ export class Driver {
 
   #send({ to, message }: Send): void {
     if (to === this.#self) {
-      this.#turns.feed({ type: 'message', from: to, message });
+      this.#inputs.feed({ type: 'message', from: to, message });
       return;
     }
-    if (this.#turns.isClosed || !this.#greetings.talksWith(to)) return;
+    if (this.#inputs.isClosed || !this.#greetings.talksWith(to)) return;
     if (this.#encoded?.message !== message) {
       const bytes = encode(message);
       if (!isSendable(message, bytes)) return this.#faults.unsendable(message.type);
@@ -308,7 +308,7 @@ export class Driver {
     const { kind, since, begunAt = since } = asked;
     const ms = this.deadlines.now() - since;
     this.latencies[kind].record(ms);
-    this.#pace.answered(ms, begunAt - since);
+    this.#overload.answered(ms, begunAt - since);
   }
 
   /** A node that broke an invariant may be half changed. Its data is safe: the next opening starts from storage. */
@@ -320,9 +320,9 @@ export class Driver {
 
   /** Stops at once: the node must not send another message. */
   #halt(code: AlarmCode, message: string, reason: ClosedError): void {
-    if (this.#turns.isClosed) return;
+    if (this.#inputs.isClosed) return;
     this.#alarms.raise(code, message);
-    this.#turns.close();
+    this.#inputs.close();
     this.close(reason).catch(() => undefined);
     this.#events.halted(reason);
   }

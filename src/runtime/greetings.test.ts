@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { decodeGreeting, encodeGreeting, type Greeting } from '../wire/greeting.ts';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { Greetings } from './greetings.ts';
 import { timerClock } from './timer-clock.ts';
@@ -19,7 +19,7 @@ const message = Uint8Array.of(0x81, 0xa1, 0x61, 1);
 function station() {
   const log: string[] = [];
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const greetings = new Greetings(own, deadlines, alarms, {
     send: (to, bytes) => log.push(`${decodeGreeting(bytes)?.heard ? 'answer' : 'greet'} ${to}`),
     up: (of) => log.push(`up ${of}`),

@@ -7,7 +7,7 @@ import type { Bucket } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
 
 /** Nodes of closed tabs of this profile, for an heir ([ID-2]). */
-export interface Estates {
+export interface Orphans {
   free(): Promise<readonly NodeId[]>;
   /** Whether this page has closed the node itself: then no reload is about to open it again. */
   isClosedHere(node: NodeId): boolean;
@@ -36,7 +36,7 @@ export interface StoreHost {
    * in place of its new one ([ID-1]). Missing if there are no other nodes.
    */
   isHistoryFree?(): Promise<boolean>;
-  readonly estates?: Estates;
+  readonly orphans?: Orphans;
   /** Missing if no other tab can have the node. */
   readonly claim?: NodeClaim;
   /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Deadlines } from './deadlines.ts';
-import { Turns } from './input-queue.ts';
+import { InputQueue } from './input-queue.ts';
 import { timerClock } from './timer-clock.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -14,7 +14,7 @@ async function begun() {
     steps.push(type);
     return deadlines.now() + 1000;
   };
-  const turns = new Turns(deadlines, { step, failed: () => undefined });
+  const turns = new InputQueue(deadlines, { step, failed: () => undefined });
   turns.begin();
   turns.feed({ type: 'hidden', hidden: false });
   await vi.advanceTimersByTimeAsync(0);

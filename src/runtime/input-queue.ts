@@ -17,7 +17,7 @@ interface Handlers {
   failed(error: unknown): void;
 }
 
-export class Turns {
+export class InputQueue {
   readonly #deadlines: Deadlines;
   readonly #handlers: Handlers;
   readonly #completions: Input[] = [];

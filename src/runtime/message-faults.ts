@@ -4,14 +4,14 @@
  */
 import type { NodeId } from '../core/ids.ts';
 import type { MessageType } from '../core/message.ts';
-import type { EdgeAlarms } from './alarms.ts';
+import type { DriverAlarms } from './alarms.ts';
 
 export class MessageFaults {
-  readonly #alarms: EdgeAlarms;
+  readonly #alarms: DriverAlarms;
   readonly #unsound = new Map<NodeId, number>();
   #unsent = 0;
 
-  constructor(alarms: EdgeAlarms) {
+  constructor(alarms: DriverAlarms) {
     this.#alarms = alarms;
   }
 

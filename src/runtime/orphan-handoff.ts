@@ -8,7 +8,7 @@
  */
 import type { NodeId } from '../core/ids.ts';
 import type { Deadlines } from './deadlines.ts';
-import type { Estates, StoreHost } from './host.ts';
+import type { Orphans, StoreHost } from './host.ts';
 
 /** How often an heir looks for free nodes, and takes over the next one; ms. */
 const lookEvery = 2000;
@@ -16,11 +16,11 @@ const lookEvery = 2000;
 /** How many nodes an heir hands over at a time. Nodes that were closed together wait for each other before they can leave. */
 const atOnce = 8;
 
-export interface HeirWorld {
+export interface OrphanHandoffHost {
   readonly deadlines: Deadlines;
   /** Aborts with the store: unfinished work is left for another heir. */
   readonly closed: AbortSignal;
-  readonly estates: Estates;
+  readonly orphans: Orphans;
   /** How long a node must have been free; 0: no tab is an heir. */
   after(): number;
   /** Whether other nodes can be met now. */
@@ -30,13 +30,13 @@ export interface HeirWorld {
   changed(): void;
 }
 
-export class Heirs {
-  readonly #world: HeirWorld;
+export class OrphanHandoff {
+  readonly #world: OrphanHandoffHost;
   /** Since when each node has been seen free. */
   #since = new Map<NodeId, number>();
   readonly #retiring = new Set<NodeId>();
 
-  constructor(world: HeirWorld) {
+  constructor(world: OrphanHandoffHost) {
     this.#world = world;
     this.#lookAgain();
   }
@@ -55,15 +55,15 @@ export class Heirs {
   }
 
   async #look(): Promise<void> {
-    const { deadlines, estates } = this.#world;
+    const { deadlines, orphans } = this.#world;
     const after = this.#world.after();
-    const free = after > 0 ? await estates.free().catch(() => []) : [];
+    const free = after > 0 ? await orphans.free().catch(() => []) : [];
     const now = deadlines.now();
     const before = this.#since;
     this.#since = new Map(
       [...this.#retiring, ...free].map((node) => [
         node,
-        before.get(node) ?? (estates.isClosedHere(node) ? now - after : now),
+        before.get(node) ?? (orphans.isClosedHere(node) ? now - after : now),
       ]),
     );
     if (this.#since.size > 0 || before.size > 0) this.#world.changed();
@@ -81,7 +81,7 @@ export class Heirs {
 
   async #takeOver(node: NodeId): Promise<void> {
     try {
-      const host = await this.#world.estates.inherit(node);
+      const host = await this.#world.orphans.inherit(node);
       if (host !== undefined) await this.#world.retire(host, this.#world.closed);
     } catch (error) {
       if (!this.#world.closed.aborted) console.warn('The data of a closed tab could not be handed over yet.', error);
@@ -90,8 +90,8 @@ export class Heirs {
 }
 
 /** The heirs of a host that knows of closed tabs; undefined for any other host. */
-export const heirsOf = (
-  { estates, ports }: StoreHost,
-  world: Omit<HeirWorld, 'estates' | 'isConnected'>,
-): Heirs | undefined =>
-  estates && new Heirs({ ...world, estates, isConnected: () => ports.transport.signaling() === 'open' });
+export const orphanHandoffOf = (
+  { orphans, ports }: StoreHost,
+  world: Omit<OrphanHandoffHost, 'orphans' | 'isConnected'>,
+): OrphanHandoff | undefined =>
+  orphans && new OrphanHandoff({ ...world, orphans, isConnected: () => ports.transport.signaling() === 'open' });

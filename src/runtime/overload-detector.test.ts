@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { NodeId } from '../core/ids.ts';
 import { nothing } from '../core/version/state.ts';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { ready } from './driver.fixture.ts';
-import { Pace } from './overload-detector.ts';
+import { OverloadDetector } from './overload-detector.ts';
 import { timerClock } from './timer-clock.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -23,8 +23,8 @@ interface Takes {
 
 function watched() {
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
-  const pace = new Pace(deadlines, alarms);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
+  const pace = new OverloadDetector(deadlines, alarms);
   let id = 0;
   /** A put as its coordinator sees it. */
   const request = ({ request, waited = 0, late = 0, disk = 1, read, peers = {} }: Takes): void => {

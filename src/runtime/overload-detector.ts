@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../core/ids.ts';
 import type { Input, Ready } from '../core/ready.ts';
-import type { EdgeAlarms } from './alarms.ts';
+import type { DriverAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';
 
 /** Milliseconds in which a request should be answered: the founding figure of Dynamo (P§2.2). One of 100 may take longer. */
@@ -21,9 +21,9 @@ interface Took {
   ms: number;
 }
 
-export class Pace {
+export class OverloadDetector {
   readonly #deadlines: Deadlines;
-  readonly #alarms: EdgeAlarms;
+  readonly #alarms: DriverAlarms;
   #isMeasuring = false;
   #wasSlow = false;
   #requests = 0;
@@ -37,7 +37,7 @@ export class Pace {
   /** How long each part took to answer, and by how much the processor was late. */
   readonly #took = new Map<'processor' | 'writes' | 'reads' | NodeId, Took>();
 
-  constructor(deadlines: Deadlines, alarms: EdgeAlarms) {
+  constructor(deadlines: Deadlines, alarms: DriverAlarms) {
     this.#deadlines = deadlines;
     this.#alarms = alarms;
   }

@@ -42,7 +42,7 @@ interface Pending {
   readonly reject: (error: unknown) => void;
 }
 
-export class Requests {
+export class PendingRequests {
   readonly #pending = new Map<number, Pending>();
   readonly #watchers = new Map<number, (reply: ClientReply) => void>();
   readonly #now: () => number;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { EdgeAlarms } from './alarms.ts';
+import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
 import { Quota } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
@@ -37,7 +37,7 @@ function overBrowser() {
     },
   };
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const end = new AbortController();
   const quota = new Quota(browser, deadlines, alarms, end.signal);
   const codes = (): string[] => alarms.list().map(({ code }) => code);
@@ -178,7 +178,7 @@ test('[STO-5] a browser that fails is asked again, and has not agreed', async ()
 
 test('[STO-5] without the browser’s storage manager nothing is known, and there is no alarm', async () => {
   const deadlines = new Deadlines(timerClock());
-  const alarms = new EdgeAlarms(deadlines, () => undefined);
+  const alarms = new DriverAlarms(deadlines, () => undefined);
   const quota = new Quota(undefined, deadlines, alarms, new AbortController().signal);
   quota.look();
   await passes(120_000);

@@ -5,7 +5,7 @@
  *   resting ──a minute since the last answer, a write refused for want of space, the page is shown──► looking ──► resting
  */
 import { abortable } from '../async/abortable.ts';
-import type { EdgeAlarms } from './alarms.ts';
+import type { DriverAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';
 
 /** The browser's access to the storage of the page's origin. All databases there are kept, or deleted, at once. */
@@ -31,7 +31,7 @@ const nearlyFullBytes = 128 * 1_048_576;
 export class Quota {
   readonly #bucket: Bucket | undefined;
   readonly #deadlines: Deadlines;
-  readonly #alarms: EdgeAlarms;
+  readonly #alarms: DriverAlarms;
   readonly #closed: AbortSignal;
   #space: Space | undefined;
   #isLooking = false;
@@ -41,7 +41,7 @@ export class Quota {
   #isRefused = false;
 
   /** Without a bucket, as in a page that is not served securely, nothing is known. */
-  constructor(bucket: Bucket | undefined, deadlines: Deadlines, alarms: EdgeAlarms, closed: AbortSignal) {
+  constructor(bucket: Bucket | undefined, deadlines: Deadlines, alarms: DriverAlarms, closed: AbortSignal) {
     this.#bucket = bucket;
     this.#deadlines = deadlines;
     this.#alarms = alarms;

@@ -25,7 +25,7 @@ const openedMax = 1024;
 
 const decoder = new TextDecoder();
 
-export class ClosedGate implements Gate {
+export class SecretGate implements Gate {
   readonly self: PeerName;
   readonly #keys: RoomKeys;
   /** Nonces of the signals that were opened, the oldest first. */

@@ -5,10 +5,10 @@
 import { utf8Of } from '../core/utf8.ts';
 import { isSecret } from './keys.ts';
 
-export const successionOf = (secret: string): Uint8Array => utf8Of(JSON.stringify({ type: 'secret', secret }));
+export const newSecretPayload = (secret: string): Uint8Array => utf8Of(JSON.stringify({ type: 'secret', secret }));
 
 /** The new secret; undefined if the payload, a JSON object, has none. */
-export function successorIn(payload: string): string | undefined {
+export function newSecretIn(payload: string): string | undefined {
   const { secret }: { readonly secret?: unknown } = JSON.parse(payload);
   return isSecret(secret) ? secret : undefined;
 }

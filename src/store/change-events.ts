@@ -18,7 +18,7 @@ interface Told {
   alarms(): readonly Alarm[];
 }
 
-export class StoreNews {
+export class ChangeEvents {
   readonly #deadlines: Deadlines;
   readonly #to: Told;
   /** Codes of the alarms that were told. */

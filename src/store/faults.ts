@@ -4,13 +4,13 @@ import type { FaultInjection } from '../api/faults.ts';
 import type { TransportPort } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Driver } from '../runtime/driver.ts';
-import type { Ending } from './shutdown.ts';
+import type { Shutdown } from './shutdown.ts';
 import { checkNames, told } from './validation.ts';
 
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;
 
-export const faultsOf = (transport: TransportPort, driver: Driver, end: Ending): FaultInjection => ({
+export const faultsOf = (transport: TransportPort, driver: Driver, end: Shutdown): FaultInjection => ({
   cut(nodes, options = {}) {
     checkNames('options', options, ['direction']);
     const { direction = 'both' } = options;

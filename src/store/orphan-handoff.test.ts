@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Deadlines } from '../runtime/deadlines.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import { givenHost } from '../runtime/host.ts';
-import { Heirs } from '../runtime/orphan-handoff.ts';
+import { OrphanHandoff } from '../runtime/orphan-handoff.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
@@ -24,10 +24,10 @@ function heir() {
     signal: undefined as AbortSignal | undefined,
   };
   const end = new AbortController();
-  const heirs = new Heirs({
+  const heirs = new OrphanHandoff({
     closed: end.signal,
     deadlines: new Deadlines(timerClock()),
-    estates: {
+    orphans: {
       free: async () => [...world.free],
       isClosedHere: (node) => world.closedHere.has(node),
       inherit: async (node) => {

@@ -7,7 +7,7 @@ import { StorageFailure } from '../api/ports.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { expectReply } from './answers.ts';
 
-export class Ending {
+export class Shutdown {
   readonly #driver: Driver;
   readonly #ended: () => void;
   /** Whether the database, if there is one, holds nothing that could be missed. */

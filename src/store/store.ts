@@ -25,16 +25,16 @@ import type { RingNode } from '../core/node.ts';
 import type { Notice } from '../core/ready.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
 import type { HeldRole } from '../core/view.ts';
-import { Digests } from '../runtime/digest-exchange.ts';
+import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
-import { type Heirs, type HeirWorld, heirsOf } from '../runtime/orphan-handoff.ts';
+import { type OrphanHandoff, type OrphanHandoffHost, orphanHandoffOf } from '../runtime/orphan-handoff.ts';
 import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import { AlarmTimes } from './alarm-times.ts';
 import { contextOf, expectReply, receiptOf, replicaStateOf, seenIn, versionsOf } from './answers.ts';
 import { entryOf, type Many, outcomesOf, type Source } from './bulk-requests.ts';
-import { StoreNews } from './change-events.ts';
+import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
 import { KeyedQueue } from './keyed-queue.ts';
@@ -44,7 +44,7 @@ import { digestOf } from './own-digest.ts';
 import { configured, joined, removed, rotated } from './ring-changes.ts';
 import { Session } from './session.ts';
 import { createNode, type StoreSettings } from './settings.ts';
-import { Ending, storageErrorOf } from './shutdown.ts';
+import { Shutdown, storageErrorOf } from './shutdown.ts';
 import { StoreEventTarget } from './store-events.ts';
 import { eventsOf } from './trace-events.ts';
 import { type CallOptions, checkKey, encodedBy, type Given, givenOptions, isObject, told } from './validation.ts';
@@ -56,18 +56,18 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;
   readonly #host: StoreHost;
   readonly #driver: Driver;
-  readonly #digests: Digests;
+  readonly #digests: DigestExchange;
   readonly #session = new Session(
     () => this.#driver.deadlines.now(),
     () => this.#opened().env.times.reapMemory,
   );
   readonly #updates = new KeyedQueue(waitingBytesMax);
   readonly #alarmTimes: AlarmTimes;
-  readonly #end: Ending;
-  readonly #news: StoreNews;
+  readonly #end: Shutdown;
+  readonly #news: ChangeEvents;
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
-  #heirs: Heirs | undefined;
+  #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
 
   constructor(codec: Codec<T>, host: StoreHost) {
@@ -82,17 +82,17 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.#end.close(reason).catch(() => undefined),
     });
-    this.#end = new Ending(this.#driver, host.fresh ?? false, () => host.release?.());
+    this.#end = new Shutdown(this.#driver, host.fresh ?? false, () => host.release?.());
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#end);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
     const commits = new RecentCommits(this.#driver.traces, deadlines);
-    this.#digests = new Digests(deadlines, host.ports.transport, () => {
+    this.#digests = new DigestExchange(deadlines, host.ports.transport, () => {
       const now = () => ({ at: deadlines.now(), commits: commits.list() });
       return this.#node && digestOf(this.view(), host.ports.transport, this.#node, now());
     });
     this.#alarmTimes = new AlarmTimes(() => Date.now() - deadlines.now());
-    this.#news = new StoreNews(deadlines, {
+    this.#news = new ChangeEvents(deadlines, {
       membership: () => !this.closed.aborted && this.emit('membership'),
       alarm: (alarm) => this.emit('alarm', alarm),
       alarms: () => this.#alarms(),
@@ -142,8 +142,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   /** Makes this store the heir of closed tabs of its profile ([ID-2]). `retire` takes their nodes out of the ring. */
-  inheritBy(retire: HeirWorld['retire']): void {
-    this.#heirs = heirsOf(this.#host, {
+  inheritBy(retire: OrphanHandoffHost['retire']): void {
+    this.#orphanHandoff = orphanHandoffOf(this.#host, {
       deadlines: this.#driver.deadlines,
       closed: this.closed,
       after: () => this.#opened().env.times.heirAfter,
@@ -254,7 +254,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   view(): NodeView {
     const core = this.#opened().view();
-    const heirOf = this.#heirs?.list(core.ring.times.heirAfter) ?? [];
+    const heirOf = this.#orphanHandoff?.list(core.ring.times.heirAfter) ?? [];
     return nodeView(core, this.#driver, this.#host.ports.transport, this.#alarms(), this.#updates.tasks, heirOf);
   }
 

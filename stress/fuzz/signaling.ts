@@ -1,12 +1,12 @@
 /**
- * Tries signaling messages with the server, with its clients, and with peers that relay them. None of them throws, and
+ * Backoff signaling messages with the server, with its clients, and with peers that relay them. None of them throws, and
  * other clients get only messages that they accept ([SIG-1], [SIG-2]). A stranger who repeats or changes the messages
  * of members does not get into a room with a secret ([SEC-1]).
  */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { Rooms } from '../../signaling-server/rooms.ts';
-import { Introductions } from '../../src/browser/signaling/signal-router.ts';
+import { SignalRouter } from '../../src/browser/signaling/signal-router.ts';
 import type { Neighbour } from '../../src/browser/webrtc/link-state.ts';
 import { gateOf } from '../../src/secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../src/secret/keys.ts';
@@ -121,7 +121,7 @@ function relay() {
       cut: () => undefined,
     }),
   );
-  const introductions = new Introductions({
+  const introductions = new SignalRouter({
     neighbours: () => neighbours,
     relays: () => neighbours,
     direct: () => [],

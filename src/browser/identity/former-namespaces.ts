@@ -1,18 +1,18 @@
 /**
- * The places of a room's nodes on this device after its secret was replaced ([SEC-3]): they stay in the databases named by earlier secrets,
- * since databases cannot be renamed. Each place has a record: the former places of its nodes, and the secret that replaced its own.
+ * The namespaces of a room's nodes on this device after its secret was replaced ([SEC-3]): they stay in the databases named by earlier secrets,
+ * since databases cannot be renamed. Each namespace has a record: the former namespaces of its nodes, and the secret that replaced its own.
  *
  * The invariant: a browser that is killed at any moment finds the data again, by the address it had.
  *
- *   1. the new place knows its former ones     on the disk before another tab is told the new secret
+ *   1. the new namespace knows its former ones     on the disk before another tab is told the new secret
  *   2. the members are told, and move          until 3 the old secret opens the room as before
- *   3. the old places name the new secret      on the disk before the application is told: from here the old one leads to it
+ *   3. the old namespaces name the new secret      on the disk before the application is told: from here the old one leads to it
  */
 import type { StoreOptions } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';
-import { within } from '../../async/timeout.ts';
-import { changeRecords, type PlaceRecord, recordOf } from '../indexeddb/namespaces.ts';
-import { type Place, placeOf } from './namespace.ts';
+import { withTimeout } from '../../async/timeout.ts';
+import { changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
+import { type Namespace, namespaceOf } from './namespace.ts';
 import { type Notes, recall } from './web-storage.ts';
 
 /** In ms. A browser that has not answered by then never will. */
@@ -24,28 +24,29 @@ const silent = (): never => {
   );
 };
 
-/** The place of a room, and the options that lead there. */
+/** The namespace of a room, and the options that lead there. */
 export interface RoomNow {
-  readonly place: Place;
+  readonly namespace: Namespace;
   readonly options: StoreOptions<unknown>;
 }
 
 /**
- * The place of the room's newest secret that this device knows, with the former ones. TypeError if the
+ * The namespace of the room's newest secret that this device knows, with the former ones. TypeError if the
  * secret was replaced, and the application has no `onSecret`, by which it could be told the new one.
  */
-export async function findPlace(given: StoreOptions<unknown>, local: Notes = () => localStorage): Promise<RoomNow> {
+export async function findNamespace(given: StoreOptions<unknown>, local: Notes = () => localStorage): Promise<RoomNow> {
   const seen = new Set<string | undefined>();
   for (let options = given; ; ) {
-    const place = placeOf(options);
-    if (options.secret === undefined) return { place, options };
+    const namespace = namespaceOf(options);
+    if (options.secret === undefined) return { namespace, options };
     seen.add(options.secret);
     // If a database fails at once, there is no record. The node's own database then says what is wrong.
-    const reading = recordOf(place.prefix).catch(() => undefined);
-    const { former = [], successor } = (await within<PlaceRecord | undefined>(answerMs, reading, silent)) ?? {};
+    const reading = recordOf(namespace.prefix).catch(() => undefined);
+    const { former = [], successor } =
+      (await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent)) ?? {};
     if (successor === undefined || seen.has(successor)) {
-      if (isReplacedIn(local, place)) throw replaced();
-      return { place: withFormer(place, [...former, ...formerIn(local, place)]), options };
+      if (isReplacedIn(local, namespace)) throw replaced();
+      return { namespace: withFormer(namespace, [...former, ...formerIn(local, namespace)]), options };
     }
     if (given.onSecret === undefined) throw replaced();
     options = { ...options, secret: successor };
@@ -55,23 +56,23 @@ export async function findPlace(given: StoreOptions<unknown>, local: Notes = () 
 const replaced = (): TypeError =>
   new TypeError('the secret of this room was replaced: open it with the new one, which its members have');
 
-/** The place with the databases of this tab's node, and of all other nodes at `former`. */
-export const withFormer = (place: Place, former: readonly string[]): Place => ({
-  ...place,
-  prefixes: [...new Set([...place.prefixes, ...former])],
+/** The namespace with the databases of this tab's node, and of all other nodes at `former`. */
+export const withFormer = (namespace: Namespace, former: readonly string[]): Namespace => ({
+  ...namespace,
+  prefixes: [...new Set([...namespace.prefixes, ...former])],
 });
 
 /** Step 1. No other tab has the new secret yet: if this fails, nothing has changed. StorageError if the disk refuses. */
-export async function announcePlace({ prefix, prefixes }: Place): Promise<void> {
+export async function announceNamespace({ prefix, prefixes }: Namespace): Promise<void> {
   const change = changeRecords([prefix], (record) => ({ ...record, former: union(record.former, prefixes.slice(1)) }));
-  await within<void>(answerMs, change, silent).catch((cause: unknown) => {
+  await withTimeout<void>(answerMs, change, silent).catch((cause: unknown) => {
     const why = 'the secret was not replaced, since this browser could not store where the room’s data are';
     throw new StorageError(`${why}: free space on this device, then try again`, { cause });
   });
 }
 
-/** Step 3. `secret`: that of the place. Also called after the site's data were deleted ([STO-6]). */
-export async function notePlace({ prefix, prefixes }: Place, secret: string): Promise<void> {
+/** Step 3. `secret`: that of the namespace. Also called after the site's data were deleted ([STO-6]). */
+export async function noteNamespace({ prefix, prefixes }: Namespace, secret: string): Promise<void> {
   const [, ...former] = prefixes;
   if (former.length === 0) return;
   await changeRecords(prefixes, (record, at) =>
@@ -82,10 +83,10 @@ export async function notePlace({ prefix, prefixes }: Place, secret: string): Pr
 const union = (one: readonly string[], other: readonly string[]): string[] => [...new Set([...one, ...other])];
 
 /** Earlier builds have noted this in localStorage. */
-const isReplacedIn = (local: Notes, { prefix }: Place): boolean =>
+const isReplacedIn = (local: Notes, { prefix }: Namespace): boolean =>
   recall(local, `tabring/replaced/${prefix}`, /./) !== undefined;
 
-function formerIn(local: Notes, { prefix }: Place): string[] {
+function formerIn(local: Notes, { prefix }: Namespace): string[] {
   const former: unknown = JSON.parse(recall(local, `tabring/former/${prefix}`, /^\[.*\]$/) ?? '[]');
   return Array.isArray(former) ? former.map(String) : [];
 }

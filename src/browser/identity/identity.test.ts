@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Contents } from '../indexeddb/contents.ts';
 import { claimNode, type IdentityEdges, isHistoryFree } from './identity.ts';
-import { placeOf } from './namespace.ts';
+import { namespaceOf } from './namespace.ts';
 import { FakeLocks, fakeProfile, fakeStorage } from './profile.fixture.ts';
 
-const placeNamed = (room: string, app = '') => placeOf({ room, app, signaling: 'ws://introducer.example/' });
-const prefixOf = (room: string): string => placeNamed(room).prefix;
+const namespaceNamed = (room: string, app = '') => namespaceOf({ room, app, signaling: 'ws://introducer.example/' });
+const prefixOf = (room: string): string => namespaceNamed(room).prefix;
 
 let locks: FakeLocks;
 /** The contents of each database, by name. */
@@ -41,7 +41,7 @@ function openTab(duplicateOf?: Tab): Tab {
  * nothing.
  */
 async function open(tab: Tab, room = 'room', has: Contents = 'history') {
-  const claim = await claimNode(placeNamed(room), tab.edges);
+  const claim = await claimNode(namespaceNamed(room), tab.edges);
   if (claim.fresh) databases.set(claim.database, has);
   return claim;
 }
@@ -82,7 +82,7 @@ describe('[ID-1] a tab is a node of its room', () => {
       asked.push('localStorage');
       return profile;
     };
-    await claimNode(placeNamed('room'), { ...edges, databaseNames, local });
+    await claimNode(namespaceNamed('room'), { ...edges, databaseNames, local });
     expect(asked.slice(0, 2)).toEqual(['databases', 'localStorage']);
   });
 
@@ -184,7 +184,7 @@ describe('[ID-1] a node with a history comes first', () => {
     ['nothing', 'data'],
   ])('of %j the last is taken', async (...contents) => {
     const names = free(...contents);
-    const claim = await claimNode(placeNamed('room'), openTab().edges);
+    const claim = await claimNode(namespaceNamed('room'), openTab().edges);
     expect(claim).toMatchObject({ database: names.at(-1), fresh: false });
     expect(names.map((name) => locks.isHeld(name))).toEqual(names.map((name) => name === claim.database));
   });
@@ -195,7 +195,7 @@ describe('[ID-1] a node with a history comes first', () => {
     waiting.release();
     free('nothing');
     await vi.waitUntil(() => !locks.isHeld(waiting.database));
-    const claim = await claimNode(placeNamed('room'), tab.edges);
+    const claim = await claimNode(namespaceNamed('room'), tab.edges);
     expect(claim.fresh).toBe(true);
     expect(claim.node).not.toBe(waiting.node);
     await vi.waitUntil(() => databases.size === 0);
@@ -213,13 +213,13 @@ describe('[ID-1] a node with a history comes first', () => {
     const [withHistory] = free('history');
     waiting.release();
     await vi.waitUntil(() => !locks.isHeld(waiting.database));
-    expect((await claimNode(placeNamed('room'), tab.edges)).database).toBe(withHistory);
+    expect((await claimNode(namespaceNamed('room'), tab.edges)).database).toBe(withHistory);
   });
 
   test('a tab that would found a ring alone learns whether one is free', async () => {
     const other = await open(openTab());
     const { node, database } = await open(openTab(), 'room', 'nothing');
-    const isFree = () => isHistoryFree(placeNamed('room'), node, openTab().edges);
+    const isFree = () => isHistoryFree(namespaceNamed('room'), node, openTab().edges);
     expect(await isFree()).toBe(false);
     other.release();
     await vi.waitUntil(() => !locks.isHeld(other.database));
@@ -235,7 +235,7 @@ describe('a browser that refuses', () => {
 
   test('storages: the node is its own zone', async () => {
     const edges = { ...openTab().edges, session: refused, local: refused, profile: async () => refused() };
-    const claim = await claimNode(placeNamed('room'), edges);
+    const claim = await claimNode(namespaceNamed('room'), edges);
     expect(claim).toMatchObject({ fresh: true, zone: claim.node });
   });
 
@@ -245,9 +245,9 @@ describe('a browser that refuses', () => {
     before.release();
     await vi.waitUntil(() => !locks.isHeld(before.database));
     const databaseNames = () => Promise.reject(new Error('no'));
-    const claimed = await claimNode(placeNamed('room'), { ...tab.edges, databaseNames });
+    const claimed = await claimNode(namespaceNamed('room'), { ...tab.edges, databaseNames });
     expect(claimed).toMatchObject({ node: before.node, fresh: false });
-    expect((await claimNode(placeNamed('room'), { ...openTab().edges, databaseNames })).fresh).toBe(true);
+    expect((await claimNode(namespaceNamed('room'), { ...openTab().edges, databaseNames })).fresh).toBe(true);
   });
 
   test('[SIG-4] tokens are the same in all tabs of a profile, and differ for each node and profile', async () => {
@@ -282,7 +282,7 @@ describe('a browser that refuses', () => {
       const own = fakeStorage();
       return { own, edges: { ...edges, local: () => own } };
     });
-    const claims = await Promise.all(tabs.map(({ edges }) => claimNode(placeNamed('room'), edges)));
+    const claims = await Promise.all(tabs.map(({ edges }) => claimNode(namespaceNamed('room'), edges)));
     expect(new Set(claims.map(({ node }) => node)).size).toBe(3);
     expect(new Set(claims.map(({ zone }) => zone)).size).toBe(1);
     expect(tabs.map(({ own }) => own.items.get('tabring/zone'))).toEqual(claims.map(({ zone }) => zone));
@@ -323,7 +323,7 @@ describe('a browser that does not answer', () => {
   test('[API-4] about locks: a named error within 10 s, and no node', async () => {
     const { edges } = openTab();
     const stuck = { request: never, query: () => locks.query() };
-    const claim = claimNode(placeNamed('room'), { ...edges, locks: stuck }).then(String, String);
+    const claim = claimNode(namespaceNamed('room'), { ...edges, locks: stuck }).then(String, String);
     await vi.advanceTimersByTimeAsync(10_000);
     expect(await claim).toMatch(/^StorageError: .*locks.*restart the browser/);
     expect(vi.getTimerCount()).toBe(0);
@@ -341,7 +341,7 @@ describe('a browser that does not answer', () => {
       return granted;
     };
     const late = { request, query: () => locks.query() };
-    const claim = claimNode(placeNamed('room'), { ...edges, locks: late }).then(String, String);
+    const claim = claimNode(namespaceNamed('room'), { ...edges, locks: late }).then(String, String);
     await vi.advanceTimersByTimeAsync(10_000);
     expect(await claim).toMatch(/^StorageError/);
     grant();
@@ -350,7 +350,7 @@ describe('a browser that does not answer', () => {
   });
 
   test('[API-4] about databases: their list does not count as empty', async () => {
-    const claim = claimNode(placeNamed('room'), { ...openTab().edges, databaseNames: never }).then(String, String);
+    const claim = claimNode(namespaceNamed('room'), { ...openTab().edges, databaseNames: never }).then(String, String);
     await vi.advanceTimersByTimeAsync(10_000);
     expect(await claim).toMatch(/^StorageError: .*IndexedDB/);
   });

@@ -8,14 +8,14 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { StorageError } from '../../api/errors.ts';
-import { within } from '../../async/timeout.ts';
+import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { type Contents, contentsOf, removeDatabase } from '../indexeddb/contents.ts';
 import { DatabaseLocks } from '../indexeddb/locks.ts';
 import { agreeOnProfile, type Profile } from '../indexeddb/profile.ts';
-import type { Place } from './namespace.ts';
+import type { Namespace } from './namespace.ts';
 import { LastingWebLocks, shortNameOf } from './web-locks.ts';
 import { recall, remember } from './web-storage.ts';
 
@@ -105,15 +105,15 @@ export function holdAgain(database: string, wasAway: boolean): Promise<void> {
 }
 
 /** StorageError if the browser does not answer. */
-export async function claimNode(place: Place, edges: IdentityEdges = browserEdges): Promise<ClaimedNode> {
+export async function claimNode(namespace: Namespace, edges: IdentityEdges = browserEdges): Promise<ClaimedNode> {
   // The disk is asked for both at once, and first of all: the page stands still until it has localStorage.
-  const claiming = claimFree(place, edges);
+  const claiming = claimFree(namespace, edges);
   const agreement = agreed(edges);
   const claimed = await claiming;
   const { database } = claimed;
   try {
     const node = nodeOf(database);
-    remember(edges.session, place.prefix, node);
+    remember(edges.session, namespace.prefix, node);
     return { ...claimed, ...(await profileOf(database, edges, agreement)), node };
   } catch (error) {
     claimed.release();
@@ -122,7 +122,7 @@ export async function claimNode(place: Place, edges: IdentityEdges = browserEdge
 }
 
 async function claimFree(
-  { prefix, prefixes }: Place,
+  { prefix, prefixes }: Namespace,
   edges: IdentityEdges,
 ): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh'>> {
   const existing = await databasesOf(prefixes, edges);
@@ -178,8 +178,12 @@ export async function look(database: string, patience: LockOptions, edges: Ident
 }
 
 /** Whether another node of this room is free and has a history: then a new one must not found a ring of its own. */
-export async function isHistoryFree(place: Place, self: NodeId, edges: IdentityEdges = browserEdges): Promise<boolean> {
-  for (const database of await freeDatabases(place, edges)) {
+export async function isHistoryFree(
+  namespace: Namespace,
+  self: NodeId,
+  edges: IdentityEdges = browserEdges,
+): Promise<boolean> {
+  for (const database of await freeDatabases(namespace, edges)) {
     if (nodeOf(database) === self) continue;
     const found = await look(database, { ifAvailable: true }, edges);
     found?.held.release();
@@ -189,7 +193,7 @@ export async function isHistoryFree(place: Place, self: NodeId, edges: IdentityE
 }
 
 /** The databases of the room's nodes that no tab holds or waits for, as far as tabs say so. */
-export const freeDatabases = async ({ prefixes }: Place, edges: IdentityEdges): Promise<string[]> =>
+export const freeDatabases = async ({ prefixes }: Namespace, edges: IdentityEdges): Promise<string[]> =>
   freeOf(await databasesOf(prefixes, edges), edges);
 
 async function freeOf(databases: readonly string[], edges: IdentityEdges): Promise<string[]> {
@@ -202,7 +206,7 @@ async function freeOf(databases: readonly string[], edges: IdentityEdges): Promi
 /** The node whose database this is. */
 export const nodeOf = (database: string): NodeId => database.slice(database.lastIndexOf('/') + 1);
 
-/** The databases of all nodes of a place, in the order of their ids. */
+/** The databases of all nodes of a namespace, in the order of their ids. */
 async function databasesOf(prefixes: readonly string[], edges: IdentityEdges): Promise<string[]> {
   const names = await answered(
     edges.databaseNames().catch(() => lastOnes(prefixes, edges)),
@@ -253,7 +257,7 @@ const whoseAreTheNodes = 'which of this tab’s nodes are free (its locks)';
 
 /** The browser's answer. StorageError if there is none: to take that for a no would hide the data. */
 const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
-  within(answerMs, answer, () => {
+  withTimeout(answerMs, answer, () => {
     const begin = `the browser has not said within ${answerMs / 1000} s`;
     throw new StorageError(`${begin} ${what}: restart the browser, then open this page again`);
   });
@@ -266,7 +270,9 @@ async function agreed(edges: IdentityEdges): Promise<{ readonly profile: Profile
   };
   const made = { zone: noted.zone ?? randomId(), secret: noted.secret ?? randomId() + randomId() };
   const missing = (): undefined => undefined;
-  const profile = await within<Profile | undefined>(profileMs, edges.profile(made, isSound), missing).catch(missing);
+  const profile = await withTimeout<Profile | undefined>(profileMs, edges.profile(made, isSound), missing).catch(
+    missing,
+  );
   return { profile: profile ?? made, isOnDisk: profile !== undefined };
 }
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../core/limits.ts';
 import { createSecret, keysOf } from '../../secret/keys.ts';
-import { addressOf, placeOf } from './namespace.ts';
+import { addressOf, namespaceOf } from './namespace.ts';
 
 const plain = { room: 'kitchen', signaling: 'ws://a.example/' };
 
 describe('[ID-1] the names of a room', () => {
   test('each application, introducer and room has databases of its own', () => {
-    const places = [
+    const namespaces = [
       plain,
       { ...plain, app: 'shop' },
       { ...plain, signaling: 'ws://b.example/' },
@@ -16,49 +16,49 @@ describe('[ID-1] the names of a room', () => {
       { ...plain, room: 'kitchen/' },
       { ...plain, room: 'bath' },
       { ...plain, app: 'shop/', room: '' },
-    ].map(placeOf);
-    expect(new Set(places.map(({ prefix }) => prefix)).size).toBe(places.length);
+    ].map(namespaceOf);
+    expect(new Set(namespaces.map(({ prefix }) => prefix)).size).toBe(namespaces.length);
     const same = ['wss://a.example', 'ws://a.example/?token=1#x', 'ws://A.example:80/'];
-    for (const signaling of same) expect(placeOf({ ...plain, signaling }).prefix).toBe(placeOf(plain).prefix);
+    for (const signaling of same) expect(namespaceOf({ ...plain, signaling }).prefix).toBe(namespaceOf(plain).prefix);
   });
 
   test('no room of this build has a name of 0.1.0, whatever a link calls it', () => {
-    const { prefix, prefixes } = placeOf(plain);
+    const { prefix, prefixes } = namespaceOf(plain);
     expect(prefixes).toEqual([prefix, 'tabring/kitchen/']);
     for (const room of [prefix.replace(/^tabring./, '').slice(0, -1), '/a.example%2F/kitchen', prefix]) {
-      expect(placeOf({ ...plain, room }).prefixes).not.toContain(prefix);
+      expect(namespaceOf({ ...plain, room }).prefixes).not.toContain(prefix);
     }
-    expect(placeOf({ ...plain, app: 'shop' }).prefixes).toHaveLength(1);
+    expect(namespaceOf({ ...plain, app: 'shop' }).prefixes).toHaveLength(1);
   });
 
   test('[SEC-1] a room with a secret is named after its keys, and is no room without one', () => {
     const secret = createSecret();
-    const place = placeOf({ ...plain, secret });
+    const namespace = namespaceOf({ ...plain, secret });
     const { room } = keysOf(secret, '', 'kitchen');
-    expect(place).toMatchObject({ room, prefixes: [place.prefix] });
-    expect(JSON.stringify(place)).not.toContain(secret);
-    const places = [
+    expect(namespace).toMatchObject({ room, prefixes: [namespace.prefix] });
+    expect(JSON.stringify(namespace)).not.toContain(secret);
+    const namespaces = [
       { ...plain, secret },
       { ...plain, secret, app: 'shop' },
       { ...plain, secret, room: 'bath' },
       { ...plain, secret, signaling: 'ws://b.example/' },
       { ...plain, secret: createSecret() },
-    ].map(placeOf);
-    expect(new Set(places.map(({ prefix }) => prefix)).size).toBe(places.length);
+    ].map(namespaceOf);
+    expect(new Set(namespaces.map(({ prefix }) => prefix)).size).toBe(namespaces.length);
     // The introducer knows the room's derived name. No address with this name may open a database of the room.
-    const [, host = ''] = /:(.*?)\//.exec(place.prefix) ?? [];
-    for (const named of [room, `/${room}`, `${host}/${room}`, place.prefix]) {
+    const [, host = ''] = /:(.*?)\//.exec(namespace.prefix) ?? [];
+    for (const named of [room, `/${room}`, `${host}/${room}`, namespace.prefix]) {
       for (const app of ['', host, '+secret:']) {
-        expect(placeOf({ ...plain, app, room: named }).prefixes).not.toContain(place.prefix);
+        expect(namespaceOf({ ...plain, app, room: named }).prefixes).not.toContain(namespace.prefix);
       }
     }
   });
 
   test('[SIG-1] rooms of applications do not meet at the introducer', () => {
-    expect(placeOf(plain).room).toBe('kitchen');
-    const [shop, mail] = ['shop', 'mail'].map((app) => placeOf({ ...plain, app }).room);
+    expect(namespaceOf(plain).room).toBe('kitchen');
+    const [shop, mail] = ['shop', 'mail'].map((app) => namespaceOf({ ...plain, app }).room);
     expect(shop).not.toBe(mail);
-    expect(placeOf({ ...plain, app: 'shop', room: 'r'.repeat(limits.roomLength) }).room).toMatch(/^[0-9a-f]{64}$/);
+    expect(namespaceOf({ ...plain, app: 'shop', room: 'r'.repeat(limits.roomLength) }).room).toMatch(/^[0-9a-f]{64}$/);
   });
 });
 

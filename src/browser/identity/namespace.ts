@@ -11,7 +11,7 @@ import type { StoreOptions } from '../../api/api.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { keysOf } from '../../secret/keys.ts';
 
-export interface Place {
+export interface Namespace {
   /** The room's name at the introducer. */
   readonly room: string;
   /** The prefix of the name of a new node's database. */
@@ -20,12 +20,12 @@ export interface Place {
   readonly prefixes: readonly string[];
 }
 
-export function placeOf({
+export function namespaceOf({
   app = '',
   signaling = '',
   room,
   secret,
-}: Pick<StoreOptions<unknown>, 'app' | 'signaling' | 'room' | 'secret'>): Place {
+}: Pick<StoreOptions<unknown>, 'app' | 'signaling' | 'room' | 'secret'>): Namespace {
   // The same introducer with and without TLS, and with other parameters, is the same one.
   const { host, pathname } = new URL(signaling);
   if (secret !== undefined) {
@@ -45,7 +45,7 @@ export function placeOf({
 export function addressOf({
   signaling = '',
   room,
-}: Pick<StoreOptions<unknown>, 'signaling'> & Pick<Place, 'room'>): URL {
+}: Pick<StoreOptions<unknown>, 'signaling'> & Pick<Namespace, 'room'>): URL {
   const address = new URL(signaling);
   const label = bytesToHex(sha256(utf8Of(room))).slice(0, 3);
   // The query stays as it is written: it may be signed.

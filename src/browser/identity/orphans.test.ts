@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Contents } from '../indexeddb/contents.ts';
 import { claimNode } from './identity.ts';
-import { placeOf } from './namespace.ts';
+import { namespaceOf } from './namespace.ts';
 import { abandoned, inherit } from './orphans.ts';
 import { FakeLocks, fakeProfile, fakeStorage } from './profile.fixture.ts';
 
-const placeNamed = (room: string, app = '') => placeOf({ room, app, signaling: 'ws://introducer.example/' });
-const prefixOf = (room: string): string => placeNamed(room).prefix;
+const namespaceNamed = (room: string, app = '') => namespaceOf({ room, app, signaling: 'ws://introducer.example/' });
+const prefixOf = (room: string): string => namespaceNamed(room).prefix;
 
 const [first, second] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'] as const;
 let locks: FakeLocks;
@@ -36,33 +36,33 @@ beforeEach(() => {
 
 describe('[ID-2] the node of a closed tab', () => {
   test('is one that no tab of the room holds', async () => {
-    expect(await abandoned(placeNamed('room'), edges())).toEqual([first, second]);
-    const { node, release } = await claimNode(placeNamed('room'), edges());
-    expect(await abandoned(placeNamed('room'), edges())).toEqual([first, second].filter((other) => other !== node));
+    expect(await abandoned(namespaceNamed('room'), edges())).toEqual([first, second]);
+    const { node, release } = await claimNode(namespaceNamed('room'), edges());
+    expect(await abandoned(namespaceNamed('room'), edges())).toEqual([first, second].filter((other) => other !== node));
     release();
-    await vi.waitFor(async () => expect(await abandoned(placeNamed('room'), edges())).toEqual([first, second]));
+    await vi.waitFor(async () => expect(await abandoned(namespaceNamed('room'), edges())).toEqual([first, second]));
   });
 
   test('is handed over by one tab, and no other tab can open it meanwhile', async () => {
-    const heir = await inherit(placeNamed('room'), first, edges());
+    const heir = await inherit(namespaceNamed('room'), first, edges());
     expect(heir?.database).toBe(`${prefixOf('room')}${first}`);
-    expect(await inherit(placeNamed('room'), first, edges())).toBeUndefined();
-    expect((await claimNode(placeNamed('room'), edges())).node).toBe(second);
+    expect(await inherit(namespaceNamed('room'), first, edges())).toBeUndefined();
+    expect((await claimNode(namespaceNamed('room'), edges())).node).toBe(second);
     heir?.release();
-    await vi.waitFor(async () => expect(await abandoned(placeNamed('room'), edges())).toEqual([first]));
-    expect((await inherit(placeNamed('room'), first, edges()))?.token).toMatch(/^[0-9a-f]{64}$/);
+    await vi.waitFor(async () => expect(await abandoned(namespaceNamed('room'), edges())).toEqual([first]));
+    expect((await inherit(namespaceNamed('room'), first, edges()))?.token).toMatch(/^[0-9a-f]{64}$/);
   });
 
   test('is not handed over if its tab is open again', async () => {
-    await claimNode(placeNamed('room'), edges());
-    expect(await inherit(placeNamed('room'), first, edges())).toBeUndefined();
-    expect(await inherit(placeNamed('room'), second, edges())).toBeDefined();
+    await claimNode(namespaceNamed('room'), edges());
+    expect(await inherit(namespaceNamed('room'), first, edges())).toBeUndefined();
+    expect(await inherit(namespaceNamed('room'), second, edges())).toBeDefined();
   });
 
   test('is left alone if it has no history that names its ring', async () => {
     databases.set(`${prefixOf('room')}${first}`, 'data');
-    expect(await inherit(placeNamed('room'), first, edges())).toBeUndefined();
+    expect(await inherit(namespaceNamed('room'), first, edges())).toBeUndefined();
     expect(databases.has(`${prefixOf('room')}${first}`)).toBe(true);
-    expect(await inherit(placeNamed('room'), second, edges())).toBeDefined();
+    expect(await inherit(namespaceNamed('room'), second, edges())).toBeDefined();
   });
 });

@@ -12,19 +12,21 @@ import {
   nodeOf,
   profileOf,
 } from './identity.ts';
-import type { Place } from './namespace.ts';
+import type { Namespace } from './namespace.ts';
 
 /** The nodes of the room that no tab has. A tab that stands still may have one of them all the same: see `inherit`. */
-export const abandoned = async (place: Place, edges: IdentityEdges = browserEdges): Promise<readonly NodeId[]> =>
-  (await freeDatabases(place, edges)).map(nodeOf);
+export const abandoned = async (
+  namespace: Namespace,
+  edges: IdentityEdges = browserEdges,
+): Promise<readonly NodeId[]> => (await freeDatabases(namespace, edges)).map(nodeOf);
 
 /** Undefined if another tab has the node, or the node has nothing to hand over. */
 export async function inherit(
-  place: Place,
+  namespace: Namespace,
   node: NodeId,
   edges: IdentityEdges = browserEdges,
 ): Promise<Pick<ClaimedNode, 'database' | 'token' | 'release' | 'lost'> | undefined> {
-  const database = (await freeDatabases(place, edges)).find((other) => nodeOf(other) === node);
+  const database = (await freeDatabases(namespace, edges)).find((other) => nodeOf(other) === node);
   if (database === undefined) return undefined;
   const found = await look(database, { ifAvailable: true }, edges);
   if (found === undefined) return undefined;

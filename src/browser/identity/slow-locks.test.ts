@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { DatabaseLocks } from '../indexeddb/locks.ts';
 import { IdbStorage } from '../indexeddb/storage.ts';
 import { browserEdges, claimNode, hold } from './identity.ts';
-import { placeOf } from './namespace.ts';
+import { namespaceOf } from './namespace.ts';
 import { inherit } from './orphans.ts';
 import { fakeStorage, forceClose } from './profile.fixture.ts';
 
@@ -47,21 +47,21 @@ test('[ID-3] a lock that the browser closes under a tab is taken again, even if 
 });
 
 test('[ID-1] [ID-2] [ID-3] two tabs are two nodes, even if the first lock took 3 s', async () => {
-  const place = placeOf({ room: 'room', signaling: 'ws://introducer.example/' });
+  const namespace = namespaceOf({ room: 'room', signaling: 'ws://introducer.example/' });
   const local = fakeStorage();
   const tab = () => {
     const session = fakeStorage();
     return { ...browserEdges, locks: new DatabaseLocks(), session: () => session, local: () => local };
   };
   disk.deletingMs = 3000;
-  const first = await claimNode(place, tab());
+  const first = await claimNode(namespace, tab());
   disk.deletingMs = 0;
   const storage = new IdbStorage(first.database);
   await storage.open(() => undefined);
   const history = [{ stamp: [1, first.node], kind: 'found', partitions: 16, n: 3, r: 2, w: 2 }] as const;
   await storage.write({ id: 1, writes: [{ kind: 'history', history }], strict: true });
-  expect(await inherit(place, first.node, tab())).toBeUndefined();
-  const second = await claimNode(place, tab());
+  expect(await inherit(namespace, first.node, tab())).toBeUndefined();
+  const second = await claimNode(namespace, tab());
   await storage.close();
   expect(second.node).not.toBe(first.node);
   first.release();

@@ -14,7 +14,7 @@
 import { deleteDB, openDB, unwrap } from 'idb';
 import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
-import { within } from '../../async/timeout.ts';
+import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, WriteBatch } from '../../core/storage.ts';
 import { begin, commit, type Database, readAll, readKey, type Schema } from './records.ts';
 import { upgrade } from './upgrade.ts';
@@ -147,7 +147,7 @@ export class IdbStorage implements StoragePort {
   async close(): Promise<void> {
     this.#call.abort(notOpen());
     const database = this.#database;
-    await within<unknown>(closingMs, this.#settled, () => abort(this.#transaction));
+    await withTimeout<unknown>(closingMs, this.#settled, () => abort(this.#transaction));
     this.#forget(database);
   }
 
@@ -156,7 +156,7 @@ export class IdbStorage implements StoragePort {
     const late = (): never => {
       throw new StorageFailure('failed', heldOpen);
     };
-    await within(deletingMs, deleteDB(this.#name), late).catch((error: unknown) => {
+    await withTimeout(deletingMs, deleteDB(this.#name), late).catch((error: unknown) => {
       throw failure(error);
     });
   }

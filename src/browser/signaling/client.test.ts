@@ -108,7 +108,7 @@ describe('[SIG-1] the signaling client', () => {
   test('[SIG-13] says at once that its node has become a member, and joins as one from then on', () => {
     const { signaling } = opened();
     const { sent } = last();
-    for (const isMember of [true, true]) signaling.turned(isMember);
+    for (const isMember of [true, true]) signaling.setMember(isMember);
     expect(sent.slice(1)).toEqual([{ type: 'ping', isMember: true }]);
     signaling.redial();
     last().opens();

@@ -16,8 +16,8 @@ import { stepsMax } from './negotiation-steps.ts';
 import { type Failure, refusalOf } from './refusal.ts';
 
 export interface SignalingEvents {
-  /** `iceServers`: whatever the server has sent. `isPart`: more peers are there than it names ([SIG-13]). */
-  welcome(peers: readonly PeerName[], iceServers: unknown, isPart: boolean): void;
+  /** `iceServers`: whatever the server has sent. `isSample`: the room has more peers than the server names ([SIG-13]). */
+  welcome(peers: readonly PeerName[], iceServers: unknown, isSample: boolean): void;
   joined(peer: PeerName): void;
   left(peer: PeerName): void;
   signal(from: PeerName, payload: Signal): void;
@@ -99,8 +99,8 @@ export class SignalingClient {
     if (joining) transmit(this.#next, { type: 'join', ...joining, isMember: this.#isMember });
   }
 
-  /** Whether the node is a member of its ring. */
-  turned(isMember: boolean): void {
+  /** Tells the introducer whether the node is a member of its ring. */
+  setMember(isMember: boolean): void {
     if (isMember === this.#isMember) return;
     this.#isMember = isMember;
     if (this.#state === 'open') this.#ask();

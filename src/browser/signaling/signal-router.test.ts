@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { createSecret } from '../../secret/keys.ts';
-import { successionOf } from '../../secret/rotation.ts';
-import { areYouThere, goodbye, hangingUp, healing, here } from '../webrtc/link-payloads.ts';
-import { Introductions } from './signal-router.ts';
+import { newSecretPayload } from '../../secret/rotation.ts';
+import { goodbye, hangingUp, healing, ping, pong } from '../webrtc/link-payloads.ts';
+import { SignalRouter } from './signal-router.ts';
 
 const a = { id: 'aaaaaaaaaaaa', instance: 'of a' };
 const b = { id: 'bbbbbbbbbbbb', instance: 'of b' };
@@ -32,7 +32,7 @@ function introductions(neighbours = [neighbour(a), neighbour(c)], present: strin
     replaced: vi.fn(),
     other: vi.fn(() => true),
   };
-  return { world, is: new Introductions(world) };
+  return { world, is: new SignalRouter(world) };
 }
 
 beforeEach(() => {
@@ -71,7 +71,7 @@ describe('[SIG-1] introductions over links', () => {
   test('[SEC-3] a new secret of the room is reported, and an invalid one is refused', () => {
     const { is, world } = introductions();
     const secret = createSecret();
-    expect(is.payload(neighbour(a), successionOf(secret))).toBe(true);
+    expect(is.payload(neighbour(a), newSecretPayload(secret))).toBe(true);
     expect(world.replaced).toHaveBeenCalledExactlyOnceWith(secret);
     for (const wrong of [undefined, '', 7, secret.slice(1), [secret]])
       expect(is.payload(neighbour(a), encode({ type: 'secret', secret: wrong }))).toBe(false);
@@ -124,9 +124,9 @@ describe('[NET-5] payloads of a later build', () => {
 
   test('[SIG-4] a peer that asks whether this node is there gets an answer', () => {
     const { is } = introductions();
-    expect(is.payload(neighbour(a), areYouThere)).toBe(true);
+    expect(is.payload(neighbour(a), ping)).toBe(true);
     expect(sent).toEqual([{ to: a.id, message: { type: 'pong' } }]);
-    expect(is.payload(neighbour(a), here)).toBe(true);
+    expect(is.payload(neighbour(a), pong)).toBe(true);
     expect(sent).toHaveLength(1);
   });
 

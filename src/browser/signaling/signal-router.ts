@@ -7,7 +7,7 @@
  */
 import type { NodeId } from '../../core/ids.ts';
 import { utf8Of } from '../../core/utf8.ts';
-import { successorIn } from '../../secret/rotation.ts';
+import { newSecretIn } from '../../secret/rotation.ts';
 import {
   type ClientMessage,
   type PeerName,
@@ -18,17 +18,17 @@ import {
   typeOf,
 } from '../../signaling/protocol.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
-import { here } from '../webrtc/link-payloads.ts';
+import { pong } from '../webrtc/link-payloads.ts';
 import { type DirectPath, isDirect, type Neighbour, type Path } from '../webrtc/link-state.ts';
 
-export interface IntroductionsWorld {
+export interface SignalRouterHost {
   /** Peers to which there is an open link that is not cut. */
   neighbours(): readonly Neighbour[];
   /** Those of them that are likely to have a link to any other peer. */
   relays(): readonly Neighbour[];
-  /** The ways to reach this peer right now without a link, the best first. */
+  /** The paths that reach this peer right now without a link, the best first. */
   direct(peer: NodeId): readonly DirectPath[];
-  send(way: DirectPath, to: NodeId, signal: Signal): void;
+  send(path: DirectPath, to: NodeId, signal: Signal): void;
   receive(from: PeerName, signal: Signal, path: Path): void;
   /** A member says that this secret replaces the room's own ([SEC-3]). */
   replaced(successor: string): void;
@@ -42,19 +42,19 @@ const relayed = { burst: 60, perSecond: 20 };
 const payloadBytes = 65_536;
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-export class Introductions {
-  readonly #world: IntroductionsWorld;
+export class SignalRouter {
+  readonly #host: SignalRouterHost;
   readonly #buckets = new WeakMap<Neighbour, TokenBucket>();
 
-  constructor(world: IntroductionsWorld) {
-    this.#world = world;
+  constructor(host: SignalRouterHost) {
+    this.#host = host;
   }
 
-  /** The best way. At every third try, and if there is none, all ways and some neighbours. */
+  /** The best direct path. If there is none, and at every third try, all direct paths and a few relays, chosen at random. */
   paths(peer: NodeId, failures: number): readonly Path[] {
-    const direct = this.#world.direct(peer);
+    const direct = this.#host.direct(peer);
     if (direct.length > 0 && failures % 3 !== 2) return direct.slice(0, 1);
-    const relays = this.#world
+    const relays = this.#host
       .relays()
       .filter((neighbour) => neighbour.peer !== peer)
       .map(({ peer: relay }) => ({ relay, order: Math.random() }))
@@ -66,7 +66,7 @@ export class Introductions {
 
   post(to: NodeId, signal: Signal, paths: readonly Path[]): void {
     for (const path of paths) {
-      if (isDirect(path)) this.#world.send(path, to, signal);
+      if (isDirect(path)) this.#host.send(path, to, signal);
       else this.#neighbour(path)?.sendPayload(encode({ type: 'signal', to, payload: signal }));
     }
   }
@@ -79,21 +79,21 @@ export class Introductions {
     if (type === 'bye') from.end();
     if (type === 'hang-up') from.hangUp();
     if (type === 'heal') from.cut(undefined);
-    if (type === 'ping') from.sendPayload(here);
-    if (type === 'secret') return this.#succeeded(text);
-    if (type === 'ask' || type === 'digest') return this.#world.other(from.peer, bytes);
+    if (type === 'ping') from.sendPayload(pong);
+    if (type === 'secret') return this.#receiveSecret(text);
+    if (type === 'ask' || type === 'digest') return this.#host.other(from.peer, bytes);
     if (type !== 'signal') return type !== undefined;
     const toRelay = parseClientMessage(text);
     if (toRelay?.type === 'signal') return this.#relay(from, toRelay.to, toRelay.payload);
     const relayedHere = parseServerMessage(text);
     if (relayedHere?.type !== 'signal') return false;
-    this.#world.receive(relayedHere.from, relayedHere.payload, from.peer);
+    this.#host.receive(relayedHere.from, relayedHere.payload, from.peer);
     return true;
   }
 
-  #succeeded(payload: string): boolean {
-    const successor = successorIn(payload);
-    if (successor !== undefined) this.#world.replaced(successor);
+  #receiveSecret(payload: string): boolean {
+    const successor = newSecretIn(payload);
+    if (successor !== undefined) this.#host.replaced(successor);
     return successor !== undefined;
   }
 
@@ -110,7 +110,7 @@ export class Introductions {
   }
 
   #neighbour(peer: NodeId): Neighbour | undefined {
-    return this.#world.neighbours().find((neighbour) => neighbour.peer === peer);
+    return this.#host.neighbours().find((neighbour) => neighbour.peer === peer);
   }
 }
 

@@ -1,68 +1,100 @@
 /**
- * Counts the tries to link one peer, and sets how soon the next one comes ([MEM-8]). The invariant: however often a peer
- * that was never linked asks, or is presented again, it costs no more connections set up in vain than the backoff allows.
+ * The timing of the attempts to link one peer ([MEM-8]): how long an attempt may take, and how long to wait before the next.
+ *
+ * Setting up a connection is costly. The invariant: a stranger cannot make this node set up more failing connections than the
+ * backoff allows, however often it asks or the introducer lists it.
  */
 import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { timings } from './link-state.ts';
 
-/** How often other nodes can make this one set up a connection, which is costly: at once, and per second. */
+/** How often the peer can make this node set up a connection: at once, and per second. */
 const accepts = { burst: 8, perSecond: 2 };
-/** So many connections may fail, as on a slow device, before a peer that asks has to wait. */
-const vainMax = 2;
-/** The failures of a peer that is not worth hurrying for. */
+/** So many attempts may fail, as on a slow device, before a stranger has to wait for the backoff. */
+const freeAttempts = 2;
+/** The failure count that gives the longest backoff. */
 const failuresMax = 10;
-/** If a peer was linked before, an attempt gets so many times as long as that took, and so many ms at least. */
-const usual = { times: 4, leastMs: 700 };
+/** An attempt is expected to take at most so many times as long as the last successful one, but gets `leastMs` at least. */
+const expected = { times: 4, leastMs: 700 };
 
-export class Tries {
+export class Backoff {
   readonly #accepts = new TokenBucket(accepts.perSecond, accepts.burst, performance.now());
   #failures = 0;
-  /** Connections that were set up since the last link. */
-  #vain = 0;
-  /** When the last one was begun, and how many ms the last link took. */
-  #begunAt = 0;
-  #tookMs = Number.POSITIVE_INFINITY;
-  /** When the present row of failures began. */
+  /** When the first of these failures was. */
   #failingSince = Number.POSITIVE_INFINITY;
-  /** When both ends of the present attempt had described themselves. */
-  #describedAt = 0;
+  /** Connections that were set up since the link was last open. Unlike `#failures`, `reset` keeps this count. */
+  #attempts = 0;
+  /** When the current attempt began. */
+  #startedAt = 0;
+  /** When its offer and answer had been exchanged. */
+  #negotiatedAt = 0;
+  /** How long the last successful attempt took; infinite if there was none. */
+  #lastSuccessMs = Number.POSITIVE_INFINITY;
 
-  /** Failures in a row, since a change made a new try worthwhile. */
+  /** Failed asks and attempts in a row, since the last `reset`. */
   get failures(): number {
     return this.#failures;
   }
 
-  /** Returns whether there were tries in vain before. */
-  linked(): boolean {
-    const isAgain = this.#failures > 0 || this.#vain > 1;
-    this.#tookMs = this.ageMs;
-    this.#vain = 0;
-    this.again();
-    return isAgain;
-  }
-
-  setUp(): void {
-    this.#begunAt = performance.now();
-    this.#describedAt = Number.POSITIVE_INFINITY;
-    this.#vain++;
-  }
-
   get wasLinked(): boolean {
-    return this.#tookMs < Number.POSITIVE_INFINITY;
+    return this.#lastSuccessMs < Number.POSITIVE_INFINITY;
   }
 
-  /** The age of the present attempt. */
-  get ageMs(): number {
-    return performance.now() - this.#begunAt;
+  /** Whether the peer may make this node set up a connection now. `isBackingOff`: the peer is a stranger whose backoff runs. */
+  mayAccept(isBackingOff: boolean): boolean {
+    if (isBackingOff && this.#attempts >= freeAttempts) return false;
+    return this.#accepts.take(performance.now());
   }
 
-  /** Whether the present attempt takes much longer than the last link did: it may have begun before a change. */
-  get isOld(): boolean {
-    return performance.now() - this.#describedAt > this.#usualMs / 2;
+  /** An attempt begins. */
+  started(): void {
+    this.#startedAt = performance.now();
+    this.#negotiatedAt = Number.POSITIVE_INFINITY;
+    this.#attempts++;
   }
 
-  get #usualMs(): number {
-    return Math.max(usual.leastMs, usual.times * this.#tookMs);
+  get attemptAgeMs(): number {
+    return performance.now() - this.#startedAt;
+  }
+
+  /**
+   * The timeout for the exchange of offer and answer. It grows after failed attempts: on a
+   * busy machine, each abandoned attempt is wasted work that delays all others.
+   */
+  get negotiationTimeoutMs(): number {
+    return timings.attempt * Math.min(this.#attempts, this.wasLinked ? 2 : 4);
+  }
+
+  /** Offer and answer have been exchanged. */
+  negotiated(): void {
+    this.#negotiatedAt = performance.now();
+  }
+
+  /**
+   * The timeout from the answer until the connection opens. An attempt that began during a network partition does not succeed
+   * after it. So the timeout is short if the last link opened quickly and this answer came quickly, too.
+   */
+  get openTimeoutMs(): number {
+    return Math.min(this.negotiationTimeoutMs, Math.max(this.#expectedMs, expected.times * this.attemptAgeMs));
+  }
+
+  /** Whether the negotiated attempt takes much longer to open than the last one did: the network may have changed under it. */
+  get isStalled(): boolean {
+    return performance.now() - this.#negotiatedAt > this.#expectedMs / 2;
+  }
+
+  get #expectedMs(): number {
+    return Math.max(expected.leastMs, expected.times * this.#lastSuccessMs);
+  }
+
+  /** Whether anything has failed on the way to the current attempt. */
+  get isRetry(): boolean {
+    return this.#failures > 0 || this.#attempts > 1;
+  }
+
+  succeeded(): void {
+    this.#lastSuccessMs = this.attemptAgeMs;
+    this.#attempts = 0;
+    this.reset();
   }
 
   failed(): void {
@@ -70,46 +102,28 @@ export class Tries {
     this.#failingSince = Math.min(this.#failingSince, performance.now());
   }
 
-  /** The next try counts as the first. */
-  again(): void {
+  /** Goes back to the shortest backoff. */
+  reset(): void {
     this.#failures = 0;
     this.#failingSince = Number.POSITIVE_INFINITY;
   }
 
-  /** This peer is not worth hurrying for. */
-  punish(): void {
+  /** Jumps to the longest backoff. */
+  maximize(): void {
     this.#failures = failuresMax;
     this.#failingSince = Number.NEGATIVE_INFINITY;
   }
 
-  /** Whether to set up a connection because the peer asks. `rests`: the peer is a stranger, and this node would soon try by itself. */
-  mayAccept(rests: boolean): boolean {
-    return !(rests && this.#vain >= vainMax) && this.#accepts.take(performance.now());
-  }
-
   /**
-   * How long the two ends may take to describe themselves, in ms. After tries in vain they
-   * get more: on a busy machine, each abandoned try is wasted work, which delays all others.
+   * The delay before the next attempt, with jitter. It doubles for a peer that was never linked. For a lost
+   * link, it is a tenth of the time that attempts have been failing, so a short outage ends soon after its cause.
    */
-  get patience(): number {
-    return timings.attempt * Math.min(this.#vain, this.wasLinked ? 2 : 4);
-  }
-
-  /**
-   * Both ends have described themselves. Returns how many ms the connection may take from here on. An attempt that began during
-   * a cut does not succeed after it. So if the last link took little time, and the descriptions do now, the wait is short.
-   */
-  described(): number {
-    this.#describedAt = performance.now();
-    return Math.min(this.patience, Math.max(this.#usualMs, usual.times * this.ageMs));
-  }
-
-  /** Milliseconds until the next try. For a link that was lost, a tenth of the time since then. */
-  backoff(isStranger: boolean): number {
+  delayMs(isStranger: boolean): number {
     const { backoffMin, backoffMax, strangerMax } = timings;
-    const rest = this.wasLinked
+    const delay = this.wasLinked
       ? Math.max(backoffMin, (performance.now() - this.#failingSince) / 10)
       : backoffMin * 2 ** this.#failures;
-    return Math.min(isStranger ? strangerMax : backoffMax, rest) * (0.75 + 0.5 * Math.random());
+    const jitter = 0.75 + 0.5 * Math.random();
+    return Math.min(isStranger ? strangerMax : backoffMax, delay) * jitter;
   }
 }

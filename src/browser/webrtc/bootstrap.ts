@@ -24,7 +24,7 @@ const introductionMs = 4000;
  */
 const aloneMs = 15_000;
 
-export class FirstContact {
+export class Bootstrap {
   readonly introduced: Promise<readonly NodeId[]>;
   readonly #look: () => Contacts;
   /** So many links are enough, even if other peers in the room have none; fewer as time goes by. */

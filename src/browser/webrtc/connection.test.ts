@@ -3,7 +3,7 @@ import { gateOf } from '../../secret/gate.fixture.ts';
 import { createSecret, keysOf } from '../../secret/keys.ts';
 import type { Gate } from '../../secret/open-gate.ts';
 import { FrameWriter } from '../../wire/frames.ts';
-import { type PeerLink, webRtcLinks } from './connection.ts';
+import { type Connection, webRtcConnections } from './connection.ts';
 
 /** Replaces simple-peer. The other end gets each message at once, in order. */
 const { FakePeer } = vi.hoisted(() => {
@@ -44,7 +44,7 @@ const decoder = new TextDecoder();
 /** One end of a link, and a log of its events. */
 function end(gate: Gate, peer: Gate, isStarter: boolean) {
   const log: string[] = [];
-  const link: PeerLink = webRtcLinks(async () => ({}), gate)(
+  const link: Connection = webRtcConnections(async () => ({}), gate)(
     isStarter,
     {
       signal: () => undefined,

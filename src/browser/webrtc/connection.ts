@@ -1,7 +1,10 @@
 /**
- * One connection attempt to one peer, and the link that it becomes: simple-peer below, frames above ([NET-1]). The invariant:
- * `open` and `closed` are each reported at most once, `closed` last, and nothing at all after `close()` was called. In a
- * closed room, both ends first prove that they may be there ([SEC-1]): until then, nothing is open, and nothing is heard.
+ * One WebRTC connection to one peer: simple-peer below, frames above ([NET-1]). A PeerLink makes one for each attempt.
+ *
+ *   connecting ──(channel open)──► proving ──(the peer's proof is right)──► open        any state ──► closed
+ *
+ * In a room with a secret, both ends first prove that they have it ([SEC-1]). Other rooms skip `proving`.
+ * The invariant: `open` and `closed` are each reported at most once, `closed` last, and nothing after `close()` was called.
  *
  *   send ─► FrameWriter ─(end of turn, while the channel's buffer is low)─► channel
  *   channel ─► FrameReader ─► message (core) | payload (other links' introductions, goodbye)
@@ -15,10 +18,11 @@ import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
 import { isHealing } from './link-payloads.ts';
 
-export type Closed = 'failed' | 'ended' | 'malformed' | 'overflow';
+/** `overflow`: the peer reads so little that the send queue is full. */
+export type CloseReason = 'failed' | 'ended' | 'malformed' | 'overflow';
 
-export interface LinkEvents {
-  /** A step for the other side's `signal`. */
+export interface ConnectionEvents {
+  /** An offer, an answer or a candidate, for `signal` at the other end. */
   signal(step: unknown): void;
   open(): void;
   /** Returns false if the bytes are no message. */
@@ -26,10 +30,10 @@ export interface LinkEvents {
   /** A link-level payload; returns false if it is not valid. */
   payload(bytes: Uint8Array): boolean;
   rejected(reason: string): void;
-  closed(why: Closed): void;
+  closed(why: CloseReason): void;
 }
 
-export interface PeerLink {
+export interface Connection {
   /** Takes the steps of the other side's `signal` event. The same ones may come twice. */
   signal(steps: readonly SignalStep[]): void;
   send(message: Uint8Array, lane: Lane): void;
@@ -40,18 +44,24 @@ export interface PeerLink {
   close(): void;
 }
 
-export type MakeLink = (initiator: boolean, events: LinkEvents, peer: PeerName) => PeerLink;
+export type MakeConnection = (initiator: boolean, events: ConnectionEvents, peer: PeerName) => Connection;
 
 /** The channel's buffer is filled up to here, so that control can still overtake bulk that waits in the queue. */
 const bufferedBytes = 262_144;
+/** A connection is closed after so many malformed frames or messages. */
 const malformedMax = 20;
+/** The kinds of records in a frame. */
 const messageKind = 0;
-const linkKind = 1;
+const payloadKind = 1;
 
 /** `ice` is called for each attempt, since credentials expire. If it rejects, the attempt has failed. */
-export function webRtcLinks(ice: () => Promise<RTCConfiguration>, gate: Gate, wrtc: Natives = globalThis): MakeLink {
+export function webRtcConnections(
+  ice: () => Promise<RTCConfiguration>,
+  gate: Gate,
+  wrtc: Natives = globalThis,
+): MakeConnection {
   return (initiator, events, peer) =>
-    new WebRtcLink({ initiator, wrtc }, ice(), events, (own, peers) => gate.proof(peer, initiator, own, peers));
+    new WebRtcConnection({ initiator, wrtc }, ice(), events, (own, peers) => gate.proof(peer, initiator, own, peers));
 }
 
 /** The globals of a browser that are used. Another host has to provide them. */
@@ -62,26 +72,28 @@ export type Natives = Pick<
 
 type Side = Pick<DataPeerOptions, 'initiator' | 'wrtc'>;
 
-/** The proof that ends with these descriptions (SDP) owe each other; undefined if none. */
+/** Makes the proof for a connection with these session descriptions. Undefined in a room without a secret. */
 type Prove = (own: string, peers: string) => LinkProof | undefined;
 
-class WebRtcLink implements PeerLink {
+class WebRtcConnection implements Connection {
   /** Undefined until the configuration is known. */
   #peer: DataPeer | undefined;
+  /** Resolves when `#peer` is set, or the attempt has failed. */
   readonly #begun: Promise<void>;
   readonly #side: Side;
-  readonly #events: LinkEvents;
+  readonly #events: ConnectionEvents;
   readonly #reader = new FrameReader();
   readonly #writer = new FrameWriter();
   readonly #prove: Prove;
   #proof: LinkProof | undefined;
   #state: 'connecting' | 'proving' | 'open' | 'closed' = 'connecting';
-  #described = false;
+  /** Whether the peer's offer or answer has come. A second one is a repetition. */
+  #hasDescription = false;
   #flushing = false;
   #malformed = 0;
   #cut: KnownLink['cut'];
 
-  constructor(side: Side, ice: Promise<RTCConfiguration>, events: LinkEvents, prove: Prove) {
+  constructor(side: Side, ice: Promise<RTCConfiguration>, events: ConnectionEvents, prove: Prove) {
     this.#side = side;
     this.#events = events;
     this.#prove = prove;
@@ -95,7 +107,9 @@ class WebRtcLink implements PeerLink {
     if (this.#state === 'closed') return;
     const peer = new DataPeer({ ...this.#side, config });
     this.#peer = peer;
-    peer.on('signal', (step) => this.#state !== 'closed' && this.#events.signal(step));
+    peer.on('signal', (step) => {
+      if (this.#state !== 'closed') this.#events.signal(step);
+    });
     peer.on('connect', () => this.#connected());
     peer.on('data', (data) => this.#receive(data));
     // An error is always followed by a close, but a destroyed peer must never lack a listener.
@@ -106,15 +120,15 @@ class WebRtcLink implements PeerLink {
   signal(steps: readonly SignalStep[]): void {
     if (this.#state === 'closed') return;
     for (const step of steps) {
-      if (step.type === 'candidate') void this.#take(step);
+      if (step.type === 'candidate') void this.#applyStep(step);
       else if (step.type === (this.#side.initiator ? 'answer' : 'offer')) {
-        if (!this.#described) void this.#take(step);
-        this.#described = true;
+        if (!this.#hasDescription) void this.#applyStep(step);
+        this.#hasDescription = true;
       } else this.#events.rejected('signal');
     }
   }
 
-  async #take(step: SignalStep): Promise<void> {
+  async #applyStep(step: SignalStep): Promise<void> {
     await this.#begun;
     if (this.#isClosed()) return;
     try {
@@ -129,7 +143,7 @@ class WebRtcLink implements PeerLink {
   }
 
   sendPayload(payload: Uint8Array): void {
-    this.#push(payload, 'control', linkKind);
+    this.#push(payload, 'control', payloadKind);
   }
 
   #push(bytes: Uint8Array, lane: Lane, kind: 0 | 1): void {
@@ -159,14 +173,14 @@ class WebRtcLink implements PeerLink {
   #receive(data: Uint8Array | string): void {
     // The other side may be ready first: its data proves that the channel is open.
     this.#connected();
-    if (this.#state === 'proving') return this.#hearProof(data);
+    if (this.#state === 'proving') return this.#receiveProof(data);
     if (this.#state !== 'open') return;
     if (typeof data === 'string') return this.#reject('bad-frame');
     const accepted = this.#reader.accept(data, performance.now());
     if (!Array.isArray(accepted)) return this.#reject(accepted.reason);
     for (const { kind, bytes } of accepted) {
       if (this.#isClosed()) return;
-      if (this.#isCut('receive') && !(kind === linkKind && isHealing(bytes))) continue;
+      if (this.#isCut('receive') && !(kind === payloadKind && isHealing(bytes))) continue;
       if (kind === messageKind) {
         if (!this.#events.message(bytes)) this.#reject('message');
       } else if (!this.#events.payload(bytes)) this.#reject('payload');
@@ -190,19 +204,19 @@ class WebRtcLink implements PeerLink {
     this.#proof = this.#prove(local, remote);
     if (this.#proof === undefined) return this.#opened();
     this.#state = 'proving';
-    this.#tell(this.#proof.hello);
+    this.#sendUnframed(this.#proof.hello);
   }
 
-  #hearProof(data: Uint8Array | string): void {
+  #receiveProof(data: Uint8Array | string): void {
     const answer = typeof data === 'string' ? 'refused' : this.#proof?.hear(data);
-    if (answer instanceof Uint8Array) return this.#tell(answer);
+    if (answer instanceof Uint8Array) return this.#sendUnframed(answer);
     if (answer === 'in') return this.#opened();
     this.#events.rejected('proof');
     this.#fail('malformed');
   }
 
-  /** Sends bytes while nothing is open. */
-  #tell(bytes: Uint8Array): void {
+  /** Sends a part of the proof. */
+  #sendUnframed(bytes: Uint8Array): void {
     try {
       this.#peer?.send(bytes);
     } catch {
@@ -234,7 +248,7 @@ class WebRtcLink implements PeerLink {
     this.#peer?.destroy();
   }
 
-  #fail(why: Closed): void {
+  #fail(why: CloseReason): void {
     if (this.#state === 'closed') return;
     this.#state = 'closed';
     this.#peer?.destroy();

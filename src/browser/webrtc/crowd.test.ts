@@ -7,7 +7,7 @@ import { FakeChannel } from '../signaling/channel.fixture.ts';
 import { cut, heal, network } from './room.fixture.ts';
 import { WebRtcTransport } from './transport.ts';
 
-vi.mock('./connection.ts', async () => ({ webRtcLinks: (await import('./room.fixture.ts')).roomLinks }));
+vi.mock('./connection.ts', async () => ({ webRtcConnections: (await import('./room.fixture.ts')).roomConnections }));
 
 const many = 1000;
 const newRooms = (): Rooms<HallSocket> =>

@@ -1,29 +1,30 @@
-/** Decides which connections are set up first, and how many at once: members before strangers ([MEM-8]). */
-import type { Pair } from './peer-link.ts';
+/** Decides how many connections this node initiates at once, and which first: members before strangers ([MEM-8]). */
+import type { PeerLink } from './peer-link.ts';
 
-/** Connections that are set up at once: more would only be slower, until none is in time. */
-const startsAtOnce = 4;
-/** Those of them with strangers, while other peers wait for a link. */
-const strangersAtOnce = 2;
-/** Those of them after tries in vain: the first that succeeds hurries the others. */
-const againAtOnce = 2;
-/** More failures than any pair counts. */
+/** Attempts at once. More would slow each other down, until none opens in time. */
+const attemptsMax = 4;
+/** Attempts with strangers at once, while other peers wait for a link. */
+const strangersMax = 2;
+/** Retries at once. A few are enough: the first that succeeds ends the backoff of the others. */
+const retriesMax = 2;
+/** More failures than any link counts. */
 const strangersLast = 1000;
 
-/** Whether one more may begin now. */
+/** Whether a link with these properties may begin an attempt now. */
 export function mayStart(
-  all: readonly Pair[],
-  { isStranger, failures }: Pick<Pair, 'isStranger' | 'failures'>,
+  all: readonly PeerLink[],
+  { isStranger, failures }: Pick<PeerLink, 'isStranger' | 'failures'>,
 ): boolean {
-  const starting = all.filter((pair) => pair.starting);
-  if (starting.length >= startsAtOnce) return false;
-  if (failures > 0 && starting.filter((pair) => pair.failures > 0).length >= againAtOnce) return false;
-  const othersWait = all.some((pair) => pair.wanted && !pair.open && !pair.isStranger);
-  return !isStranger || !othersWait || starting.filter((pair) => pair.isStranger).length < strangersAtOnce;
+  const underWay = all.filter((link) => link.isInitiating);
+  if (underWay.length >= attemptsMax) return false;
+  if (failures > 0 && underWay.filter((link) => link.failures > 0).length >= retriesMax) return false;
+  const othersWait = all.some((link) => link.isWanted && !link.isOpen && !link.isStranger);
+  if (isStranger && othersWait) return underWay.filter((link) => link.isStranger).length < strangersMax;
+  return true;
 }
 
-/** When a start ends, another one may begin: members first, then the pairs that have failed least. */
-export function resumeWaiting(all: readonly Pair[]): void {
-  const order = (pair: Pair): number => pair.failures + (pair.isStranger ? strangersLast : 0);
-  for (const pair of all.toSorted((a, b) => order(a) - order(b))) pair.resume();
+/** Lets queued links begin, as far as there is room: members first, then the links that have failed least. */
+export function resumeQueued(all: readonly PeerLink[]): void {
+  const order = (link: PeerLink): number => link.failures + (link.isStranger ? strangersLast : 0);
+  for (const link of all.toSorted((a, b) => order(a) - order(b))) link.resume();
 }

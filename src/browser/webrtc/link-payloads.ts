@@ -9,11 +9,11 @@ export const goodbye: Uint8Array = payload('bye');
 /** Neither side needs this link ([NET-12]). A build that does not know this payload makes the link again. */
 export const hangingUp: Uint8Array = payload('hang-up');
 
-/** A question, and its answer ([SIG-4]). A build that knows neither counts as silent. */
-export const areYouThere: Uint8Array = payload('ping');
-export const here: Uint8Array = payload('pong');
+/** Asks whether the other end is alive ([SIG-4]). A build that does not know this payload counts as silent. */
+export const ping: Uint8Array = payload('ping');
+export const pong: Uint8Array = payload('pong');
 
-/** Ends a cut at its other end, and is the only thing that passes one ([faults]). */
+/** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');
 
 export const isHealing = (bytes: Uint8Array): boolean =>

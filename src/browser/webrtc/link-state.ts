@@ -1,17 +1,17 @@
-/** The interface of a pair to the others, its states, and its times. */
+/** What a PeerLink needs of its transport, its states, and its timeouts. */
 import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
-import type { MakeLink, PeerLink } from './connection.ts';
+import type { Connection, MakeConnection } from './connection.ts';
 
-/** Straight to a peer that is there: by the channel of this browser's tabs, or by the introducer. */
+/** A path for signals that needs no link: the channel between this browser's tabs, or the room at the introducer. */
 export type DirectPath = 'browser' | 'room';
 
-/** Or through a peer to which there is a link. */
+/** A direct path, or the id of a linked peer that relays the signals. */
 export type Path = DirectPath | NodeId;
 
 export const isDirect = (path: Path): path is DirectPath => path === 'browser' || path === 'room';
 
-/** A pair, as the part sees it that hears what the peer says of links. */
+/** An open link, as SignalRouter sees it. */
 export interface Neighbour {
   readonly peer: NodeId;
   readonly instance: string;
@@ -21,53 +21,65 @@ export interface Neighbour {
   cut(direction: undefined): void;
 }
 
-export interface PairWorld {
+/** The transport, as each of its links sees it. */
+export interface LinkHost {
   readonly self: PeerName;
-  readonly makeLink: MakeLink;
-  /** Ways on which to try to reach the peer, different ones after failures; empty if there is none. */
+  readonly makeConnection: MakeConnection;
+  /** The paths on which to try the peer next; empty if there is none. They change with the number of failures. */
   paths(peer: NodeId, failures: number): readonly Path[];
+  /** Sends a signal on each of these paths. */
   post(to: NodeId, signal: Signal, paths: readonly Path[]): void;
-  /** Whether one more connection may be set up now, and with this peer. If not, the pair waits for its `resume`. */
-  mayStart(pair: { readonly isStranger: boolean; readonly failures: number }): boolean;
+  /** Whether this link may set up a connection now. If not, the link is queued until its `resume` is called. */
+  mayStart(link: { readonly isStranger: boolean; readonly failures: number }): boolean;
   /** Whether the peer is a member of the ring, as far as this node knows ([MEM-8]). */
   isMember(peer: NodeId): boolean;
-  /** `again`: after tries that failed. */
-  up(peer: NodeId, again: boolean): void;
+  /** The link has opened. `afterFailures`: earlier attempts had failed. */
+  up(peer: NodeId, afterFailures: boolean): void;
   down(peer: NodeId, saidGoodbye: boolean): void;
+  /** A message for the core. Returns false if it is malformed. */
   message(peer: NodeId, bytes: Uint8Array): boolean;
-  payload(pair: Neighbour, bytes: Uint8Array): boolean;
-  /** The peer was asked whether it is there, and has not answered. */
+  /** A payload between the two ends of the link (link-payloads.ts). Returns false if it is malformed. */
+  payload(from: Neighbour, bytes: Uint8Array): boolean;
+  /** The peer has not answered an ask. */
   unanswered(peer: NodeId): void;
+  /** Counts malformed input. */
   rejected(reason: string): void;
+  /** The link has another state. */
   changed(): void;
 }
 
-/** The drawing in pair.ts shows how each becomes the next. */
-export type PairState =
+export interface Connecting {
+  readonly kind: 'connecting';
+  readonly connection: Connection;
+  /** All signals of this attempt so far, in case the peer has missed them. */
+  readonly sent: Signal[];
+}
+
+/** The diagram in peer-link.ts shows the transitions. */
+export type PeerLinkState =
   | { readonly kind: 'idle' }
   | { readonly kind: 'asking' }
-  | { readonly kind: 'waiting' }
-  /** `sent`: all signals so far, for a peer that came too late to get them. */
-  | { readonly kind: 'trying'; readonly link: PeerLink; readonly sent: Signal[] }
-  | { readonly kind: 'open'; readonly link: PeerLink };
+  | { readonly kind: 'queued' }
+  | Connecting
+  | { readonly kind: 'open'; readonly connection: Connection };
 
 /** All in milliseconds. */
 export const timings = {
-  /** An attempt that takes longer is abandoned. One that began during a cut cannot succeed for 15 s. */
+  /** The timeout of a first attempt. Waiting longer is no use: an attempt that began during a network partition stalls for 15 s. */
   attempt: 3500,
-  /** An ask without an answer has failed after so long. */
+  /** The timeout of an ask. */
   ask: 1200,
-  /** The side whose turn it is gets so long for its offer, or its ask, before the other side asks. */
+  /** The head start of the end that is expected to send the first signal. */
   askDelay: 400,
   /**
-   * An ask that comes so soon after this node's offer has crossed it on its way. This is less than
-   * `askDelay`: if an offer went to a socket that the peer had before, the peer asks for it after that time.
+   * An ask that arrives so soon after this node's offer has crossed the offer on its way, and is ignored. This is less than
+   * `askDelay`: a peer that has really missed the offer, because it had changed its socket, asks after that time.
    */
   crossing: 300,
-  /** If another page load claims to be the peer, an open link is given up after so long without a message. A busy page answers late. */
+  /** The timeout of a ping on an open link. It is generous, because a busy page answers late. */
   silent: 1000,
   backoffMin: 500,
   backoffMax: 5000,
-  /** The longest backoff to a peer that was never linked, and is no member. */
+  /** The longest backoff for a stranger. */
   strangerMax: 30_000,
 };

@@ -1,35 +1,39 @@
 /**
- * The page loads of one peer, each with its instance ([SIG-4]). The invariant: at most one
- * speaks for the peer, and a replaced one is not heard again, unless the introducer presents it.
+ * The instances of one peer ([SIG-4]). A node keeps its id across reloads, and each page load is a new *instance* of it.
+ *
+ * The invariant: only the current instance speaks for the peer. Late signals of a replaced instance are ignored, unless the
+ * introducer lists that instance again.
  */
+
+/** How many replaced instances are remembered. */
 const replacedMax = 16;
 
-export class PageLoads {
-  #present = '';
+export class PeerInstances {
+  #current = '';
   #replaced: readonly string[] = [];
-  /** Whether the present page load has said anything. */
+  /** Whether the current instance has sent anything. The introducer may also list a page that is frozen or gone. */
   isHeard = false;
 
-  /** Empty while no page load is known. */
-  get present(): string {
-    return this.#present;
+  /** Empty while no instance is known. */
+  get current(): string {
+    return this.#current;
   }
 
-  maySpeak(instance: string): boolean {
+  mayBecomeCurrent(instance: string): boolean {
     return instance !== '' && !this.#replaced.includes(instance);
   }
 
-  /** The introducer presents this page load. */
-  presented(instance: string): void {
+  /** Lets a replaced instance speak again: its page may be back from the back/forward cache. */
+  readmit(instance: string): void {
     this.#replaced = this.#replaced.filter((other) => other !== instance);
   }
 
-  /** Returns whether this page load has replaced another one. */
-  succeed(instance: string): boolean {
-    const old = this.#present;
-    this.#present = instance;
-    if (old === '') return false;
-    this.#replaced = [...this.#replaced, old].slice(-replacedMax);
+  /** Makes this instance the current one. Returns whether it has replaced another. */
+  switchTo(instance: string): boolean {
+    const previous = this.#current;
+    this.#current = instance;
+    if (previous === '') return false;
+    this.#replaced = [...this.#replaced, previous].slice(-replacedMax);
     this.isHeard = false;
     return true;
   }

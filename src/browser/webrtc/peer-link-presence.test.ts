@@ -1,14 +1,14 @@
 /** Presences that claim to be a peer, or that never answer. */
 import { describe, expect, test, vi } from 'vitest';
 import type { PeerName } from '../../signaling/protocol.ts';
-import { areYouThere, here } from './link-payloads.ts';
+import { ping, pong } from './link-payloads.ts';
 import { timings } from './link-state.ts';
 import { ask, exchange, large, offer, open, Side, small } from './peer-link.fixture.ts';
 
 describe('[SIG-4] a claim never ends a link that answers', () => {
   const stranger: PeerName = { id: large.id, instance: 'a stranger' };
   const claims: Record<string, (a: Side) => void> = {
-    'by the introducer': (a) => a.pair.met(stranger.instance),
+    'by the introducer': (a) => a.link.introduced(stranger.instance),
     'by an ask': (a) => a.hear(stranger, [ask(0), ask(1), ask(99)]),
     'by an offer': (a) => a.hear(stranger, [offer(99)], 'cccccccccccc'),
   };
@@ -20,43 +20,43 @@ describe('[SIG-4] a claim never ends a link that answers', () => {
       for (let claim = 0; claim < 60; claim++) {
         claims[how]?.(side);
         side.hear({ id: other.id, instance: 'a stranger' }, [ask(1), offer(2)]);
-        side.last.events.payload(here);
+        side.last.events.payload(pong);
         await vi.advanceTimersByTimeAsync(500);
       }
-      expect([side.log, side.links.length, side.pair.instance]).toEqual([['up'], 1, other.instance]);
-      expect(side.last.sent).toContainEqual(areYouThere);
+      expect([side.log, side.links.length, side.link.instance]).toEqual([['up'], 1, other.instance]);
+      expect(side.last.sent).toContainEqual(ping);
       expect(side.take().some(({ toInstance }) => toInstance === 'a stranger')).toBe(false);
-      // If the link breaks after all, the pair returns to the instance that the stranger claimed to replace.
+      // If the link breaks after all, it returns to the instance that the stranger claimed to replace.
       side.last.events.closed('failed');
-      expect(side.pair.instance).toBe(other.instance);
+      expect(side.link.instance).toBe(other.instance);
     }
   });
 
   test('a claimant is the peer at once when the link ends, and after 1 s of silence', async () => {
     const [a, b] = await open();
-    a.pair.met('third');
+    a.link.introduced('third');
     a.last.events.closed('ended');
-    expect([a.log, a.pair.instance]).toEqual([['up', 'down'], 'third']);
+    expect([a.log, a.link.instance]).toEqual([['up', 'down'], 'third']);
     b.hear({ ...small, instance: 'fourth' }, [offer(1)]);
     await vi.advanceTimersByTimeAsync(timings.silent - 1);
     expect(b.log).toEqual(['up']);
     await vi.advanceTimersByTimeAsync(1);
-    expect([b.log, b.pair.instance]).toEqual([['up', 'down'], 'fourth']);
+    expect([b.log, b.link.instance]).toEqual([['up', 'down'], 'fourth']);
   });
 
   test('a claimant does not wait for a link that has been silent since the introducer missed the peer', async () => {
     const [a, b] = await open();
-    for (const { pair } of [a, b]) pair.missed();
-    b.last.events.payload(here);
+    for (const { link } of [a, b]) link.leftRoom();
+    b.last.events.payload(pong);
     await vi.advanceTimersByTimeAsync(timings.silent);
     expect([a.log, b.log]).toEqual([['up'], ['up']]);
-    a.pair.met('third');
-    b.pair.met('fourth');
+    a.link.introduced('third');
+    b.link.introduced('fourth');
     await vi.advanceTimersByTimeAsync(1);
-    expect([a.log, a.pair.instance]).toEqual([['up', 'down'], 'third']);
-    expect([b.log, b.pair.instance]).toEqual([['up'], small.instance]);
+    expect([a.log, a.link.instance]).toEqual([['up', 'down'], 'third']);
+    expect([b.log, b.link.instance]).toEqual([['up'], small.instance]);
     await vi.advanceTimersByTimeAsync(timings.silent);
-    expect([b.log, b.pair.instance]).toEqual([['up', 'down'], 'fourth']);
+    expect([b.log, b.link.instance]).toEqual([['up', 'down'], 'fourth']);
   });
 });
 
@@ -73,7 +73,7 @@ describe('[MEM-8] presences that never answer', () => {
   ])('cost %s no connection, and a message each half minute in the end; a member each 5 s', async (_, self, peer) => {
     const [a, member] = [new Side(self, peer), new Side(self, peer)];
     a.isMember = false;
-    for (const side of [a, member]) side.pair.want(true);
+    for (const side of [a, member]) side.link.want(true);
     await vi.advanceTimersByTimeAsync(120_000);
     expect(await count(a, 300_000)).toBeLessThanOrEqual(300 / 30);
     expect(await count(member, 300_000)).toBeGreaterThan(300 / 8);
@@ -83,7 +83,7 @@ describe('[MEM-8] presences that never answer', () => {
   test('one that asks again and again, and makes no connection, gets no more than the backoff allows', async () => {
     const a = new Side(small, large);
     a.isMember = false;
-    a.pair.want(true);
+    a.link.want(true);
     for (let waited = 0; waited < 300_000; waited += 250) {
       a.hear(large, [ask(99)]);
       await vi.advanceTimersByTimeAsync(250);
@@ -109,9 +109,9 @@ describe('[MEM-8] presences that never answer', () => {
   test('one that has begun to answer is linked at once', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
     a.isMember = false;
-    a.pair.want(true);
+    a.link.want(true);
     await vi.advanceTimersByTimeAsync(100_000);
-    b.pair.want(true);
+    b.link.want(true);
     await vi.advanceTimersByTimeAsync(timings.askDelay);
     await exchange(a, b);
     expect([a.log, b.log]).toEqual([['up'], ['up']]);

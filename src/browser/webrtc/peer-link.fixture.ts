@@ -1,36 +1,36 @@
-/** The two ends of a pair, in tests. Their links are made up, and their messages wait until a test delivers them. */
+/** The two ends of a link, in tests. Their connections are made up, and their signals wait until a test delivers them. */
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { KnownLink } from '../../api/ports.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
-import type { LinkEvents, PeerLink } from './connection.ts';
+import type { Connection, ConnectionEvents } from './connection.ts';
 import type { Path } from './link-state.ts';
-import { Pair } from './peer-link.ts';
+import { PeerLink } from './peer-link.ts';
 
 export const small: PeerName = { id: 'aaaaaaaaaaaa', instance: 'first' };
 export const large: PeerName = { id: 'bbbbbbbbbbbb', instance: 'second' };
 
 /** A link whose negotiation is: offer, answer, open at both ends. Links find each other by the sdp. */
-export class FakeLink implements PeerLink {
-  static readonly all: FakeLink[] = [];
-  readonly sdp = `link ${FakeLink.all.length}`;
-  readonly events: LinkEvents;
+export class FakeConnection implements Connection {
+  static readonly all: FakeConnection[] = [];
+  readonly sdp = `link ${FakeConnection.all.length}`;
+  readonly events: ConnectionEvents;
   readonly seen: string[] = [];
   readonly sent: Uint8Array[] = [];
   closed = false;
   isOpen = false;
   cutWay: KnownLink['cut'];
-  other: FakeLink | undefined;
+  other: FakeConnection | undefined;
 
-  constructor(initiator: boolean, events: LinkEvents) {
+  constructor(initiator: boolean, events: ConnectionEvents) {
     this.events = events;
-    FakeLink.all.push(this);
+    FakeConnection.all.push(this);
     if (initiator) queueMicrotask(() => events.signal({ type: 'offer', sdp: this.sdp }));
   }
 
   signal(steps: readonly { type: string; sdp?: string }[]): void {
     for (const { type, sdp } of steps) {
       this.seen.push(type);
-      this.other = FakeLink.all.find((link) => link.sdp === sdp);
+      this.other = FakeConnection.all.find((link) => link.sdp === sdp);
       if (type === 'offer') this.events.signal({ type: 'answer', sdp: this.sdp });
       if (type !== 'answer' || this.closed || this.other?.closed !== false || this.isOpen) continue;
       for (const end of [this, this.other]) {
@@ -52,14 +52,14 @@ export class FakeLink implements PeerLink {
   }
 }
 
-/** One end of the pair and what it says and does; posts wait in `posted` until a test delivers them. */
+/** One end of the link and what it says and does; posts wait in `posted` until a test delivers them. */
 export class Side {
-  readonly pair: Pair;
+  readonly link: PeerLink;
   readonly self: PeerName;
   readonly log: string[] = [];
   /** For each link that came up, whether earlier attempts had failed. */
   readonly again: boolean[] = [];
-  readonly links: FakeLink[] = [];
+  readonly links: FakeConnection[] = [];
   readonly rejected: string[] = [];
   posted: { signal: Signal; paths: readonly Path[] }[] = [];
   paths: readonly Path[] = ['room'];
@@ -68,10 +68,10 @@ export class Side {
 
   constructor(self: PeerName, peer: PeerName) {
     this.self = self;
-    this.pair = new Pair(peer.id, {
+    this.link = new PeerLink(peer.id, {
       self,
-      makeLink: (initiator, events) => {
-        const link = new FakeLink(initiator, events);
+      makeConnection: (initiator, events) => {
+        const link = new FakeConnection(initiator, events);
         this.links.push(link);
         return link;
       },
@@ -92,7 +92,7 @@ export class Side {
     });
   }
 
-  get last(): FakeLink {
+  get last(): FakeConnection {
     const link = this.links.at(-1);
     if (link === undefined) throw new Error('no link was made');
     return link;
@@ -103,7 +103,7 @@ export class Side {
   }
 
   hear(from: PeerName, signals: readonly Signal[], path: Path = 'room'): void {
-    for (const signal of signals) this.pair.receive(from, signal, path);
+    for (const signal of signals) this.link.receive(from, signal, path);
   }
 }
 
@@ -121,8 +121,8 @@ export async function exchange(one: Side, other: Side): Promise<boolean> {
 
 export async function open(): Promise<[Side, Side]> {
   const [a, b] = [new Side(small, large), new Side(large, small)];
-  a.pair.want(true);
-  b.pair.want(true);
+  a.link.want(true);
+  b.link.want(true);
   await exchange(a, b);
   return [a, b];
 }
@@ -130,7 +130,7 @@ export async function open(): Promise<[Side, Side]> {
 /** Both ends know each other, and the one with the smaller id has posted its offer. */
 export async function offering(): Promise<[Side, Side]> {
   const [a, b] = [new Side(small, large), new Side(large, small)];
-  a.pair.want(true);
+  a.link.want(true);
   b.hear(small, [ask(0)]);
   a.hear(large, b.take());
   await Promise.resolve();
@@ -151,5 +151,5 @@ beforeEach(() => {
 afterEach(() => {
   vi.useRealTimers();
   vi.restoreAllMocks();
-  FakeLink.all.length = 0;
+  FakeConnection.all.length = 0;
 });

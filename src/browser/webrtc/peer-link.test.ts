@@ -1,23 +1,23 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { PeerName } from '../../signaling/protocol.ts';
 import { timings } from './link-state.ts';
-import { ask, exchange, FakeLink, large, offer, offering, open, Side, small } from './peer-link.fixture.ts';
+import { ask, exchange, FakeConnection, large, offer, offering, open, Side, small } from './peer-link.fixture.ts';
 
 describe('[NET-1] one link per pair', () => {
   test('if both want it, the smaller id starts, and the larger one need not ask', async () => {
     const [a, b] = await open();
     expect([a.log, b.log]).toEqual([['up'], ['up']]);
-    expect(FakeLink.all).toHaveLength(2);
+    expect(FakeConnection.all).toHaveLength(2);
     await vi.advanceTimersByTimeAsync(60_000);
     expect([a.take(), b.take()]).toEqual([[], []]);
-    expect(FakeLink.all).toHaveLength(2);
+    expect(FakeConnection.all).toHaveLength(2);
   });
 
   test('if neither has heard of the other, one ask by the larger id is enough', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
-    a.pair.met(large.instance);
-    b.pair.met(small.instance);
-    for (const { pair } of [a, b]) pair.want(true);
+    a.link.introduced(large.instance);
+    b.link.introduced(small.instance);
+    for (const { link } of [a, b]) link.want(true);
     const asks = [a.take(), b.take()];
     expect(asks).toEqual([[], [ask(0, small.instance)]]);
     a.hear(large, asks[1] ?? []);
@@ -27,7 +27,7 @@ describe('[NET-1] one link per pair', () => {
 
   test('the larger id asks, and the other one starts even if it did not want a link', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
-    b.pair.want(true);
+    b.link.want(true);
     await vi.advanceTimersByTimeAsync(timings.askDelay);
     expect(b.links).toHaveLength(0);
     await exchange(a, b);
@@ -38,7 +38,7 @@ describe('[NET-1] one link per pair', () => {
     const [a, b] = await offering();
     b.hear(small, a.take());
     const late = b.take();
-    expect(a.pair.link).toBe('connecting');
+    expect(a.link.status).toBe('connecting');
     await vi.advanceTimersByTimeAsync(timings.attempt);
     expect(a.links[0]?.closed).toBe(true);
     a.hear(large, late);
@@ -51,8 +51,8 @@ describe('[NET-1] one link per pair', () => {
 
   test('a peer that takes 6 s to answer an offer is linked by the second connection', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
-    for (const { pair } of [a, b]) pair.want(true);
-    for (let ms = 0; ms < 30_000 && !a.pair.open; ms += 100) {
+    for (const { link } of [a, b]) link.want(true);
+    for (let ms = 0; ms < 30_000 && !a.link.isOpen; ms += 100) {
       b.hear(small, a.take());
       for (const signal of b.take()) setTimeout(() => a.hear(large, [signal]), signal.data === '' ? 0 : 6000);
       await vi.advanceTimersByTimeAsync(100);
@@ -88,7 +88,7 @@ describe('[NET-1] one link per pair', () => {
   test('a lost offer is sent again to a peer that asks, in the same attempt', async () => {
     const [a, b] = await offering();
     a.take();
-    b.pair.want(true);
+    b.link.want(true);
     // Its first ask has failed, and the second one is posted.
     await vi.advanceTimersByTimeAsync(timings.ask + 2 * timings.backoffMin + timings.askDelay);
     await exchange(a, b);
@@ -98,13 +98,13 @@ describe('[NET-1] one link per pair', () => {
   test('an offer to a socket that the peer has just left is sent again at its first ask', async () => {
     const [a, b] = await open();
     for (const { last } of [a, b]) last.events.closed('ended');
-    a.pair.met(large.instance);
+    a.link.introduced(large.instance);
     await Promise.resolve();
     expect(a.take()).toHaveLength(1);
-    b.pair.met(small.instance);
+    b.link.introduced(small.instance);
     await vi.advanceTimersByTimeAsync(timings.askDelay);
     await exchange(a, b);
-    expect([a.pair.open, b.pair.open, a.links.length]).toEqual([true, true, 2]);
+    expect([a.link.isOpen, b.link.isOpen, a.links.length]).toEqual([true, true, 2]);
   });
 
   test('an ask that crosses the offer does not repeat it', async () => {
@@ -184,11 +184,11 @@ describe('[NET-2] a cut during which the link has died', () => {
 
   test('ends at once for a peer that is dialled because another link came up', async () => {
     const [a, b] = await cutFor(60_000);
-    a.pair.kick();
-    b.pair.kick();
+    a.link.retryNow();
+    b.link.retryNow();
     await vi.advanceTimersByTimeAsync(timings.askDelay);
     await exchange(a, b);
-    expect([a.pair.link, b.pair.link]).toEqual(['open', 'open']);
+    expect([a.link.status, b.link.status]).toEqual(['open', 'open']);
     expect(a.again).toEqual([false, true]);
   });
 });
@@ -197,14 +197,14 @@ describe('a crowd', () => {
   test('a waiting start goes on when it may, and asking does not hurry it', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
     a.mayStart = false;
-    a.pair.want(true);
-    b.pair.want(true);
+    a.link.want(true);
+    b.link.want(true);
     await vi.advanceTimersByTimeAsync(10_000);
     a.hear(large, b.take());
-    a.pair.resume();
-    expect([a.links.length, a.pair.link]).toEqual([0, 'connecting']);
+    a.link.resume();
+    expect([a.links.length, a.link.status]).toEqual([0, 'connecting']);
     a.mayStart = true;
-    a.pair.resume();
+    a.link.resume();
     await exchange(a, b);
     expect([a.log, b.log, a.links.length]).toEqual([['up'], ['up'], 1]);
   });
@@ -216,9 +216,9 @@ describe('a crowd', () => {
     b.last.close();
     a.hear(large, b.take());
     await vi.advanceTimersByTimeAsync(timings.attempt - 100);
-    expect([a.pair.link, a.links.length]).toEqual(['connecting', 1]);
+    expect([a.link.status, a.links.length]).toEqual(['connecting', 1]);
     await vi.advanceTimersByTimeAsync(100);
-    expect([a.pair.link, a.last.closed]).toEqual(['closed', true]);
+    expect([a.link.status, a.last.closed]).toEqual(['closed', true]);
   });
 });
 
@@ -227,24 +227,24 @@ describe('[NET-1] never a ghost', () => {
     const [a] = await open();
     const again: PeerName = { id: large.id, instance: 'third' };
     const b = new Side(again, small);
-    a.pair.met(again.instance);
+    a.link.introduced(again.instance);
     await vi.advanceTimersByTimeAsync(timings.silent);
     expect(a.log).toEqual(['up', 'down']);
     await exchange(a, b);
     expect([a.log, b.log]).toEqual([['up', 'down', 'up'], ['up']]);
     a.hear(large, [ask(99)]);
-    a.pair.met(large.instance);
+    a.link.introduced(large.instance);
     expect(a.log).toEqual(['up', 'down', 'up']);
-    expect(a.pair.instance).toBe('third');
+    expect(a.link.instance).toBe('third');
   });
 
   test('[SIG-1] a made-up instance ends with the introducer’s next honest message', async () => {
     const [a, b] = await open();
-    a.pair.met('never');
+    a.link.introduced('never');
     await vi.advanceTimersByTimeAsync(timings.silent);
-    b.pair.end();
+    b.link.end();
     expect(a.log).toEqual(['up', 'down']);
-    a.pair.met(large.instance);
+    a.link.introduced(large.instance);
     await vi.advanceTimersByTimeAsync(timings.askDelay);
     await exchange(a, b);
     expect([a.log, b.log]).toEqual([
@@ -257,10 +257,10 @@ describe('[NET-1] never a ghost', () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
     b.hear(small, [offer(2 ** 53 - 1), offer(5000)]);
     expect(b.rejected).toEqual(['signal']);
-    a.pair.want(true);
-    b.pair.want(true);
-    b.pair.end();
-    for (let round = 0; round < 5 && !a.pair.open; round++) {
+    a.link.want(true);
+    b.link.want(true);
+    b.link.end();
+    for (let round = 0; round < 5 && !a.link.isOpen; round++) {
       await vi.advanceTimersByTimeAsync(timings.backoffMax);
       await exchange(a, b);
     }
@@ -293,7 +293,7 @@ describe('away from the introducer', () => {
   test('[SIG-1] no connection is set up before the peer has answered', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
     a.paths = ['cccccccccccc', 'dddddddddddd'];
-    a.pair.want(true);
+    a.link.want(true);
     await vi.advanceTimersByTimeAsync(20_000);
     expect(a.links).toHaveLength(0);
     expect(a.posted.length).toBeGreaterThan(4);
@@ -310,7 +310,7 @@ describe('away from the introducer', () => {
 
 test('[faults] a link that breaks in a cut is made again, and stays cut', async () => {
   const [a, b] = await open();
-  a.pair.cut('send');
+  a.link.cut('send');
   a.last.events.closed('ended');
   b.last.events.closed('ended');
   for (let seconds = 0; seconds < 3; seconds++) {
@@ -321,9 +321,9 @@ test('[faults] a link that breaks in a cut is made again, and stays cut', async 
     ['up', 'down', 'up'],
     ['up', 'down', 'up'],
   ]);
-  expect([a.pair.link, a.last.cutWay, b.pair.link, b.last.cutWay]).toEqual(['cut', 'send', 'open', undefined]);
-  a.pair.cut(undefined);
-  expect([a.pair.link, a.last.cutWay, a.links.length]).toEqual(['open', undefined, 2]);
+  expect([a.link.status, a.last.cutWay, b.link.status, b.last.cutWay]).toEqual(['cut', 'send', 'open', undefined]);
+  a.link.cut(undefined);
+  expect([a.link.status, a.last.cutWay, a.links.length]).toEqual(['open', undefined, 2]);
 });
 
 test('[NET-3] a peer that sent malformed data is dialled again only after the longest backoff', async () => {

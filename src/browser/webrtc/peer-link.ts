@@ -1,361 +1,413 @@
 /**
- * The life of the one link between this node and one peer ([NET-1]). The invariant: there is at most
- * one connection, open or in the making, and `up` and `down` are reported in strict alternation.
+ * The link between this node and one peer ([NET-1]). It sets up a connection, and a new one whenever that one ends.
  *
- *             ask: a signal without data        start / accept an offer
- *     idle ──────────► asking ──────────────────► trying ──────────► open
- *      ▲  backoff        │ no answer                │ too slow         │ closed, replaced
- *      └─────────────────┴──────────────────────────┴──────────────────┘
- *     (waiting: it would start, but this node is setting up enough connections already)
+ * The node with the smaller id is the *initiator*: it numbers the attempts and sends each offer. The other node is the
+ * *responder*. So two nodes that dial each other at once make one connection. An *ask* is a signal without data, which means
+ * "I am here, and want a link". It costs far less than a connection, so it comes first while the peer may be gone ([MEM-8]).
  *
- * The node with the smaller id starts every attempt and numbers them. The other one asks for one. A peer that was
- * never heard, or was just tried in vain, is asked first ([MEM-8]). Each ask names the last attempt that the
- * asker knows of. If it names the open link, the asker's end of that is gone; if it names an earlier one, the ask
- * was overtaken. A peer's new instance (its page load) replaces the one before, but never while that has an open
- * link that answers ([SIG-4]). A replaced one is heard again only if it is presented while there is no link.
+ *                   ┌── initiator, and the peer is known to be alive ───┐
+ *                   │                                                   ▼
+ *   ┌──────┐ wanted │   ┌────────┐ initiator: the peer asks       ┌────────────┐ channel open  ┌──────┐
+ *   │ idle ├────────┴──►│ asking ├───────────────────────────────►│ connecting ├──────────────►│ open │
+ *   └──────┘            └───┬────┘ responder: an offer comes      └─────┬──────┘               └──┬───┘
+ *      ▲                    │ timeout                                   │ timeout, failure        │ closed, goodbye,
+ *      └──── backoff ───────┴───────────────────────────────────────────┴─────────────────────────┘ new instance
+ *
+ * An ask or an offer also leads to `connecting` from `idle`. Before `connecting`, an initiator is `queued` while its node sets
+ * up too many other connections (dial-queue.ts).
+ *
+ * The invariant: there is at most one connection, open or in the making, and `up` and `down` are reported in strict alternation.
  */
 import type { KnownLink, Lane, LinkState } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import { parseSteps } from '../signaling/negotiation-steps.ts';
-import { Tries } from './backoff.ts';
-import type { Closed, LinkEvents, PeerLink } from './connection.ts';
-import { areYouThere } from './link-payloads.ts';
-import { isDirect, type PairState, type PairWorld, type Path, timings } from './link-state.ts';
-import { PageLoads } from './peer-instances.ts';
+import { Backoff } from './backoff.ts';
+import type { CloseReason, Connection, ConnectionEvents } from './connection.ts';
+import { ping } from './link-payloads.ts';
+import { type Connecting, isDirect, type LinkHost, type Path, type PeerLinkState, timings } from './link-state.ts';
+import { LivenessProbe } from './liveness-probe.ts';
+import { PeerInstances } from './peer-instances.ts';
 
-const idle: PairState = { kind: 'idle' };
-const waiting: PairState = { kind: 'waiting' };
-/** No peer counts so far ahead while it is away: a higher number is made up. */
-const leapMax = 1_000_000;
+const idle: PeerLinkState = { kind: 'idle' };
+const queued: PeerLinkState = { kind: 'queued' };
+/** No peer makes so many attempts unseen: a number further ahead is forged. */
+const attemptsAheadMax = 1_000_000;
 
-export class Pair {
+export class PeerLink {
   readonly peer: NodeId;
-  readonly #world: PairWorld;
-  readonly #starts: boolean;
-  readonly #tries = new Tries();
-  readonly #loads = new PageLoads();
-  #state: PairState = idle;
+  readonly #host: LinkHost;
+  readonly #isInitiator: boolean;
+  readonly #backoff = new Backoff();
+  readonly #instances = new PeerInstances();
+  readonly #probe = new LivenessProbe(
+    () => this.sendPayload(ping),
+    () => this.#yieldToChallenger(),
+  );
+  #state: PeerLinkState = idle;
+  /** The backoff while idle; the timeout while asking or connecting. */
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The page load that is said to have replaced the linked one. */
-  #claimant: string | undefined;
-  /** Until when the open link has time to answer, by performance.now(); infinite while it was not asked. */
-  #answersBy = Number.POSITIVE_INFINITY;
-  #wanted = false;
-  /** Whether neither side needs a link, as far as is known: then none is made only because the peer is there ([NET-12]). */
-  isApart = false;
+  #isWanted = false;
+  /** Whether one end has hung up. The peer's mere presence is then no reason for a link ([NET-12]). */
+  isHungUp = false;
+  /** The direction in which an injected fault drops messages. */
   #cut: KnownLink['cut'];
-  /** The last attempt that was started here, or offered by the peer's present instance. A connection always belongs to it. */
+  /** The number of the latest attempt. A connection always belongs to it. */
   #attempt = 0;
-  /** The ways on which the peer was reached last, or is to be reached. */
+  /** Where signals go: the path on which the peer was last heard, or the paths to try. */
   #paths: readonly Path[] = [];
 
-  constructor(peer: NodeId, world: PairWorld) {
+  constructor(peer: NodeId, host: LinkHost) {
     this.peer = peer;
-    this.#world = world;
-    this.#starts = world.self.id < peer;
+    this.#host = host;
+    this.#isInitiator = host.self.id < peer;
   }
 
-  get link(): LinkState {
-    if (this.#cut !== undefined) return 'cut';
-    if (this.#state.kind === 'open') return 'open';
-    return this.#state.kind === 'idle' ? 'closed' : 'connecting';
+  // 1. The link is wanted, and this end takes the first step.
+
+  /** Whether to make the link, and to make it again whenever it ends. An open link stays open either way. */
+  want(isWanted: boolean): void {
+    if (isWanted === this.#isWanted) return;
+    this.#isWanted = isWanted;
+    if (isWanted) this.retryNow();
+    else if (this.#state === idle) clearTimeout(this.#timer);
+    else if (this.#state === queued) this.#enter(idle);
   }
 
-  get open(): boolean {
-    return this.#state.kind === 'open';
+  /** The introducer lists this instance of the peer, or the instance has announced itself (`isHeard`). */
+  introduced(instance: string, isHeard = false): void {
+    if (!this.isOpen) this.#instances.readmit(instance);
+    if (!this.#admit(instance)) return;
+    this.#instances.isHeard ||= isHeard;
+    this.retryNow();
   }
 
-  /** The direction in which the open link is cut. */
-  get cutWay(): KnownLink['cut'] {
-    return this.open ? this.#cut : undefined;
+  /** Skips the backoff, because something has changed. An ask or attempt under way goes on, unless it is unlikely to succeed. */
+  retryNow(): void {
+    this.#backoff.reset();
+    const isStalled = this.#state.kind === 'connecting' && this.#backoff.isStalled;
+    const asksThroughRelays = this.#state.kind === 'asking' && !this.#paths.some(isDirect);
+    if (isStalled || asksThroughRelays) this.#close();
+    if (this.#state !== idle) return;
+    if (this.#peersHeadStartMs === 0) this.#dial();
+    else this.#dialIn(this.#peersHeadStartMs);
   }
 
-  /** Whether this node is setting up a connection to the peer. */
-  get starting(): boolean {
-    return this.#starts && this.#state.kind === 'trying';
+  /** Only one end needs to begin: the initiator if it has heard the peer, otherwise the responder. The other end waits so long. */
+  get #peersHeadStartMs(): number {
+    const { isHeard } = this.#instances;
+    const goesFirst = this.#isInitiator ? isHeard : !isHeard;
+    return goesFirst ? 0 : timings.askDelay;
   }
 
-  /** Whether the peer is still unproven: it is no member, and there was no link to it. */
-  get isStranger(): boolean {
-    return !this.#tries.wasLinked && !this.#world.isMember(this.peer);
-  }
-
-  get failures(): number {
-    return this.#tries.failures;
-  }
-
-  get instance(): string {
-    return this.#loads.present;
-  }
-
-  get wanted(): boolean {
-    return this.#wanted;
-  }
-
-  /** Whether to keep a link, and make it again for ever. An open link stays open either way. */
-  want(wanted: boolean): void {
-    if (wanted === this.#wanted) return;
-    this.#wanted = wanted;
-    if (wanted) this.kick();
-    else if (this.#state.kind === 'idle') clearTimeout(this.#timer);
-    else if (this.#state === waiting) this.#enter(idle);
-  }
-
-  /** The peer is presented, or presents itself (`isHeard`). This instance replaces the one before, unless that one's link answers. */
-  met(instance: string, isHeard = false): void {
-    if (!this.open) this.#loads.presented(instance);
-    if (!this.#meet(instance)) return;
-    this.#loads.isHeard ||= isHeard;
-    this.kick();
-  }
-
-  /** The introducer has lost sight of the peer. The link is asked, so that the peer's next page load need not wait if it has crashed. */
-  missed(): void {
-    if (this.#answersBy < Number.POSITIVE_INFINITY) return;
-    this.#answersBy = performance.now() + timings.silent;
-    this.sendPayload(areYouThere);
-  }
-
-  /** A change makes the next try worthwhile now, in place of an old one. */
-  kick(): void {
-    this.#tries.again();
-    const { kind } = this.#state;
-    if (kind === 'trying' ? this.#tries.isOld : kind === 'asking' && !this.#paths.some(isDirect)) this.#abandon();
-    if (this.#state.kind !== 'idle') return;
-    if (this.#courtesy === 0) this.#begin();
-    else this.#beginIn(this.#courtesy);
-  }
-
-  /** Continues a start that had to wait, if it may now. */
-  resume(): void {
-    if (this.#state === waiting) this.#start();
-  }
-
-  send(message: Uint8Array, lane: Lane): void {
-    if (this.#state.kind === 'open') this.#state.link.send(message, lane);
-  }
-
-  sendPayload(payload: Uint8Array): void {
-    if (this.#state.kind === 'open') this.#state.link.sendPayload(payload);
-  }
-
-  /** Drops messages, and keeps the link. A link is made in a cut, too, or no heal would get to the other end. */
-  cut(direction: KnownLink['cut']): void {
-    if (direction === this.#cut) return;
-    this.#cut = direction;
-    if (this.#state.kind === 'open') this.#state.link.cut(direction);
-    this.#world.changed();
-  }
-
-  /** The peer, or this node, has said goodbye. */
-  end(): void {
-    this.#abandon(true);
-  }
-
-  /** One end has no use for the link. If this node dials the peer, it makes the link again. */
-  hangUp(): void {
-    this.isApart = !this.#world.isMember(this.peer);
-    if (this.isApart) this.want(false);
-    this.#abandon();
-  }
-
-  /** A signal of the peer, which came on this path. */
-  receive(from: PeerName, signal: Signal, path: Path): void {
-    if (!['', this.#world.self.instance].includes(signal.toInstance)) return;
-    const attempt = Number(signal.attempt);
-    if (!Number.isSafeInteger(attempt) || attempt < 0) return this.#world.rejected('signal');
-    if (!this.#meet(from.instance)) return;
-    this.#loads.isHeard = true;
-    if (attempt > this.#attempt + leapMax) return this.#world.rejected('signal');
-    if (signal.data === '') this.#asked(attempt, path);
-    else if (this.#starts || attempt === this.#attempt) this.#described(attempt, signal.data, path);
-    else if (attempt > this.#attempt) this.#offered(attempt, signal.data, path);
-  }
-
-  /** Returns false for an instance that the present one has replaced, or that the present one's link keeps out. */
-  #meet(instance: string): boolean {
-    if (instance === this.instance) return true;
-    if (!this.#loads.maySpeak(instance)) return false;
-    if (this.open) {
-      this.#doubt(instance);
-      return false;
-    }
-    // If no instance was known yet, this one takes over what is under way.
-    if (this.#succeed(instance)) this.#abandon();
-    return true;
-  }
-
-  /** Asks the link, which ends only by its own silence. If several instances claim its place meanwhile, the last one gets it. */
-  #doubt(claimant: string): void {
-    if (this.#claimant === undefined) {
-      this.missed();
-      const leftMs = this.#answersBy - performance.now();
-      this.#timer = setTimeout(() => {
-        this.#abandon();
-        // The signals that the claimant has sent meanwhile were not taken.
-        this.#begin();
-      }, leftMs);
-    }
-    this.#claimant = claimant;
-  }
-
-  /** A message came over the open link, or the link has ended. */
-  #doubtNoMore(): true {
+  #dialIn(delayMs: number): void {
     clearTimeout(this.#timer);
-    this.#claimant = undefined;
-    this.#answersBy = Number.POSITIVE_INFINITY;
-    return true;
+    if (this.#isWanted) this.#timer = setTimeout(() => this.#dial(), delayMs);
   }
 
-  #succeed(instance: string): boolean {
-    if (!this.#loads.succeed(instance)) return false;
-    if (!this.#starts) this.#attempt = 0;
-    this.#tries.again();
-    return true;
-  }
-
-  #begin(): void {
-    if (!this.#wanted || this.#state.kind !== 'idle') return;
-    this.#paths = this.#world.paths(this.peer, this.failures);
+  #dial(): void {
+    if (!this.#isWanted || this.#state !== idle) return;
+    this.#paths = this.#host.paths(this.peer, this.failures);
     if (this.#paths.length === 0) return this.#fail();
-    // If it is unknown whether the peer lives, a connection is only set up once it asks.
-    const isThere = this.#loads.isHeard && this.failures === 0 && this.#paths.some(isDirect);
-    if (this.#starts && isThere) this.#start();
+    const isAlive = this.#instances.isHeard && this.failures === 0 && this.#paths.some(isDirect);
+    if (this.#isInitiator && isAlive) this.#initiate();
     else this.#ask();
-  }
-
-  #beginIn(delay: number): void {
-    clearTimeout(this.#timer);
-    if (this.#wanted) this.#timer = setTimeout(() => this.#begin(), delay);
   }
 
   #ask(): void {
     this.#enter({ kind: 'asking' }, timings.ask);
-    this.#post('');
+    // A peer that has not answered may have been reloaded, so the ask is then for any instance.
+    const toInstance = this.failures > 0 ? '' : this.instance;
+    this.#host.post(this.peer, { toInstance, attempt: String(this.#attempt), data: '' }, this.#paths);
   }
 
-  #start(): void {
-    if (!this.#world.mayStart(this)) return this.#enter(waiting);
-    this.#attempt++;
-    this.#connect();
+  // 2. Signals of the peer arrive: an ask, an offer, an answer, candidates.
+
+  /** Takes a signal of the peer, which came on this path. */
+  receive(from: PeerName, signal: Signal, path: Path): void {
+    const isForThisPage = signal.toInstance === '' || signal.toInstance === this.#host.self.instance;
+    if (!isForThisPage) return;
+    const attempt = Number(signal.attempt);
+    if (!Number.isSafeInteger(attempt) || attempt < 0) return this.#host.rejected('signal');
+    if (!this.#admit(from.instance)) return;
+    this.#instances.isHeard = true;
+    if (attempt > this.#attempt + attemptsAheadMax) return this.#host.rejected('signal');
+
+    if (signal.data === '') this.#receiveAsk(attempt, path);
+    else if (attempt === this.#attempt) this.#receiveSteps(signal.data, path);
+    else if (attempt > this.#attempt && !this.#isInitiator) this.#receiveOffer(attempt, signal.data, path);
   }
 
-  #connect(): PeerLink {
-    this.#tries.setUp();
-    const mine = () => 'link' in this.#state && this.#state.link === link;
-    const events: LinkEvents = {
-      signal: (step) => mine() && this.#post(JSON.stringify([step])),
-      open: () => mine() && this.#opened(link),
-      message: (bytes) => mine() && this.#doubtNoMore() && this.#world.message(this.peer, bytes),
-      payload: (bytes) => mine() && this.#doubtNoMore() && this.#world.payload(this, bytes),
-      rejected: (reason) => this.#world.rejected(reason),
-      closed: (why) => mine() && this.#closed(why),
-    };
-    const link = this.#world.makeLink(this.#starts, events, { id: this.peer, instance: this.instance });
-    // The side that starts decides when to start again. The other side only makes sure that the attempt ends.
-    const forMs = this.#starts ? this.#tries.patience : 3 * this.#tries.described();
-    this.#enter({ kind: 'trying', link, sent: [] }, forMs);
-    return link;
-  }
-
-  #post(data: string): void {
-    // If the peer does not answer, it may have another page load now.
-    const toInstance = data === '' && this.failures > 0 ? '' : this.instance;
-    const signal = { toInstance, attempt: String(this.#attempt), data };
-    if (this.#state.kind === 'trying') this.#state.sent.push(signal);
-    // From here on, the peer can answer.
-    if (this.#starts && this.#state.kind === 'trying' && this.#state.sent.length === 1)
-      this.#enter(this.#state, this.#tries.patience);
-    this.#world.post(this.peer, signal, this.#paths);
-  }
-
-  /** The peer wants a link. `attempt`: the last one that it knows of. */
-  #asked(attempt: number, path: Path): void {
+  /** `knownAttempt`: the latest attempt that the peer knows of. */
+  #receiveAsk(knownAttempt: number, path: Path): void {
     const state = this.#state;
-    if (state.kind === 'waiting') return;
-    if ('link' in state) {
-      if (attempt < this.#attempt) return state.kind === 'trying' ? this.#resend(state, path) : undefined;
-      this.#abandon();
+    if (state.kind === 'queued') return;
+    if ('connection' in state) {
+      if (knownAttempt < this.#attempt) {
+        // The ask is older than this connection, or the peer has missed the offer.
+        if (state.kind === 'connecting') this.#resendOffer(state, path);
+        return;
+      }
+      // The peer knows this connection, and asks all the same: its end is gone.
+      this.#close();
     }
-    // An attempt that this node never started was made up by a node in between: the count goes on from there.
-    if (this.#starts) this.#attempt = Math.max(this.#attempt, attempt);
     this.#paths = [path];
-    if (!this.#starts) this.#ask();
-    else if (this.#tries.mayAccept(state.kind === 'idle' && this.#wanted && this.isStranger)) this.#start();
+    if (!this.#isInitiator) return this.#ask();
+    // The responder takes only offers above the number that it knows, even if a relay has forged that number.
+    this.#attempt = Math.max(this.#attempt, knownAttempt);
+    const isBackingOff = state.kind === 'idle' && this.#isWanted && this.isStranger;
+    if (this.#backoff.mayAccept(isBackingOff)) this.#initiate();
   }
 
-  /** The peer does not know of the present attempt: its signals may not have arrived. */
-  #resend(state: Extract<PairState, { kind: 'trying' }>, path: Path): void {
-    if (!this.#starts || this.#tries.ageMs < timings.crossing) return;
+  #resendOffer({ sent }: Connecting, path: Path): void {
+    if (!this.#isInitiator || this.#backoff.attemptAgeMs < timings.crossing) return;
     this.#paths = [path];
-    for (const signal of state.sent) this.#world.post(this.peer, { ...signal, toInstance: this.instance }, [path]);
+    for (const signal of sent) this.#host.post(this.peer, { ...signal, toInstance: this.instance }, [path]);
   }
 
-  #described(attempt: number, data: string, path: Path): void {
-    const state = this.#state;
-    if (!('link' in state) || attempt !== this.#attempt) return;
+  /** The initiator has begun a new attempt, which replaces any connection at this end. */
+  #receiveOffer(attempt: number, data: string, path: Path): void {
     const steps = parseSteps(data);
-    if (steps === undefined) return this.#world.rejected('signal');
-    this.#paths = [path];
-    // A slow answer is not a lost one: the connection gets its time from here on.
-    if (state.kind === 'trying' && steps.some(({ type }) => type === 'answer'))
-      this.#enter(state, this.#tries.described());
-    state.link.signal(steps);
-  }
-
-  #offered(attempt: number, data: string, path: Path): void {
-    const steps = parseSteps(data);
-    if (steps === undefined) return this.#world.rejected('signal');
-    if (steps[0]?.type !== 'offer' || !this.#tries.mayAccept(false)) return;
-    this.#abandon();
+    if (steps === undefined) return this.#host.rejected('signal');
+    if (steps[0]?.type !== 'offer' || !this.#backoff.mayAccept(false)) return;
+    this.#close();
     this.#attempt = attempt;
     this.#paths = [path];
     this.#connect().signal(steps);
   }
 
-  #opened(link: PeerLink): void {
-    const isAgain = this.#tries.linked();
-    this.#enter({ kind: 'open', link });
-    link.cut(this.#cut);
-    this.#world.up(this.peer, isAgain);
-  }
-
-  #closed(why: Closed): void {
-    // A peer that sends malformed data, or takes nothing, is not worth hurrying for.
-    if (why === 'malformed' || why === 'overflow') this.#tries.punish();
-    else if (!this.open) this.#tries.failed();
-    this.#abandon();
-  }
-
-  /** Gives up the present try. */
-  #fail(): void {
-    if (this.#state.kind === 'asking') this.#world.unanswered(this.peer);
-    this.#tries.failed();
-    this.#abandon();
-  }
-
-  /** How many ms the other side goes first. The starting side begins if it has heard the peer, otherwise the asking side. */
-  get #courtesy(): number {
-    return this.#starts === this.#loads.isHeard ? 0 : timings.askDelay;
-  }
-
-  /** Ends the connection, if there is one, and rests until the next try. */
-  #abandon(saidGoodbye = false): void {
+  /** The answer, or candidates, of the current attempt. */
+  #receiveSteps(data: string, path: Path): void {
     const state = this.#state;
-    this.#enter(idle);
-    this.#beginIn(this.#tries.backoff(this.isStranger) + this.#courtesy);
-    if ('link' in state) state.link.close();
-    if (state.kind === 'open') this.#world.down(this.peer, saidGoodbye);
+    if (!('connection' in state)) return;
+    const steps = parseSteps(data);
+    if (steps === undefined) return this.#host.rejected('signal');
+    this.#paths = [path];
+    if (state.kind === 'connecting' && steps.some(({ type }) => type === 'answer')) {
+      // However late the answer is, the connection gets its time to open from here on.
+      this.#backoff.negotiated();
+      this.#enter(state, this.#backoff.openTimeoutMs);
+    }
+    state.connection.signal(steps);
   }
 
-  #enter(state: PairState, forMs?: number): void {
-    if (this.#claimant !== undefined) this.#succeed(this.#claimant);
-    this.#doubtNoMore();
+  // 3. A connection is set up, and opens.
+
+  /** Begins a new attempt. The connection then makes the offer. */
+  #initiate(): void {
+    if (!this.#host.mayStart(this)) return this.#enter(queued);
+    this.#attempt++;
+    this.#connect();
+  }
+
+  /** Begins the attempt of a queued link, if it may begin now. */
+  resume(): void {
+    if (this.#state === queued) this.#initiate();
+  }
+
+  #connect(): Connection {
+    this.#backoff.started();
+    const isCurrent = (): boolean => 'connection' in this.#state && this.#state.connection === connection;
+    const events: ConnectionEvents = {
+      signal: (step) => {
+        if (isCurrent()) this.#sendStep(step);
+      },
+      open: () => {
+        if (isCurrent()) this.#opened(connection);
+      },
+      message: (bytes) => {
+        if (!isCurrent()) return false;
+        this.#probe.reset();
+        return this.#host.message(this.peer, bytes);
+      },
+      payload: (bytes) => {
+        if (!isCurrent()) return false;
+        this.#probe.reset();
+        return this.#host.payload(this, bytes);
+      },
+      rejected: (reason) => this.#host.rejected(reason),
+      closed: (reason) => {
+        if (isCurrent()) this.#lost(reason);
+      },
+    };
+    const connection = this.#host.makeConnection(this.#isInitiator, events, { id: this.peer, instance: this.instance });
+    const connecting: Connecting = { kind: 'connecting', connection, sent: [] };
+    if (this.#isInitiator) {
+      this.#enter(connecting, this.#backoff.negotiationTimeoutMs);
+    } else {
+      // The initiator decides when to try again. The responder's longer timeout only makes sure that the attempt ends.
+      this.#backoff.negotiated();
+      this.#enter(connecting, 3 * this.#backoff.openTimeoutMs);
+    }
+    return connection;
+  }
+
+  /** Sends the connection's offer, its answer, or one of its candidates. */
+  #sendStep(step: unknown): void {
+    const signal = { toInstance: this.instance, attempt: String(this.#attempt), data: JSON.stringify([step]) };
+    const state = this.#state;
+    if (state.kind === 'connecting') {
+      state.sent.push(signal);
+      // The peer can answer only once the offer is out, so the timeout starts again.
+      const isOffer = this.#isInitiator && state.sent.length === 1;
+      if (isOffer) this.#enter(state, this.#backoff.negotiationTimeoutMs);
+    }
+    this.#host.post(this.peer, signal, this.#paths);
+  }
+
+  #opened(connection: Connection): void {
+    const afterFailures = this.#backoff.isRetry;
+    this.#backoff.succeeded();
+    this.#enter({ kind: 'open', connection });
+    connection.cut(this.#cut);
+    this.#host.up(this.peer, afterFailures);
+  }
+
+  // 4. The link is open.
+
+  send(message: Uint8Array, lane: Lane): void {
+    if (this.#state.kind === 'open') this.#state.connection.send(message, lane);
+  }
+
+  sendPayload(payload: Uint8Array): void {
+    if (this.#state.kind === 'open') this.#state.connection.sendPayload(payload);
+  }
+
+  /** Injects a fault: drops messages in this direction. The link is kept, or made, so that a heal reaches the other end. */
+  cut(direction: KnownLink['cut']): void {
+    if (direction === this.#cut) return;
+    this.#cut = direction;
+    if (this.#state.kind === 'open') this.#state.connection.cut(direction);
+    this.#host.changed();
+  }
+
+  // 5. The link or the attempt ends, and the backoff begins.
+
+  /** The peer, or this node, has said goodbye. */
+  end(): void {
+    this.#close(true);
+  }
+
+  /** One end has no use for the link. If the peer is a member that this node dials, the link is made again. */
+  hangUp(): void {
+    this.isHungUp = !this.#host.isMember(this.peer);
+    if (this.isHungUp) this.want(false);
+    this.#close();
+  }
+
+  /** The connection has ended by itself. */
+  #lost(reason: CloseReason): void {
+    // A peer that sends malformed data, or reads nothing, is not worth hurrying for.
+    if (reason === 'malformed' || reason === 'overflow') this.#backoff.maximize();
+    else if (!this.isOpen) this.#backoff.failed();
+    this.#close();
+  }
+
+  /** The ask or the attempt has timed out, or there is no path to the peer. */
+  #fail(): void {
+    if (this.#state.kind === 'asking') this.#host.unanswered(this.peer);
+    this.#backoff.failed();
+    this.#close();
+  }
+
+  /** Goes back to `idle`, and closes the connection if there is one. A wanted link dials again after the backoff. */
+  #close(saidGoodbye = false): void {
+    const before = this.#state;
+    this.#enter(idle);
+    this.#dialIn(this.#backoff.delayMs(this.isStranger) + this.#peersHeadStartMs);
+    if ('connection' in before) before.connection.close();
+    if (before.kind === 'open') this.#host.down(this.peer, saidGoodbye);
+  }
+
+  /** Every change of state passes here. Entering the same state again only restarts its timeout. */
+  #enter(state: PeerLinkState, timeoutMs?: number): void {
+    // A challenger waits only while the link is open, so that link is ending now.
+    const { challenger } = this.#probe;
+    if (challenger !== undefined) this.#switchInstance(challenger);
+    this.#probe.reset();
+    clearTimeout(this.#timer);
     if (state !== this.#state) {
       this.#state = state;
-      this.#world.changed();
+      this.#host.changed();
     }
-    if (forMs !== undefined) this.#timer = setTimeout(() => this.#fail(), forMs);
+    if (timeoutMs !== undefined) this.#timer = setTimeout(() => this.#fail(), timeoutMs);
+  }
+
+  // The peer is reloaded: a new instance takes the place of the old one ([SIG-4]).
+
+  /** Returns whether this instance speaks for the peer. A new one does at once, unless the old one has an open link. */
+  #admit(instance: string): boolean {
+    if (instance === this.instance) return true;
+    if (!this.#instances.mayBecomeCurrent(instance)) return false;
+    if (this.isOpen) {
+      this.#probe.challenge(instance);
+      return false;
+    }
+    // An attempt with an old instance is void. If no instance was known, the attempt under way goes on with this one.
+    const hasReplaced = this.#switchInstance(instance);
+    if (hasReplaced) this.#close();
+    return true;
+  }
+
+  /** The introducer has lost sight of the peer, which may have crashed. A ping now spares its next instance the wait for one. */
+  leftRoom(): void {
+    this.#probe.ping();
+  }
+
+  /** The old instance has not answered the ping. */
+  #yieldToChallenger(): void {
+    this.#close();
+    // The challenger's signals were ignored so far, so this end begins at once.
+    this.#dial();
+  }
+
+  /** Returns whether the instance has replaced another. */
+  #switchInstance(instance: string): boolean {
+    if (!this.#instances.switchTo(instance)) return false;
+    // A new instance of the initiator numbers its attempts from the beginning.
+    if (!this.#isInitiator) this.#attempt = 0;
+    this.#backoff.reset();
+    return true;
+  }
+
+  // What the transport and the dial queue read.
+
+  /** The state as the public API shows it. */
+  get status(): LinkState {
+    if (this.#cut !== undefined) return 'cut';
+    if (this.#state.kind === 'open') return 'open';
+    return this.#state.kind === 'idle' ? 'closed' : 'connecting';
+  }
+
+  get isOpen(): boolean {
+    return this.#state.kind === 'open';
+  }
+
+  get isWanted(): boolean {
+    return this.#isWanted;
+  }
+
+  /** Whether this node is setting up a connection as its initiator. */
+  get isInitiating(): boolean {
+    return this.#isInitiator && this.#state.kind === 'connecting';
+  }
+
+  /** Whether the peer is no member, and was never linked. */
+  get isStranger(): boolean {
+    return !this.#backoff.wasLinked && !this.#host.isMember(this.peer);
+  }
+
+  /** The direction in which the open link is cut. */
+  get cutDirection(): KnownLink['cut'] {
+    return this.isOpen ? this.#cut : undefined;
+  }
+
+  get failures(): number {
+    return this.#backoff.failures;
+  }
+
+  /** The peer's current instance; empty while none is known. */
+  get instance(): string {
+    return this.#instances.current;
   }
 }

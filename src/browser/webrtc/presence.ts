@@ -1,27 +1,29 @@
 /**
- * The peers that are in the room, and those of them to link only because they are there. In a small room, these are all. In a crowd
- * ([SIG-13]), presence is a reason for a link only between members, and for a newcomer, until it knows whom to dial.
+ * The peers that are in the room, and which of them to link merely because they are there. In a small room, that is all of them.
+ * In a crowd ([SIG-13]), a member links the peers that the introducer names, and a newcomer a few until it knows the members.
  */
 import type { NodeId } from '../../core/ids.ts';
 import { limits } from '../../core/limits.ts';
 import type { DirectPath } from './link-state.ts';
 
 /** The node that chooses its peers. */
-export interface Seeker {
+export interface Chooser {
   readonly self: NodeId;
   readonly isMember: boolean;
-  /** Whether the node has no link, and whether a link has named the members to it. */
+  /** Whether the node has no open link. */
   readonly isAlone: boolean;
-  readonly isTold: boolean;
-  pair(peer: NodeId): { readonly isApart: boolean; readonly failures: number } | undefined;
+  /** Whether a linked peer has told the node who the members are. */
+  readonly knowsMembers: boolean;
+  link(peer: NodeId): { readonly isHungUp: boolean; readonly failures: number } | undefined;
 }
 
 export class Presence {
-  /** The page load of each peer: as the tabs of this browser name themselves, and as the introducer lists them while it can be reached. */
+  /** The instance of each tab of this browser that has announced itself. */
   readonly browser = new Map<NodeId, string>();
+  /** The instance of each peer that the introducer lists. It is empty while the introducer is away. */
   readonly room = new Map<NodeId, string>();
-  /** Whether the introducer has named only some peers. */
-  isPart = false;
+  /** Whether the introducer lists only some peers, because the room is a crowd. */
+  isSample = false;
 
   get all(): readonly NodeId[] {
     return [...new Set([...this.browser.keys(), ...this.room.keys()])];
@@ -29,23 +31,25 @@ export class Presence {
 
   /** The tabs of this browser may be a crowd, whatever the introducer says. */
   get isCrowd(): boolean {
-    return this.isPart || this.browser.size >= limits.crowdAbove;
+    return this.isSample || this.browser.size >= limits.crowdAbove;
   }
 
-  /** The ways on which the peer is known to be there, the quickest first. */
-  ways(peer: NodeId): DirectPath[] {
+  /** The paths on which the peer is known to be present, the quickest first. */
+  pathsTo(peer: NodeId): DirectPath[] {
     return (['browser', 'room'] as const).filter((path) => this[path].has(peer));
   }
 
-  toLink({ self, isMember, isAlone, isTold, pair }: Seeker): ReadonlySet<NodeId> {
-    // Without any link, a peer that was of no use may be of use again.
-    const met = this.all.filter((peer) => isAlone || !pair(peer)?.isApart);
-    if (!this.isCrowd) return new Set(met);
-    if (this.isPart && isMember) return new Set(met.filter((peer) => this.room.has(peer)));
-    if (isTold) return new Set();
-    // The introducer spreads newcomers over members. Among tabs of this browser, each chooses those whose ids follow its own.
+  toLink({ self, isMember, isAlone, knowsMembers, link }: Chooser): ReadonlySet<NodeId> {
+    // A node without any link also tries the peers that have hung up.
+    const candidates = this.all.filter((peer) => isAlone || !link(peer)?.isHungUp);
+    if (!this.isCrowd) return new Set(candidates);
+    if (this.isSample && isMember) return new Set(candidates.filter((peer) => this.room.has(peer)));
+    if (knowsMembers) return new Set();
+    // A newcomer prefers peers that have failed least. Then come those that the introducer names, since it spreads newcomers
+    // over the members. Among the tabs of this browser, each prefers those whose ids follow its own.
     const order = (peer: NodeId): number =>
-      4 * (pair(peer)?.failures ?? 0) + (this.room.has(peer) ? 0 : 2) + (peer > self ? 0 : 1);
-    return new Set(met.sort((a, b) => order(a) - order(b) || (a < b ? -1 : 1)).slice(0, limits.gateways));
+      4 * (link(peer)?.failures ?? 0) + (this.room.has(peer) ? 0 : 2) + (peer > self ? 0 : 1);
+    candidates.sort((a, b) => order(a) - order(b) || (a < b ? -1 : 1));
+    return new Set(candidates.slice(0, limits.gateways));
   }
 }

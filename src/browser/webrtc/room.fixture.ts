@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../core/ids.ts';
 import type { PeerName } from '../../signaling/protocol.ts';
-import type { LinkEvents, MakeLink, PeerLink } from './connection.ts';
+import type { Connection, ConnectionEvents, MakeConnection } from './connection.ts';
 
 /** Milliseconds of each step: to the introducer, from it, or over a link. */
 const stepMs = 10;
@@ -88,16 +88,16 @@ export class RoomSocket extends EventTarget {
 
 let made = 0;
 
-class RoomLink implements PeerLink {
+class RoomLink implements Connection {
   readonly #own: NodeId;
   readonly #peer: NodeId;
-  readonly #events: LinkEvents;
+  readonly #events: ConnectionEvents;
   #other: RoomLink | undefined;
   #isDoomed = false;
   #isOpen = false;
   readonly #name = `${made++}`;
 
-  constructor(own: NodeId, peer: NodeId, initiator: boolean, events: LinkEvents) {
+  constructor(own: NodeId, peer: NodeId, initiator: boolean, events: ConnectionEvents) {
     this.#own = own;
     this.#peer = peer;
     this.#events = events;
@@ -149,8 +149,8 @@ class RoomLink implements PeerLink {
   }
 }
 
-/** Replaces `webRtcLinks`. */
-export const roomLinks =
-  (_: unknown, gate: { readonly self: PeerName }): MakeLink =>
+/** Replaces `webRtcConnections`. */
+export const roomConnections =
+  (_: unknown, gate: { readonly self: PeerName }): MakeConnection =>
   (initiator, events, peer) =>
     new RoomLink(gate.self.id, peer.id, initiator, events);

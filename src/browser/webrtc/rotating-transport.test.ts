@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TransportHandlers } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { type SecretTransport, SuccessiveTransport } from './rotating-transport.ts';
+import { RotatingTransport, type SecretTransport } from './rotating-transport.ts';
 
 const linkMs = 50;
 
@@ -71,7 +71,7 @@ class FakeTransport implements SecretTransport {
     setTimeout(() => to?.linked.has(id) && to.handlers?.message(id, message), 1);
   }
 
-  succeedBy(secret: string): void {
+  announceSecret(secret: string): void {
     for (const peer of this.linked.values()) setTimeout(() => peer.isDeaf || peer.#replaced(secret), 1);
   }
 
@@ -106,7 +106,7 @@ function tab(rooms: Rooms, id: NodeId, secret = 'a') {
   const heard: string[] = [];
   const secrets: string[] = [];
   const stages: FakeTransport[] = [];
-  const transport = new SuccessiveTransport(
+  const transport = new RotatingTransport(
     secret,
     (own, replaced) => {
       const stage = new FakeTransport(rooms, own, replaced);
@@ -210,7 +210,7 @@ describe('[SEC-3] links of a room whose secret is replaced', () => {
     const rooms = new Rooms();
     const [x, wrong] = [tab(rooms, 'x'), tab(rooms, 'wrong')];
     vi.advanceTimersByTime(linkMs);
-    for (let at = 0; at < 100; at++) wrong.stages[0]?.succeedBy(`b${String(at).padStart(3, '0')}`);
+    for (let at = 0; at < 100; at++) wrong.stages[0]?.announceSecret(`b${String(at).padStart(3, '0')}`);
     vi.advanceTimersByTime(10);
     expect(x.secrets.at(-1)).toBe('b099');
     expect(x.stages.filter(({ isStopped }) => !isStopped).length).toBeLessThan(10);

@@ -15,14 +15,14 @@ import type { NodeId } from '../../core/ids.ts';
 /** The transport of one secret. */
 export interface SecretTransport extends Required<Omit<TransportPort, 'rotate'>> {
   /** Tells all linked peers that this secret replaces the transport's own. */
-  succeedBy(secret: string): void;
+  announceSecret(secret: string): void;
 }
 
 /** `replaced`: a peer says that this secret replaces the transport's own. */
 export type MakeSecretTransport = (secret: string, replaced: (successor: string) => void) => SecretTransport;
 
 /** The steps for a new secret, by which this device finds its data. */
-export interface SecretMoves {
+export interface RotationHooks {
   /** Runs before any other tab is told a secret that this tab has made. If it rejects, the room keeps its secret. */
   announce?(secret: string): Promise<void>;
   /** This secret has replaced the one before. */
@@ -40,9 +40,9 @@ const patienceMs = 10_000;
 /** Transports at a time: a faulty member may make new secrets without end. */
 const stagesMax = 4;
 
-export class SuccessiveTransport implements TransportPort {
+export class RotatingTransport implements TransportPort {
   readonly #make: MakeSecretTransport;
-  readonly #moves: SecretMoves;
+  readonly #moves: RotationHooks;
   /** Resolves when the steps for the last new secret are done. */
   #noted: Promise<void> = Promise.resolve();
   /** The newest comes last. */
@@ -61,7 +61,7 @@ export class SuccessiveTransport implements TransportPort {
   #isIntroducerAway = false;
   #whenMoved: (() => void)[] = [];
 
-  constructor(secret: string, make: MakeSecretTransport, moves: SecretMoves) {
+  constructor(secret: string, make: MakeSecretTransport, moves: RotationHooks) {
     this.#make = make;
     this.#moves = moves;
     this.#introduced = new Promise((resolve, reject) => {
@@ -180,7 +180,7 @@ export class SuccessiveTransport implements TransportPort {
   #succeed(stage: Stage, secret: string): void {
     if (this.#isStopped || !this.#stages.includes(stage) || (stage.successor ?? '') >= secret) return;
     stage.successor = secret;
-    stage.transport.succeedBy(secret);
+    stage.transport.announceSecret(secret);
     const later = this.#stages[this.#stages.indexOf(stage) + 1];
     // Some peers may only know the secret that came first: they are told there.
     if (later !== undefined) return this.#succeed(later, secret);

@@ -4,18 +4,18 @@ import { gateOf } from '../../secret/gate.fixture.ts';
 import { keysOf } from '../../secret/keys.ts';
 import { parseClientMessage } from '../../signaling/protocol.ts';
 import { FakeChannel } from '../signaling/channel.fixture.ts';
-import type { LinkEvents, PeerLink } from './connection.ts';
+import type { Connection, ConnectionEvents } from './connection.ts';
 import { WebRtcTransport } from './transport.ts';
 
 /** Each connection that is set up is a link at once. */
 vi.mock('./connection.ts', () => ({
-  webRtcLinks: () => (initiator: boolean, events: LinkEvents) => {
+  webRtcConnections: () => (initiator: boolean, events: ConnectionEvents) => {
     queueMicrotask(() => {
       if (initiator) events.signal({ type: 'offer', sdp: 'offer' });
       events.open();
     });
     const nothing = () => undefined;
-    return { signal: nothing, send: nothing, sendPayload: nothing, cut: nothing, close: nothing } satisfies PeerLink;
+    return { signal: nothing, send: nothing, sendPayload: nothing, cut: nothing, close: nothing } satisfies Connection;
   },
 }));
 
