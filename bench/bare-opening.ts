@@ -1,6 +1,6 @@
 /**
  * The least that a new tab needs to join others: a database, a link to one of them, and a commit there. Tabs find each
- * other through a BroadcastChannel, which is faster than any introducer. Each of these pages serves the later ones.
+ * other through a BroadcastChannel, which is faster than any signaling server. Each of these pages serves the later ones.
  */
 
 /** The times of a newcomer, in ms since its page was requested. */

@@ -32,7 +32,9 @@ const load = (page: Page, count: number, bytes: number): Promise<number> =>
   );
 
 async function byEight(url: string, folder: string): Promise<void> {
-  const [tabs, keys, bytes] = [8, 1000, 1024];
+  const tabs = 8;
+  const keys = 1000;
+  const bytes = 1024;
   await using opened = new Tabs(folder);
   const pages = await opened.open(`${url}/#/r/bulk-8`, tabs, 1, countSends);
   const sent = (): Promise<number[]> =>
@@ -42,7 +44,8 @@ async function byEight(url: string, folder: string): Promise<void> {
   const stored = async (): Promise<number> =>
     (await pages[0]?.evaluate(async () => (await navigator.storage.estimate()).usage)) ?? 0;
   const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);
-  const [wire, disk] = [sum(await sent()), await stored()];
+  const wire = sum(await sent());
+  const disk = await stored();
   const times = await Promise.all(pages.map((page) => load(page, keys / tabs, bytes)));
   const held = await Promise.all(pages.map((page) => page.evaluate(() => tabring.view().keys)));
   const onWire = sum(await sent()) - wire;

@@ -25,7 +25,8 @@ const { values } = parseArgs({
     seconds: { type: 'string', default: '20' },
   },
 });
-const [tabs, seconds] = [Number(values.tabs), Number(values.seconds)];
+const tabs = Number(values.tabs);
+const seconds = Number(values.seconds);
 /** In ms. */
 const times = { run: 600_000, state: 120_000, poll: 1000, settle: 15_000, lead: 3000, presses: 1000 };
 
@@ -79,8 +80,10 @@ async function press(pages: readonly Page[]): Promise<number> {
 
 /** In a page: notes how many items it shows, or its watcher has heard of. */
 async function countItems(element: Element | undefined): Promise<void> {
-  if (element)
-    return void Object.defineProperty(globalThis, 'items', { get: () => Number.parseInt(element.textContent, 10) });
+  if (element) {
+    Object.defineProperty(globalThis, 'items', { get: () => Number.parseInt(element.textContent, 10) });
+    return;
+  }
   for await (const { values } of tabring.watch('list'))
     Object.assign(globalThis, { items: new Set(values.flat()).size });
 }
@@ -98,7 +101,8 @@ async function measure(address: string): Promise<void> {
     }
     await pages[0]?.goto(address);
     await pages[0]?.waitForFunction(() => 'tabring' in globalThis);
-    const [opened, before] = [Date.now(), await cpuSeconds(browser)];
+    const opened = Date.now();
+    const before = await cpuSeconds(browser);
     const open = (page: Page, at: number) =>
       sleep(at * Number(values.every)).then(() => page.goto(address, { timeout: times.state }));
     await Promise.all(pages.slice(1).map(open));

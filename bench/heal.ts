@@ -4,7 +4,7 @@
  *
  *   --seconds N    length of the cut, 60 by default: after some 20 s the links are dead
  *   --rounds N     number of cuts
- *   --cable        two browsers lose their cables, so they also lose the introducer and each other
+ *   --cable        two browsers lose their cables, so they also lose the signaling server and each other
  *   --page FOLDER  measures the page that was built there, instead of building it
  */
 import { join } from 'node:path';

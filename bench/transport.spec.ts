@@ -4,7 +4,8 @@ import { figure, test } from '../e2e/support/fixtures.ts';
 import { buildTransportPage } from '../e2e/support/transport-page/build.ts';
 import { startServer } from '../signaling-server/server.ts';
 
-const [sender, echo] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'];
+const sender = 'aaaaaaaaaaaa';
+const echo = 'bbbbbbbbbbbb';
 
 test('round trips, echoes and bulk over one link', async ({ browser }) => {
   const dist = await buildTransportPage();

@@ -64,7 +64,8 @@ test('two tabs share a list by Vite alone, and are still two nodes after a modul
   application,
   ring,
 }) => {
-  const [module, text] = [join(application, 'main.js'), await readFile(join(application, 'main.js'), 'utf8')];
+  const module = join(application, 'main.js');
+  const text = await readFile(module, 'utf8');
   // Vite replaces such a module while its page stays, as it does with those of frameworks.
   await writeFile(module, `import.meta.hot?.accept();\n${text}`);
   await serving(application, ['vite', '--host', '127.0.0.1', '--port', '0'], async (url) => {

@@ -72,7 +72,8 @@ class Comparison {
       if (!(now.flags & ts.SymbolFlags.Type)) return [`${path} is no type`];
       const types = [this.#checker.getDeclaredTypeOfSymbol(old), this.#checker.getDeclaredTypeOfSymbol(now)] as const;
       // The functions that take or return the value say which way it goes.
-      const [given, returned] = [this.#types(...types, 'given', path), this.#types(...types, 'returned', path)];
+      const given = this.#types(...types, 'given', path);
+      const returned = this.#types(...types, 'returned', path);
       if (given.length > 0 && returned.length > 0) breaks.push(...(given.length < returned.length ? given : returned));
     }
     return breaks;
@@ -93,11 +94,14 @@ class Comparison {
 
   #unions(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
     const parts = (type: ts.Type) => (type.isUnion() ? type.types : [type]);
-    const [olds, nows] = [parts(old), parts(now)];
+    const olds = parts(old);
+    const nows = parts(now);
     const isObject = (type: ts.Type) => (type.flags & ts.TypeFlags.Object) !== 0;
-    const [oldObjects, nowObjects] = [olds.filter(isObject), nows.filter(isObject)];
+    const oldObjects = olds.filter(isObject);
+    const nowObjects = nows.filter(isObject);
     // One object on either side: they belong together, and what differs is named.
-    const [oldObject, nowObject] = [oldObjects[0], nowObjects[0]];
+    const oldObject = oldObjects[0];
+    const nowObject = nowObjects[0];
     const isPair = oldObjects.length === 1 && nowObjects.length === 1 && oldObject && nowObject;
     const breaks = isPair ? this.#types(oldObject, nowObject, way, path) : [];
     const rest = (types: readonly ts.Type[]) => types.filter((type) => !(isPair && isObject(type)));
@@ -125,12 +129,14 @@ class Comparison {
     }
     if (way === 'returned' && old.flags & ts.TypeFlags.Void) return [];
     const [from, to] = way === 'given' ? [old, now] : [now, old];
-    const [was, is] = [this.#text(old), this.#text(now)];
+    const was = this.#text(old);
+    const is = this.#text(now);
     return was === is || this.#checker.isTypeAssignableTo(from, to) ? [] : [`${path} was ${was}, and is ${is}`];
   }
 
   #objects(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
-    const [oldParts, nowParts] = [this.#argumentsOfSame(old, now), this.#argumentsOfSame(now, old)];
+    const oldParts = this.#argumentsOfSame(old, now);
+    const nowParts = this.#argumentsOfSame(now, old);
     if (oldParts && nowParts) return oldParts.flatMap((part, at) => this.#types(part, nowParts[at] ?? part, way, path));
     return [
       ...this.#properties(old, now, way, path),
@@ -150,7 +156,8 @@ class Comparison {
   #properties(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
     const isOptional = (symbol: ts.Symbol | undefined) => !symbol || (symbol.flags & ts.SymbolFlags.Optional) !== 0;
     const typeOf = (symbol: ts.Symbol) => this.#checker.getTypeOfSymbol(symbol);
-    const [olds, nows] = [publicOf(old), publicOf(now)];
+    const olds = publicOf(old);
+    const nows = publicOf(now);
     const breaks = [...olds].flatMap(([name, property]) => {
       const found = nows.get(name);
       const at = `${path}.${name}`;

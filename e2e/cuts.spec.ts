@@ -95,7 +95,7 @@ test('[NET-2] [MEM-5] two tabs whose network is gone for long lose nothing, and 
   cluster,
 }) => {
   const networks = new Networks();
-  const tabs = await cluster.open(5, { scripts: [reconcilers, keepLinks], prepare: networks.arm });
+  const tabs = await cluster.open(5, { scripts: [reconcilers, keepLinks], prepare: networks.enable });
   await cluster.agreed();
   const away = tabs.slice(0, 2);
   const sides = [tabs.slice(2), ...away.map((tab) => [tab])];

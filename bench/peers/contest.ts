@@ -73,18 +73,18 @@ export async function contest(folder: string, { only, beside }: ContestOptions):
   using pages = await servePages(new Map((await Promise.all(stores.map(scriptsOf))).flat()));
   using topics = await serveTopics();
   const origin = `http://127.0.0.1:${pages.port}`;
-  const introducer = await startServer({ origins: [origin] });
+  const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
   try {
     for (const [, { run, times }] of chosen(Object.entries(works), ([name]) => name, only))
       for (const { name, checkout, keys } of Array.from({ length: times }, () => stores).flat()) {
         await using devices = new Devices(folder, `${origin}/${name}/`);
-        const rows = await run({ devices, port: (checkout ? introducer : topics).port, keys });
+        const rows = await run({ devices, port: (checkout ? signaling : topics).port, keys });
         for (const [title, ms] of Object.entries(rows))
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), ms] };
       }
   } finally {
-    await introducer.close();
+    await signaling.close();
   }
   return results;
 }

@@ -35,7 +35,7 @@ export function servePages(scripts: ReadonlyMap<string, Uint8Array>): Promise<Li
   return listening(server);
 }
 
-/** The introducer of y-webrtc and of the floor. The one that comes with y-webrtc listens on all addresses. */
+/** The signaling server of y-webrtc and of the floor. The one that comes with y-webrtc listens on all addresses. */
 export function serveTopics(): Promise<Listening> {
   const server = createServer();
   const topicsOf = new Map<WebSocket, string[]>();
@@ -56,7 +56,10 @@ export function serveTopics(): Promise<Listening> {
 export async function lineTo(port: number): Promise<Listening & { cut(isCut: boolean): void }> {
   let isOpen = true;
   const server = createLine({ noDelay: true }, (near) => {
-    if (!isOpen) return void near.destroy();
+    if (!isOpen) {
+      near.destroy();
+      return;
+    }
     const far = connect({ port, host: '127.0.0.1', noDelay: true });
     near.pipe(far).pipe(near);
     for (const socket of [near, far]) socket.on('error', () => undefined);

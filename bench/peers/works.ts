@@ -8,7 +8,7 @@ import { lineTo } from './servers.ts';
 
 export interface Entrant {
   readonly devices: Devices;
-  /** The port of its introducer. */
+  /** The port of its signaling server. */
   readonly port: number;
   /** A tab that joins finds so many keys. */
   readonly keys: number;

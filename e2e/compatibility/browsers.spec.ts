@@ -138,7 +138,7 @@ for (const [path, [english = '', german = '']] of Object.entries(lacks))
     await expect(main).toContainText(german);
   });
 
-test('[SIG-3] a page whose policy forbids its introducer gets an error within seconds', async ({
+test('[SIG-3] a page whose policy forbids its signaling server gets an error within seconds', async ({
   page,
   address,
   server,

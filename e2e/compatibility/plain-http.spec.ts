@@ -32,7 +32,6 @@ const alarmsOf = async (tab: Tab): Promise<string[]> => (await tab.view()).alarm
 
 test('[ID-3] a tab that is reloaded five times is one node with its data, and leaves no ghost', async ({ cluster }) => {
   const [other, first] = await cluster.open(2);
-  if (other === undefined || first === undefined) throw new Error('two tabs');
   const hasLocks = (): unknown => 'locks' in navigator;
   expect(await first.page.evaluate(hasLocks)).toBe(false);
   await cluster.agreed();
@@ -60,7 +59,6 @@ test('[ID-3] tabs that open at the same moment, or with a copy of another sessio
   cluster,
 }) => {
   const [original] = await cluster.open(2, { together: true });
-  if (original === undefined) throw new Error('a tab');
   const opened = original.page.context().waitForEvent('page');
   await original.page.evaluate(() => {
     window.open(location.href);
@@ -103,7 +101,8 @@ test('[ID-3] [ID-2] the data of a closed and of a crashed tab are handed over, a
 }) => {
   const context = await cluster.newContext();
   const one = await cluster.openIn(context);
-  const [two, three] = [await cluster.openIn(context), await cluster.openIn(context)];
+  const two = await cluster.openIn(context);
+  const three = await cluster.openIn(context);
   await cluster.open(1);
   await cluster.agreed();
   await one.page.evaluate(() => tabring.configure({ heirAfterMs: 5000 }));
@@ -129,7 +128,6 @@ test('[ID-3] [ID-2] the data of a closed and of a crashed tab are handed over, a
 
 test('[SEC-1] a room with a secret works in a browser without WebCrypto', async ({ cluster, server }) => {
   const [first] = await cluster.open(1, { url: server.url });
-  if (first === undefined) throw new Error('a tab');
   expect(await first.page.evaluate(() => crypto.subtle === undefined)).toBe(true);
   const link = first.page.getByRole('link', { name: 'Open another tab' });
   await cluster.open(1, { url: await link.evaluate((link: HTMLAnchorElement) => link.href) });

@@ -102,7 +102,8 @@ for (const release of [firstRelease, secondRelease] as const)
     await expect(tab.page.getByTestId('line-lemon')).toBeVisible();
     // A build that greets sends nothing else to a peer that it cannot talk with.
     if (release === firstRelease) await hears(tab, many);
-    const [oldView, view] = [await old.view(), await tab.view()];
+    const oldView = await old.view();
+    const view = await tab.view();
     expect([view.rejected, view.links, view.members.length]).toEqual([{}, [{ peer: old.id, state: 'open' }], 1]);
     expect([oldView.links, oldView.members.length]).toEqual([[{ peer: tab.id, state: 'open' }], 1]);
     // The first release takes greetings for malformed messages: 20 would end the link.
@@ -136,8 +137,10 @@ test('[NET-5] [STO-4] [HINT-1] tabs of the last release and of this build are on
   cluster,
   openBuild,
 }) => {
-  const [old, otherOld] = [await openBuild(lastRelease), await openBuild(lastRelease)];
-  const [tab, away] = [await openBuild('this'), await openBuild('this')];
+  const old = await openBuild(lastRelease);
+  const otherOld = await openBuild(lastRelease);
+  const tab = await openBuild('this');
+  const away = await openBuild('this');
   await cluster.agreed();
   const expectEverywhere = async (key: string, values: readonly string[]): Promise<void> => {
     for (const reader of cluster.tabs)
@@ -195,7 +198,8 @@ for (const release of [secondRelease, lastRelease] as const)
     const context = await cluster.newContext();
     for (let count = 0; count < 3; count++) await openBuild(release, await context.newPage());
     await cluster.agreed();
-    const [a, b] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
+    const a = nth(cluster.tabs, 0);
+    const b = nth(cluster.tabs, 1);
     await Promise.all([a.put('siblings', ['from a']), b.put('siblings', ['from b'])]);
     await a.put('receipt', 1);
     await a.put('receipt', 2, { context: (await a.put('receipt', 3)).context });
@@ -227,7 +231,8 @@ test('[NET-5] two builds that both greet, and cannot talk, each say so, and what
   cluster,
   openBuild,
 }) => {
-  const [tab, newer] = [await openBuild('this'), await openBuild('newer')];
+  const tab = await openBuild('this');
+  const newer = await openBuild('newer');
   await expectAlarm(
     tab,
     new RegExp(`^This tab has an older version of this page than tab ${newer.id}: reload this tab`),
@@ -245,7 +250,8 @@ test('[NET-5] two builds that both greet, and cannot talk, each say so, and what
 });
 
 test('[NET-5] a newer build may send unknown messages, and no tab is cut off', async ({ cluster, openBuild }) => {
-  const [tab, newer] = [await openBuild('this'), await openBuild('talks')];
+  const tab = await openBuild('this');
+  const newer = await openBuild('talks');
   await cluster.agreed();
   const unknown = encode({ type: 'of a later build', id: 1 });
   const frame = [0b1100, 0, 0, unknown.length, ...unknown];
@@ -301,7 +307,8 @@ for (const build of ['tabring-0.1.0', 'tabring-12d161e'] as const)
     for (const tab of cluster.tabs) {
       const now = await tab.getAll(keys);
       for (const [at, key] of keys.entries()) {
-        const [was, is] = [got[key], now[at]];
+        const was = got[key];
+        const is = now[at];
         expect({ key, values: is?.values, found: is?.found }).toEqual({ key, values: was?.values, found: was?.found });
         // A miss may be under quorum while an owner is away ([GET-1]).
         if (is?.values.length) expect(is.quorum).toBe('met');

@@ -30,7 +30,8 @@ for (const [what, jumps] of [
 
 test('[MEM-3] a lid is closed for an hour: the tab continues where it was, and calls no peer dead', ({ cluster }) =>
   survive(cluster, { prepare: (page) => page.clock.install() }, async ({ tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    const victim = nth(tabs, 0);
+    const others = tabs.slice(1);
     for (let round = 0; round < 3; round++) {
       const before = await victim.page.evaluate(() => performance.now());
       await victim.page.clock.fastForward('01:00:00');

@@ -17,7 +17,8 @@ import { test } from '../support/fixtures.ts';
 
 test('[MEM-5] [AE-1] halves: neither side hears of the other', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
-    const [left, right] = [tabs.slice(0, 2), tabs.slice(2)];
+    const left = tabs.slice(0, 2);
+    const right = tabs.slice(2);
     const heal = await silent(between(left, right));
     await seen(cluster, left, right, ['unreachable']);
     await seen(cluster, right, left, ['unreachable']);
@@ -27,7 +28,10 @@ test('[MEM-5] [AE-1] halves: neither side hears of the other', ({ cluster }) =>
 
 test('[MEM-3] ring: each tab hears only its two neighbours', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
-    const [a, b, c, d] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
+    const a = nth(tabs, 0);
+    const b = nth(tabs, 1);
+    const c = nth(tabs, 2);
+    const d = nth(tabs, 3);
     const heal = await silent([
       [a, c],
       [b, d],
@@ -40,7 +44,9 @@ test('[MEM-3] ring: each tab hears only its two neighbours', ({ cluster }) =>
 
 test('[MEM-3] bridge: two hear the third, but not each other', ({ cluster }) =>
   survive(cluster, { tabs: 3 }, async ({ tabs, carts }) => {
-    const [a, b, bridge] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+    const a = nth(tabs, 0);
+    const b = nth(tabs, 1);
+    const bridge = nth(tabs, 2);
     const heal = await silent([[a, b]]);
     await seen(cluster, [a, b], [a, b], ['suspect']);
     await carts.progress(10);
@@ -50,7 +56,8 @@ test('[MEM-3] bridge: two hear the third, but not each other', ({ cluster }) =>
 
 test('[MEM-3] one way: a tab that is heard, but hears no other, does not count as dead', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
-    const [a, b] = [nth(tabs, 0), nth(tabs, 1)];
+    const a = nth(tabs, 0);
+    const b = nth(tabs, 1);
     await faultTowards(a, b, { lost: 1 });
     await seen(cluster, [a, b], [a, b], ['suspect']);
     for (let round = 0; round < 5; round++) {

@@ -18,7 +18,9 @@ test('[ID-1] [VER-1] a tab is duplicated with its session, and both edit', ({ cl
 
 test('[XFER-1] [MEM-1] tabs join, leave and are removed while frames are lost and late', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
-    const [remover, leaver, dead] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+    const remover = nth(tabs, 0);
+    const leaver = nth(tabs, 1);
+    const dead = nth(tabs, 2);
     await faultBetween(everyLink(tabs), { lost: 0.05, delayMs: 40 });
     for (const tab of await cluster.open(1)) carts.editIn(tab);
     await carts.progress(3);
@@ -35,7 +37,8 @@ test('[XFER-1] [MEM-1] tabs join, leave and are removed while frames are lost an
 
 test('[RING-2] [MEM-5] both sides of a cut take a new tab, and one loses one', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
-    const [left, right] = [tabs.slice(0, 2), tabs.slice(2)];
+    const left = tabs.slice(0, 2);
+    const right = tabs.slice(2);
     const heal = await silent(between(left, right));
     await seen(cluster, left, right, ['unreachable']);
     // The newcomers reach both sides, which still do not reach each other.

@@ -7,7 +7,7 @@ import { Cluster, nth } from '../support/cluster.ts';
 import { Device } from '../support/faults/device.ts';
 import { seen, sees, takenForDead } from '../support/faults/links.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
-import { type Story, survive } from '../support/faults/survive.ts';
+import { type Scenario, survive } from '../support/faults/survive.ts';
 import { test as base, pageFolder, skip } from '../support/fixtures.ts';
 
 const count = 4;
@@ -18,8 +18,8 @@ interface Networked {
 }
 
 interface Fixtures {
-  /** Tabs of the four browsers edit carts of a new room while the story goes on. */
-  surviveApart: (story: (networks: Namespaces, ...ring: Parameters<Story>) => Promise<void>) => Promise<void>;
+  /** Tabs of the four browsers edit carts of a new room while the scenario goes on. */
+  surviveApart: (scenario: (networks: Namespaces, ...ring: Parameters<Scenario>) => Promise<void>) => Promise<void>;
 }
 
 let rooms = 0;
@@ -51,9 +51,9 @@ const test = base.extend<Fixtures, { networked: Networked | string }>({
     if (typeof networked === 'string') return skip(networked);
     const { networks, devices } = networked;
     const cluster = new Cluster(browser, networks.url, `apart-${++rooms}`);
-    await use((story) =>
+    await use((scenario) =>
       survive(cluster, { tabs: () => Promise.all(devices.map(({ context }) => cluster.openIn(context))) }, (ring) =>
-        story(networks, ring),
+        scenario(networks, ring),
       ),
     );
     await networks.drop([]);
@@ -73,7 +73,9 @@ test('[MEM-5] [AE-1] networks: two halves that no packet crosses', ({ surviveApa
 
 test('[MEM-3] networks: two of them reach the others, but not each other', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
-    const [a, b, ...bridges] = [nth(tabs, 0), nth(tabs, 1), ...tabs.slice(2)];
+    const a = nth(tabs, 0);
+    const b = nth(tabs, 1);
+    const bridges = tabs.slice(2);
     await networks.drop(networks.between([0], [1]));
     await seen(cluster, [a, b], [a, b], ['suspect']);
     await carts.progress(10);
@@ -84,7 +86,8 @@ test('[MEM-3] networks: two of them reach the others, but not each other', ({ su
 
 test('[MEM-3] networks: packets between two of them pass in one direction only', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
-    const [a, b] = [nth(tabs, 0), nth(tabs, 1)];
+    const a = nth(tabs, 0);
+    const b = nth(tabs, 1);
     await networks.drop([{ from: 0, to: 1 }]);
     await seen(cluster, [a, b], [a, b], ['suspect']);
     for (let round = 0; round < 5; round++) {
@@ -99,7 +102,8 @@ test('[MEM-3] networks: one loses packets in both directions: at one in ten, the
   surviveApart,
 }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    const victim = nth(tabs, 0);
+    const others = tabs.slice(1);
     const lose = (share: number) =>
       networks.drop([
         { from: 0, share },
@@ -115,7 +119,8 @@ test('[MEM-3] networks: one loses packets in both directions: at one in ten, the
 
 test('[MEM-3] [HINT-1] networks: a cable is pulled and put back, again and again', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    const victim = nth(tabs, 0);
+    const others = tabs.slice(1);
     for (let flap = 0; flap < 3; flap++) {
       await networks.plug(0, 'down');
       await seen(cluster, others, [victim], ['suspect', 'unreachable']);

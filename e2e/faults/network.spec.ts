@@ -8,7 +8,7 @@ import { survive } from '../support/faults/survive.ts';
 
 test('[NET-1] packets come late and out of order', ({ cluster }) => {
   const networks = new Networks();
-  return survive(cluster, { prepare: networks.arm }, async ({ tabs, carts }) => {
+  return survive(cluster, { prepare: networks.enable }, async ({ tabs, carts }) => {
     for (const { page } of tabs) await networks.become(page, { latency: 100, packetReordering: true });
     await cluster.until(async () => {
       const { members } = await nth(tabs, 0).view();
@@ -22,7 +22,7 @@ test('[NET-1] packets come late and out of order', ({ cluster }) => {
 
 test('[NET-1] a network of 20 kB a second', ({ cluster }) => {
   const networks = new Networks();
-  return survive(cluster, { prepare: networks.arm }, async ({ tabs, carts }) => {
+  return survive(cluster, { prepare: networks.enable }, async ({ tabs, carts }) => {
     const { page } = nth(tabs, 0);
     await networks.become(page, { downloadThroughput: 20_000, uploadThroughput: 20_000 });
     await carts.progress(3);
@@ -32,8 +32,9 @@ test('[NET-1] a network of 20 kB a second', ({ cluster }) => {
 
 test('[NET-2] [HINT-1] a tab without a network for 6 s keeps its links and misses nothing', ({ cluster }) => {
   const networks = new Networks();
-  return survive(cluster, { prepare: networks.arm }, async ({ tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+  return survive(cluster, { prepare: networks.enable }, async ({ tabs, carts }) => {
+    const victim = nth(tabs, 0);
+    const others = tabs.slice(1);
     const made = await victim.page.evaluate(() => links.connections.length);
     const from = performance.now();
     await networks.become(victim.page, { offline: true });

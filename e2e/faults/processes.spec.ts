@@ -14,7 +14,8 @@ for (const [seconds, what] of [
 ] as const) {
   test(`[MEM-3] a tab's process stands still for ${seconds} s: ${what}`, ({ cluster, browser }) =>
     survive(cluster, {}, async ({ tabs, carts }) => {
-      const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+      const victim = nth(tabs, 0);
+      const others = tabs.slice(1);
       const from = performance.now();
       const goOn = stopProcess(await rendererOf(browser, victim.page));
       try {
@@ -31,7 +32,8 @@ for (const [seconds, what] of [
 
 test('[MEM-4] a hidden tab with timers of 1 Hz, then still for 4 s, is never called dead', ({ cluster, browser }) =>
   survive(cluster, { scripts: [hideable] }, async ({ tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    const victim = nth(tabs, 0);
+    const others = tabs.slice(1);
     await victim.page.evaluate(() => lifecycle.hide());
     await seen(cluster, others, [victim], ['hidden']);
     await carts.progress(5);
@@ -56,7 +58,8 @@ test('[MEM-4] two tabs on a processor six times as slow', ({ cluster }) =>
 
 test('[ID-1] [HINT-1] a tab crashes and is opened again', ({ cluster }) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
-    const [victim, ...others] = [nth(tabs, 0), ...tabs.slice(1)];
+    const victim = nth(tabs, 0);
+    const others = tabs.slice(1);
     await cluster.crash(victim);
     await seen(cluster, others, [victim], ['unreachable']);
     await carts.progress(10);

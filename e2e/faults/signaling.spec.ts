@@ -1,8 +1,8 @@
-/** An introducer that is gone, says nothing, or lies, while tabs edit carts everywhere, and links break. */
+/** A signaling server that is gone, says nothing, or lies, while tabs edit carts everywhere, and links break. */
 import { expect } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { type Cluster, nth } from '../support/cluster.ts';
-import { Introducer } from '../support/faults/introducer.ts';
+import { SignalingProxy } from '../support/faults/signaling-proxy.ts';
 import { type Ring, survive } from '../support/faults/survive.ts';
 import { pageFolder, test } from '../support/fixtures.ts';
 
@@ -33,7 +33,7 @@ async function expectLinked({ tabs }: Ring): Promise<void> {
   }
 }
 
-test('[SIG-1] [MEM-5] the introducer is gone, and comes back', async ({ cluster, server }) => {
+test('[SIG-1] [MEM-5] the signaling server is gone, and comes back', async ({ cluster, server }) => {
   let again: Awaited<ReturnType<typeof startServer>> | undefined;
   try {
     await survive(cluster, {}, async (ring) => {
@@ -48,24 +48,24 @@ test('[SIG-1] [MEM-5] the introducer is gone, and comes back', async ({ cluster,
 });
 
 test('[SIG-1] the signaling server takes connections and says nothing', ({ cluster }) => {
-  const introducer = new Introducer();
-  return survive(cluster, { prepare: introducer.stand }, async (ring) => {
-    await introducer.become('grey');
+  const proxy = new SignalingProxy();
+  return survive(cluster, { prepare: proxy.intercept }, async (ring) => {
+    await proxy.become('silent');
     await breakAndMend(ring);
     // A tab whose socket closes stays `open` until its first try to get another one has failed ([SIG-6]).
     await signalingIs(cluster, 'connecting');
-    await introducer.become('honest');
+    await proxy.become('honest');
     await signalingIs(cluster, 'open');
   });
 });
 
-test('[SIG-1] [NET-3] an introducer lies: what it breaks is whole again once it is honest', ({ cluster }) => {
-  const introducer = new Introducer();
-  return survive(cluster, { prepare: introducer.stand }, async (ring) => {
-    await introducer.become('lying');
-    await cluster.until(async () => expect(introducer.lies).toBeGreaterThan(20));
+test('[SIG-1] [NET-3] a signaling server lies: what it breaks is whole again once it is honest', ({ cluster }) => {
+  const proxy = new SignalingProxy();
+  return survive(cluster, { prepare: proxy.intercept }, async (ring) => {
+    await proxy.become('lying');
+    await cluster.until(async () => expect(proxy.lies).toBeGreaterThan(20));
     await ring.carts.progress(5);
-    await introducer.become('honest');
+    await proxy.become('honest');
     await cluster.until(() => expectLinked(ring), 45_000);
   });
 });

@@ -1,11 +1,11 @@
-/** The introducer goes away and comes back ([SIG-1]). Only first contact between browsers needs it. */
+/** The signaling server goes away and comes back ([SIG-1]). Only first contact between browsers needs it. */
 import { expect } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { keepLinks } from '../support/page-scripts.ts';
 
-test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, and later unite with a newcomer', {
+test('[SIG-1] [MEM-5] without the signaling server, tabs go on and mend their links, and later unite with a newcomer', {
   tag: '@short',
 }, async ({ cluster, server }) => {
   const tabs = await cluster.open(3, { scripts: [keepLinks] });
@@ -50,7 +50,7 @@ test('[SIG-1] [MEM-5] without the introducer, tabs go on and mend their links, a
   try {
     const from = performance.now();
     await cluster.agreed();
-    figure(`the newcomer was a member ${Math.round(performance.now() - from)} ms after the introducer was back`);
+    figure(`the newcomer was a member ${Math.round(performance.now() - from)} ms after the signaling server was back`);
     for (const reader of cluster.tabs)
       await expect.poll(async () => (await reader.get('without 1')).values.toSorted()).toEqual([1, 'alone']);
     expect((await tab.put('with', 'all')).quorum).toBe('met');

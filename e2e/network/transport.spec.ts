@@ -302,19 +302,19 @@ test('[NET-6] tabs use the relay that the signaling server names, with the crede
   const reason = Turn.unavailable();
   if (reason !== undefined) return skip(reason);
   await using turn = await Turn.start();
-  const introducer = await startServer({ dist, turn: turn.options });
+  const signaling = await startServer({ dist, turn: turn.options });
   const pages = await Promise.all([browser.newPage(), browser.newPage()]);
   for (const [i, page] of pages.entries()) {
-    await page.goto(introducer.url);
+    await page.goto(signaling.url);
     const about = [room, ids[i] ?? '', [a, b]] as const;
-    await page.evaluate(([room, id, dial]) => harness.start(room, id, [...dial], 'introducer'), about);
+    await page.evaluate(([room, id, dial]) => harness.start(room, id, [...dial], 'signaling'), about);
   }
   for (const page of pages) {
     await page.evaluate(() => harness.connected(1));
     expect(await page.evaluate(() => harness.pairs())).toEqual([['relay', 'relay']]);
   }
   await closeAll(pages);
-  await introducer.close();
+  await signaling.close();
 });
 
 test('[NET-9] malformed frames are counted by reason, and too many of them end the link', async ({ browser }) => {

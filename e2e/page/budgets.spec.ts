@@ -24,7 +24,8 @@ test('the size of the page is reported and below a ceiling, and the page is serv
     return Math.round(contents.reduce((sum, content) => sum + gzipSync(content).length, 0) / 1024);
   };
   const first = files.filter((name) => document.includes(name));
-  const [firstKib, allKib] = [await kibOf(first), await kibOf(files)];
+  const firstKib = await kibOf(first);
+  const allKib = await kibOf(files);
   figure(`KiB after gzip: ${firstKib} for the first page, ${allKib} with all that loads on demand`);
   expect(firstKib).toBeGreaterThan(0);
   expect(allKib).toBeLessThanOrEqual(ceilingKib);

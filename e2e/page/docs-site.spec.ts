@@ -13,8 +13,12 @@ test('the docs site builds, and readers cut, write to, heal and merge the ring o
   execFileSync('npm', ['run', '--silent', 'docs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
   await using site = await serveFolder(`${root}/site/html`);
   const complaints: string[] = [];
-  page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
-  page.on('request', (request) => request.url().startsWith(site.url) || complaints.push(request.url()));
+  page.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+  });
+  page.on('request', (request) => {
+    if (!request.url().startsWith(site.url)) complaints.push(request.url());
+  });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(site.url);
 

@@ -11,7 +11,8 @@ test('four marked helpers join one tab and leave for a real one; neither that no
 }) => {
   const first = nth(await cluster.open(1), 0);
   const { page } = first;
-  const [health, receipt] = [page.getByTestId('health'), page.getByTestId('receipt')];
+  const health = page.getByTestId('health');
+  const receipt = page.getByTestId('receipt');
   await press(page, 'Add Lemons');
   await press(page, 'Add helper tabs');
   await expect(health).toHaveText('5 tabs connected');

@@ -8,7 +8,6 @@ import { invitation, type Tab } from '../support/tab.ts';
 /** A tab in a new room, which has a secret. */
 async function host(cluster: Cluster, url: string): Promise<Tab> {
   const [tab] = await cluster.open(1, { url });
-  if (tab === undefined) throw new Error('a tab');
   await tab.put('pantry', 'saffron');
   return tab;
 }
@@ -24,7 +23,6 @@ test('[HOST-3] the address bar is the invitation on each page of the room, and e
   expect(link).toMatch(/\?s=[\w-]{43}$/);
   expect(first.page.url()).toBe(link);
   const [guest] = await cluster.open(1, { url: link });
-  if (guest === undefined) throw new Error('a tab');
   const { page } = guest;
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   await expect(page.getByTestId('walk')).toBeVisible();
@@ -61,7 +59,6 @@ test('[HOST-3] [SEC-3] any tab can replace the secret: all address bars follow, 
   const first = await host(cluster, server.url);
   const link = await invitation(first);
   const [guest] = await cluster.open(1, { url: link });
-  if (guest === undefined) throw new Error('a tab');
   const { page } = guest;
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   await cluster.agreed();

@@ -11,7 +11,9 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   server,
 }) => {
   const complaints: string[] = [];
-  page.on('console', (message) => ['error', 'warning'].includes(message.type()) && complaints.push(message.text()));
+  page.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
+  });
   await page.goto(`${server.url}/#/learn`);
   await expect(page.getByRole('listitem')).toHaveCount(7);
   expect(await problemsOf(page)).toEqual([]);
@@ -35,7 +37,8 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
   await expect(page.getByTestId('disk-Ant')).toContainText('nothing');
 
   await page.goto(`${server.url}/#/learn/walk?step=9`);
-  const [verdict, rules] = [page.getByTestId('verdict'), page.getByTestId('rules')];
+  const verdict = page.getByTestId('verdict');
+  const rules = page.getByTestId('rules');
   const turn = (node: string) => page.getByRole('checkbox', { name: node }).press('Space');
   for (const node of ['Ant', 'Dog', 'Elk']) await turn(node);
   await page.keyboard.press('Enter');
@@ -141,7 +144,8 @@ async function setOut(page: Page, lesson: string): Promise<void> {
 test('the goal of a lesson follows the user into the room, where two united versions reach it', async ({ cluster }) => {
   await cluster.open(2);
   await cluster.agreed();
-  const [{ page }, other] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
+  const { page } = nth(cluster.tabs, 0);
+  const other = nth(cluster.tabs, 1);
   await page.setViewportSize({ width: 1280, height: 800 });
   await setOut(page, 'siblings');
   expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);

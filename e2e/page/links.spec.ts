@@ -20,8 +20,11 @@ async function expectCells(page: Page, counts: Readonly<Record<string, number>>)
 test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
-  const [{ page }, sender, receiver] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
-  const [from, to] = [await nameOf(sender.page), await nameOf(receiver.page)];
+  const { page } = nth(tabs, 0);
+  const sender = nth(tabs, 1);
+  const receiver = nth(tabs, 2);
+  const from = await nameOf(sender.page);
+  const to = await nameOf(receiver.page);
   await openLinks(page);
   await expectCells(page, { open: 6 });
   await expect(summary(page)).toHaveText('All tabs hear each other.');
@@ -53,7 +56,9 @@ test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', a
 test('[MON-3] a healed cut is not shown, even if one of its ends has not answered since', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
-  const [{ page }, silent, other] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  const { page } = nth(tabs, 0);
+  const silent = nth(tabs, 1);
+  const other = nth(tabs, 2);
   await openLinks(page);
   await silent.page.evaluate((id) => tabring.faults.cut([id]), other.id);
   await expectCells(page, { cut: 2, open: 4 });
@@ -69,7 +74,8 @@ test('[MON-3] a healed cut is not shown, even if one of its ends has not answere
 test('[MON-3] two tabs in a cut see different rooms, and tabs behind the cut stay unknown', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
-  const [alone, together] = [nth(tabs, 0), nth(tabs, 1)];
+  const alone = nth(tabs, 0);
+  const together = nth(tabs, 1);
   for (const { page } of [alone, together]) {
     await openLinks(page);
     await expectCells(page, { open: 6 });

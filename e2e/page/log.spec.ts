@@ -12,7 +12,8 @@ const drawnWithin = (page: Page, looks: number): Promise<number> =>
         const { prototype } = CanvasRenderingContext2D;
         const { clearRect } = prototype;
         const { view } = tabring;
-        let [drawn, left] = [0, looks];
+        let drawn = 0;
+        let left = looks;
         prototype.clearRect = function (...area) {
           const root = this.canvas.getRootNode();
           if (root instanceof ShadowRoot && root.host.localName === 'tb-latencies') drawn += 1;
@@ -98,7 +99,6 @@ test('[MON-2] the log shows reads and saves, but not the watches of other tabs',
 
 test('the chart is drawn after a request, and not at rest', async ({ cluster }) => {
   const [tab] = await cluster.open(1);
-  if (!tab) throw new Error('one tab');
   const { page } = tab;
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   await page.getByRole('link', { name: 'Log', exact: true }).click();

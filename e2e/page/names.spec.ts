@@ -8,7 +8,8 @@ test('what a person adds appears with the name and a short highlight; the name i
 }) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
-  const [named, { page }] = [nth(tabs, 0), nth(tabs, 1)];
+  const named = nth(tabs, 0);
+  const { page } = nth(tabs, 1);
   const field = named.page.getByRole('textbox', { name: 'Your name' });
   await field.pressSequentially('<b>Ada</b> and a long tail');
   await field.press('Enter');

@@ -70,7 +70,8 @@ test('[HOST-5] a newer build waits until the user asks for it, and the other tab
   server,
 }) => {
   const mark = (page: Page) => page.locator('meta[name=build]');
-  const [page, other] = [await context.newPage(), await context.newPage()];
+  const page = await context.newPage();
+  const other = await context.newPage();
   await page.goto(server.url);
   await expect(page.getByTestId('health')).toHaveText('Only you');
   expect(await isKept(page)).toBe(true);

@@ -37,7 +37,8 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
 }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
-  const [{ page }, { page: paused }] = [nth(tabs, 0), nth(tabs, 1)];
+  const { page } = nth(tabs, 0);
+  const { page: paused } = nth(tabs, 1);
   const name = await nameOf(paused);
   await openPage(page, 'Ring');
   await page.getByRole('link', { name: 'Tabs', exact: true }).click();
@@ -61,7 +62,8 @@ test('[HINT-1] before a tab is killed, the page says how many keys will lack an 
 }) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
-  const [first, killed] = [nth(tabs, 0), nth(tabs, 1)];
+  const first = nth(tabs, 0);
+  const killed = nth(tabs, 1);
   const { page } = first;
   const keys = await first.keyOfEachPartition();
   await openPage(page, 'Ring');

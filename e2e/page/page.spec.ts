@@ -28,7 +28,9 @@ function overhear(page: Page) {
   const heard = { addresses: new Set<string>(), complaints: [] as string[], documents: [] as Response[] };
   page.on('request', (request) => heard.addresses.add(request.url()));
   page.on('websocket', (socket) => heard.addresses.add(socket.url()));
-  page.on('response', (response) => response.request().isNavigationRequest() && heard.documents.push(response));
+  page.on('response', (response) => {
+    if (response.request().isNavigationRequest()) heard.documents.push(response);
+  });
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) heard.complaints.push(message.text());
   });
@@ -110,7 +112,6 @@ test('markup in values, keys and the name of a room is shown as text and runs no
   const cluster = new Cluster(browser, server.url, encodeURIComponent(`${markup}<script>injected=2</script>`));
   try {
     const [writer, reader] = await cluster.open(2, { scripts: [watchViolations] });
-    if (writer === undefined || reader === undefined) throw new Error('two tabs');
     await cluster.agreed();
     const tags = [`${markup}#1`, `a${markup}#1`];
     const [first = '', second = ''] = tags;
@@ -348,7 +349,6 @@ test('neither the shop nor the ring scrolls sideways at 360 px', async ({ cluste
 
 test('a picture of the shop and of the ring', async ({ cluster, browser }, info) => {
   const [first] = await cluster.open(5);
-  if (first === undefined) throw new Error('a tab');
   const { page } = first;
   const settle = async () => {
     await page.mouse.move(0, 0);

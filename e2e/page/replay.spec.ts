@@ -9,7 +9,8 @@ test('a link replays a split and its merge in another browser, by a slider; a cu
 }) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
-  const [{ page }, other] = [nth(tabs, 0), nth(tabs, 1)];
+  const { page } = nth(tabs, 0);
+  const other = nth(tabs, 1);
   await page.getByRole('button', { name: 'Add Honey' }).click();
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   await page.getByRole('button', { name: 'Split in two halves' }).click();

@@ -142,7 +142,6 @@ test('[RING-4] before a weight changes or a tab leaves, the page predicts what m
   cluster,
 }) => {
   const [first, tab] = await cluster.open(5);
-  if (!first || !tab) throw new Error('five tabs');
   await cluster.agreed();
   const { page, id } = tab;
   const keys = await tab.keyOfEachPartition();
@@ -276,7 +275,8 @@ test('in a window of 1280 names cover neither nodes, nor each other, nor the tit
           a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
         /** The distance from the disc's edge to the text. */
         const gap = (text: DOMRect, { x, y, width }: DOMRect): number => {
-          const [middle, down] = [x + width / 2, y + width / 2];
+          const middle = x + width / 2;
+          const down = y + width / 2;
           const aside = Math.max(text.left - middle, middle - text.right, 0);
           return Math.hypot(aside, Math.max(text.top - down, down - text.bottom, 0)) - width / 2;
         };
@@ -310,7 +310,8 @@ const overhear = ({ page }: Tab) =>
 test('the ring shows the write of the receipt, even if another tab has written since', async ({ cluster }) => {
   await cluster.open(3);
   await cluster.agreed();
-  const [{ page }, other] = [nth(cluster.tabs, 0), nth(cluster.tabs, 1)];
+  const { page } = nth(cluster.tabs, 0);
+  const other = nth(cluster.tabs, 1);
   await addHoney(page);
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
   await other.page.getByRole('button', { name: 'Add Lemons' }).click();
@@ -330,7 +331,8 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   await cluster.agreed();
   const [owners = []] = await nth(tabs, 0).owners(['cart/main']);
   const keepers = tabs.filter((tab) => owners.includes(tab.id));
-  const [{ page, id }, other] = [nth(keepers, 0), nth(keepers, 1)];
+  const { page, id } = nth(keepers, 0);
+  const other = nth(keepers, 1);
   const names = new Map(await cluster.all(async (tab) => [tab.id, await nameOf(tab.page)] as const));
   const heard = await cluster.all(async (tab) => [tab.id, await overhear(tab)] as const);
   await addHoney(page);
@@ -403,7 +405,8 @@ test('[AE-1] the ring shows how two tabs found the keys that one of them lacked,
 }) => {
   const tabs = await cluster.open(2);
   await cluster.agreed();
-  const [{ page }, other] = [nth(tabs, 0), nth(tabs, 1)];
+  const { page } = nth(tabs, 0);
+  const other = nth(tabs, 1);
   await openRing(page);
   await page.getByRole('link', { name: 'Links', exact: true }).click();
   await expect(page.getByTestId('compared')).toContainText('All copies were equal');

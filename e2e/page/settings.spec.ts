@@ -19,13 +19,12 @@ test('[CFG-1] settings of the ring are previewed, refused beside their field, an
     await openRing(page);
     await page.getByText('Timeouts, deletions, absent tabs').click();
   }
-  const [page, other] = [nth(tabs, 0).page, nth(tabs, 3).page];
+  const page = nth(tabs, 0).page;
+  const other = nth(tabs, 3).page;
   const field = (page: Page, name: string) => page.getByRole('spinbutton', { name, exact: true });
-  const [n, w, memory] = [
-    field(page, 'Copies of a key (N)'),
-    field(page, 'A save waits for (W)'),
-    field(page, 'Memory of deletions'),
-  ];
+  const n = field(page, 'Copies of a key (N)');
+  const w = field(page, 'A save waits for (W)');
+  const memory = field(page, 'Memory of deletions');
   await expect(page.getByTestId('settings-version')).toHaveText('Unchanged since this ring was created.');
   await expect(n).toHaveValue('3');
 

@@ -106,7 +106,8 @@ test('view(), explain(), inspect(), receipts and versions have the documented sh
 test('[CFG-1] configure() refuses impossible settings, and its changes hold in all tabs', async ({ cluster }) => {
   const tabs = await cluster.open(3);
   await cluster.agreed();
-  const [first, second] = [nth(tabs, 0), nth(tabs, 1)];
+  const first = nth(tabs, 0);
+  const second = nth(tabs, 1);
   const configOf = async (tab: Tab) => (await tab.view()).ring.config;
   const founded = await configOf(second);
   expect(founded).toEqual({
@@ -152,7 +153,6 @@ test('[DEL-1] [GET-4] delete, update and recreation, each read by another tab at
   cluster,
 }) => {
   const [first, second] = await cluster.open(2);
-  if (first === undefined || second === undefined) throw new Error('two tabs');
   await cluster.agreed();
   await first.page.evaluate(() => tabring.update('list', (siblings) => [...siblings.flat(), 'one']));
   await second.page.evaluate(() => tabring.update('list', (siblings) => [...siblings.flat(), 'two']));
@@ -169,7 +169,6 @@ test('[WATCH-1] watch() and the change event hear of each new state, and do not 
   tag: '@short',
 }, async ({ cluster }) => {
   const [writer, watcher] = await cluster.open(2);
-  if (writer === undefined || watcher === undefined) throw new Error('two tabs');
   await cluster.agreed();
   await watcher.page.evaluate(() => {
     const changes: string[] = [];

@@ -17,7 +17,7 @@ const test = base.extend({
 const press = ({ page }: Tab, name: string) => page.getByRole('button', { name }).click();
 const show = ({ page }: Tab, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();
 
-async function openHall(cluster: Cluster): Promise<Tab[]> {
+async function openCrowd(cluster: Cluster): Promise<Tab[]> {
   await cluster.open(5);
   await cluster.agreed();
   const visitors = await cluster.open(3);
@@ -35,10 +35,10 @@ async function expectInAll({ tabs }: Cluster, item: string): Promise<void> {
   for (const { page } of tabs) await expect(page.getByTestId(`line-${item}`)).toBeVisible({ timeout: 40_000 });
 }
 
-test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop through a split and a closed home', async ({
+test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop through a split and a closed gateway', async ({
   cluster,
 }) => {
-  const visitor = nth(await openHall(cluster), 0);
+  const visitor = nth(await openCrowd(cluster), 0);
   await press(visitor, 'Add Honey');
   await expectInAll(cluster, 'honey');
   await show(visitor, 'Ring');
@@ -57,10 +57,10 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   await press(visitor, 'Reconnect');
   for (const item of ['lemon', 'eggs']) await expectInAll(cluster, item);
 
-  const [home] = (await visitor.view()).crowd?.gateways ?? [];
+  const [gateway] = (await visitor.view()).crowd?.gateways ?? [];
   await cluster.closeTab(
     nth(
-      cluster.tabs.filter(({ id }) => id === home),
+      cluster.tabs.filter(({ id }) => id === gateway),
       0,
     ),
   );
@@ -69,7 +69,7 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
 });
 
 test('one press of a visitor kills all other tabs, also visitors that it does not know', async ({ cluster }) => {
-  const visitor = nth(await openHall(cluster), 0);
+  const visitor = nth(await openCrowd(cluster), 0);
   await show(visitor, 'Ring');
   await press(visitor, 'Kill others');
   for (const { page } of cluster.tabs.filter((tab) => tab !== visitor))

@@ -78,7 +78,6 @@ test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epo
   cluster,
 }) => {
   const [tab] = await cluster.open(1);
-  if (tab === undefined) throw new Error('a tab');
   await tab.put('key', 'before');
   cluster.forget(tab);
   await tab.page.reload();
@@ -138,7 +137,6 @@ test('[ID-1] [STO-6] no tab takes the node of another open tab, even after site 
   server,
 }) => {
   const [tab] = await cluster.open(1);
-  if (tab === undefined) throw new Error('a tab');
   const context = tab.page.context();
   const session = await context.newCDPSession(tab.page);
   for (const time of ['once', 'twice']) {

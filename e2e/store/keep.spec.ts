@@ -42,8 +42,9 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
   const data = await mkdtemp(join(tmpdir(), 'tabring-'));
   const values = async (tab: Tab, keys: readonly string[]) => (await tab.getAll(keys)).map(({ values }) => values);
   const write = (tab: Tab, keys: readonly string[]) => tab.putAll(keys.map((key) => [key, key]));
-  const [before, after] = ['before', 'after'].map((when) => Array.from({ length: 30 }, (_, at) => `${when} ${at}`));
-  if (before === undefined || after === undefined) throw new Error('there are both');
+  const keysOf = (when: string): string[] => Array.from({ length: 30 }, (_, at) => `${when} ${at}`);
+  const before = keysOf('before');
+  const after = keysOf('after');
 
   const [first] = await cluster.open(1);
   await write(first, before);

@@ -10,7 +10,8 @@ test('[VER-4] [NET-1] 100 values of 1 MB are read at once by a tab that keeps no
 }) => {
   await cluster.open(4);
   await cluster.agreed();
-  const [writer, reader] = [nth(cluster.tabs, 0), nth(cluster.tabs, 3)];
+  const writer = nth(cluster.tabs, 0);
+  const reader = nth(cluster.tabs, 3);
   const names = Array.from({ length: 1000 }, (_, at) => `photo ${at}`);
   const owners = await writer.owners(names);
   const keys = names.filter((_, at) => !owners[at]?.includes(reader.id)).slice(0, 100);

@@ -41,7 +41,7 @@ const rejectedBy = async (tab: Tab) => (await tab.view()).rejected;
 const openChannels = (page: Page): Promise<number> =>
   page.evaluate(() => links.channels.filter(({ readyState }) => readyState === 'open').length);
 
-test('[SEC-1] pages with the secret are in, and the introducer and pages at the door learn nothing', {
+test('[SEC-1] pages with the secret are in, and the signaling server and pages at the door learn nothing', {
   tag: '@short',
 }, async ({ cluster, server }) => {
   const frames: string[] = [];
@@ -53,7 +53,6 @@ test('[SEC-1] pages with the secret are in, and the introducer and pages at the 
     });
   };
   const [first] = await cluster.open(1, { url: server.url, prepare, scripts: [keepLinks] });
-  if (first === undefined) throw new Error('a tab');
   const url = await invitation(first);
   const secret = new URLSearchParams(url.replace(/.*\?/, '')).get('s') ?? '';
   expect(secret).toHaveLength(43);
@@ -76,10 +75,9 @@ test('[SEC-1] pages with the secret are in, and the introducer and pages at the 
   const without = await send(cluster, `${server.url}/#/r/kitchen`, intrude(room));
   const otherSecret = url.replace(secret, secret.split('').toReversed().join('').replace(/^./, 'A'));
   const [wrong] = await cluster.open(1, { url: otherSecret, scripts: [keepLinks, intrude(room)] });
-  if (wrong === undefined) throw new Error('a tab');
   cluster.forget(wrong);
   const between = await send(cluster, url, seeOtherCertificates);
-  // The introducer lists the first two intruders as present, and one of them has asked for links. The last intruder has
+  // The signaling server lists the first two intruders as present, and one of them has asked for links. The last intruder has
   // made some.
   await expect
     .poll(() => rejectedBy(first))
@@ -112,10 +110,8 @@ test('[SEC-3] the link of a room is replaced while its tabs write, and the old l
   server,
 }) => {
   const [first] = await cluster.open(1, { url: server.url });
-  if (first === undefined) throw new Error('a tab');
   const old = await invitation(first);
   const [second, , away] = await cluster.open(3, { url: old });
-  if (second === undefined || away === undefined) throw new Error('two tabs');
   await cluster.agreed();
   await first.put('pantry', 'saffron');
   await cluster.closeTab(away);
@@ -143,7 +139,6 @@ test('[SEC-3] the link of a room is replaced while its tabs write, and the old l
   }
 
   const [late] = await cluster.open(1, { url: old });
-  if (late === undefined) throw new Error('a tab');
   cluster.forget(late);
   expect((await late.get('pantry')).found).toBe('never');
   expect((await late.view()).links).toEqual([]);

@@ -53,7 +53,6 @@ test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 1
   cluster,
 }) => {
   const [writer] = await cluster.open(3);
-  if (writer === undefined) throw new Error('a writer');
   await cluster.agreed();
   const blind = (from: number, to: number) =>
     writer.page.evaluate(
@@ -88,7 +87,6 @@ test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 1
 
 test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press ends them', async ({ cluster }) => {
   const [first, second] = await cluster.open(2);
-  if (first === undefined || second === undefined) throw new Error('two tabs');
   await cluster.agreed();
   await first.page.evaluate(async () => {
     for (let at = 0; at < 25; at++) await tabring.put('notes', { written: at });
@@ -109,7 +107,6 @@ test('[VER-2] the ring shows two versions written apart as siblings, and one pre
   cluster,
 }) => {
   const [first, second] = await cluster.open(2);
-  if (first === undefined || second === undefined) throw new Error('two tabs');
   await cluster.agreed();
   const { page } = first;
   await page.getByRole('link', { name: 'Ring', exact: true }).click();

@@ -92,7 +92,9 @@ export async function readCarts(tab: Tab, carts: readonly string[]): Promise<add
 export function audit(edits: readonly Edits[], carts: readonly addWinsMap.AddWinsMap[]) {
   const all = (name: keyof Edits): Set<string> => new Set(edits.flatMap((edit) => edit[name]));
   const final = new Set(carts.flatMap((cart) => liveTags(cart)));
-  const [added, attempted, removed] = [all('added'), all('attempted'), all('removed')];
+  const added = all('added');
+  const attempted = all('attempted');
+  const removed = all('removed');
   return {
     lost: [...added].filter((tag) => !removed.has(tag) && !final.has(tag)),
     unexpected: [...final].filter((tag) => !attempted.has(tag)),

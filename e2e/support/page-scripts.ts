@@ -68,7 +68,10 @@ export function keepLinks(): void {
     apply(send, channel: RTCDataChannel, data) {
       const way = ways.get(channel);
       const { lost = 0, repeated = 0, delayMs = 0 } = faults.get(way ? (farEnds.get(way.connection) ?? '') : '') ?? {};
-      if (Math.random() < lost) return void touched.lost++;
+      if (Math.random() < lost) {
+        touched.lost++;
+        return;
+      }
       const isTwice = Math.random() < repeated;
       if (isTwice) touched.repeated++;
       const copies = isTwice ? [data, data] : [data];

@@ -6,8 +6,8 @@ import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
+import { fileInManual, withChanges } from './documented-configs.ts';
 import { freePort } from './free-port.ts';
-import { fileInManual, withChanges } from './manual.ts';
 
 export type ProxyName = 'nginx' | 'caddy';
 
@@ -76,7 +76,9 @@ export const lackOf = (name: ProxyName): string | undefined =>
 
 export async function startProxy(name: ProxyName, servers: readonly [string, string]): Promise<RunningProxy> {
   const folder = await mkdtemp(join(tmpdir(), `tabring-${name}-`));
-  const [port, pem, file] = [await freePort(), join(folder, 'pem'), join(folder, 'config')];
+  const port = await freePort();
+  const pem = join(folder, 'pem');
+  const file = join(folder, 'config');
   await writeFile(pem, await getCertificate(folder, 'Tabring'));
   await writeFile(file, proxies[name].config({ folder, port, pem, servers }));
   const env = { ...process.env, XDG_CONFIG_HOME: folder, XDG_DATA_HOME: folder };

@@ -5,8 +5,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { credentialsOf, type TurnOptions } from '../../signaling-server/turn.ts';
+import { fileInManual, withChanges } from './documented-configs.ts';
 import { freePort } from './free-port.ts';
-import { fileInManual, withChanges } from './manual.ts';
 
 const program = 'turnserver';
 const secret = 'known to both servers';

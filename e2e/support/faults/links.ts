@@ -85,7 +85,9 @@ export async function takenForDead(
   meanwhile: Promise<void>,
 ): Promise<number> {
   const ids = others.map(({ id }) => id);
-  let [isOver, looks, dead] = [false, 0, 0];
+  let isOver = false;
+  let looks = 0;
+  let dead = 0;
   const end = meanwhile.finally(() => {
     isOver = true;
   });

@@ -1,9 +1,9 @@
 /**
  * A network of its own for each browser: Linux network namespaces whose cables end in one bridge. The bridge is
- * in a namespace as well, with the introducer, so nothing here touches the machine's own network.
+ * in a namespace as well, with the signaling server, so nothing here touches the machine's own network.
  *
  *     node 0 ──eth0────port0─┐
- *     node 1 ──eth0────port1─┤ bridge in the hub: 10.77.0.1, the introducer, and the rules of what is dropped
+ *     node 1 ──eth0────port1─┤ bridge in the hub: 10.77.0.1, the signaling server, and the rules of what is dropped
  *     node 2 ──eth0────port2─┘
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
@@ -167,7 +167,7 @@ export class Namespaces implements AsyncDisposable {
     // It says where it is once it listens.
     await Promise.race([
       once(server.stdout, 'data'),
-      once(server, 'exit').then(() => Promise.reject(new Error('the introducer did not start'))),
+      once(server, 'exit').then(() => Promise.reject(new Error('the signaling server did not start'))),
     ]);
   }
 

@@ -18,7 +18,7 @@ export class Networks {
   readonly #sessions = new Map<Page, CDPSession>();
 
   /** Has to run before the page's first connection. */
-  readonly arm = async (page: Page): Promise<void> => {
+  readonly enable = async (page: Page): Promise<void> => {
     const session = await page.context().newCDPSession(page);
     this.#sessions.set(page, session);
     await session.send('Network.enable');

@@ -8,7 +8,7 @@ import type { Cluster } from '../cluster.ts';
 import { figure } from '../fixtures.ts';
 import { keepLinks } from '../page-scripts.ts';
 import type { Tab } from '../tab.ts';
-import { Carts } from './carts-under-fault.ts';
+import { Carts } from './cart-workload.ts';
 
 export interface Setting extends Pick<OpenOptions, 'prepare' | 'scripts'> {
   /** The number of tabs, or how to open them; default 4. */
@@ -25,9 +25,9 @@ export interface Ring {
 }
 
 /** Causes the fault while the tabs edit carts. It repairs what it breaks, or leaves it. */
-export type Story = (ring: Ring) => Promise<void>;
+export type Scenario = (ring: Ring) => Promise<void>;
 
-export async function survive(cluster: Cluster, setting: Setting, story: Story): Promise<void> {
+export async function survive(cluster: Cluster, setting: Setting, scenario: Scenario): Promise<void> {
   const { tabs: wanted = 4, scripts = [], refusal, ...open } = setting;
   const openAll = () => cluster.open(Number(wanted), { ...open, scripts: [keepLinks, ...scripts] });
   const tabs = await (typeof wanted === 'function' ? wanted() : openAll());
@@ -35,7 +35,7 @@ export async function survive(cluster: Cluster, setting: Setting, story: Story):
   const carts = new Carts(cluster);
   for (const tab of tabs) carts.editIn(tab);
   await carts.progress(5);
-  await story({ cluster, tabs, carts });
+  await scenario({ cluster, tabs, carts });
   await carts.progress(3);
   await carts.stop();
 

@@ -36,8 +36,8 @@ function quantile(sorted: readonly number[], q: number): number {
 }
 
 const harnessOfPage = {
-  /** With `turn`, links can only go through that relay. 'introducer': the relay that the signaling server names. */
-  start(inRoom: string, id: string, dial: string[] = [], turn?: RTCIceServer | 'introducer'): void {
+  /** With `turn`, links can only go through that relay. 'signaling': the relay that the signaling server names. */
+  start(inRoom: string, id: string, dial: string[] = [], turn?: RTCIceServer | 'signaling'): void {
     room = inRoom;
     startedAt = performance.now();
     const iceServers = () => {
@@ -108,7 +108,9 @@ const harnessOfPage = {
   /** Whether what `sendMany` sent is here, whole and in order; undefined while it is not complete. */
   gotMany(longBytes: number): { inOrder: boolean; longIsWhole: boolean } | undefined {
     const of = (first: number) => started().received.filter(({ bytes }) => bytes[0] === first);
-    const [bulk, control, long] = [of(100), of(101), of(102)];
+    const bulk = of(100);
+    const control = of(101);
+    const long = of(102);
     if (bulk.length < 1000 || control.length < 1000 || long.length < 1) return undefined;
     const inOrder = [bulk, control].every((lane) =>
       lane.every(({ bytes }, i) => bytes[1] === i >> 8 && bytes[2] === (i & 255)),

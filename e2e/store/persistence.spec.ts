@@ -36,7 +36,6 @@ test('[STO-5] the page asks the browser to keep what it stores when somebody pre
   cluster,
 }) => {
   const [tab] = await cluster.open(1);
-  if (tab === undefined) throw new Error('a tab');
   const { page } = tab;
   await cluster.until(async () => expect((await tab.view()).storage).toBeDefined());
   const { usageBytes = 0, quotaBytes = 0, persisted } = (await tab.view()).storage ?? {};
@@ -144,7 +143,6 @@ test('[STO-6] of a tab that is alone, what it acknowledges after its site data w
   server,
 }) => {
   const [tab] = await cluster.open(1);
-  if (tab === undefined) throw new Error('a tab');
   const { page } = tab;
   await tab.putAll(entries);
   // Writes go on all the time, one after the other.
@@ -154,7 +152,9 @@ test('[STO-6] of a tab that is alone, what it acknowledges after its site data w
       const isCleared = tabring.view().alarms.some(({ code }) => code === 'storage-cleared');
       const key = `${isCleared ? 'after' : 'before'} ${state.begun++}`;
       await tabring.put(key, key).then(
-        ({ durable }) => durable === 1 && isCleared && state.acked.push(key),
+        ({ durable }) => {
+          if (durable === 1 && isCleared) state.acked.push(key);
+        },
         (error) => state.refused.push(error.name),
       );
       // If writes are refused at once, this loop would leave the page no time for anything else.

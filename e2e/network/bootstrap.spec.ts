@@ -1,11 +1,10 @@
 /**
- * Tabs open while the introducer is away, or while it shows tabs that never answer. They find each other, and leave
+ * Tabs open while the signaling server is away, or while it shows tabs that never answer. They find each other, and leave
  * nothing behind.
  */
 import { expect } from '@playwright/test';
 import { TestClient } from '../../signaling-server/test-client.ts';
 import { createSecret } from '../../src/secret/keys.ts';
-import { nth } from '../support/cluster.ts';
 import { figure, test } from '../support/fixtures.ts';
 import type { Tab } from '../support/tab.ts';
 
@@ -57,9 +56,7 @@ test('[SIG-7] without the server, two new tabs of a browser become one ring, als
 });
 
 test('[API-3] a room that is left while it opens leaves no socket, no worker and no database', async ({ cluster }) => {
-  const [tab] = await cluster.open(1);
-  const other = nth([...cluster.tabs], 0);
-  expect(other).toBe(tab);
+  const [other] = await cluster.open(1);
   const page = await (await cluster.newContext()).newPage();
   const sockets: { closed: boolean }[] = [];
   page.on('websocket', (socket) => {

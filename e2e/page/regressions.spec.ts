@@ -138,7 +138,8 @@ test('the ring covers none of its buttons, with a goal and a cut above it, in bo
   await speakGerman(page);
   await expect.poll(overlap).toBeLessThanOrEqual(0);
   const title = page.locator('tb-life h2');
-  const [box, text] = [await title.boundingBox(), await title.evaluate((heading) => heading.scrollWidth)];
+  const box = await title.boundingBox();
+  const text = await title.evaluate((heading) => heading.scrollWidth);
   expect(text).toBeLessThanOrEqual(Math.ceil(box?.width ?? 0));
 });
 
@@ -151,10 +152,8 @@ test('a long key neither covers the ring nor makes a phone scroll sideways', asy
   await expect(page.getByTestId('life')).toContainText('This tab saves');
   const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   await expect.poll(excess).toBe(0);
-  const [middle, picture] = [
-    await page.locator('p.middle').boundingBox(),
-    await page.locator('tb-picture').boundingBox(),
-  ];
+  const middle = await page.locator('p.middle').boundingBox();
+  const picture = await page.locator('tb-picture').boundingBox();
   expect(middle?.height).toBeLessThan((picture?.height ?? 0) / 2);
 });
 
@@ -205,7 +204,8 @@ test('at twice the size, the bar of the shop never covers the focus', async ({ c
   await page.keyboard.press('Tab');
   const watch = page.getByRole('link', { name: 'Watch this change on the ring' });
   await expect(watch).toBeFocused();
-  const [focused, bar] = [await watch.boundingBox(), await page.getByTestId('bar').boundingBox()];
+  const focused = await watch.boundingBox();
+  const bar = await page.getByTestId('bar').boundingBox();
   expect((focused?.y ?? 0) + (focused?.height ?? 0)).toBeLessThanOrEqual(bar?.y ?? 0);
 });
 

@@ -123,7 +123,6 @@ test('[MEM-3] a one-way link, a silent tab and a closed tab each have their own 
   cluster,
 }) => {
   const [here, other] = await cluster.open(2);
-  if (here === undefined || other === undefined) throw new Error('two tabs');
   await cluster.agreed();
   const { page } = here;
   const name = await nameOf(other.page);
@@ -150,7 +149,6 @@ test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way 
   cluster,
 }) => {
   const [here, other, killed] = await cluster.open(3);
-  if (here === undefined || other === undefined || killed === undefined) throw new Error('three tabs');
   await cluster.agreed();
   const [mine, theirs, gone] = await Promise.all([here, other, killed].map(({ page }) => nameOf(page)));
   await here.page.evaluate((id) => tabring.faults.cut([id], { direction: 'send' }), other.id);
@@ -182,7 +180,7 @@ test('[MEM-3] of three tabs, only the killed one is out of reach, and a one-way 
   }
 });
 
-test('[SIG-1] if the introducer is away, or the tab has left, the page says so and what to do', async ({
+test('[SIG-1] if the signaling server is away, or the tab has left, the page says so and what to do', async ({
   cluster,
   server,
 }) => {

@@ -19,7 +19,7 @@ const items = ['loaf', 'lemon', 'honey', 'eggs', 'milk', 'pear'];
  */
 const thinkMs = 100;
 
-interface Books {
+interface Ledger {
   readonly tried: Set<string>;
   readonly acked: Set<string>;
   /** The additions that removals had seen: the acknowledged removals, and those with an unknown end. */
@@ -45,7 +45,7 @@ export class Carts {
   /** The errors that stores gave in place of a receipt. */
   readonly errors: string[] = [];
   readonly #cluster: Cluster;
-  readonly #books: Books = { tried: new Set(), acked: new Set(), removed: new Set(), removedPerhaps: new Set() };
+  readonly #ledger: Ledger = { tried: new Set(), acked: new Set(), removed: new Set(), removedPerhaps: new Set() };
   readonly #lastTags = new Map<string, { readonly editor: string; readonly counter: number }>();
   #editors = 0;
   readonly #edits = new Map<Tab, number>();
@@ -92,7 +92,7 @@ export class Carts {
 
   /** Judges the carts as a set test: items that are missing, and items that should not be there. */
   audit(carts: readonly AddWinsMap[]): Audit {
-    const { tried, acked, removed, removedPerhaps } = this.#books;
+    const { tried, acked, removed, removedPerhaps } = this.#ledger;
     const found = carts.flatMap((cart) => liveTags(cart));
     const final = new Set(found);
     return {
@@ -129,15 +129,15 @@ export class Carts {
     const map = addWins(values.filter(isAddWinsMap));
     if (at % 3 === 0) {
       const seen = liveTags(map, item);
-      for (const tag of seen) this.#books.removedPerhaps.add(tag);
+      for (const tag of seen) this.#ledger.removedPerhaps.add(tag);
       await tab.put(key, remove(map, item), { context });
-      for (const tag of seen) this.#books.removed.add(tag);
+      for (const tag of seen) this.#ledger.removed.add(tag);
       return;
     }
     const tag = this.#tag(tab, `${key}/${item}`, map);
-    this.#books.tried.add(tag);
+    this.#ledger.tried.add(tag);
     await tab.put(key, add(map, item, 1, tag), { context });
-    this.#books.acked.add(tag);
+    this.#ledger.acked.add(tag);
   }
 
   /**

@@ -21,11 +21,9 @@ const isLeft = (tab: Tab, id: string) => async (): Promise<void> =>
 
 test('[ID-2] the data of two closed tabs reach their owners, and their databases are gone', async ({ cluster }) => {
   const context = await cluster.newContext();
-  const [one, two, three] = [
-    await cluster.openIn(context),
-    await cluster.openIn(context),
-    await cluster.openIn(context),
-  ];
+  const one = await cluster.openIn(context);
+  const two = await cluster.openIn(context);
+  const three = await cluster.openIn(context);
   const [other] = await cluster.open(2);
   await cluster.agreed();
   await one.page.evaluate(() => tabring.configure({ heirAfterMs: 10_000 }));
@@ -47,7 +45,8 @@ test('[ID-2] a tab that is opened again in time has its node, and an heir that i
   cluster,
 }) => {
   const context = await cluster.newContext();
-  const [one, two] = [await cluster.openIn(context), await cluster.openIn(context)];
+  const one = await cluster.openIn(context);
+  const two = await cluster.openIn(context);
   await cluster.open(1);
   await cluster.agreed();
   await one.page.evaluate(() => tabring.configure({ heirAfterMs: 10_000 }));
@@ -74,7 +73,6 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
   if (member === undefined) throw new Error('a member');
   const { history } = (await member.view()).ring;
   const [visitor] = await cluster.open(1);
-  if (visitor === undefined) throw new Error('a visitor');
   expect((await visitor.view()).self.visits).toBe(true);
   await cluster.until(async () => expect((await member.view()).visitors).toEqual([visitor.id]));
   const { acks, quorum, hinted } = await visitor.put('key', 'value');

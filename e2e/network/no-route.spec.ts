@@ -1,4 +1,4 @@
-/** Tabs that the introducer shows to each other, and that no network connects. */
+/** Tabs that the signaling server shows to each other, and that no network connects. */
 import { expect } from '@playwright/test';
 import { test } from '../support/fixtures.ts';
 

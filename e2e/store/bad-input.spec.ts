@@ -1,5 +1,5 @@
 /**
- * Bad input from the application, from a peer and at the introducer. Each is refused by name or counted, and nothing
+ * Bad input from the application, from a peer and at the signaling server. Each is refused by name or counted, and nothing
  * else is affected.
  */
 import { encode } from '@msgpack/msgpack';
@@ -101,7 +101,6 @@ test('[NET-3] malformed, oversized, lying and unknown frames are counted, and to
   cluster,
 }) => {
   const [sender, receiver, third] = await cluster.open(3, { scripts: [keepLinks] });
-  if (sender === undefined || receiver === undefined || third === undefined) throw new Error('three tabs');
   await cluster.agreed();
   await third.put('bystander', 'safe');
 
@@ -169,7 +168,7 @@ function sendRaw(tab: Tab, frames: readonly (readonly number[])[]): Promise<void
   }, frames);
 }
 
-test('[SIG-2] a client that sends rubbish to the introducer loses its connection, and affects no other', async ({
+test('[SIG-2] a client that sends rubbish to the signaling server loses its connection, and affects no other', async ({
   cluster,
   server,
 }) => {
@@ -203,7 +202,7 @@ test('[SIG-2] a client that sends rubbish to the introducer loses its connection
       ),
     [server.url.replace('http', 'ws'), frames] as const,
   );
-  // The introducer has closed it: 1006 would be a lost connection.
+  // The signaling server has closed it: 1006 would be a lost connection.
   expect(codes.every((code) => code > 1000 && code !== 1006)).toBe(true);
   expect((await fetch(`${server.url}/healthz`)).status).toBe(200);
   for (const { signaling, rejected } of await cluster.all((tab) => tab.view())) {

@@ -10,16 +10,24 @@ import { figure, pageFolder, test } from '../support/fixtures.ts';
 class Wires {
   readonly made: { dead: boolean }[] = [];
 
-  readonly stand = async (page: Page): Promise<void> => {
+  readonly intercept = async (page: Page): Promise<void> => {
     await page.routeWebSocket(/./, (socket) => {
       const wire = { dead: false };
       this.made.push(wire);
       const server = socket.connectToServer();
-      socket.onMessage((message) => wire.dead || server.send(message));
-      server.onMessage((message) => wire.dead || socket.send(message));
+      socket.onMessage((message) => {
+        if (!wire.dead) server.send(message);
+      });
+      server.onMessage((message) => {
+        if (!wire.dead) socket.send(message);
+      });
       // If one side gives up a dead socket, the other side does not hear of it.
-      socket.onClose(() => wire.dead || server.close());
-      server.onClose(() => wire.dead || socket.close());
+      socket.onClose(() => {
+        if (!wire.dead) server.close();
+      });
+      server.onClose(() => {
+        if (!wire.dead) socket.close();
+      });
     });
   };
 
@@ -30,8 +38,7 @@ class Wires {
 
 test('[SIG-3] an open socket that is dead is replaced, and at once if the network is back', async ({ cluster }) => {
   const wires = new Wires();
-  const [tab] = await cluster.open(1, { prepare: wires.stand });
-  if (tab === undefined) throw new Error('a tab');
+  const [tab] = await cluster.open(1, { prepare: wires.intercept });
   expect(wires.made).toHaveLength(1);
   wires.cut();
   const found = await cluster.until(async () => expect(wires.made).toHaveLength(2));
@@ -52,7 +59,6 @@ test('[SIG-3] a full room says so, and lets the tab in as soon as there is a pla
   const cluster = new Cluster(browser, server.url, 'full');
   try {
     const [first] = await cluster.open(2);
-    if (first === undefined) throw new Error('a tab');
     const third = await (await cluster.newContext()).newPage();
     await third.goto(cluster.address);
     await expect(third.getByText(/has no place: the room is full/)).toBeVisible();
@@ -158,7 +164,6 @@ test('[API-4] a worker that never starts does not stop the clock', async ({ clus
     },
   ];
   const [first, second] = await cluster.open(2, { scripts });
-  if (first === undefined || second === undefined) throw new Error('two tabs');
   await cluster.agreed();
   await first.put('key', 1);
   await cluster.closeTab(second);

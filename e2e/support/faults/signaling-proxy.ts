@@ -1,11 +1,11 @@
 /**
- * Stands between the pages of a test and their introducer ([SIG-1]). It passes everything on, accepts everything and
+ * Stands between the pages of a test and their signaling server ([SIG-1]). It passes everything on, accepts everything and
  * stays silent, or lies: it presents nodes and instances that do not exist, reports that present nodes have left, and
  * mixes up and repeats what it should relay.
  */
 import type { Page, WebSocketRoute } from '@playwright/test';
 
-type Manner = 'honest' | 'grey' | 'lying';
+type Behaviour = 'honest' | 'silent' | 'lying';
 
 /** In a message of the server, a name as it should be. */
 interface Name {
@@ -13,20 +13,20 @@ interface Name {
   readonly instance: string;
 }
 
-export class Introducer {
+export class SignalingProxy {
   /** Its false messages. */
   lies = 0;
-  #manner: Manner = 'honest';
+  #behaviour: Behaviour = 'honest';
   #sockets: WebSocketRoute[] = [];
 
   /** Called before the page is sent anywhere. */
-  readonly stand = async (page: Page): Promise<void> => {
+  readonly intercept = async (page: Page): Promise<void> => {
     await page.routeWebSocket(/./, (socket) => this.#take(socket));
   };
 
   /** Ends all connections, and treats new ones in this way. */
-  async become(manner: Manner): Promise<void> {
-    this.#manner = manner;
+  async become(behaviour: Behaviour): Promise<void> {
+    this.#behaviour = behaviour;
     const sockets = this.#sockets;
     this.#sockets = [];
     await Promise.all(sockets.map((socket) => socket.close({ code: 1012, reason: 'restart' })));
@@ -34,9 +34,9 @@ export class Introducer {
 
   #take(socket: WebSocketRoute): void {
     this.#sockets.push(socket);
-    if (this.#manner === 'grey') return;
+    if (this.#behaviour === 'silent') return;
     const server = socket.connectToServer();
-    if (this.#manner === 'lying') server.onMessage((text) => this.#lie(socket, String(text)));
+    if (this.#behaviour === 'lying') server.onMessage((text) => this.#lie(socket, String(text)));
   }
 
   #lie(socket: WebSocketRoute, text: string): void {
