@@ -23,7 +23,7 @@ const startWorker = (): WorkerLike => new Worker(new URL('./clock-worker.js', im
 /** In ms. A worker that has rung before, and is later than this, may have ended. */
 const lateMs = 2000;
 
-/** A timer that was set by another timer's call takes at least as long, unless a task of another kind comes between. */
+/** Browsers clamp nested timers to this delay, unless a task of another kind comes between. */
 const nestedMs = 4;
 
 /** Timers take no delay of 2^31 ms or more. Waking up in vain once an hour costs nothing. */

@@ -1,5 +1,5 @@
 /**
- * A store's host in a page: the browser's edges for all ports that are not given. The store reaches
+ * A store's host in a page: the browser's implementations of all ports that are not given. The store reaches
  * the browser only through this module.
  */
 import type { StoreOptions } from '../api/api.ts';
@@ -9,7 +9,7 @@ import type { NodeId } from '../core/ids.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
 import {
-  browserEdges,
+  browserApis,
   type ClaimedNode,
   claimNode,
   hasWebLocks,
@@ -33,8 +33,12 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   if (given.storage !== undefined) {
     // The storage itself names the node, which stays the same when the room's secret is replaced. So does the token.
     const { secret: _, ...open } = options;
-    const { token } = await abortable(profileOf(namespaceOf(open).prefix, browserEdges), options.signal);
-    const ports = { ...edgesOf(given), transport: rooms.transportOf(options, () => token), storage: given.storage };
+    const { token } = await abortable(profileOf(namespaceOf(open).prefix, browserApis), options.signal);
+    const ports = {
+      ...clockAndRandom(given),
+      transport: rooms.transportOf(options, () => token),
+      storage: given.storage,
+    };
     return { ports, onHidden };
   }
   const room = await abortable(rooms.find(options), options.signal);
@@ -42,7 +46,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   let claimed: ClaimedNode | undefined;
   /** For when the tab is loaded again. */
   const resumeHere = (): void => {
-    if (claimed) remember(browserEdges.session, room.namespace.prefix, claimed.node);
+    if (claimed) remember(browserApis.session, room.namespace.prefix, claimed.node);
   };
   // The transport calls the introducer meanwhile.
   const transport = given.transport ?? room.transport(() => claimed?.token, resumeHere);
@@ -57,21 +61,32 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     closedHere.add(node);
     claimed.release();
   };
-  const ports = { ...edgesOf(given), transport, storage: new IdbStorage(database, holdAgain) };
+  const ports = { ...clockAndRandom(given), transport, storage: new IdbStorage(database, holdAgain) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined
       ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: orphansOf(room) }
       : {};
   const claim = claimOf(lost);
-  const again = (): void => {
+  const rememberAgain = (): void => {
     claimed.remember();
     resumeHere();
     room.note?.();
   };
   // Missing if the page is not served securely.
   const bucket = globalThis.navigator?.storage;
-  return { ...others, ports, node, fresh, zone, claim, bucket, remember: again, release, onHidden };
+  return {
+    ...others,
+    ports,
+    node,
+    fresh,
+    zone,
+    claim,
+    bucket,
+    remember: rememberAgain,
+    release,
+    onHidden,
+  };
 }
 
 /** A prerendered page gets no locks, and should be in no room until it is shown. */
@@ -81,7 +96,7 @@ const shown = async (): Promise<void> => {
 };
 
 /** Called once nothing can fail any more, since the clock has a worker. */
-const edgesOf = ({ clock, random = randomSeed }: Partial<Ports>) => ({ clock: clock ?? clockOfHost(), random });
+const clockAndRandom = ({ clock, random = randomSeed }: Partial<Ports>) => ({ clock: clock ?? clockOfHost(), random });
 
 const withoutWebLocks =
   'This page came by plain http: anybody in this network can read and change it. Serve it by https: Tabring’s own server ' +
@@ -107,7 +122,7 @@ function orphansOf(room: Room): Orphans {
       const ports = {
         transport: room.transport(() => token),
         storage: new IdbStorage(database, holdAgain),
-        ...edgesOf({}),
+        ...clockAndRandom({}),
       };
       return { ports, node, claim: claimOf(lost), release, onHidden };
     },

@@ -19,7 +19,7 @@ export class SecretRooms implements Rooms {
     let noted = Promise.resolve();
     const namespaceWith = (secret: string): Namespace =>
       withFormer(namespaceOf({ ...given, secret }), namespace.prefixes);
-    const movesOf = (moved: () => void): RotationHooks => ({
+    const hooksOf = (moved: () => void): RotationHooks => ({
       announce: (secret) => announceNamespace(namespaceWith(secret)),
       moved: (secret) => {
         namespace = namespaceWith(secret);
@@ -33,7 +33,7 @@ export class SecretRooms implements Rooms {
       get namespace() {
         return namespace;
       },
-      transport: (token, moved) => this.transportOf(options, token, moved && movesOf(moved)),
+      transport: (token, moved) => this.transportOf(options, token, moved && hooksOf(moved)),
       entered() {
         // This device knew a newer secret.
         if (options.secret !== given.secret) tellSecret(given, secretOf(options));
@@ -45,19 +45,19 @@ export class SecretRooms implements Rooms {
   transportOf(
     options: RoomOptions,
     token: Token,
-    moves: RotationHooks = { moved: async (secret) => tellSecret(options, secret) },
+    hooks: RotationHooks = { moved: async (secret) => tellSecret(options, secret) },
   ): TransportPort {
     const make: MakeSecretTransport = (secret, replaced) => {
       const keys = keysOf(secret, options.app ?? '', options.room);
       const gateOf = (self: string) => new SecretGate(self, keys);
       return new WebRtcTransport({ ...options, room: keys.room, gateOf, token, replaced });
     };
-    return new RotatingTransport(secretOf(options), make, moves);
+    return new RotatingTransport(secretOf(options), make, hooks);
   }
 }
 
 function secretOf({ secret }: RoomOptions): string {
-  if (secret === undefined) throw new Error('a closed room has a secret');
+  if (secret === undefined) throw new Error('SecretRooms is used only with a secret');
   return secret;
 }
 

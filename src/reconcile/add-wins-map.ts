@@ -89,7 +89,8 @@ export function remove(map: AddWinsMap, item: string): AddWinsMap {
 export function merge(a: AddWinsMap, b: AddWinsMap): AddWinsMap {
   const items = new Set([...a.entries, ...b.entries].map(([item]) => item));
   const entries = [...items].map((item): AddWinsMap['entries'][number] => {
-    const [left, right] = [sharesOf(a, item), sharesOf(b, item)];
+    const left = sharesOf(a, item);
+    const right = sharesOf(b, item);
     const others = new Map(right);
     const shared = left.flatMap(([tag, share]) => {
       const other = others.get(tag);

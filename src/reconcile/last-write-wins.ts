@@ -12,7 +12,7 @@ export interface Timed<T> {
   readonly value: T;
 }
 
-/** In nanoseconds, this is the year 2262. A later time is none, and loses against all others. */
+/** In nanoseconds, this is the year 2262. A later time is invalid, and loses against all others. */
 const latest = 2 ** 63;
 const timeOf = ({ at }: Timed<unknown>): number => (at <= latest ? at : Number.NEGATIVE_INFINITY);
 

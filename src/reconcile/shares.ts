@@ -56,7 +56,7 @@ export function joinShares(a: Share, b: Share): Share {
 
 type Reached = readonly [upTo: number, sum: number];
 
-/** Two sums up to the same edit are equal, but in maps that were made up. */
+/** Two sums up to the same edit are equal, unless a map was forged. */
 const later = (a: Reached, b: Reached): Reached => (a[0] > b[0] || (a[0] === b[0] && a[1] >= b[1]) ? a : b);
 
 /** Shares by tag, all of which this map has seen. */

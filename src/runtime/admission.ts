@@ -56,7 +56,7 @@ export class Admission {
     if (this.#waitingBytes + bytes <= this.#bounds.waitingBytes) return;
     const { waiting, waitingBytes } = this.load;
     throw new NoRoomError(
-      `${waiting} requests with ${waitingBytes} bytes wait already: wait for some of them, or use putMany`,
+      `${waiting} requests of this store with ${waitingBytes} bytes wait already: wait for some of them, or use putMany`,
     );
   }
 
@@ -90,7 +90,8 @@ export class Admission {
     this.#next();
     return () => {
       const waited = this.#remove(request);
-      // The dropped request may have been too large to begin. The cause of its end may end those behind it, too: that comes first.
+      // A large request may have blocked smaller ones, which can begin now. They begin in a microtask,
+      // because the abort that drops this request may be about to drop them as well.
       if (waited) queueMicrotask(() => this.#next());
       return waited;
     };

@@ -10,7 +10,8 @@ export const leastLimit = 16;
 export const mostLimit = 1000;
 
 /**
- * The average time that requests may take, in ms. Even a distant relay takes less, and after eight times as long a request ends ([REQ-1]).
+ * The average time that requests may take, in ms. Even a distant relay takes less. The timeout of a request is eight times as long
+ * ([REQ-1]).
  */
 const goalMs = 500;
 /** Requests that are measured before the limit changes. */
@@ -29,15 +30,15 @@ export class ConcurrencyLimit {
     return this.#value;
   }
 
-  /** A request that began at `begunAt` was answered, or has ended without an answer. `isShort`: others wait for it to end. */
-  answered(begunAt: number, now: number, isShort: boolean): void {
+  /** A request that began at `begunAt` was answered, or has ended without an answer. `othersWait`: the limit holds up other requests. */
+  answered(begunAt: number, now: number, othersWait: boolean): void {
     if (begunAt < this.#changedAt) return;
     this.#count += 1;
     this.#totalMs += now - begunAt;
     if (this.#count < sample) return;
     const share = (goalMs * this.#count) / this.#totalMs;
     if (share < 1) this.#change(Math.max(leastLimit, this.#value * Math.min(backoff, share)), now);
-    else if (isShort) this.#change(Math.min(mostLimit, this.#value * growth), now);
+    else if (othersWait) this.#change(Math.min(mostLimit, this.#value * growth), now);
     this.#count = 0;
     this.#totalMs = 0;
   }

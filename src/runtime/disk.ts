@@ -30,15 +30,15 @@ const lastBackoff = 10_000;
 const openMs = 20_000;
 
 /** If a database refuses work, and does not say that space is missing, it is opened again after so many ms without a completed write. */
-const doubtMs = 1000;
+const refusingMs = 1000;
 /** This time doubles up to the last, until a write is completed. */
-const lastDoubtMs = 30_000;
+const refusingMaxMs = 30_000;
 
 /** Milliseconds in which a database must end any of the writes under way. */
 const silentMs = 10_000;
 
 /** Turns an error that a storage throws at once into a rejection. */
-function refusable<T>(ask: () => Promise<T>): Promise<T> {
+function asPromise<T>(ask: () => Promise<T>): Promise<T> {
   try {
     return Promise.resolve(ask());
   } catch (error) {
@@ -58,11 +58,12 @@ export class DriverDisk {
   #storeId = '';
   /** Attempts to open again since a write was last completed. */
   #attempts = 0;
-  /** How often the database was opened again because it refused work, since a write was last completed; and whether that is due. */
-  #doubts = 0;
-  #doubted = false;
-  /** How often the entries could be read only in part, since all of them could. */
-  #halfRead = 0;
+  /** How often the database was opened again because it refused work, since a write was last completed. */
+  #forcedReopens = 0;
+  /** Whether the timer for the next such opening runs. */
+  #isReopenDue = false;
+  /** How often in a row the entries could be read only in part. */
+  #partialReads = 0;
   readonly #writes = new Set<number>();
   readonly #reads: DiskReads;
 
@@ -75,8 +76,8 @@ export class DriverDisk {
       read: (id, found) => handlers.read(id, found),
       failed: (error, isLasting) => {
         const generation = this.#generation;
-        this.#blame(generation, error);
-        if (isLasting) this.#doubt(generation, error);
+        this.#reportFailure(generation, error);
+        if (isLasting) this.#reopenUnlessWritesResume(generation, error);
       },
     });
   }
@@ -84,7 +85,7 @@ export class DriverDisk {
   /** The first opening. Unlike later ones, it fails for good. */
   async open(): Promise<Stored> {
     const stored = await this.#openStorage()
-      .then((opened) => this.#soundOf(opened))
+      .then((opened) => this.#validate(opened))
       .catch((error: unknown) => Promise.reject(StorageFailure.of(error)));
     if (this.#isClosed()) {
       await this.#storage.close();
@@ -107,7 +108,7 @@ export class DriverDisk {
         opening.then(() => this.#closeLate(generation)).catch(() => undefined);
       };
       this.#deadlines.set('open', this.#deadlines.now() + openMs, tooLate);
-      const opening = refusable(() => this.#storage.open(() => this.#lose(generation, 'the database was closed')));
+      const opening = asPromise(() => this.#storage.open(() => this.#lose(generation, 'the database was closed')));
       opening
         .then(resolve, (error: unknown) => reject(StorageFailure.of(error)))
         .finally(() => {
@@ -128,27 +129,27 @@ export class DriverDisk {
     const generation = this.#generation;
     this.#writes.add(batch.id);
     if (this.#writes.size === 1) this.#expectAnswer();
-    refusable(() => this.#storage.write(batch)).then(
+    asPromise(() => this.#storage.write(batch)).then(
       () => {
-        if (!this.#hasEnded(batch.id)) return;
+        if (!this.#endWrite(batch.id)) return;
         this.#attempts = 0;
-        this.#doubts = 0;
-        this.#doubted = false;
-        this.#deadlines.clear('doubt');
+        this.#forcedReopens = 0;
+        this.#isReopenDue = false;
+        this.#deadlines.clear('refusing');
         this.#alarms.clear('storage-full', 'storage-failed');
         this.#handlers.ended(batch.id, true);
       },
       (error: unknown) => {
-        if (!this.#hasEnded(batch.id)) return;
+        if (!this.#endWrite(batch.id)) return;
         this.#handlers.ended(batch.id, false, StorageFailure.of(error).kind === 'lost');
-        this.#blame(generation, error);
-        this.#doubt(generation, error);
+        this.#reportFailure(generation, error);
+        this.#reopenUnlessWritesResume(generation, error);
       },
     );
   }
 
-  /** Returns false if the write has ended already, as one of a lost database. */
-  #hasEnded(write: number): boolean {
+  /** Takes the write off the list. Returns false if it had ended before, because its database was lost. */
+  #endWrite(write: number): boolean {
     if (!this.#writes.delete(write)) return false;
     if (this.#writes.size > 0) this.#expectAnswer();
     return true;
@@ -183,7 +184,7 @@ export class DriverDisk {
    * A record that is left out stays on disk until its key is written again. A
    * mended history is written at once, since nothing else may write it for long.
    */
-  async #soundOf(found: Stored): Promise<Stored> {
+  async #validate(found: Stored): Promise<Stored> {
     this.#alarms.clear('records-lost', 'history-mended', 'storage-cleared');
     let lost = 0;
     const { stored, unsound } = await soundStored(found, (records) => {
@@ -194,11 +195,13 @@ export class DriverDisk {
       this.#alarms.raise(
         'history-mended',
         `this tab's membership history had events that no other tab takes (${unsound} of them), which were left out: ` +
-          'look whether the members and the settings of the ring are right',
+          'check the members and the settings of the ring, and correct what is wrong',
       );
       const generation = this.#generation;
       const write = { kind: 'history', history: stored.history } as const;
-      this.#storage.write({ id: 0, writes: [write], strict: true }).catch((error) => this.#blame(generation, error));
+      this.#storage
+        .write({ id: 0, writes: [write], strict: true })
+        .catch((error) => this.#reportFailure(generation, error));
     }
     return stored;
   }
@@ -212,12 +215,12 @@ export class DriverDisk {
         this.#handlers.entries(entries, true);
       }
       if (!this.#isCurrent(generation)) return;
-      this.#halfRead = 0;
+      this.#partialReads = 0;
       this.#handlers.entries([], false);
     } catch (error) {
       const { kind, message } = StorageFailure.of(error);
       // Entries may stay unreadable while writes are completed all the same.
-      const wait = kind === 'lost' ? 0 : Math.min(doubtMs * 2 ** this.#halfRead++, lastDoubtMs);
+      const wait = kind === 'lost' ? 0 : Math.min(refusingMs * 2 ** this.#partialReads++, refusingMaxMs);
       if (wait === 0) this.#lose(generation, message);
       else this.#deadlines.set('read rest', this.#deadlines.now() + wait, () => this.#lose(generation, message));
     }
@@ -232,7 +235,7 @@ export class DriverDisk {
     return generation === this.#generation && this.#state === 'open';
   }
 
-  #blame(generation: number, error: unknown): void {
+  #reportFailure(generation: number, error: unknown): void {
     const { kind, message } = StorageFailure.of(error);
     if (kind === 'lost') {
       this.#lose(generation, message);
@@ -247,12 +250,12 @@ export class DriverDisk {
   }
 
   /** If a database refuses work though there is space, its connection may be broken, and no event says so. */
-  #doubt(generation: number, error: unknown): void {
+  #reopenUnlessWritesResume(generation: number, error: unknown): void {
     const { kind, message } = StorageFailure.of(error);
-    if (kind === 'full' || this.#doubted || !this.#isCurrent(generation)) return;
-    this.#doubted = true;
-    const wait = Math.min(doubtMs * 2 ** this.#doubts++, lastDoubtMs);
-    this.#deadlines.set('doubt', this.#deadlines.now() + wait, () => {
+    if (kind === 'full' || this.#isReopenDue || !this.#isCurrent(generation)) return;
+    this.#isReopenDue = true;
+    const wait = Math.min(refusingMs * 2 ** this.#forcedReopens++, refusingMaxMs);
+    this.#deadlines.set('refusing', this.#deadlines.now() + wait, () => {
       // The wait is over already.
       this.#attempts = 0;
       this.#lose(generation, message);
@@ -263,8 +266,8 @@ export class DriverDisk {
     if (generation !== this.#generation || this.#state !== 'open') return;
     this.#state = 'lost';
     this.#reads.lost();
-    this.#doubted = false;
-    for (const name of ['doubt', 'silent']) this.#deadlines.clear(name);
+    this.#isReopenDue = false;
+    for (const name of ['refusing', 'silent']) this.#deadlines.clear(name);
     this.#alarms.raise(
       'storage-lost',
       `${reason}: this tab refuses writes and keeps trying to open its database again`,
@@ -284,7 +287,7 @@ export class DriverDisk {
 
   #reopen(): void {
     this.#openStorage()
-      .then((opened) => this.#soundOf(opened))
+      .then((opened) => this.#validate(opened))
       .then(
         (opened) => this.#reopened(opened),
         () => {
@@ -302,7 +305,7 @@ export class DriverDisk {
     this.#state = 'open';
     this.#alarms.clear('storage-lost', 'storage-full');
     // Only the next write shows whether the database takes work again.
-    if (this.#doubts === 0) this.#alarms.clear('storage-failed');
+    if (this.#forcedReopens === 0) this.#alarms.clear('storage-failed');
     if (opened.storeId !== this.#storeId) {
       this.#alarms.raise('storage-cleared', cleared);
       this.#handlers.cleared();

@@ -1,4 +1,4 @@
-/** The world of a store: its ports, and the identity of its node. */
+/** The host of a store: its ports, and the identity of its node. */
 
 import type { Ports } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';

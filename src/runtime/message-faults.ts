@@ -21,7 +21,7 @@ export class MessageFaults {
     this.#alarms.raise(
       'message-unsent',
       `${this.#unsent} messages of this tab (the last: '${type}') were not sent, since no tab would take them: ` +
-        'reload this tab, and report it',
+        'that is a fault of Tabring. Reload this tab, and report it',
     );
   }
 
@@ -29,14 +29,14 @@ export class MessageFaults {
   history(peer: NodeId, unsound: number): void {
     if (unsound > 0) this.#unsound.set(peer, unsound);
     else if (!this.#unsound.delete(peer)) return;
-    this.#tell();
+    this.#updateAlarm();
   }
 
   down(peer: NodeId): void {
-    if (this.#unsound.delete(peer)) this.#tell();
+    if (this.#unsound.delete(peer)) this.#updateAlarm();
   }
 
-  #tell(): void {
+  #updateAlarm(): void {
     const tabs = [...this.#unsound].map(([peer, events]) => `${peer} (${events})`).join(', ');
     const message = `Some tabs send membership events that no other tab takes. These were left out: ${tabs}. Reload those tabs`;
     this.#alarms.update({ 'history-unsound': tabs === '' ? undefined : message });

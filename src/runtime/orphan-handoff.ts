@@ -1,10 +1,11 @@
 /**
- * A tab is the heir of closed tabs of its profile ([ID-2]). If a node is not opened again in time, the
- * heir hands over all its data, and takes it out of the ring. The invariant: a tab that is opened again in
- * time has its node. If an heir ends halfway, the node has left, and another heir goes on. If this page
- * has closed a node itself, while it has another store of the room open, the heir takes that node at once.
+ * Hands off the data of *orphans*: nodes of this browser profile whose tabs were closed ([ID-2]). If no tab opens such a node in
+ * time, an open tab, its *heir*, runs it just long enough to leave the ring. If the heir ends halfway, another heir goes on.
+ * If this page has closed the node itself, no reload is about to open it, so the heir takes it at once.
  *
- *   free ──for heirAfterMs──▶ taken, if no other tab is at one ──▶ left, handed over ──▶ its database is deleted
+ *   free ──(heirAfterMs)──► locked by one heir ──► has left, and has handed off its data ──► its database is deleted
+ *
+ * The invariant: a tab that is opened again in time gets its node back.
  */
 import type { NodeId } from '../core/ids.ts';
 import type { Deadlines } from './deadlines.ts';
@@ -31,60 +32,60 @@ export interface OrphanHandoffHost {
 }
 
 export class OrphanHandoff {
-  readonly #world: OrphanHandoffHost;
+  readonly #host: OrphanHandoffHost;
   /** Since when each node has been seen free. */
-  #since = new Map<NodeId, number>();
+  #freeSince = new Map<NodeId, number>();
   readonly #retiring = new Set<NodeId>();
 
-  constructor(world: OrphanHandoffHost) {
-    this.#world = world;
+  constructor(host: OrphanHandoffHost) {
+    this.#host = host;
     this.#lookAgain();
   }
 
   /** The nodes that a tab of this profile will hand over, and in how many ms; 0: now. */
   list(after: number): { node: NodeId; inMs: number }[] {
-    const { deadlines } = this.#world;
+    const { deadlines } = this.#host;
     if (after === 0) return [];
     const due = (since: number): number => Math.max(0, since + after - deadlines.now());
-    return [...this.#since].map(([node, since]) => ({ node, inMs: due(since) }));
+    return [...this.#freeSince].map(([node, since]) => ({ node, inMs: due(since) }));
   }
 
   #lookAgain(): void {
-    const { deadlines } = this.#world;
+    const { deadlines } = this.#host;
     deadlines.set('heirs', deadlines.now() + lookEvery, () => void this.#look().finally(() => this.#lookAgain()));
   }
 
   async #look(): Promise<void> {
-    const { deadlines, orphans } = this.#world;
-    const after = this.#world.after();
+    const { deadlines, orphans } = this.#host;
+    const after = this.#host.after();
     const free = after > 0 ? await orphans.free().catch(() => []) : [];
     const now = deadlines.now();
-    const before = this.#since;
-    this.#since = new Map(
+    const before = this.#freeSince;
+    this.#freeSince = new Map(
       [...this.#retiring, ...free].map((node) => [
         node,
         before.get(node) ?? (orphans.isClosedHere(node) ? now - after : now),
       ]),
     );
-    if (this.#since.size > 0 || before.size > 0) this.#world.changed();
-    const [due] = [...this.#since].find(([node, since]) => now - since >= after && !this.#retiring.has(node)) ?? [];
-    const { closed } = this.#world;
-    if (due === undefined || this.#retiring.size >= atOnce || closed.aborted || !this.#world.isConnected()) return;
+    if (this.#freeSince.size > 0 || before.size > 0) this.#host.changed();
+    const [due] = [...this.#freeSince].find(([node, since]) => now - since >= after && !this.#retiring.has(node)) ?? [];
+    const { closed } = this.#host;
+    if (due === undefined || this.#retiring.size >= atOnce || closed.aborted || !this.#host.isConnected()) return;
     this.#retiring.add(due);
     void this.#takeOver(due).finally(() => {
       this.#retiring.delete(due);
       // If the node is still there, its time begins again: the obstacle may be gone by then.
-      this.#since.delete(due);
-      this.#world.changed();
+      this.#freeSince.delete(due);
+      this.#host.changed();
     });
   }
 
   async #takeOver(node: NodeId): Promise<void> {
     try {
-      const host = await this.#world.orphans.inherit(node);
-      if (host !== undefined) await this.#world.retire(host, this.#world.closed);
+      const orphan = await this.#host.orphans.inherit(node);
+      if (orphan !== undefined) await this.#host.retire(orphan, this.#host.closed);
     } catch (error) {
-      if (!this.#world.closed.aborted) console.warn('The data of a closed tab could not be handed over yet.', error);
+      if (!this.#host.closed.aborted) console.warn('The data of a closed tab could not be handed over yet.', error);
     }
   }
 }
@@ -92,6 +93,6 @@ export class OrphanHandoff {
 /** The heirs of a host that knows of closed tabs; undefined for any other host. */
 export const orphanHandoffOf = (
   { orphans, ports }: StoreHost,
-  world: Omit<OrphanHandoffHost, 'orphans' | 'isConnected'>,
+  rest: Omit<OrphanHandoffHost, 'orphans' | 'isConnected'>,
 ): OrphanHandoff | undefined =>
-  orphans && new OrphanHandoff({ ...world, orphans, isConnected: () => ports.transport.signaling() === 'open' });
+  orphans && new OrphanHandoff({ ...rest, orphans, isConnected: () => ports.transport.signaling() === 'open' });

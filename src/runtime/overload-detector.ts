@@ -50,7 +50,7 @@ export class OverloadDetector {
       this.#slowMs += ms;
       this.#waitedMs += waitedMs;
     }
-    if (!this.#isMeasuring) this.#measure();
+    if (!this.#isMeasuring) this.#beginPeriod();
   }
 
   /** Takes the input and the result of a step. It measures only after a slow half minute, since this runs at each step. */
@@ -79,12 +79,12 @@ export class OverloadDetector {
     this.#took.set(part, { count: count + 1, ms: before + ms });
   }
 
-  #measure(): void {
+  #beginPeriod(): void {
     this.#isMeasuring = true;
-    this.#deadlines.set('pace', this.#deadlines.now() + halfMinute, () => this.#judge());
+    this.#deadlines.set('overload', this.#deadlines.now() + halfMinute, () => this.#endPeriod());
   }
 
-  #judge(): void {
+  #endPeriod(): void {
     const isSlow = this.#requests >= leastRequests && this.#slow > this.#requests / 100;
     if (!isSlow) this.#alarms.clear('slow');
     else if (this.#wasSlow) this.#alarms.raise('slow', `${tooSlow} ${this.#cause()}`);
@@ -98,7 +98,7 @@ export class OverloadDetector {
     this.#took.clear();
     // Until the next request there is nothing to measure, unless an alarm may have to end.
     this.#isMeasuring = false;
-    if (isSlow) this.#measure();
+    if (isSlow) this.#beginPeriod();
   }
 
   #cause(): string {

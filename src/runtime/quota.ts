@@ -71,7 +71,7 @@ export class Quota {
     if (this.#bucket === undefined) return false;
     this.#isRefused = !persisted;
     if (this.#space !== undefined) this.#space = { ...this.#space, persisted };
-    this.#judge();
+    this.#updateAlarms();
     return persisted;
   }
 
@@ -94,7 +94,7 @@ export class Quota {
     try {
       const [{ usage = 0, quota = 0 }, persisted] = await Promise.all([bucket.estimate(), bucket.persisted()]);
       this.#space = { usage, quota, persisted, at: this.#deadlines.now() };
-      this.#judge();
+      this.#updateAlarms();
     } catch {
       // The last answer stays, with its age.
     }
@@ -103,7 +103,7 @@ export class Quota {
     this.#lookAt(this.#answeredAt + lookEvery);
   }
 
-  #judge(): void {
+  #updateAlarms(): void {
     if (this.#closed.aborted) return;
     const { usage = 0, quota = 0, persisted = false } = this.#space ?? {};
     const left = Math.max(0, quota - usage);

@@ -96,13 +96,13 @@ export class Traces {
     if (input.type === 'write-failed') this.#writes.delete(input.id);
     if (ready.writes) this.#writes.set(ready.writes.id, { batch: ready.writes, request });
     for (const notice of ready.notices) {
-      if (notice.kind === 'mark') this.#tell({ at, kind: 'mark', name: notice.name });
+      if (notice.kind === 'mark') this.#emit({ at, kind: 'mark', name: notice.name });
       const asked = notice.kind === 'named' && this.#requests.get(notice.request);
       if (asked) this.#requests.set(notice.request, { ...asked, dot: notice.dot });
     }
     for (const { id } of ready.replies) {
       const { name = '', key } = this.#requests.get(id) ?? {};
-      if (this.#requests.delete(id)) this.#tell({ at, kind: 'answered', name, key, request: id });
+      if (this.#requests.delete(id)) this.#emit({ at, kind: 'answered', name, key, request: id });
     }
   }
 
@@ -110,7 +110,7 @@ export class Traces {
     if (request.kind !== 'get' && request.kind !== 'put' && request.kind !== 'inspect') return;
     const asked = { name: request.kind, key: request.key };
     this.#requests.set(id, asked);
-    this.#tell({ at, kind: 'asked', ...asked, request: id });
+    this.#emit({ at, kind: 'asked', ...asked, request: id });
   }
 
   #committed(at: number, write: number): void {
@@ -120,7 +120,7 @@ export class Traces {
       if (each.kind !== 'key' || each.entry === undefined) continue;
       const { live, hintFor } = each.entry;
       const told = { key: each.key, dots: names(live), hintFor: [...hintFor] };
-      this.#tell({ at, kind: 'committed', name: 'write', request, ...told });
+      this.#emit({ at, kind: 'committed', name: 'write', request, ...told });
     }
   }
 
@@ -135,7 +135,7 @@ export class Traces {
       this.#calls.delete(oldest);
     }
     const inspection = call.isInspection ? inspections[message.type] : undefined;
-    this.#tell({
+    this.#emit({
       ...passing,
       ...call.about,
       name: inspection ?? message.type,
@@ -164,10 +164,10 @@ export class Traces {
     return [...this.#requests].findLast(([, asked]) => isOf(asked))?.[0];
   }
 
-  #tell(told: Told): void {
-    const [from, to] = [this.#self, this.#self];
+  #emit(told: Told): void {
     this.#seq += 1;
-    for (const tell of this.#readers) tell({ seq: this.#seq, from, to, ...nothing, ...told });
+    for (const reader of this.#readers)
+      reader({ seq: this.#seq, from: this.#self, to: this.#self, ...nothing, ...told });
   }
 }
 

@@ -18,7 +18,7 @@ import { listBytes, type RoomKeys, randomBytes } from './keys.ts';
 import { fingerprintOf, LinkProof } from './link-proof.ts';
 import { type Gate, nameLength, newName } from './open-gate.ts';
 
-const cardBytes = 16;
+const tagBytes = 16;
 const nonceBytes = 24;
 /** The signals that are remembered, to be opened only once. Earlier ones are of attempts that are over. */
 const openedMax = 1024;
@@ -34,17 +34,17 @@ export class SecretGate implements Gate {
   constructor(id: NodeId, keys: RoomKeys) {
     this.#keys = keys;
     const name = newName();
-    this.self = { id, instance: name + this.#card(id, name) };
+    this.self = { id, instance: name + this.#presenceTag(id, name) };
   }
 
   mayBeIn({ id, instance }: PeerName): boolean {
     const name = instance.slice(0, nameLength);
-    return equalBytes(utf8Of(instance), utf8Of(name + this.#card(id, name)));
+    return equalBytes(utf8Of(instance), utf8Of(name + this.#presenceTag(id, name)));
   }
 
   seal(to: NodeId, signal: Signal): Signal {
     const nonce = randomBytes(nonceBytes);
-    const sealed = this.#box(nonce, this.self, to, signal).encrypt(utf8Of(signal.data));
+    const sealed = this.#cipher(nonce, this.self, to, signal).encrypt(utf8Of(signal.data));
     return { ...signal, data: JSON.stringify([toBase64Url(Uint8Array.from([...nonce, ...sealed]))]) };
   }
 
@@ -56,7 +56,7 @@ export class SecretGate implements Gate {
       return boxes.flatMap((box) => {
         const bytes = fromBase64Url(String(box)) ?? new Uint8Array();
         const nonce = bytes.subarray(0, nonceBytes);
-        const opened = this.#box(nonce, from, this.self.id, signal).decrypt(bytes.subarray(nonceBytes));
+        const opened = this.#cipher(nonce, from, this.self.id, signal).decrypt(bytes.subarray(nonceBytes));
         return this.#isNew(toBase64Url(nonce)) ? { ...signal, data: decoder.decode(opened) } : [];
       });
     } catch {
@@ -65,21 +65,21 @@ export class SecretGate implements Gate {
     }
   }
 
-  proof(peer: PeerName, isStarter: boolean, own: string, peers: string): LinkProof {
+  proof(peer: PeerName, isInitiator: boolean, own: string, peers: string): LinkProof {
     return new LinkProof(
       this.#keys.link,
       { ...this.self, fingerprint: fingerprintOf(own) },
       { ...peer, fingerprint: fingerprintOf(peers) },
-      isStarter,
+      isInitiator,
     );
   }
 
-  /** Truncated: 128 bits. */
-  #card(id: NodeId, name: string): string {
-    return toBase64Url(hmac(sha256, this.#keys.presence, listBytes(id, name)).subarray(0, cardBytes));
+  /** Proves that this page load has the secret: an HMAC, truncated to 128 bits. */
+  #presenceTag(id: NodeId, name: string): string {
+    return toBase64Url(hmac(sha256, this.#keys.presence, listBytes(id, name)).subarray(0, tagBytes));
   }
 
-  #box(nonce: Uint8Array, { id, instance }: PeerName, to: NodeId, { toInstance, attempt }: Signal) {
+  #cipher(nonce: Uint8Array, { id, instance }: PeerName, to: NodeId, { toInstance, attempt }: Signal) {
     return xchacha20poly1305(this.#keys.signal, nonce, listBytes(id, instance, to, toInstance, attempt));
   }
 

@@ -1,5 +1,5 @@
 /**
- * The keys of a closed room ([SEC-1]), which only a tab with its secret can make. The invariant: each key is for one secret, application,
+ * The keys that a tab derives from the secret of its room ([SEC-1]). The invariant: each key is for one secret, application,
  * room and use, and tells nothing of another. So the introducer, which sees `room`, learns neither the secret nor the room's name.
  *
  *   HKDF-SHA-256 (RFC 5869): salt 'tabring/1', info: the list [use, app, room]

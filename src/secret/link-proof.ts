@@ -9,7 +9,7 @@
  *           1    oldest
  *           2–33 random
  *           34–  what later builds add, up to 1024 bytes in all
- *   proof   HMAC-SHA-256 of the list [use, prover, starter, answerer], where each end is [id, instance, fingerprint, hello]
+ *   proof   HMAC-SHA-256 of the list [use, prover, initiator, responder], where each end is [id, instance, fingerprint, hello]
  *
  * The fingerprints are those of the certificates by which the browsers encrypt the connection. A node
  * in between has others, and cannot change anything in a proof on its way, not even the versions.
@@ -36,15 +36,15 @@ export class LinkProof {
   readonly #key: Uint8Array;
   readonly #self: CertifiedPeer;
   readonly #peer: CertifiedPeer;
-  readonly #isStarter: boolean;
+  readonly #isInitiator: boolean;
   /** The proof that the peer has to send, once its hello is here. */
   #expected: Uint8Array | undefined;
 
-  constructor(key: Uint8Array, self: CertifiedPeer, peer: CertifiedPeer, isStarter: boolean) {
+  constructor(key: Uint8Array, self: CertifiedPeer, peer: CertifiedPeer, isInitiator: boolean) {
     this.#key = key;
     this.#self = self;
     this.#peer = peer;
-    this.#isStarter = isStarter;
+    this.#isInitiator = isInitiator;
   }
 
   /** Takes the messages of the peer, in their order. Returns the answer to send, or the result. */
@@ -52,14 +52,14 @@ export class LinkProof {
     if (this.#expected !== undefined) return equalBytes(bytes, this.#expected) ? 'in' : 'refused';
     const isKnown = this.#self.fingerprint !== undefined && this.#peer.fingerprint !== undefined;
     if (!isKnown || !isHello(bytes)) return 'refused';
-    this.#expected = this.#proof(!this.#isStarter, bytes);
-    return this.#proof(this.#isStarter, bytes);
+    this.#expected = this.#proof(!this.#isInitiator, bytes);
+    return this.#proof(this.#isInitiator, bytes);
   }
 
-  #proof(byStarter: boolean, peersHello: Uint8Array): Uint8Array {
+  #proof(byInitiator: boolean, peersHello: Uint8Array): Uint8Array {
     const ends = [listOf(this.#self, this.hello), listOf(this.#peer, peersHello)];
-    if (!this.#isStarter) ends.reverse();
-    return hmac(sha256, this.#key, listBytes('tabring/link', byStarter ? 'starter' : 'answerer', ...ends));
+    if (!this.#isInitiator) ends.reverse();
+    return hmac(sha256, this.#key, listBytes('tabring/link', byInitiator ? 'starter' : 'answerer', ...ends));
   }
 }
 

@@ -14,7 +14,7 @@ export interface Gate {
   /** The contents of a signal; nothing if it was opened before; undefined if it is not of this room. */
   open(from: PeerName, signal: Signal): readonly Signal[] | undefined;
   /** The proof that the two ends of a connection owe each other, by their descriptions (SDP); undefined if none. */
-  proof(peer: PeerName, isStarter: boolean, own: string, peers: string): LinkProof | undefined;
+  proof(peer: PeerName, isInitiator: boolean, own: string, peers: string): LinkProof | undefined;
 }
 
 export const openGate = (id: NodeId): Gate => ({

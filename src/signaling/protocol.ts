@@ -25,7 +25,7 @@ const signal = v.object({
   toInstance: v.pipe(v.string(), v.maxLength(32)),
   /** Names the connection attempt that this step belongs to. */
   attempt: v.pipe(v.string(), v.maxLength(64)),
-  /** The steps of simple-peer, as JSON text; '' asks the other side to start. */
+  /** The steps of simple-peer, as JSON text; '' is an ask: the sender wants a link. */
   data: v.pipe(v.string(), v.maxLength(49_152)),
 });
 

@@ -11,8 +11,8 @@ const alarmsEvery = 1000;
 
 type Alarm = NodeView['alarms'][number];
 
-/** The receivers of the news, and the source of the alarms. */
-interface Told {
+/** The receivers of the events, and the source of the alarms. */
+interface Handlers {
   membership(): void;
   alarm(alarm: Alarm): void;
   alarms(): readonly Alarm[];
@@ -20,35 +20,35 @@ interface Told {
 
 export class ChangeEvents {
   readonly #deadlines: Deadlines;
-  readonly #to: Told;
+  readonly #handlers: Handlers;
   /** Codes of the alarms that were told. */
   #alarmed: ReadonlySet<string> = new Set();
   #isDue = false;
-  #isPaused = false;
+  #isThrottled = false;
 
-  constructor(deadlines: Deadlines, to: Told) {
+  constructor(deadlines: Deadlines, handlers: Handlers) {
     this.#deadlines = deadlines;
-    this.#to = to;
+    this.#handlers = handlers;
   }
 
   membership(): void {
     this.#isDue = true;
-    if (this.#isPaused) return;
+    if (this.#isThrottled) return;
     this.#isDue = false;
-    this.#isPaused = true;
+    this.#isThrottled = true;
     this.#deadlines.set('membership', this.#deadlines.now() + membershipEvery, () => {
-      this.#isPaused = false;
+      this.#isThrottled = false;
       if (this.#isDue) this.membership();
     });
-    this.#to.membership();
+    this.#handlers.membership();
   }
 
   /** Reports the alarms that are new since the last time. */
   alarms(): void {
-    const alarms = this.#to.alarms();
+    const alarms = this.#handlers.alarms();
     const known = this.#alarmed;
     this.#alarmed = new Set(alarms.map(({ code }) => code));
-    for (const alarm of alarms) if (!known.has(alarm.code)) this.#to.alarm(alarm);
+    for (const alarm of alarms) if (!known.has(alarm.code)) this.#handlers.alarm(alarm);
     this.#deadlines.set('alarms', this.#deadlines.now() + alarmsEvery, () => this.alarms());
   }
 }

@@ -35,7 +35,7 @@ export function createNode(
 function seedOf(random: unknown): number {
   const seed: unknown = typeof random === 'function' ? random() : undefined;
   if (typeof seed === 'number' && Number.isInteger(seed)) return seed;
-  throw wrong('ports.random', 'a function that returns whole numbers, at random');
+  throw wrong('ports.random', 'a function that returns whole numbers of 32 bits, at random');
 }
 
 /** The check of an option, and the same in words. */

@@ -13,7 +13,7 @@ export class Shutdown {
   /** Whether the database, if there is one, holds nothing that could be missed. */
   leavesNothing: boolean;
   /** The error that kept the database from being deleted. */
-  #remains: unknown;
+  #deletionError: unknown;
   #closing: Promise<void> | undefined;
   #leaving: Promise<void> | undefined;
 
@@ -41,14 +41,14 @@ export class Shutdown {
     expectReply(await this.#driver.request({ kind: 'leave' }), 'done');
     this.leavesNothing = true;
     await this.close(new ClosedError('this node has left the ring'));
-    if (this.#remains !== undefined) throw storageErrorOf(StorageFailure.of(this.#remains));
+    if (this.#deletionError !== undefined) throw storageErrorOf(StorageFailure.of(this.#deletionError));
   }
 
   async #close(reason: ClosedError): Promise<void> {
     try {
       await this.#driver.close(reason);
       // If the database cannot be deleted now, another tab may find and delete it later.
-      if (this.leavesNothing) this.#remains = await this.#driver.destroy().catch((error: unknown) => error);
+      if (this.leavesNothing) this.#deletionError = await this.#driver.destroy().catch((error: unknown) => error);
     } finally {
       this.#ended();
     }

@@ -23,7 +23,8 @@ export class MemoryHub {
 
   /** Breaks the link of two nodes. It is up again in the next turn. */
   sever(a: NodeId, b: NodeId): void {
-    const [one, other] = [this.#present.get(a), this.#present.get(b)];
+    const one = this.#present.get(a);
+    const other = this.#present.get(b);
     if (one === undefined || other === undefined) return;
     one.unlink(b, other);
     other.unlink(a, one);

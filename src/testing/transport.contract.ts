@@ -70,7 +70,8 @@ const c = 'cccccccccccc';
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
 function expectEqual(what: string, actual: unknown, expected: unknown): void {
-  const [left, right] = [JSON.stringify(actual), JSON.stringify(expected)];
+  const left = JSON.stringify(actual);
+  const right = JSON.stringify(expected);
   if (left !== right) throw new Error(`${what}: ${left} instead of ${right}`);
 }
 

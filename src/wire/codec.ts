@@ -36,7 +36,7 @@ function parsed(type: string, raw: unknown): Message | undefined {
   return result.success ? result.output : undefined;
 }
 
-/** A peer of another build may send events that no other node takes. Its history has those of all others, too. */
+/** A peer of another build may send invalid events. Only those are dropped, since its history also has the events of all other nodes. */
 function mended(raw: { readonly type?: unknown }, unsound: (events: number) => void): Message | undefined {
   if (raw.type !== 'history' && raw.type !== 'news') return undefined;
   if (!('events' in raw) || !Array.isArray(raw.events)) return undefined;

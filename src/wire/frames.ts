@@ -10,7 +10,7 @@
  *                            L  the last chunk (a whole message is both)
  *   part    = number of the chunk within its message, modulo 256
  *
- * Each lane is one stream: a message is cut only if the next record of its lane goes on with it. So the lane tells which message a
+ * Each lane is one stream: if a message is split, the next record of its lane continues it. So the lane tells which message a
  * chunk belongs to, at most two messages are open at once, and control overtakes bulk at every frame. The invariant: the reader
  * holds only what has arrived of those two messages, at most the longest of its lane, and none that has got no further for a minute.
  */
@@ -98,7 +98,7 @@ function fill(queue: Queue, from: number): number {
     if (message === undefined) break;
     const left = message.bytes.length - message.sent;
     const room = frame.length - at - headerBytes;
-    // A message that fits into a frame of its own is not cut: a chunk costs the other side a copy.
+    // A message that fits into a frame of its own is not split: a chunk costs the other side a copy.
     if (room <= 0 || (left > room && at > 0 && left <= limits.frameBytes - headerBytes)) return at;
 
     const length = Math.min(left, room);

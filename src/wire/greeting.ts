@@ -9,7 +9,7 @@
  *   12     flags      bit 0: the sender has had the receiver's greeting; the others are 0, and are not looked at
  *   13–    what later builds add, up to 1024 bytes in all; not looked at
  *
- * It travels as a message of the core does, in the control lane, in frames (frames.ts). Their form is as lasting.
+ * It travels as a message of the core does, in the control lane, in frames (frames.ts). So the format of frames is fixed for good, too.
  */
 import { utf8Of } from '../core/utf8.ts';
 
@@ -47,7 +47,8 @@ export function decodeGreeting(bytes: Uint8Array): Greeting | undefined {
   if (bytes[0] !== magic[0] || bytes.length < length || bytes.length > longest) return undefined;
   if (!magic.every((byte, at) => bytes[at] === byte)) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset);
-  const [protocol, oldest] = [view.getUint16(8), view.getUint16(10)];
+  const protocol = view.getUint16(8);
+  const oldest = view.getUint16(10);
   if (oldest < 1 || oldest > protocol) return undefined;
   return { protocol, oldest, heard: (view.getUint8(12) & heardFlag) !== 0 };
 }

@@ -1,6 +1,6 @@
 /**
  * Names of fields that go with each request travel as one letter: in full, they would be a sixth of a
- * message with a small value. All others travel as they are. Another list is another protocol ([NET-5]).
+ * message with a small value. All others travel as they are. A change of this list needs a new protocol version ([NET-5]).
  */
 export const names =
   'type id key seen live dot size time value hintFor reason strict settled told lease dots seq rttMs';
@@ -12,7 +12,7 @@ const namesByLetter = new Map([...letters].map(([name, letter]) => [letter, name
 /** The name as it travels. */
 export const shortOf = (name: string): string => letters.get(name) ?? name;
 
-/** The name that has travelled so. Throws if it is none. */
+/** The full name of a field that has arrived. Throws for an invalid name. */
 export function nameOf(travelled: unknown): string {
   if (typeof travelled !== 'string' || travelled === '__proto__') throw new TypeError('this names no field');
   return namesByLetter.get(travelled) ?? travelled;

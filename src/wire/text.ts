@@ -1,4 +1,4 @@
-/** Whether a text arrives as it was sent. Otherwise each node would read another key, and fold another history ([KEY-1]). */
+/** Whether a text survives encoding and decoding. Otherwise sender and receiver would see different keys or histories ([KEY-1]). */
 import { utf8Of } from '../core/utf8.ts';
 
 /** If a text has more bytes, the codec's reader drops a byte order mark in front. */

@@ -47,7 +47,7 @@ const contextOf = ([, , seen, read]: v.InferOutput<typeof present>): KeyContext 
   live: read.map((dot) => ({ dot })),
 });
 
-/** It does not say which of the writes were read: the last one of each writer was, or has replaced one that was. */
+/** An old token does not say which writes were read. Each writer's last one counts as read: it was, or it has replaced one that was. */
 function contextOfEarlier([, , vector, dots]: v.InferOutput<typeof earlier>): KeyContext {
   const seen = seenOfContext({ vector, dots });
   return { seen, live: seen.map(([actor, , spans]) => ({ dot: [actor, spans.at(-1) ?? 0] })) };

@@ -1,12 +1,12 @@
 /**
- * The namespaces of a room's nodes on this device after its secret was replaced ([SEC-3]): they stay in the databases named by earlier secrets,
- * since databases cannot be renamed. Each namespace has a record: the former namespaces of its nodes, and the secret that replaced its own.
+ * Finds a room's databases after its secret was replaced ([SEC-3]). A namespace is named after its secret, and databases cannot be
+ * renamed. So each namespace has a record of its former namespaces, and of the secret that has replaced its own.
  *
- * The invariant: a browser that is killed at any moment finds the data again, by the address it had.
+ * The invariant: if the browser is killed at any moment, the link that it had finds the data again.
  *
- *   1. the new namespace knows its former ones     on the disk before another tab is told the new secret
- *   2. the members are told, and move          until 3 the old secret opens the room as before
- *   3. the old namespaces name the new secret      on the disk before the application is told: from here the old one leads to it
+ *   1. The new namespace records the former ones. This is on the disk before another tab is told the new secret.
+ *   2. The members are told, and move. Until step 3, the old secret opens the room as before.
+ *   3. The old namespaces record the new secret, and lead to it. This is on the disk before the application is told.
  */
 import type { StoreOptions } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Contents } from '../indexeddb/contents.ts';
-import { claimNode, type IdentityEdges, isHistoryFree } from './identity.ts';
+import { claimNode, type IdentityApis, isHistoryFree } from './identity.ts';
 import { namespaceOf } from './namespace.ts';
 import { FakeLocks, fakeProfile, fakeStorage } from './profile.fixture.ts';
 
@@ -11,10 +11,10 @@ let locks: FakeLocks;
 /** The contents of each database, by name. */
 let databases: Map<string, Contents>;
 let profile: ReturnType<typeof fakeStorage>;
-let disk: IdentityEdges['profile'];
+let disk: IdentityApis['profile'];
 
 interface Tab {
-  readonly edges: IdentityEdges;
+  readonly edges: IdentityApis;
   readonly session: ReturnType<typeof fakeStorage>;
 }
 

@@ -47,8 +47,8 @@ interface TabLocks {
   query(): Promise<LockManagerSnapshot>;
 }
 
-/** The parts of the browser that are used. A storage that cannot be had throws, or is missing. */
-export interface IdentityEdges {
+/** The browser APIs that are used, which tests replace. A storage that is switched off throws, or is missing. */
+export interface IdentityApis {
   readonly locks: TabLocks;
   databaseNames(): Promise<readonly string[]>;
   /** For a database whose lock is held; `remove`, too. */
@@ -80,7 +80,7 @@ const secretPattern = /^[a-z2-7]{24}$/;
 const standIn = new DatabaseLocks();
 const webLocks = new LastingWebLocks(standIn);
 
-export const browserEdges = {
+export const browserApis = {
   get locks(): TabLocks {
     return hasWebLocks() ? webLocks : standIn;
   },
@@ -90,9 +90,9 @@ export const browserEdges = {
   session: () => sessionStorage,
   local: () => localStorage,
   profile: agreeOnProfile,
-} satisfies IdentityEdges;
+} satisfies IdentityApis;
 
-/** Browsers keep them from pages that did not come securely. */
+/** Browsers offer Web Locks only in secure contexts. */
 export const hasWebLocks = (): boolean => globalThis.navigator?.locks !== undefined;
 
 /**
@@ -105,16 +105,16 @@ export function holdAgain(database: string, wasAway: boolean): Promise<void> {
 }
 
 /** StorageError if the browser does not answer. */
-export async function claimNode(namespace: Namespace, edges: IdentityEdges = browserEdges): Promise<ClaimedNode> {
+export async function claimNode(namespace: Namespace, apis: IdentityApis = browserApis): Promise<ClaimedNode> {
   // The disk is asked for both at once, and first of all: the page stands still until it has localStorage.
-  const claiming = claimFree(namespace, edges);
-  const agreement = agreed(edges);
+  const claiming = claimFree(namespace, apis);
+  const agreement = loadProfile(apis);
   const claimed = await claiming;
   const { database } = claimed;
   try {
     const node = nodeOf(database);
-    remember(edges.session, namespace.prefix, node);
-    return { ...claimed, ...(await profileOf(database, edges, agreement)), node };
+    remember(apis.session, namespace.prefix, node);
+    return { ...claimed, ...(await profileOf(database, apis, agreement)), node };
   } catch (error) {
     claimed.release();
     throw error;
@@ -123,30 +123,34 @@ export async function claimNode(namespace: Namespace, edges: IdentityEdges = bro
 
 async function claimFree(
   { prefix, prefixes }: Namespace,
-  edges: IdentityEdges,
+  apis: IdentityApis,
 ): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh'>> {
-  const existing = await databasesOf(prefixes, edges);
-  const last = recall(edges.session, prefix, nodePattern);
+  const existing = await databasesOf(prefixes, apis);
+  const last = recall(apis.session, prefix, nodePattern);
   const isLast = (database: string): boolean => nodeOf(database) === last;
-  const free = (await freeOf(existing, edges)).filter((database) => !isLast(database));
+  const free = (await freeOf(existing, apis)).filter((database) => !isLast(database));
   /** The first one with a history, else the first one with any data. */
   let best: Free | undefined;
   // The closing page may still hold the node that this tab was.
   for (const database of [...existing.filter(isLast), ...free]) {
-    const patience = isLast(database) ? { signal: AbortSignal.timeout(reloadMs) } : { ifAvailable: true };
-    const found = await look(database, patience, edges).catch((error: unknown) => {
+    const lockOptions = isLast(database) ? { signal: AbortSignal.timeout(reloadMs) } : { ifAvailable: true };
+    const found = await lockNode(database, lockOptions, apis).catch((error: unknown) => {
       best?.held.release();
       throw error;
     });
     const isBetter = best === undefined || found?.contents === 'history';
-    (isBetter ? best : found)?.held.release();
-    if (isBetter) best = found;
+    if (isBetter) {
+      best?.held.release();
+      best = found;
+    } else {
+      found?.held.release();
+    }
     if (best?.contents === 'history') break;
   }
   if (best !== undefined) return { database: best.database, ...best.held, fresh: false };
   const made = prefix + randomId();
   // No other tab can know of this lock: it will be granted, however long that takes.
-  const held = await hold(edges.locks, made, {});
+  const held = await hold(apis.locks, made, {});
   return { database: made, ...(held ?? unheld), fresh: true };
 }
 
@@ -156,16 +160,20 @@ interface Free {
   readonly held: Hold;
 }
 
-/** The node, if it is free, with its contents. An empty one is deleted, and cannot be had. */
-export async function look(database: string, patience: LockOptions, edges: IdentityEdges): Promise<Free | undefined> {
-  const held = await hold(edges.locks, database, patience);
+/** Locks a node, and returns it with its contents. Undefined if it is not free, or has no data; an empty database is deleted. */
+export async function lockNode(
+  database: string,
+  lockOptions: LockOptions,
+  apis: IdentityApis,
+): Promise<Free | undefined> {
+  const held = await hold(apis.locks, database, lockOptions);
   if (held === undefined) return undefined;
   try {
     // It is also empty if its last holder has left the ring for good, and has deleted the database.
-    const contents = await answered(edges.contents(database), 'what a database has (IndexedDB)');
+    const contents = await answered(apis.contents(database), 'what a database has (IndexedDB)');
     if (contents === 'history' || contents === 'data') return { database, contents, held };
     if (contents === 'nothing')
-      void edges
+      void apis
         .remove(database)
         .catch(() => undefined)
         .finally(held.release);
@@ -181,11 +189,11 @@ export async function look(database: string, patience: LockOptions, edges: Ident
 export async function isHistoryFree(
   namespace: Namespace,
   self: NodeId,
-  edges: IdentityEdges = browserEdges,
+  apis: IdentityApis = browserApis,
 ): Promise<boolean> {
-  for (const database of await freeDatabases(namespace, edges)) {
+  for (const database of await freeDatabases(namespace, apis)) {
     if (nodeOf(database) === self) continue;
-    const found = await look(database, { ifAvailable: true }, edges);
+    const found = await lockNode(database, { ifAvailable: true }, apis);
     found?.held.release();
     if (found?.contents === 'history') return true;
   }
@@ -193,12 +201,12 @@ export async function isHistoryFree(
 }
 
 /** The databases of the room's nodes that no tab holds or waits for, as far as tabs say so. */
-export const freeDatabases = async ({ prefixes }: Namespace, edges: IdentityEdges): Promise<string[]> =>
-  freeOf(await databasesOf(prefixes, edges), edges);
+export const freeDatabases = async ({ prefixes }: Namespace, apis: IdentityApis): Promise<string[]> =>
+  freeOf(await databasesOf(prefixes, apis), apis);
 
-async function freeOf(databases: readonly string[], edges: IdentityEdges): Promise<string[]> {
+async function freeOf(databases: readonly string[], apis: IdentityApis): Promise<string[]> {
   if (databases.length === 0) return [];
-  const { held = [], pending = [] } = await answered(edges.locks.query(), whoseAreTheNodes);
+  const { held = [], pending = [] } = await answered(apis.locks.query(), whoseAreTheNodes);
   const taken = new Set([...held, ...pending].map(({ name }) => name));
   return databases.filter((database) => !taken.has(database) && !taken.has(shortNameOf(database)));
 }
@@ -207,9 +215,9 @@ async function freeOf(databases: readonly string[], edges: IdentityEdges): Promi
 export const nodeOf = (database: string): NodeId => database.slice(database.lastIndexOf('/') + 1);
 
 /** The databases of all nodes of a namespace, in the order of their ids. */
-async function databasesOf(prefixes: readonly string[], edges: IdentityEdges): Promise<string[]> {
+async function databasesOf(prefixes: readonly string[], apis: IdentityApis): Promise<string[]> {
   const names = await answered(
-    edges.databaseNames().catch(() => lastOnes(prefixes, edges)),
+    apis.databaseNames().catch(() => lastOnes(prefixes, apis)),
     'which databases this page has (IndexedDB)',
   );
   const databases = names.filter((name) => prefixes.includes(name.slice(0, -nodeOf(name).length)));
@@ -218,9 +226,9 @@ async function databasesOf(prefixes: readonly string[], edges: IdentityEdges): P
 }
 
 /** If the browser gives no list of databases: those that this tab had, if they are there. */
-const lastOnes = (prefixes: readonly string[], edges: IdentityEdges): string[] =>
+const lastOnes = (prefixes: readonly string[], apis: IdentityApis): string[] =>
   prefixes.flatMap((prefix) => {
-    const node = recall(edges.session, prefix, nodePattern);
+    const node = recall(apis.session, prefix, nodePattern);
     return node === undefined ? [] : [prefix + node];
   });
 
@@ -255,7 +263,7 @@ export function hold(locks: TabLocks, name: string, options: LockOptions): Promi
 
 const whoseAreTheNodes = 'which of this tab’s nodes are free (its locks)';
 
-/** The browser's answer. StorageError if there is none: to take that for a no would hide the data. */
+/** The browser's answer. StorageError on a timeout: if silence counted as "no such node", the tab would open without its data. */
 const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
   withTimeout(answerMs, answer, () => {
     const begin = `the browser has not said within ${answerMs / 1000} s`;
@@ -263,14 +271,14 @@ const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
   });
 
 /** `isOnDisk`: the disk has the profile. Otherwise it comes from localStorage, or is made up. */
-async function agreed(edges: IdentityEdges): Promise<{ readonly profile: Profile; readonly isOnDisk: boolean }> {
+async function loadProfile(apis: IdentityApis): Promise<{ readonly profile: Profile; readonly isOnDisk: boolean }> {
   const noted = {
-    zone: recall(edges.local, zoneName, nodePattern),
-    secret: recall(edges.local, secretName, secretPattern),
+    zone: recall(apis.local, zoneName, nodePattern),
+    secret: recall(apis.local, secretName, secretPattern),
   };
   const made = { zone: noted.zone ?? randomId(), secret: noted.secret ?? randomId() + randomId() };
   const missing = (): undefined => undefined;
-  const profile = await withTimeout<Profile | undefined>(profileMs, edges.profile(made, isSound), missing).catch(
+  const profile = await withTimeout<Profile | undefined>(profileMs, apis.profile(made, isSound), missing).catch(
     missing,
   );
   return { profile: profile ?? made, isOnDisk: profile !== undefined };
@@ -279,12 +287,12 @@ async function agreed(edges: IdentityEdges): Promise<{ readonly profile: Profile
 /** The parts of the profile that this node uses. */
 export async function profileOf(
   database: string,
-  edges: IdentityEdges,
-  agreement = agreed(edges),
+  apis: IdentityApis,
+  agreement = loadProfile(apis),
 ): Promise<Pick<ClaimedNode, 'zone' | 'token' | 'remember'>> {
   const { profile, isOnDisk } = await agreement;
   const note = (): boolean =>
-    remember(edges.local, zoneName, profile.zone) && remember(edges.local, secretName, profile.secret);
+    remember(apis.local, zoneName, profile.zone) && remember(apis.local, secretName, profile.secret);
   const isNoted = note();
   return {
     zone: isOnDisk || isNoted ? profile.zone : nodeOf(database),
@@ -292,7 +300,7 @@ export async function profileOf(
     token: bytesToHex(hmac(sha256, utf8Of(profile.secret), utf8Of(database))),
     remember: () => {
       note();
-      edges.profile(profile, isSound).catch(() => undefined);
+      apis.profile(profile, isSound).catch(() => undefined);
     },
   };
 }

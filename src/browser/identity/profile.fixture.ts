@@ -1,7 +1,7 @@
 /** The locks and the storage that the tabs of one browser profile share, in tests. */
 import { forceCloseDatabase } from 'fake-indexeddb';
 import type { Profile } from '../indexeddb/profile.ts';
-import type { IdentityEdges } from './identity.ts';
+import type { IdentityApis } from './identity.ts';
 
 /** The locks of one browser profile: exclusive ones only, granted in turn. */
 export class FakeLocks {
@@ -49,7 +49,7 @@ export const fakeStorage = () => {
 };
 
 /** The stored identity of one browser profile. The first tab that asks decides it. */
-export function fakeProfile(): IdentityEdges['profile'] {
+export function fakeProfile(): IdentityApis['profile'] {
   let kept: Profile | undefined;
   return async (made, isSound) => {
     kept = kept && isSound(kept) ? kept : made;

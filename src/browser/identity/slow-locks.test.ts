@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { DatabaseLocks } from '../indexeddb/locks.ts';
 import { IdbStorage } from '../indexeddb/storage.ts';
-import { browserEdges, claimNode, hold } from './identity.ts';
+import { browserApis, claimNode, hold } from './identity.ts';
 import { namespaceOf } from './namespace.ts';
 import { inherit } from './orphans.ts';
 import { fakeStorage, forceClose } from './profile.fixture.ts';
@@ -51,7 +51,7 @@ test('[ID-1] [ID-2] [ID-3] two tabs are two nodes, even if the first lock took 3
   const local = fakeStorage();
   const tab = () => {
     const session = fakeStorage();
-    return { ...browserEdges, locks: new DatabaseLocks(), session: () => session, local: () => local };
+    return { ...browserApis, locks: new DatabaseLocks(), session: () => session, local: () => local };
   };
   disk.deletingMs = 3000;
   const first = await claimNode(namespace, tab());

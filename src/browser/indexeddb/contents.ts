@@ -6,7 +6,7 @@ import { deleteDB, openDB } from 'idb';
 import { databaseVersion } from './version.ts';
 
 /**
- * `data`: keys, and no history: a damaged one may come back from others. `closed`: the
+ * `data`: keys without a history, which peers may restore if it was damaged. `closed`: the
  * browser does not open the database. It is left alone, since it may open another time.
  */
 export type Contents = 'history' | 'data' | 'nothing' | 'closed';

@@ -2,17 +2,17 @@
  * Locks for a page that has no Web Locks, since it came by plain http ([ID-3]). A lock is a database that is
  * held open. It is deleted only when no tab has it open, and the browser closes the databases of a tab when
  * that ends, however it ends. The invariant: a tab that has deleted the database, and has then made it, is
- * alone with it. This needs no clock and no heartbeat: a tab that stood still for hours still has its locks.
+ * alone with it. This needs no clock and no heartbeat: a tab that was frozen for hours still has its locks.
  *
  *   delete ──no tab has it open──▶ make ──▶ held, until it is closed, or the tab ends
  *      └──blocked, or no word──▶ another tab holds it
  *
- * A deletion that waits cannot be taken back, and a later one is not told that it waits, too. So tabs are
- * asked as well. If one says that it holds a lock, it is believed. If none says so, that decides nothing.
+ * A blocked deletion cannot be cancelled, and a second deletion queues behind it without any event. So a tab also asks the
+ * other tabs. An answer proves that the lock is held; silence proves nothing.
  */
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
 
-/** Milliseconds without an event after which a lock counts as held: a tab that stands still is told of no deletion. */
+/** Milliseconds without an event after which a lock counts as held: a frozen tab is not told of a deletion. */
 const silentMs = 2000;
 
 /** Milliseconds that other tabs get to name their locks. A silent one may hold the lock all the same. */
@@ -27,7 +27,7 @@ const channelName = 'tabring/locks';
 const databaseOf = (name: string): string => `lock of ${name}`;
 
 interface Deletion {
-  /** True if no tab has the database open. It may take for ever. */
+  /** True if no tab has the database open. It waits for as long as one has. */
   readonly done: Promise<boolean>;
   /** False, as soon as a tab is known to have it open. */
   readonly blocked: Promise<boolean>;
@@ -42,7 +42,7 @@ export class DatabaseLocks {
   readonly #retaken = new Map<string, Promise<boolean>>();
   #answering: BroadcastChannel | undefined;
 
-  /** Calls with the lock, and holds it until that promise ends; with null if it is not free. AbortError: it was lost. */
+  /** As `navigator.locks.request`. Rejects with an AbortError if the lock is lost. */
   async request<R>(name: string, options: LockOptions, granted: (lock: Lock | null) => R): Promise<Awaited<R>> {
     const database = await this.#take(name, options);
     if (database === undefined) return await granted(null);
@@ -71,7 +71,7 @@ export class DatabaseLocks {
     return { held: [...names].map((name) => ({ name })), pending: [] };
   }
 
-  /** Whether a tab has held the lock, and perhaps does: a released one has left nothing. */
+  /** Whether the lock's database exists, so that a tab may hold the lock. Releasing a lock deletes its database. */
   async isKnown(name: string): Promise<boolean> {
     try {
       return (await indexedDB.databases()).some((database) => database.name === databaseOf(name));

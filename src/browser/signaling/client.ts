@@ -1,7 +1,8 @@
 /**
- * The client of the introducer ([SIG-1]): one WebSocket, made again for ever. The invariant: `welcome` begins every
- * period of being `open`, and nothing is reported between its end and the next welcome. The client finds a dead
- * socket by asking. It tells an introducer that is there and refuses this tab from one that is away ([SIG-3]).
+ * The client of the introducer ([SIG-1]): one WebSocket, which reconnects until `stop`. A heartbeat finds a dead socket. If
+ * connecting fails, the client finds out whether the server is away or refuses this tab ([SIG-3]).
+ *
+ * The invariant: every period of being `open` begins with `welcome`, and no peer is reported outside of such a period.
  *
  * A proxy may spread rooms over several servers, and moves a room when a server fails or is back ([SIG-6]). So the client
  * makes a new socket every minute, and leaves the old one when the new one is welcomed. If a socket closes and the next one
@@ -35,10 +36,10 @@ const welcomeMs = 8000;
 const openMs = 4000;
 const retryFirstMs = 200;
 const retryMaxMs = 5000;
-/** After a link was lost, a tab tries more often: it rests for this part of the time since then, and for so many ms at least. */
+/** After a link was lost, the delay between tries is at most this share of the time since then, but not below `hurriedMs`. */
 const hurriedShare = 1 / 30;
 const hurriedMs = 500;
-/** After a link was lost, a socket that does not open is given up after so many rests. */
+/** After a link was lost, a socket that does not open is given up after so many of these delays. */
 const hurriedOpening = 4;
 /** `WebSocket.OPEN`: extensions put another WebSocket in place of the browser's, and may forget its constants. */
 const openState = 1;
@@ -49,9 +50,11 @@ const burst = 50;
 const perSecond = 16;
 /** In ms. After so long in the room, earlier failures do not count. */
 const steadyMs = 5000;
+/** Signals that may wait for the rate limit. */
 const waitingMax = 512;
+/** Waiting signals of one attempt are merged up to this length. */
 const mergedBytes = 32_768;
-/** A refusal may pass, as when a tab of a full room closes: only so many, over so many ms, are an answer. */
+/** A refusal may pass, as when a tab of a full room closes. It is final only after so many refusals over so many ms. */
 const refusalsMin = 3;
 const refusedMs = 6000;
 
@@ -70,12 +73,12 @@ export class SignalingClient {
   #joining: Joining | undefined;
   #isMember = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #drain: ReturnType<typeof setTimeout> | undefined;
+  #drainTimer: ReturnType<typeof setTimeout> | undefined;
   #waiting: Outgoing[] = [];
   #failures = 0;
   #welcomedAt = 0;
   /** When a link was lost. */
-  #missedAt = Number.NEGATIVE_INFINITY;
+  #linkLostAt = Number.NEGATIVE_INFINITY;
   /** Why the introducer refuses this tab; undefined while it does not, or is away. */
   #trouble: SignalingError | undefined;
   #refusals = { count: 0, since: 0 };
@@ -83,7 +86,7 @@ export class SignalingClient {
   /** Whether the page itself forbids the server: waiting is no use. */
   #isForbidden = false;
   readonly #stopped = new AbortController();
-  readonly #heartbeat = new Heartbeat({ ask: () => this.#ask(), lost: () => this.redial() });
+  readonly #heartbeat = new Heartbeat({ ask: () => this.#ping(), lost: () => this.redial() });
 
   constructor(url: URL, events: SignalingEvents, natives: Pick<typeof globalThis, 'WebSocket'> = globalThis) {
     this.#natives = natives;
@@ -103,7 +106,7 @@ export class SignalingClient {
   setMember(isMember: boolean): void {
     if (isMember === this.#isMember) return;
     this.#isMember = isMember;
-    if (this.#state === 'open') this.#ask();
+    if (this.#state === 'open') this.#ping();
   }
 
   get trouble(): SignalingError | undefined {
@@ -138,21 +141,21 @@ export class SignalingClient {
     const merged = other && merge(other, message);
     if (merged) this.#waiting[at] = merged;
     else if (this.#waiting.length < waitingMax) this.#waiting.push(message);
-    this.#drain ??= setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
+    this.#drainTimer ??= setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
   }
 
   /** The network has changed: an open socket is likely dead, and a new one is being tried on the old network. */
   redial(): void {
     if (this.#state === 'closed') return;
     this.#failures = 0;
-    this.#leave();
-    this.#become('connecting');
+    this.#closeSockets();
+    this.#setState('connecting');
     this.#connect();
   }
 
   /** A link was lost, and may need the introducer to be made again: the client tries more often for a while. */
   hurry(): void {
-    this.#missedAt = performance.now();
+    this.#linkLostAt = performance.now();
     this.check();
   }
 
@@ -164,13 +167,13 @@ export class SignalingClient {
 
   stop(): void {
     this.#stopped.abort();
-    this.#leave();
-    this.#become('closed');
+    this.#closeSockets();
+    this.#setState('closed');
   }
 
   /** Infinite while no link was lost. */
-  get #restMs(): number {
-    return Math.max(hurriedMs, hurriedShare * (performance.now() - this.#missedAt));
+  get #hurriedDelayMs(): number {
+    return Math.max(hurriedMs, hurriedShare * (performance.now() - this.#linkLostAt));
   }
 
   #connect(): void {
@@ -183,7 +186,7 @@ export class SignalingClient {
     }
     let opened = false;
     this.#next = socket;
-    const hurriedOpenMs = hurriedOpening * this.#restMs;
+    const hurriedOpenMs = hurriedOpening * this.#hurriedDelayMs;
     this.#timer = setTimeout(
       () => {
         if (!opened && hurriedOpenMs < openMs) return this.#lost({ kind: 'unopened' });
@@ -217,7 +220,7 @@ export class SignalingClient {
     if (message === undefined) return this.#events.rejected('signaling');
     if (message.type === 'welcome') {
       // The server welcomes a client again when its room becomes a crowd.
-      if (socket !== this.#socket) this.#enter(socket);
+      if (socket !== this.#socket) this.#adopt(socket);
       this.#events.welcome(message.peers, message.iceServers, message.isPart === true);
     } else if (socket !== this.#socket) this.#events.rejected('signaling');
     else if (message.type === 'joined') this.#events.joined(message.peer);
@@ -227,7 +230,7 @@ export class SignalingClient {
     else message satisfies never;
   }
 
-  #enter(socket: WebSocket): void {
+  #adopt(socket: WebSocket): void {
     this.#socket?.close();
     this.#socket = socket;
     this.#next = undefined;
@@ -237,12 +240,12 @@ export class SignalingClient {
     this.#isForbidden = false;
     this.#trouble = undefined;
     this.#heartbeat.start();
-    if (this.#state !== 'open') this.#become('open');
+    if (this.#state !== 'open') this.#setState('open');
   }
 
   #renewLater(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.renew(), spread(renewMs));
+    this.#timer = setTimeout(() => this.renew(), withJitter(renewMs));
   }
 
   /** Joins again by a new socket, whose welcome names the peers again. */
@@ -253,20 +256,20 @@ export class SignalingClient {
     this.#connect();
   }
 
-  #ask(): void {
+  #ping(): void {
     this.#bucket.take(performance.now());
     transmit(this.#socket, { type: 'ping', isMember: this.#isMember });
   }
 
   #drainWaiting(): void {
-    this.#drain = undefined;
+    this.#drainTimer = undefined;
     while (this.#waiting.length > 0 && this.#bucket.take(performance.now())) {
       // Signals that set up a link come before those that only ask whether a peer is there ([MEM-8]).
       const at = this.#waiting.findIndex(({ payload }) => payload.data !== '');
       for (const message of this.#waiting.splice(Math.max(0, at), 1)) transmit(this.#socket, message);
     }
     if (this.#waiting.length > 0)
-      this.#drain = setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
+      this.#drainTimer = setTimeout(() => this.#drainWaiting(), this.#bucket.wait(performance.now()));
   }
 
   #lost(failure: Failure): void {
@@ -276,26 +279,26 @@ export class SignalingClient {
       return this.#renewLater();
     }
     const welcomed = this.#socket !== undefined;
-    // A tab that is put out as soon as it is let in tries less and less often, too.
+    // Only a connection that has lasted resets the backoff: a server may close each socket right after its welcome.
     if (welcomed && performance.now() - this.#welcomedAt > steadyMs) this.#failures = 0;
     const isFirst = welcomed && this.#failures === 0;
-    this.#leave();
-    const delay = spread(Math.min(retryMaxMs, this.#restMs, retryFirstMs * 2 ** this.#failures));
+    this.#closeSockets();
+    const delay = withJitter(Math.min(retryMaxMs, this.#hurriedDelayMs, retryFirstMs * 2 ** this.#failures));
     this.#failures = Math.min(this.#failures + 1, 10);
     this.#timer = setTimeout(() => this.#connect(), delay);
-    if (!isFirst) this.#become('connecting');
+    if (!isFirst) this.#setState('connecting');
     // A tab that has not named its node yet was not refused.
     const isOfJoining = failure.kind === 'closed' || failure.kind === 'silent';
-    if (!welcomed && (this.#joining || !isOfJoining)) void this.#judge(failure);
+    if (!welcomed && (this.#joining || !isOfJoining)) void this.#diagnose(failure);
   }
 
-  async #judge(failure: Failure): Promise<void> {
+  async #diagnose(failure: Failure): Promise<void> {
     const failures = this.#failures;
     // A policy lasts as long as its page, and each socket that it forbids fails in some other way as well.
     if (this.#isForbidden) return;
     const refusal = await refusalOf(failure, this.#url);
     if (this.#state !== 'connecting') return;
-    // The first failures say nothing: a server that starts again answers before it takes sockets.
+    // The first failures prove nothing: a restarting server answers HTTP before it accepts sockets.
     if (refusal !== undefined && failure.kind === 'unopened' && failures < 2) return;
     this.#trouble = refusal;
     this.#isAway = refusal === undefined;
@@ -305,15 +308,15 @@ export class SignalingClient {
     this.#events.changed();
   }
 
-  #become(state: 'open' | 'connecting' | 'closed'): void {
+  #setState(state: 'open' | 'connecting' | 'closed'): void {
     this.#state = state;
     this.#events.changed();
   }
 
-  #leave(): void {
+  #closeSockets(): void {
     clearTimeout(this.#timer);
-    clearTimeout(this.#drain);
-    this.#drain = undefined;
+    clearTimeout(this.#drainTimer);
+    this.#drainTimer = undefined;
     this.#waiting = [];
     this.#heartbeat.stop();
     this.#socket?.close();
@@ -328,7 +331,7 @@ function transmit(socket: WebSocket | undefined, message: ClientMessage): void {
 }
 
 /** Tabs that have lost one server at the same moment must not all come to the next one at once. */
-const spread = (ms: number): number => ms * (0.75 + 0.25 * Math.random());
+const withJitter = (ms: number): number => ms * (0.75 + 0.25 * Math.random());
 
 function isOneAttempt(a: Outgoing, b: Outgoing): boolean {
   return (

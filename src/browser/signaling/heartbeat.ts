@@ -6,7 +6,7 @@
  *                                                                │ two ticks without one
  *                                                                └──► lost
  *
- * Time is counted in ticks: a page that stood still hears what came meanwhile before its second tick.
+ * Time is counted in ticks, not in ms. So a page that was frozen reads a waiting answer before it gives up the socket.
  */
 const tickMs = 2500;
 const restTicks = 4;

@@ -1,6 +1,8 @@
 /**
- * Decides when a tab that opens a room counts as introduced ([MEM-8], [SIG-7]): once it has links
- * to all peers there, or has had time for them. A tab that went on sooner could found a ring apart.
+ * Decides when a tab that opens a room counts as introduced ([MEM-8], [SIG-7]): once it has links to all present peers, or has
+ * waited long enough for them. A tab that went on sooner could found a second ring beside the one that exists.
+ *
+ *   for `introductionMs`: all links are needed ──► until `aloneMs`: one link is enough ──► none is needed
  */
 import type { SignalingError } from '../../api/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -19,14 +21,14 @@ export interface Contacts {
 /** In ms. If the tab has any link, it does not wait longer for links to other peers. */
 const introductionMs = 4000;
 /**
- * In ms. Without any link, a tab waits for the peers in the room, since it would found a ring apart. This is longer
- * than a living peer takes with three tries, and shorter than a presence may be stale. After that, the tab works alone.
+ * In ms. Without any link, a tab waits for the peers in the room, since it would otherwise found a second ring. This is longer
+ * than three attempts with a living peer take, and shorter than the introducer may list a dead one. After that, the tab works alone.
  */
 const aloneMs = 15_000;
 
 export class Bootstrap {
   readonly introduced: Promise<readonly NodeId[]>;
-  readonly #look: () => Contacts;
+  readonly #contacts: () => Contacts;
   /** So many links are enough, even if other peers in the room have none; fewer as time goes by. */
   #enough = Number.POSITIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -34,8 +36,8 @@ export class Bootstrap {
   /** Called if the introducer goes on refusing this tab. */
   refuse: (error: SignalingError) => void = () => {};
 
-  constructor(look: () => Contacts) {
-    this.#look = look;
+  constructor(contacts: () => Contacts) {
+    this.#contacts = contacts;
     this.introduced = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.refuse = reject;
@@ -44,16 +46,22 @@ export class Bootstrap {
     this.introduced.catch(() => undefined);
   }
 
-  /** The result of `look` has changed. */
-  changed(enough = this.#enough): void {
-    this.#enough = enough;
-    const { isKnown, missing, links, peers } = this.#look();
-    if (isKnown)
-      this.#timer ??= setTimeout(() => {
-        this.changed(1);
-        this.#timer = setTimeout(() => this.changed(0), aloneMs - introductionMs);
-      }, introductionMs);
-    if ((isKnown && missing === 0) || links >= enough) this.#resolve(peers);
+  /** Called whenever the contacts may have changed. */
+  changed(): void {
+    const { isKnown, missing, links, peers } = this.#contacts();
+    if (isKnown) this.#timer ??= setTimeout(() => this.#settleForOneLink(), introductionMs);
+    if ((isKnown && missing === 0) || links >= this.#enough) this.#resolve(peers);
+  }
+
+  #settleForOneLink(): void {
+    this.#enough = 1;
+    this.changed();
+    this.#timer = setTimeout(() => this.#settleForNone(), aloneMs - introductionMs);
+  }
+
+  #settleForNone(): void {
+    this.#enough = 0;
+    this.changed();
   }
 
   stop(): void {

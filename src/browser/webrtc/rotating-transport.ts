@@ -21,7 +21,7 @@ export interface SecretTransport extends Required<Omit<TransportPort, 'rotate'>>
 /** `replaced`: a peer says that this secret replaces the transport's own. */
 export type MakeSecretTransport = (secret: string, replaced: (successor: string) => void) => SecretTransport;
 
-/** The steps for a new secret, by which this device finds its data. */
+/** Stores a new secret on this device, so that the room's data is found under it. */
 export interface RotationHooks {
   /** Runs before any other tab is told a secret that this tab has made. If it rejects, the room keeps its secret. */
   announce?(secret: string): Promise<void>;
@@ -29,47 +29,48 @@ export interface RotationHooks {
   moved(secret: string): Promise<void>;
 }
 
+/** The transport of one secret, and the secret that has replaced that one. */
 interface Stage {
   readonly transport: SecretTransport;
   successor: string | undefined;
 }
 
 /** In ms. A tab that has no link with the new secret after so long, while the introducer is there, must be invited again. */
-const patienceMs = 10_000;
+const graceMs = 10_000;
 
 /** Transports at a time: a faulty member may make new secrets without end. */
 const stagesMax = 4;
 
 export class RotatingTransport implements TransportPort {
   readonly #make: MakeSecretTransport;
-  readonly #moves: RotationHooks;
-  /** Resolves when the steps for the last new secret are done. */
-  #noted: Promise<void> = Promise.resolve();
+  readonly #hooks: RotationHooks;
+  /** Resolves when this device has stored the last new secret. */
+  #stored: Promise<void> = Promise.resolve();
   /** The newest comes last. */
   #stages: readonly Stage[] = [];
   /** The stage whose link each peer has. */
   readonly #stageOf = new Map<NodeId, Stage>();
   /** The first answer of any of the transports: an older one may be stopped before it has one. */
   readonly #introduced: Promise<readonly NodeId[]>;
-  #hear: (introduced: Promise<readonly NodeId[]>) => void = () => undefined;
+  #resolveIntroduced: (introduced: Promise<readonly NodeId[]>) => void = () => undefined;
   #isStopped = false;
   #started: { readonly self: NodeId; readonly handlers: TransportHandlers } | undefined;
   #dialled: Parameters<TransportPort['dial']> = [[]];
   readonly #rejected = new Map<string, number>();
-  #patience: ReturnType<typeof setTimeout> | undefined;
-  /** Whether it was away at the last look: right after its return, tabs have not found each other yet. */
+  #graceTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Whether the introducer was away at the last check: right after its return, tabs have not found each other yet. */
   #isIntroducerAway = false;
-  #whenMoved: (() => void)[] = [];
+  #rotationWaiters: (() => void)[] = [];
 
-  constructor(secret: string, make: MakeSecretTransport, moves: RotationHooks) {
+  constructor(secret: string, make: MakeSecretTransport, hooks: RotationHooks) {
     this.#make = make;
-    this.#moves = moves;
+    this.#hooks = hooks;
     this.#introduced = new Promise((resolve, reject) => {
-      this.#hear = (introduced) => void introduced.then(resolve, reject);
+      this.#resolveIntroduced = (introduced) => void introduced.then(resolve, reject);
     });
     // A node that was a member before does not wait for this.
     this.#introduced.catch(() => undefined);
-    this.#begin(secret);
+    this.#addStage(secret);
   }
 
   start(self: NodeId, handlers: TransportHandlers): void {
@@ -79,22 +80,22 @@ export class RotatingTransport implements TransportPort {
 
   /** Resolves once all linked peers have links with the new secret, or have had time for it. */
   async rotate(secret: string): Promise<void> {
-    if (this.#moves.announce) await this.#moves.announce(secret);
+    if (this.#hooks.announce) await this.#hooks.announce(secret);
     // A peer that has no link with the last secret yet would not be told.
-    while (this.#isMoving) await this.#moved();
+    while (this.#isRotating) await this.#rotationDone();
     if (this.#isStopped) throw new ClosedError('the store was closed before the secret was replaced');
-    this.#succeed(this.#newest, secret);
-    if (this.#isMoving) await this.#moved();
-    await this.#noted;
+    this.#replaceSecret(this.#newest, secret);
+    if (this.#isRotating) await this.#rotationDone();
+    await this.#stored;
   }
 
-  get #isMoving(): boolean {
+  get #isRotating(): boolean {
     return this.#stages.length > 1 && !this.#isStopped;
   }
 
-  #moved(): Promise<void> {
+  #rotationDone(): Promise<void> {
     return new Promise((resolve) => {
-      this.#whenMoved.push(resolve);
+      this.#rotationWaiters.push(resolve);
     });
   }
 
@@ -157,9 +158,9 @@ export class RotatingTransport implements TransportPort {
 
   stop(isDeath?: boolean): void {
     this.#isStopped = true;
-    clearTimeout(this.#patience);
+    clearTimeout(this.#graceTimer);
     for (const { transport } of this.#stages) transport.stop(isDeath);
-    this.#tellMoved();
+    this.#wakeWaiters();
   }
 
   get #newest(): Stage {
@@ -168,30 +169,30 @@ export class RotatingTransport implements TransportPort {
     return newest;
   }
 
-  #begin(secret: string): Stage {
-    const transport = this.#make(secret, (successor) => this.#succeed(stage, successor));
+  #addStage(secret: string): Stage {
+    const transport = this.#make(secret, (successor) => this.#replaceSecret(stage, successor));
     const stage: Stage = { transport, successor: undefined };
     this.#stages = [...this.#stages, stage];
-    this.#hear(transport.introduced());
+    this.#resolveIntroduced(transport.introduced());
     return stage;
   }
 
   /** If several secrets were made at the same moment, all tabs take the greatest. */
-  #succeed(stage: Stage, secret: string): void {
+  #replaceSecret(stage: Stage, secret: string): void {
     if (this.#isStopped || !this.#stages.includes(stage) || (stage.successor ?? '') >= secret) return;
     stage.successor = secret;
     stage.transport.announceSecret(secret);
     const later = this.#stages[this.#stages.indexOf(stage) + 1];
     // Some peers may only know the secret that came first: they are told there.
-    if (later !== undefined) return this.#succeed(later, secret);
+    if (later !== undefined) return this.#replaceSecret(later, secret);
     const cut = this.links().filter(({ state }) => state === 'cut');
-    const next = this.#begin(secret);
-    this.#noted = this.#moves.moved(secret);
+    const next = this.#addStage(secret);
+    this.#stored = this.#hooks.moved(secret);
     this.#startStage(next);
     for (const { peer, cut: way = 'both' } of cut) next.transport.cut([peer], way);
     next.transport.dial(...this.#dialled);
-    clearTimeout(this.#patience);
-    this.#patience = setTimeout(() => this.#patienceOver(), patienceMs);
+    clearTimeout(this.#graceTimer);
+    this.#graceTimer = setTimeout(() => this.#graceOver(), graceMs);
     // The first stage has the links, and the last one will have them.
     if (this.#stages.length > stagesMax) this.#end(this.#stages.slice(1, 2));
     this.#endOld();
@@ -210,9 +211,9 @@ export class RotatingTransport implements TransportPort {
         }
         this.#endOld();
       },
-      // A late message over an older link does not belong to the new one.
-      message: (peer, bytes) => !isLink(peer) || handlers.message(peer, bytes),
-      payload: (peer, bytes) => !isLink(peer) || handlers.payload?.(peer, bytes) !== false,
+      // Late messages over an older link are dropped. They are not malformed, which `false` would mean.
+      message: (peer, bytes) => (isLink(peer) ? handlers.message(peer, bytes) : true),
+      payload: (peer, bytes) => (isLink(peer) ? (handlers.payload?.(peer, bytes) ?? true) : true),
       changed: () => handlers.changed(),
     });
   }
@@ -227,15 +228,15 @@ export class RotatingTransport implements TransportPort {
   }
 
   /** Without the introducer, no tab can have found another one yet: the old links stay, and `rotate` does not wait for them. */
-  #patienceOver(): void {
+  #graceOver(): void {
     const wasAway = this.#isIntroducerAway;
     this.#isIntroducerAway = this.signaling() !== 'open';
     if (!this.#isIntroducerAway && !wasAway) {
       this.#endOld(true);
       return;
     }
-    this.#tellMoved();
-    this.#patience = setTimeout(() => this.#patienceOver(), patienceMs);
+    this.#wakeWaiters();
+    this.#graceTimer = setTimeout(() => this.#graceOver(), graceMs);
   }
 
   #endOld(isLate = false): void {
@@ -243,9 +244,9 @@ export class RotatingTransport implements TransportPort {
     const old = this.#stages.slice(0, -1);
     const isMoved = (stage: Stage): boolean => linkedBy(stage).every((peer) => linked.includes(peer));
     if (old.length === 0 || !(isLate || old.every(isMoved))) return;
-    clearTimeout(this.#patience);
+    clearTimeout(this.#graceTimer);
     this.#end(old);
-    this.#tellMoved();
+    this.#wakeWaiters();
   }
 
   #end(old: readonly Stage[]): void {
@@ -261,8 +262,8 @@ export class RotatingTransport implements TransportPort {
     }
   }
 
-  #tellMoved(): void {
-    for (const resolve of this.#whenMoved.splice(0)) resolve();
+  #wakeWaiters(): void {
+    for (const resolve of this.#rotationWaiters.splice(0)) resolve();
   }
 }
 
