@@ -146,3 +146,17 @@ test.each([2, 5])('[XFER-1] leave() ends even if the node’s own disk refuses d
   cluster.settle();
   for (const key of keys) expect(cluster.read(cluster.host(0), key)).toEqual([key]);
 });
+
+test.each([
+  ['the only node', 1],
+  ['the only owner', 3],
+])('[STO-12] [GET-7] %s trusts its misses again a minute after its disk has refused a new key', (_, nodes) => {
+  const cluster = new Cluster(nodes, { replication: { n: 1, r: 1, w: 1 }, partitions: 1 });
+  const owner = must(cluster.owners('cart')[0], 'an owner');
+  for (const host of cluster.hosts) host.disk.full = true;
+  expect(cluster.outcome(cluster.begin(owner, 'cart', 'apple')).ok).toBe(false);
+  for (const host of cluster.hosts) host.disk.full = false;
+  expect(cluster.get(owner, 'other').quorum).toBe('under');
+  cluster.wait(61_000);
+  for (const key of ['cart', 'other']) expect(cluster.get(owner, key).quorum).toBe('met');
+});

@@ -178,7 +178,7 @@ export class HandOff {
     const sources = [...others.filter((node) => this.#env.isUsable(node)), ...this.#env.holders(partition)];
     if (others.length > 0 && sources.length === 0) return false;
     // A node that is alone lacks nothing of others. But if it has lost something itself, no node brings that back.
-    const isAlone = sources.length === 0 && losses === 0;
+    const isAlone = sources.length === 0 && !this.#replica.losses.isInDoubt(partition, this.#env.now);
     // An absent member may have learnt more since, so this holds only for the moment.
     if (isAlone && ring.members.size > 1) return true;
     if (!isAlone && !(from && sources.every((node) => from.has(node)))) return false;

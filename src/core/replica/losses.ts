@@ -6,17 +6,29 @@
 import type { Partition } from '../ids.ts';
 
 export class Losses {
-  readonly #keys = new Map<Partition, Set<string>>();
+  /** The lost keys, each with the time until which it counts if no other owner can be asked. */
+  readonly #keys = new Map<Partition, Map<string, number>>();
   readonly #counts = new Map<Partition, number>();
   #count = 0;
 
-  add(key: string, partition: Partition): void {
-    this.#keys.set(partition, (this.#keys.get(partition) ?? new Set<string>()).add(key));
+  /** A lost value has no `until`. A refused write has one: a stand-in that has taken the write delivers it by then. */
+  add(key: string, partition: Partition, until = Number.POSITIVE_INFINITY): void {
+    const keys = this.#keys.get(partition) ?? new Map<string, number>();
+    keys.set(key, Math.max(until, keys.get(key) ?? until));
+    this.#keys.set(partition, keys);
     this.#counts.set(partition, ++this.#count);
   }
 
   has(key: string, partition: Partition): boolean {
     return this.#keys.get(partition)?.has(key) ?? false;
+  }
+
+  /** Whether a node without other owners must still assume that it lacks something of the partition. */
+  isInDoubt(partition: Partition, now: number): boolean {
+    for (const until of this.#keys.get(partition)?.values() ?? []) {
+      if (now < until) return true;
+    }
+    return false;
   }
 
   /** 0 if the partition has lost nothing. */
@@ -32,7 +44,7 @@ export class Losses {
   repartition(place: (key: string) => Partition): void {
     const keys = [...this.#keys.values()].flatMap((all) => [...all]);
     this.clear();
-    for (const key of keys) this.add(key, place(key));
+    for (const [key, until] of keys) this.add(key, place(key), until);
   }
 
   clear(): void {

@@ -198,7 +198,7 @@ export class Replica extends KeyIndex {
       if (now - at < refusalMs) break;
       this.refused.delete(oldest);
     }
-    if (!this.entryOf(key)) this.losses.add(key, this.place(key).partition);
+    if (!this.entryOf(key)) this.losses.add(key, this.place(key).partition, now + refusalMs);
   }
 
   /**
