@@ -138,7 +138,7 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
     expect(misses.filter(({ message }) => message.settled)).toEqual([]);
   });
 
-  test('[XFER-1] takes over from the last member that leaves when it is back', () => {
+  test('[XFER-1] [XFER-5] takes over from the last member that leaves when it is back', () => {
     const cluster = ring(3, { replication: { n: 2, r: 1, w: 1 } });
     const [leaver, other, gone] = [cluster.host(0), cluster.host(1), cluster.host(2)];
     cluster.isolate(gone, 'wall');
@@ -148,6 +148,7 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
     const leaving = cluster.ask(leaver, { kind: 'leave' });
     cluster.wait(30_000);
     expect(leaving.replies).toEqual([]);
+    expect(cluster.view(leaver).alarms.find(({ code }) => code === 'leave-waits')?.message).toContain(gone.id);
     cluster.heal();
     cluster.until(() => leaving.replies.length > 0, 'the leave');
     for (const key of keys) expect(cluster.onDisk(gone, key)).toHaveLength(1);

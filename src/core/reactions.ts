@@ -313,14 +313,21 @@ export class Reactions {
 
   /** The absent members that this node waits for: without them, too few are there to take over its data, or to know that it has left. */
   #leaveWaitsFor(): NodeId[] {
-    const { env } = this.#parts;
+    const { env, replica } = this.#parts;
     if (this.#leaving.length === 0) return [];
-    const { members, w } = env.ring;
+    const { members, out, w } = env.ring;
     const isAway = (node: NodeId) => !env.isUsable(node);
+    // The last member keeps its data for the nodes that are out, unless a node that stays is there to take it.
+    if (members.size === 0) return replica.size > 0 && !this.#meetsStayingNode ? [...out].filter(isAway) : [];
     const takers = env.extras().map((partition) => env.preference(partition).primaries);
     const lacking = takers.filter((nodes) => nodes.length - nodes.filter(isAway).length < Math.min(w, nodes.length));
     if (env.linked().length < Math.min(2, members.size)) lacking.push([...members.keys()]);
     return [...new Set(lacking.flat())].filter(isAway);
+  }
+
+  get #meetsStayingNode(): boolean {
+    const { env } = this.#parts;
+    return env.linked().some((peer) => env.isLeaving(peer) === false);
   }
 
   /** Replies once nothing is left here, and two other nodes have on disk that this node has left. */
@@ -330,7 +337,7 @@ export class Reactions {
     const { members, out, known } = env.ring;
     // A node that is out may come back. A node that is there and not leaving joins soon, even if it
     // was removed, had left, or was opened again in time ([ID-2]). Either can take over the data.
-    if (env.linked().some((peer) => env.isLeaving(peer) === false)) this.#metAt = env.now;
+    if (this.#meetsStayingNode) this.#metAt = env.now;
     const isAlone = this.#metAt === undefined || env.now - this.#metAt > env.times.heirAfter;
     const isAwaited = out.size > 0 && replica.size > 0;
     const isLast = members.size === 0 && !isAwaited && isAlone && membership.agreesWithAll;
