@@ -34,6 +34,13 @@ export const ring: readonly Mutant[] = [
     needs: { limits: { historyLength: 4 }, faults: ['split-brain'] },
   },
   {
+    name: 'a leave that a checkpoint has dropped is not repeated',
+    file: 'ring/dropped-events.ts',
+    find: '...droppedDepartures(part, merged, foldedUpTo), ',
+    replace: '',
+    test: 'sim/scenarios/checkpoints.test.ts',
+  },
+  {
     name: 'a preference list has a node twice',
     file: 'ring/preference.ts',
     find: 'isLate || stops.has(node) ?',

@@ -107,6 +107,7 @@ const checkpoint: fc.Arbitrary<Checkpoint> = fc
     digest: fc.stringMatching(/^[0-9a-f]{32}$/),
     folded: counter,
     since: fc.integer({ min: 0, max: 2 ** 48 }),
+    departures: fc.record({ after: fc.nat(), nodes: fc.array(fc.tuple(name, fc.nat()), { maxLength: 3 }) }),
     bits: fc.integer({ min: 0, max: 5 }),
     counts: replication,
     members: fc.array(member, { maxLength: 5 }),

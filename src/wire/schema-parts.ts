@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { boundsOf, isRingTime, type RingTimes } from '../core/config.ts';
 import { limits } from '../core/limits.ts';
+import { DEPARTURES_REMEMBERED } from '../core/ring/dropped-events.ts';
 import { compareStamps } from '../core/ring/history.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { covers } from '../core/version/seen.ts';
@@ -196,6 +197,11 @@ const partitionCount = v.pipe(
 
 const member = { node: nodeId, weight, zone, onProbation: v.exactOptional(v.literal(true)) };
 
+const departures = v.object({
+  after: lamport,
+  nodes: listOf(v.strictTuple([nodeId, lamport]), DEPARTURES_REMEMBERED),
+});
+
 const checkpoint = v.pipe(
   v.object({
     stamp,
@@ -209,6 +215,7 @@ const checkpoint = v.pipe(
     members: v.pipe(v.array(v.object(member)), v.maxLength(limits.historyEvents)),
     owners: v.pipe(v.array(place), v.maxLength(limits.partitionsMax)),
     out: v.exactOptional(v.pipe(v.array(nodeId), v.maxLength(limits.historyEvents))),
+    departures: v.exactOptional(departures),
   }),
   v.check(({ partitions, members, owners }) => {
     return owners.length === partitions && owners.every((owner) => owner < members.length);

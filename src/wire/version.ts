@@ -6,15 +6,17 @@
  *   2   greetings; a context is one object; other names
  *   3   states of keys in place of versions with a context each; writers name their writes
  *   4   crowds; nodes of protocol 3 work beside it, and are no gateways
+ *   5   checkpoints keep departures; earlier nodes ignore them
  */
 import type { Protocols } from './greeting.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
-export const protocols: Protocols = { protocol: 4, oldest: 3 };
+export const protocols: Protocols = { protocol: 5, oldest: 3 };
 
 /** By protocol, a hash of all schemas of messages; `checks/formats.test.ts` holds the last against the code. */
 export const protocolHashes: Readonly<Record<number, string>> = {
   2: '19527a1224032727',
   3: 'cffcb178e4ddb80d',
   4: '50d16e81dff5fe8e',
+  5: 'ce214cc961db80ec',
 };

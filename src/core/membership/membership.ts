@@ -8,6 +8,7 @@ import type { RingSettings } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
+import { droppedFacts } from '../ring/dropped-events.ts';
 import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
 import { digestOf, type Fact, hasRoomFor, type MembershipHistory, nextStamp, unite } from '../ring/history.ts';
 import { movesBetween } from '../ring/preference.ts';
@@ -314,8 +315,22 @@ export class Membership {
   #take(events: MembershipHistory): boolean {
     if (isOver(events)) return false;
     if (areIrreconcilable(events, this.#history)) return isOfMost(events, this.#peers.values()) && this.#learn(events);
-    const united = unite(this.#history, events);
-    return united.length <= this.#env.limits.historyEvents && this.#learn(united);
+    const own = this.#history;
+    const united = unite(own, events);
+    if (united.length > this.#env.limits.historyEvents) return false;
+    const digestBefore = this.#digest;
+    this.#learn(united);
+    this.#repeatDropped(own);
+    this.#repeatDropped(events);
+    return this.#digest !== digestBefore;
+  }
+
+  /** `part` was just merged into the history. Repeats those of its events that a checkpoint has dropped ([RING-16]). */
+  #repeatDropped(part: MembershipHistory): void {
+    const facts = droppedFacts(part, this.#history);
+    if (facts.length === 0) return;
+    this.#env.out.mark('event-repeated');
+    this.say(facts);
   }
 
   /** Tells the linked peers about this node if anything has changed. Returns whether it has. */

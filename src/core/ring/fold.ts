@@ -6,6 +6,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { NodeId } from '../ids.ts';
 import { md5Of } from '../utf8.ts';
 import { Claim } from './claim.ts';
+import { departuresOf } from './dropped-events.ts';
 import {
   type Checkpoint,
   type ConfigEvent,
@@ -102,6 +103,7 @@ export function checkpoint(history: MembershipHistory): MembershipHistory {
     members: [...members].map(([node, member]) => ({ node, ...member })),
     owners: claim.owners().map((owner) => places.get(owner) ?? -1),
     ...(out.size > 0 ? { out: [...out] } : {}),
+    departures: departuresOf(history),
   };
   return [folded];
 }

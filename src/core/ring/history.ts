@@ -2,11 +2,11 @@
  * The membership history ([RING-2]): events stamped (lamport, node), sorted
  * by stamp. It only grows, so that merging two histories is a union.
  *
- * Events that all members have may be folded into a checkpoint, which then is the first event. An event that turns up later with
- * an earlier stamp is dropped: its node finds that it is no member, and says it again. Of two checkpoints, the later one counts.
- * A leaver that is gone by then cannot say it again: it is out until it is removed.
+ * Events that all members have may be folded into a checkpoint, which then is the first event. Of two checkpoints, the
+ * later one counts. An event that turns up later with an earlier stamp is dropped, and has to be repeated with a new
+ * stamp (dropped-events.ts).
  */
-import { bytesToHex } from '@noble/hashes/utils.js';
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { type RingTimes, ringTimeNames } from '../config.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
@@ -81,6 +81,16 @@ export interface Checkpoint {
   readonly out?: readonly NodeId[];
   /** For each partition the place of its owner in `members`. */
   readonly owners: readonly number[];
+  /** Earlier builds leave it out. It is no part of any digest, so that they still agree with this one. */
+  readonly departures?: Departures;
+}
+
+/** Tombstones of the nodes that have left or were removed ([RING-16]). */
+export interface Departures {
+  /** The list is complete for lamports above this one. */
+  readonly after: number;
+  /** The lamport of each node's last departure, oldest first. */
+  readonly nodes: readonly (readonly [node: NodeId, lamport: number])[];
 }
 
 /** An event without its stamp. */
@@ -177,16 +187,12 @@ export function lengthOf(history: MembershipHistory): number {
   return history.length + (checkpointOf(history)?.folded ?? 1) - 1;
 }
 
-/** The library's function has checks that are needless here, and takes a third of a KiB in each bundle. */
-const bytesOf = (hex: string): Uint8Array =>
-  Uint8Array.from({ length: hex.length / 2 }, (_, at) => Number.parseInt(hex.slice(2 * at, 2 * at + 2), 16));
-
 const hashes = new WeakMap<RingEvent, Uint8Array>();
 
 function hashOf(event: RingEvent): Uint8Array {
   const known = hashes.get(event);
   if (known) return known;
-  const hash = event.kind === 'checkpoint' ? bytesOf(event.digest) : md5Of(textOf(event));
+  const hash = event.kind === 'checkpoint' ? hexToBytes(event.digest) : md5Of(textOf(event));
   hashes.set(event, hash);
   return hash;
 }
