@@ -145,3 +145,15 @@ test('[GET-1] a read with fewer than R answers must say `under`', () => {
   expect(read(0, 'met')).toEqual(['GET-1']);
   expect(read(0, 'under')).toEqual([]);
 });
+
+test('[S7] a quorum is judged by the ring of its coordinator, however little a newcomer knows', () => {
+  const { world, write, checker, hosts } = answered([0], [0], { quorum: 'under' });
+  const [coordinator] = hosts;
+  const { core } = coordinator;
+  const view = { ...core?.view(), members: [{ status: 'up' }, { status: 'up' }], ring: { n: 3, r: 2, w: 2 } };
+  Object.assign(core ?? {}, { view: () => view });
+  checker.stepped(coordinator, { type: 'opened', opened: coordinator.disk.open() }, ready());
+  const later = { ...write, node: coordinator.id, invokedAt: world.now + 1 };
+  checker.answered(later, { kind: 'put', outcome: receipt({ acks: [coordinator.id] }) });
+  expect(found(world)).toEqual(['S7']);
+});

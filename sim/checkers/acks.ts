@@ -16,6 +16,7 @@
  */
 
 import type { ClientReply } from '../../src/core/client-requests.ts';
+import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Sighting } from '../../src/core/version/seen.ts';
@@ -26,8 +27,8 @@ import type { Loss, Observer } from '../world/observer.ts';
 import { isPromisedTwice, type ReadOperation, type WriteOperation, type WriteReceipt } from '../world/operation-log.ts';
 import type { World } from '../world/world.ts';
 
-/** The fewest members, and the smallest N, R and W, that any host knows from this time on. */
-interface Smallest {
+/** The number of members, and N, R and W, as a host knows them from this time on. */
+interface KnownRing {
   readonly at: number;
   readonly members: number;
   readonly n: number;
@@ -47,41 +48,28 @@ export class AcksChecker implements Observer {
   readonly #relaxed = new Map<Host, WriteOperation[]>();
   /** By host and key, the sightings that the host has committed, until it loses data. */
   readonly #counted = new Map<Host, Map<string, Map<string, Sighting>>>();
-  /** In the order of their times. */
-  readonly #smallest: Smallest[] = [];
-
-  /** The ring that each host with a process knows of. */
-  readonly #rings = new Map<
-    Host,
-    { readonly members: number; readonly n: number; readonly r: number; readonly w: number }
-  >();
+  /** Writes that any disk has lost, in whatever way. */
+  readonly #lostOnce = new Set<WriteOperation>();
+  /** The rings that each host with a process has known, in the order of their times. */
+  readonly #rings = new Map<NodeId, KnownRing[]>();
 
   constructor(world: World) {
     this.#world = world;
   }
 
   stopped(host: Host): void {
-    this.#rings.delete(host);
+    this.#rings.delete(host.id);
   }
 
   stepped(host: Host, input: Input, ready: Ready): void {
     // An opening commits its epoch strictly.
     if (input.type === 'opened') this.#flushed(host);
     const news = ready.writes?.writes.some(({ kind }) => kind === 'history') || input.type === 'opened';
-    if (!news) return;
-    if (host.core !== undefined) {
-      const { members, ring } = host.core.view();
-      this.#rings.set(host, { members: present(members), n: ring.n, r: ring.r, w: ring.w });
-    }
-    const rings = [...this.#rings.values()];
-    this.#smallest.push({
-      at: this.#world.now,
-      members: Math.min(...rings.map(({ members }) => members)),
-      // Before a node knows of a ring it has a W of its own.
-      n: Math.min(...rings.map(({ n }) => n).filter((n) => n > 0)),
-      r: Math.min(...rings.map(({ r }) => r).filter((r) => r > 0)),
-      w: Math.min(...rings.map(({ w }) => w).filter((w) => w > 0)),
-    });
+    if (!news || host.core === undefined) return;
+    const { members, ring } = host.core.view();
+    const rings = this.#rings.get(host.id) ?? [];
+    rings.push({ at: this.#world.now, members: present(members), n: ring.n, r: ring.r, w: ring.w });
+    this.#rings.set(host.id, rings);
   }
 
   committed(host: Host, batch: WriteBatch): void {
@@ -163,7 +151,15 @@ export class AcksChecker implements Observer {
       say(`a quorum of ${acks.map(shortName)} only`);
     if (quorum === 'under') this.#world.mark('under quorum');
     if (hinted.length > 0) this.#world.mark('hinted');
-    if (!this.#isOnSomeDisk(operation, undefined)) this.#excuse(operation, 'wiped', false);
+    if (this.#mayHaveVanished(operation) && !this.#isOnSomeDisk(operation, undefined)) {
+      this.#excuse(operation, 'wiped', false);
+    }
+  }
+
+  /** Whether a write can rightly be on no disk when its receipt arrives: it was lost, or is forgotten already ([DEL-2]). */
+  #mayHaveVanished(write: WriteOperation): boolean {
+    const isForgettable = write.kind === 'delete' || write.replacedAt !== undefined;
+    return this.#lostOnce.has(write) || isForgettable || this.#world.plan.liars !== undefined;
   }
 
   /** [GET-1] The quorum of a get needs R answers. */
@@ -186,6 +182,7 @@ export class AcksChecker implements Observer {
       // The disk that had promised to keep the write may have been destroyed before.
       const isDurable = [...write.strictlyBy].some((node) => write.keptBy.has(node));
       write.keptBy.delete(host.id);
+      this.#lostOnce.add(write);
       if (loss !== 'rotten') this.#forgetRelaxed(host, write);
       if (loss !== 'power-cut' && loss !== 'handed-over') this.#destroyed.add(write);
       if (this.#isOnSomeDisk(write, host)) continue;
@@ -201,11 +198,14 @@ export class AcksChecker implements Observer {
   /** Whether the ring has no members left, and no linked node could take over. */
   #isLast(host: Host): boolean {
     const others = this.#world.live().filter((other) => other !== host && !other.leaving);
-    return this.#rings.get(host)?.members === 0 && others.every(({ id }) => !this.#world.network.whole(host.id, id));
+    return (
+      this.#rings.get(host.id)?.at(-1)?.members === 0 &&
+      others.every(({ id }) => !this.#world.network.whole(host.id, id))
+    );
   }
 
   #handsToOne(leaver: Host): boolean {
-    const ring = this.#rings.get(leaver);
+    const ring = this.#rings.get(leaver.id)?.at(-1);
     return ring !== undefined && Math.min(ring.w, ring.members) === 1;
   }
 
@@ -222,12 +222,15 @@ export class AcksChecker implements Observer {
     if (!isPromised) write.excused = true;
   }
 
-  /** The least of the R or W asked for, N, and the number of members, as any node has known them since the request. */
-  #needed({ invokedAt }: ReadOperation | WriteOperation, asked: number, quorum: 'r' | 'w'): number {
-    const before = this.#smallest.findLastIndex(({ at }) => at < invokedAt);
-    const since = this.#smallest.slice(Math.max(0, before));
-    const least = (of: keyof Smallest): number => Math.min(...since.map((ring) => ring[of]));
-    return Math.min(asked || least(quorum), least('n'), Math.max(1, least('members')));
+  /**
+   * The least of the R or W asked for, N, and the number of members ([PUT-12]), as the coordinator has known them since
+   * the request.
+   */
+  #needed({ node, invokedAt }: ReadOperation | WriteOperation, asked: number, quorum: 'r' | 'w'): number {
+    const rings = this.#rings.get(node) ?? [];
+    const before = rings.findLastIndex(({ at }) => at < invokedAt);
+    const needs = rings.slice(Math.max(0, before)).map((ring) => Math.min(asked || ring[quorum], ring.n, ring.members));
+    return needs.length === 0 ? 1 : Math.max(1, Math.min(...needs));
   }
 
   #isOnSomeDisk(write: WriteOperation, except: Host | undefined): boolean {

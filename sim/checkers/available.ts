@@ -1,7 +1,7 @@
 /**
  * [L2] A store takes requests whatever happens around it, and each request gets an answer in the end. If the ring
  * accepts puts under quorum, none is refused for lack of other nodes. No node refuses a put for lack of storage while
- * its own disk takes writes.
+ * its own disk takes writes, unless it is leaving.
  */
 
 import type { ClientReply } from '../../src/core/client-requests.ts';
@@ -53,9 +53,7 @@ export class AvailableChecker implements Observer {
     }
     const { node, invokedAt } = operation;
     const isLeaving = this.#world.hosts.some(({ id, leaving }) => id === node && leaving);
-    // A disk that takes longer hangs. The bound allows for fast clocks.
-    const isSlow = this.#world.now - invokedAt >= this.#world.plan.node.times.requestTimeout / 4;
-    if (error === 'storage' && !isLeaving && !isSlow && (this.#troubledAt.get(node) ?? -1) < invokedAt) {
+    if (error === 'storage' && !isLeaving && (this.#troubledAt.get(node) ?? -1) < invokedAt) {
       const what = `put ${operation.index} of ${operation.key}`;
       this.#world.report('L2', `${what} is refused for want of storage, and ${shortName(node)} has some`);
     }

@@ -9,6 +9,7 @@ import { AvailableChecker } from '../checkers/available.ts';
 import { BoundsChecker } from '../checkers/bounds.ts';
 import { DeletedChecker } from '../checkers/deleted.ts';
 import { DropsChecker } from '../checkers/drops.ts';
+import { FinalQuorumChecker } from '../checkers/final-quorum.ts';
 import { FlapsChecker } from '../checkers/flaps.ts';
 import { ForgottenChecker } from '../checkers/forgotten.ts';
 import { LiesChecker } from '../checkers/lies.ts';
@@ -79,6 +80,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
     [...workloads.values()].flatMap(({ keys }) => keys),
   );
   const lost = new LostChecker(world);
+  const finalQuorum = new FinalQuorumChecker(world);
   // These checkers judge a step by what its node was told. If a member lies, they would blame the nodes that believe
   // it.
   const believing = (...judges: readonly Observer[]): readonly Observer[] => (plan.liars ? [] : judges);
@@ -89,7 +91,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
     new AcksChecker(world),
     new ForgottenChecker(world),
   );
-  world.observe(...believing(new ReadsChecker(world)), new RingsChecker(world), watches, lost);
+  world.observe(...believing(new ReadsChecker(world)), new RingsChecker(world), watches, lost, finalQuorum);
   world.observe(...believing(new DeletedChecker(world)), new AdmissionChecker(world));
   world.observe(...believing(new BoundsChecker(world)), new AvailableChecker(world, clients));
   world.observe(new ValuesChecker(world), ...believing(new OutVotingChecker(world)));
@@ -123,7 +125,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
     if (settled && restsAgain(world, reasons)) quiet(world);
     // After a refused write, a node doubts its disk for a minute ([STO-2]).
     if (world.marks.has('write failed')) world.pass(Math.max(0, healedAt + bounds.doubted - world.now));
-    lastReads(world, [...workloads.values()], lost);
+    lastReads(world, [...workloads.values()], lost, finalQuorum);
     world.tell((observer) => observer.atRest?.());
     if (plan.liars) cure(world, reasons);
     else if (settled && plan.allLeave) allLeave(world);
@@ -234,15 +236,19 @@ function quiet(world: World): void {
 }
 
 /**
- * [XFER-1] All tabs leave at once. A leaver waits for no other leaver, but it waits for members that are out, since
- * they may come back.
+ * [XFER-1] All tabs leave at once. A leaver waits for no other leaver. It keeps its data for members that are out, since
+ * they may come back, and says so by an alarm ([XFER-5]).
  */
 function allLeave(world: World): void {
   const leavers = world.live();
   for (const host of leavers) world.leave(host);
   const isGone = ({ state }: Host): boolean => state === 'gone';
   world.run(() => leavers.every(isGone), world.now + bounds.leave);
-  const awaits = ({ core }: Host): boolean => core?.view().members.some(({ status }) => status === 'out') === true;
+  const awaits = ({ core, disk }: Host): boolean => {
+    const { members = [], alarms = [] } = core?.view() ?? {};
+    const saysSo = alarms.some(({ code }) => code === 'leave-waits');
+    return saysSo && [...disk.keys()].length > 0 && members.some(({ status }) => status === 'out');
+  };
   const late = leavers.filter((host) => !isGone(host) && !awaits(host)).map(({ id }) => shortName(id));
   if (late.length > 0 && !world.broken) world.report('leave', `all leave at once, and ${late} cannot`);
 }
@@ -279,34 +285,22 @@ function cure(world: World, reasons: () => readonly Unsettled[]): void {
   rest(world, reasons);
 }
 
-/** A checkpoint from the other side of a cut may have dropped the leave of a node that is gone. Then that node is out, and missed. */
-function awaitsLeaver(world: World, { core }: Host): boolean {
-  const out = core?.view().members.filter(({ status }) => status === 'out') ?? [];
-  return world.marks.has('checkpoint') && out.some(({ id }) => world.host(id)?.state === 'gone');
-}
-
 /** At the end, reads each key with R = N through two nodes, as an application would. */
-function lastReads(world: World, workloads: readonly Workload[], lost: LostChecker): void {
+function lastReads(
+  world: World,
+  workloads: readonly Workload[],
+  lost: LostChecker,
+  finalQuorum: FinalQuorumChecker,
+): void {
   for (const key of [...world.log.keys()]) {
     for (const host of world.random.shuffle(world.live()).slice(0, 2)) {
       const where = `a read of N on ${shortName(host.id)}`;
       let answered = false;
       // Each read has its own session, since an older one may ask for data of a destroyed disk.
-      const { n = 0, primaries = [] } = host.core?.view().ring ?? {};
+      const { n = 0 } = host.core?.view().ring ?? {};
       new ClientSession(world, host).get(key, n, ({ siblings, quorum }) => {
         answered = true;
-        // A single owner may rightly say `under`: it has lost or refused data, or an earlier owner with more data is
-        // away.
-        const isMissed = host.core?.view().members.some(({ status }) => status !== 'up' && status !== 'left');
-        const isLost = world.marks.has('value-lost') || world.log.writesOf(key).some(({ excused }) => excused);
-        const isSingle = primaries.every((owners) => owners.length === 1);
-        // After a disk was destroyed, all owners may say so: a leaver may have handed over to that disk only, and be
-        // missed since.
-        const isGone = isSingle ? isMissed || isLost || world.marks.has('write failed') : isMissed && isLost;
-        // A member that a liar has invented may have anything.
-        const isMadeUp = world.plan.liars !== undefined && isMissed;
-        if (quorum === 'under' && !isGone && !isMadeUp && !awaitsLeaver(world, host))
-          world.report('L2', `${where} of ${key} is under quorum, with nothing amiss`);
+        if (quorum === 'under') finalQuorum.judgeUnder(key, host, where);
         lost.judge(key, siblings, where);
         for (const workload of workloads) if (workload.keys.includes(key)) workload.check?.(key, siblings, where);
       });
