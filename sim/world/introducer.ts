@@ -18,7 +18,7 @@ export type IntroducerMood = 'honest' | 'gone' | 'grey' | 'lying';
 
 /** A newcomer does not wait for links that take longer, in ms (see src/browser/webrtc/bootstrap.ts). */
 const patience = 4000;
-/** How many neighbours are asked to pass on an offer, see browser/introductions.ts. */
+/** How many neighbours are asked to pass on an offer, see src/browser/signaling/signal-router.ts. */
 const relaysAtOnce = 3;
 
 /** The room as the introducer needs it: which nodes live there, and a way to ask them. */

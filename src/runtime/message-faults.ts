@@ -21,7 +21,7 @@ export class MessageFaults {
     this.#alarms.raise(
       'message-unsent',
       `${this.#unsent} messages of this tab (the last: '${type}') were not sent, since no tab would take them: ` +
-        'that is a fault of Tabring. Reload this tab, and report it',
+        'that is a fault of Tabring, so reload this tab, and report it',
     );
   }
 
