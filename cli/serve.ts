@@ -18,7 +18,11 @@ Introduces the tabs of a page to each other. It never sees their data.
 The environment variables PORT, HOST and TABRING_ORIGINS do the same as these options. TABRING_CERT and
 TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server, TABRING_PROXIES the
 addresses of proxies in front of it, TABRING_TURN and TABRING_TURN_SECRET a TURN server for the tabs.
-TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.`;
+TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.
+
+If it listens on more than loopback, it answers STUN on the UDP port of the same number, so that tabs in
+different homes can link. Behind a proxy, TABRING_STUN_PORT=3478 switches that on. TABRING_STUN names other
+STUN servers, or is "off". "tabring check URL" tests the result from outside.`;
 
 const options = {
   static: { type: 'string' },

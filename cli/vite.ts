@@ -7,10 +7,12 @@
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { iceServersFor } from '../signaling-server/ice-servers.ts';
 import { limitsFromEnvironment } from '../signaling-server/limits.ts';
 import { listOf, originsFromEnvironment } from '../signaling-server/origins.ts';
 import { Proxies } from '../signaling-server/proxies.ts';
 import { Signaling } from '../signaling-server/signaling.ts';
+import { stunFromEnvironment } from '../signaling-server/stun/settings.ts';
 import { turnFromEnvironment } from '../signaling-server/turn.ts';
 import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
 
@@ -94,11 +96,13 @@ const advice =
 /** Takes the WebSockets of tabs on this server. Returns a function that stops it. */
 function introduce(server: EventEmitter, vite: ViteServer, allowedHosts: AllowedHosts): () => void {
   const { env } = process;
+  // Vite's server answers no STUN itself.
+  const ice = { stunPort: undefined, stunUrls: stunFromEnvironment(env).urls ?? [], turn: turnFromEnvironment(env) };
   const signaling = new Signaling(
     limitsFromEnvironment(env),
     { ...originsFromEnvironment(env), isAllowedHost: (name) => allows(allowedHosts, name) },
     new Proxies(listOf(env.TABRING_PROXIES)),
-    turnFromEnvironment(env),
+    (node, hostHeader) => iceServersFor(ice, node, hostHeader),
   );
   const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     // An earlier listener has answered, or reads from the socket.

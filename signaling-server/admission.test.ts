@@ -84,6 +84,22 @@ describe('[SIG-5] connections before their upgrade', () => {
     },
   );
 
+  // Only Linux has every address of 127.0.0.0/8.
+  it.runIf(process.platform === 'linux')(
+    '[SIG-15] an address that fills the server loses its own connections',
+    async () => {
+      const url = await start({ limits: { requests: 4 } });
+      const other = connect({ port: Number(new URL(url).port), host: '127.0.0.1', localAddress: '127.0.0.2' });
+      sockets.push(other);
+      await once(other, 'connect');
+      const first = closed((await silent(url)).resume());
+      for (let count = 0; count < 5; count += 1) await silent(url);
+      await first;
+      other.write('GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n');
+      expect(String(await Promise.race([once(other, 'data'), closed(other)]))).toContain('200 OK');
+    },
+  );
+
   it('sockets of tabs do not count as requests', async () => {
     const url = await start({ limits: { requests: 2 } });
     for (const id of ['a', 'b', 'c', 'd']) {

@@ -1,9 +1,10 @@
 /** The code that `tabring serve` and `npm start` share: it reads the environment and `--https`, and serves. */
 import { certificateIfAsked } from './certificate.ts';
 import { limitsFromEnvironment } from './limits.ts';
-import { certificateNote, filesNote, portNote } from './notes.ts';
+import { certificateNote, filesNote, portNote, stunNote } from './notes.ts';
 import { listOf, originsFromEnvironment } from './origins.ts';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
+import { stunFromEnvironment } from './stun/settings.ts';
 import { turnFromEnvironment } from './turn.ts';
 
 const standardPort = 7420;
@@ -28,6 +29,7 @@ export async function serve(command: Command): Promise<{ server: RunningServer; 
     ...originsFromEnvironment(environment),
     proxies: listOf(environment.TABRING_PROXIES),
     turn: turnFromEnvironment(environment),
+    stun: stunFromEnvironment(environment),
     certificate,
     dist,
     // Without a page, all answers have the strict headers of the demo.
@@ -37,9 +39,13 @@ export async function serve(command: Command): Promise<{ server: RunningServer; 
     environment.PORT ? undefined : portNote(standardPort, server.url),
     certificate && !environment.TABRING_CERT ? certificateNote : undefined,
     filesNote(server.connections, limits.connections),
+    stunNote(server.stun, Boolean(environment.TABRING_PROXIES) && !namesIceServers(environment)),
   ];
   return { server, notes: notes.filter((note) => note !== undefined) };
 }
+
+const namesIceServers = ({ TABRING_STUN, TABRING_STUN_PORT, TABRING_TURN }: Command['environment']): boolean =>
+  Boolean(TABRING_STUN || TABRING_STUN_PORT || TABRING_TURN);
 
 /** Listens on the port that the user asked for, or else on the first free one from the standard port. */
 async function listen(asked: string | undefined, options: ServerOptions): Promise<RunningServer> {

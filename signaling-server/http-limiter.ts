@@ -1,7 +1,7 @@
 /**
  * Limits HTTP connections, before they are sockets of tabs ([SIG-5]). Clients that send nothing, or send it slowly, must not use up the
  * files that the process may open. Invariant: there are never more such connections than the bounds allow. If a newcomer finds
- * no room, the server cuts the silent connection that has waited longest.
+ * no room, the server cuts a silent connection of the address that has the most.
  *
  *     connection ──► waiting ──(request)──► served ──(answered)──► waiting
  *                       │ upgrade              crowded: the longest waiting is cut; silent for too long: cut by the server
@@ -115,12 +115,28 @@ export class HttpLimiter {
   #makeRoom(most: number, address?: string): boolean {
     const count = address === undefined ? this.#connections.size : this.#countOf(address);
     if (count < most) return true;
-    for (const [endpoint, connection] of this.#connections) {
-      if (connection.isServed || (address !== undefined && connection.address !== address)) continue;
-      this.#cut(endpoint, connection.socket);
-      return true;
+    const victim = this.#victim(address);
+    if (victim === undefined) return false;
+    this.#cut(victim.endpoint, victim.socket);
+    return true;
+  }
+
+  /**
+   * The connection that has waited longest: of this address, or else of the address with the most connections. So an
+   * address that fills the server loses its own connections, and other addresses keep theirs.
+   */
+  #victim(onlyOf: string | undefined): { endpoint: string; socket: Duplex } | undefined {
+    let victim: { endpoint: string; socket: Duplex } | undefined;
+    let mostOfOneAddress = 0;
+    for (const [endpoint, { socket, address, isServed }] of this.#connections) {
+      if (isServed) continue;
+      if (address === onlyOf) return { endpoint, socket };
+      if (onlyOf === undefined && this.#countOf(address) > mostOfOneAddress) {
+        mostOfOneAddress = this.#countOf(address);
+        victim = { endpoint, socket };
+      }
     }
-    return false;
+    return victim;
   }
 
   #cut(endpoint: string, socket: Duplex): void {

@@ -1,10 +1,11 @@
 /** [SIG-5] by https, where a request and its connection have different sockets. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { get } from 'node:https';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { connect as connectSecurely } from 'node:tls';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { type RunningServer, type ServerOptions, startServer } from './server.ts';
@@ -54,3 +55,26 @@ it('[SIG-5] by https, too, a silent client is cut in time, and counted', async (
   await closed(socket);
   expect(await metricsOf(url)).toContain('tabring_refused_total{reason="late"} 1');
 });
+
+it('[SIG-15] 300 phones behind one address all get the page, though each opens six connections before it asks', async () => {
+  // Other tests share the processor, so the limits of time are not the subject here.
+  const { port, url } = await start({ headersTimeoutMs: 60_000, requestTimeoutMs: 60_000, idleTimeoutMs: 60_000 });
+  const open = async () => {
+    const socket = connect(port, '127.0.0.1').on('error', () => undefined);
+    await new Promise((resolve) => socket.once('connect', resolve).once('close', resolve));
+    return socket;
+  };
+  const load = (socket: Socket) =>
+    new Promise((resolve) => {
+      const createConnection = () => connectSecurely({ socket, rejectUnauthorized: false });
+      get(`${url}/healthz`, { createConnection }, (response) => resolve(response.resume().statusCode)).on(
+        'error',
+        resolve,
+      );
+    });
+  const firsts = await Promise.all(Array.from({ length: 300 }, open));
+  const spares = await Promise.all(Array.from({ length: 5 * 300 }, open));
+  const results = await Promise.all(firsts.map(load));
+  for (const socket of [...firsts, ...spares]) socket.destroy();
+  expect(results.filter((status) => status === 200)).toHaveLength(300);
+}, 60_000);

@@ -14,9 +14,15 @@ const schema = v.strictObject({
   /** Sockets that one address may open, each for one join: per second in the long run, and at once. */
   joinsPerSecond: bound(50, 1, 100_000),
   joinBurst: bound(512, 1, 100_000),
-  /** Connections that are no sockets of tabs, in all and from one address. Above that, the oldest silent one is cut. */
-  requests: bound(512, 1, 100_000),
-  requestsPerAddress: bound(64, 1, 100_000),
+  /**
+   * Connections that are no sockets of tabs, in all and from one address. Above that, a silent one is cut. A browser
+   * opens up to six for a page, and a class of 300 may share one address ([SIG-15]).
+   */
+  requests: bound(2_560, 1, 100_000),
+  requestsPerAddress: bound(2_048, 1, 100_000),
+  /** STUN requests of one address: per second in the long run, and at once. Each link repeats its request every 10 s. */
+  stunPerSecond: bound(300, 1, 100_000),
+  stunBurst: bound(3_000, 1, 100_000),
   rooms: bound(2_000, 1, 100_000),
   peersPerRoom: bound(500, 2, 1_000),
   /** In a room with more clients, only members of the ring know all others ([SIG-13]). */

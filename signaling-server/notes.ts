@@ -1,4 +1,5 @@
 /** Notes that the commands print after the address of the page. */
+import type { StunStatus } from './server.ts';
 
 /** `url`: the page's address. Undefined if the server has the wanted port. */
 export function portNote(wanted: number, url: string): string | undefined {
@@ -21,3 +22,19 @@ export const filesNote = (tabs: number, wanted: number): string | undefined =>
   tabs < wanted
     ? `The system lets this process open files for ${tabs} tabs at a time, not ${wanted}: raise its limit (ulimit -n) for more.`
     : undefined;
+
+/** `isForgotten`: the server is behind a proxy, and no setting says how its tabs learn their public addresses. */
+export function stunNote(stun: StunStatus, isForgotten: boolean): string | undefined {
+  if (stun.state === 'on')
+    return `It answers STUN on UDP port ${stun.port}. Open that port in the firewall, so that tabs in different homes can link.`;
+  if (stun.state === 'off')
+    return isForgotten
+      ? 'Without STUN, only tabs in one network can link. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
+      : undefined;
+  const { code }: { code?: unknown } = Object(stun.error);
+  const reason = code === 'EADDRINUSE' ? 'is taken' : `cannot be opened (${String(code ?? stun.error)})`;
+  return (
+    `UDP port ${stun.port} ${reason}, so this server answers no STUN, and tabs in different homes may not link. ` +
+    'Choose another port with TABRING_STUN_PORT, or name a STUN server with TABRING_STUN.'
+  );
+}

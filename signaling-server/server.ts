@@ -1,10 +1,11 @@
-/** One process, one port: the page and the signaling server that introduces its tabs ([SIG-1], [SIG-5]). */
+/** One process: the page, the signaling server that introduces its tabs, and STUN ([SIG-1], [SIG-5], [SIG-14]). */
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import { isIPv6 } from 'node:net';
+import { isIPv6, type ListenOptions } from 'node:net';
 import type { Certificate } from './certificate.ts';
 import { descriptorsOfProcess, withinDescriptors } from './descriptors.ts';
 import { HttpLimiter } from './http-limiter.ts';
+import { iceServersFor } from './ice-servers.ts';
 import { type Limits, limitsWith } from './limits.ts';
 import { collectGarbageWhenIdle } from './memory.ts';
 import { type OriginRule, readOrigin } from './origins.ts';
@@ -12,11 +13,16 @@ import { pageHandler } from './page.ts';
 import { Proxies } from './proxies.ts';
 import { Signaling } from './signaling.ts';
 import { StaticFiles } from './static-files.ts';
+import { type StunOptions, stunPlace } from './stun/settings.ts';
+import { StunServer } from './stun/stun-server.ts';
 import type { TurnOptions } from './turn.ts';
 import { onWebSocket } from './upgrades.ts';
 
 /** How late the server may notice that a connection has exceeded its time. */
 const timeoutCheckMs = 500;
+
+/** Connections that the system queues while the server is busy. Node's 511 are fewer than a class opens at once. */
+const connectionBacklog = 4096;
 
 export interface ServerOptions extends Partial<Omit<OriginRule, 'isAllowedHost'>> {
   /** 0, the default, takes a free port. */
@@ -34,7 +40,14 @@ export interface ServerOptions extends Partial<Omit<OriginRule, 'isAllowedHost'>
   readonly isDemo?: boolean;
   /** With a TURN server, each tab gets credentials for it. */
   readonly turn?: TurnOptions | undefined;
+  readonly stun?: StunOptions;
 }
+
+/** Whether the server answers STUN. If its UDP port cannot be opened, the server runs without it. */
+export type StunStatus =
+  | { readonly state: 'off' }
+  | { readonly state: 'on'; readonly port: number }
+  | { readonly state: 'failed'; readonly port: number; readonly error: unknown };
 
 export interface RunningServer {
   /** `http://host:port`, or `https:`; the signaling address is the same with `ws:` or `wss:`, at any path. */
@@ -42,6 +55,7 @@ export interface RunningServer {
   readonly port: number;
   /** The most tabs at a time: what the limits allow, or the files that the system lets the process open. */
   readonly connections: number;
+  readonly stun: StunStatus;
   /** Ends every socket, then frees the port. */
   close(): Promise<void>;
 }
@@ -54,12 +68,13 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const { host = '127.0.0.1', port = 0, certificate, dist, origins = [], hosts = [], allowNoOrigin = false } = options;
   const limits = withinDescriptors(limitsWith(options.limits ?? {}), descriptorsOfProcess());
   const proxies = new Proxies(options.proxies ?? []);
-  const signaling = new Signaling(
-    limits,
-    { origins: origins.map(readOrigin), hosts, allowNoOrigin },
-    proxies,
-    options.turn,
-  );
+  // STUN starts last, since it takes the number of the HTTP port.
+  let stunServer: StunServer | undefined;
+  const originRule = { origins: origins.map(readOrigin), hosts, allowNoOrigin };
+  const signaling = new Signaling(limits, originRule, proxies, (node, hostHeader) => {
+    const settings = { stunPort: stunServer?.port, stunUrls: options.stun?.urls ?? [], turn: options.turn };
+    return iceServersFor(settings, node, hostHeader);
+  });
   const httpLimiter = new HttpLimiter(limits, proxies, (reason) => signaling.refused(reason));
   const timeouts = {
     headersTimeout: limits.headersTimeoutMs,
@@ -73,7 +88,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     : createServer(timeouts);
   server.timeout = limits.idleTimeoutMs;
   const files = dist === undefined ? undefined : await StaticFiles.open(dist);
-  const metrics = () => signaling.metrics(httpLimiter.waiting);
+  const metrics = () => signaling.metrics(httpLimiter.waiting) + (stunServer?.metrics() ?? '');
   server.on('request', pageHandler(files, options.isDemo ?? true, metrics));
   httpLimiter.attach(server, limits.connections);
   onWebSocket(server, (request, socket, head) => {
@@ -81,7 +96,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     signaling.upgrade(request, socket, head);
   });
   try {
-    await listen(server, port, host);
+    await listen(server, { port, host, backlog: connectionBacklog });
   } catch (error) {
     files?.close();
     throw error;
@@ -89,25 +104,36 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const stopCollecting = collectGarbageWhenIdle(server);
   const address = server.address();
   const boundPort = address !== null && typeof address === 'object' ? address.port : port;
+  const place = stunPlace(options.stun ?? {}, host, boundPort);
+  let stun: StunStatus = { state: 'off' };
+  if (place !== undefined) {
+    try {
+      stunServer = await StunServer.start(place.addresses, place.port, limits);
+      stun = { state: 'on', port: stunServer.port };
+    } catch (error) {
+      stun = { state: 'failed', port: place.port, error };
+    }
+  }
   return {
     url: `${certificate ? 'https' : 'http'}://${isIPv6(host) ? `[${host}]` : host}:${boundPort}`,
     port: boundPort,
     connections: limits.connections,
+    stun,
     async close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
       stopCollecting();
       signaling.close();
       server.closeAllConnections();
-      await closed;
+      await Promise.all([closed, stunServer?.close()]);
       files?.close();
     },
   };
 }
 
-function listen(server: Pick<Server, 'listen' | 'once' | 'off'>, port: number, host: string): Promise<void> {
+function listen(server: Pick<Server, 'listen' | 'once' | 'off'>, options: ListenOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(port, host, () => {
+    server.listen(options, () => {
       server.off('error', reject);
       resolve();
     });

@@ -10,36 +10,40 @@ import { WebSocketServer } from 'ws';
 import { type ClientMessage, closeCodes, type ServerMessage } from '../src/signaling/protocol.ts';
 import { AddressLimiter } from './address-limiter.ts';
 import { Connection, type Refusal } from './connection.ts';
+import type { IceServer } from './ice-servers.ts';
 import type { Limits } from './limits.ts';
 import { checkOrigin, type OriginRule } from './origins.ts';
 import type { Proxies } from './proxies.ts';
 import { type Delivery, Rooms } from './rooms.ts';
-import { credentialsOf, type TurnOptions } from './turn.ts';
 
 type Join = Extract<ClientMessage, { type: 'join' }>;
+
+/** The ICE servers for a node that has reached this server by this `Host` header. */
+type IceServersFor = (node: string, hostHeader: string | undefined) => readonly IceServer[];
 
 export class Signaling {
   readonly #limits: Limits;
   readonly #rule: OriginRule;
   readonly #sockets: WebSocketServer;
   readonly #rooms: Rooms<Connection>;
-  readonly #connections = new Set<Connection>();
+  /** Each connection with the `Host` header of its upgrade. */
+  readonly #connections = new Map<Connection, string | undefined>();
   /** Connections whose join waits until the holder of their id has answered. */
   readonly #waiting = new Set<Connection>();
   readonly #proxies: Proxies;
   readonly #addresses: AddressLimiter;
-  readonly #turn: TurnOptions | undefined;
+  readonly #iceServersFor: IceServersFor;
   readonly #refused = new Map<Refusal, number>();
   #relayed = 0;
   #joins = 0;
   #closing = false;
 
-  constructor(limits: Limits, rule: OriginRule, proxies: Proxies, turn?: TurnOptions) {
+  constructor(limits: Limits, rule: OriginRule, proxies: Proxies, iceServersFor: IceServersFor = () => []) {
     this.#limits = limits;
     this.#rule = rule;
     this.#proxies = proxies;
     this.#addresses = new AddressLimiter(limits);
-    this.#turn = turn;
+    this.#iceServersFor = iceServersFor;
     this.#rooms = new Rooms(limits);
     this.#sockets = new WebSocketServer({
       noServer: true,
@@ -77,7 +81,7 @@ export class Signaling {
         ended: (from) => this.#leave(from),
         closed: (from) => this.#closed(from, address),
       });
-      this.#connections.add(connection);
+      this.#connections.set(connection, request.headers.host);
     });
   }
 
@@ -106,7 +110,7 @@ export class Signaling {
   /** Admits no further client and ends all connections, each within the close timeout. */
   close(): void {
     this.#closing = true;
-    for (const connection of this.#connections) connection.close(1001, 'the server stops');
+    for (const connection of this.#connections.keys()) connection.close(1001, 'the server stops');
   }
 
   #message(from: Connection, message: ClientMessage): string | undefined {
@@ -135,7 +139,7 @@ export class Signaling {
       this.#joins += 1;
       from.joined();
       joined.replaced?.end('replaced', closeCodes.replaced, 'replaced');
-      this.#deliver(joined.deliveries.map((delivery) => this.#withTurnCredentials(delivery)));
+      this.#deliver(joined.deliveries.map((delivery) => this.#withIceServers(delivery)));
     } else if (joined.why === 'full') {
       from.end('busy', closeCodes.busy, 'try again later');
     } else if (joined.holder === undefined) {
@@ -145,11 +149,12 @@ export class Signaling {
     }
   }
 
-  /** If there is a TURN server, each welcome carries credentials for its receiver. */
-  #withTurnCredentials(delivery: Delivery<Connection>): Delivery<Connection> {
+  /** A welcome names the STUN and TURN servers for its receiver, if there are any. */
+  #withIceServers(delivery: Delivery<Connection>): Delivery<Connection> {
     const { to, message, id } = delivery;
-    if (this.#turn === undefined || id === undefined || message.type !== 'welcome') return delivery;
-    return { to, message: { ...message, iceServers: [credentialsOf(this.#turn, id)] } };
+    if (id === undefined || message.type !== 'welcome') return delivery;
+    const iceServers = this.#iceServersFor(id, this.#connections.get(to));
+    return iceServers.length === 0 ? delivery : { to, message: { ...message, iceServers } };
   }
 
   /**

@@ -3,6 +3,7 @@
  * coturn calls this scheme `use-auth-secret`. Only this server and the TURN server know the secret.
  */
 import { createHmac } from 'node:crypto';
+import { parseIceUrl } from '../src/signaling/ice-url.ts';
 import { listOf } from './origins.ts';
 
 export interface TurnOptions {
@@ -21,7 +22,6 @@ export interface TurnServer {
 
 /** A tab gets new credentials every minute, but keeps its last ones while this server is away. */
 const lifetimeSeconds = 24 * 60 * 60;
-const turnUrl = /^turns?:(\[[\da-f:.]+\]|[\w.-]+)(:\d+)?(\?transport=(udp|tcp))?$/i;
 
 /**
  * Reads `TABRING_TURN` (a list) and `TABRING_TURN_SECRET`. Throws a RangeError if only one is set, or an address is
@@ -38,12 +38,15 @@ export function turnFromEnvironment(
       'TABRING_TURN_SECRET is set, but TABRING_TURN is not set: set it to the address of the TURN server',
     );
   }
+  if (urls.every((url) => parseIceUrl(url)?.kind === 'stun')) {
+    throw new RangeError(`TABRING_TURN: "${urls[0]}" is a STUN server: name it in TABRING_STUN`);
+  }
   if (secret === '') {
     throw new RangeError(
       'TABRING_TURN is set, but TABRING_TURN_SECRET is not set: set it to the static-auth-secret of coturn',
     );
   }
-  const wrong = urls.find((url) => !turnUrl.test(url));
+  const wrong = urls.find((url) => parseIceUrl(url) === undefined);
   if (wrong === undefined) return { urls, secret };
   throw new RangeError(`TABRING_TURN: "${wrong}" is not an address such as turn:turn.shop.example:3478`);
 }

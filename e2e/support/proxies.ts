@@ -31,7 +31,7 @@ daemon off;
 ${process.getuid?.() === 0 ? 'user root root;' : ''}
 pid ${folder}/pid;
 error_log ${folder}/errors;
-events {}
+${fileInManual('/etc/nginx/nginx.conf')}
 http {
   access_log off;
   ${['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((of) => `${of}_temp_path ${folder}/${of};`).join(' ')}

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { getCertificate } from '@vitejs/plugin-basic-ssl';
 import { credentialsOf, type TurnOptions } from '../../signaling-server/turn.ts';
 import { fileInManual, withChanges } from './documented-configs.ts';
 import { freePort } from './free-port.ts';
@@ -12,15 +13,24 @@ const program = 'turnserver';
 const secret = 'known to both servers';
 
 export class Turn {
-  /** For a signaling server that gives credentials to tabs. */
+  /** For a signaling server that gives credentials to tabs: by UDP alone, and by UDP, TCP and TLS. */
   readonly options: TurnOptions;
+  readonly byAllTransports: TurnOptions;
+  /** The file of the relay's self-signed certificate. */
+  readonly certificate: string;
   readonly #process: ChildProcess;
   readonly #folder: string;
 
-  private constructor(process: ChildProcess, folder: string, options: TurnOptions) {
+  private constructor(process: ChildProcess, folder: string, port: number, tlsPort: number) {
     this.#process = process;
     this.#folder = folder;
-    this.options = options;
+    const udp = `turn:127.0.0.1:${port}?transport=udp`;
+    this.options = { urls: [udp], secret };
+    this.byAllTransports = {
+      urls: [udp, `turn:127.0.0.1:${port}?transport=tcp`, `turns:127.0.0.1:${tlsPort}`],
+      secret,
+    };
+    this.certificate = join(folder, 'pem');
   }
 
   /** For a page that has credentials. */
@@ -39,13 +49,21 @@ export class Turn {
     const folder = await mkdtemp(join(tmpdir(), 'tabring-turn-'));
     const port = await freePort();
     const file = join(folder, 'config');
-    await writeFile(file, withChanges(fileInManual('/etc/turnserver.conf'), { SECRET: secret }));
+    const tlsPort = await freePort();
+    const pem = join(folder, 'pem');
+    await writeFile(pem, await getCertificate(folder, 'Tabring'));
+    const changes = {
+      SECRET: secret,
+      '/etc/coturn/fullchain.pem': pem,
+      '/etc/coturn/privkey.pem': pem,
+      'tls-listening-port=5349': `tls-listening-port=${tlsPort}`,
+    };
+    await writeFile(file, withChanges(fileInManual('/etc/turnserver.conf'), changes));
     const process = spawn(
       program,
       [
         '-c',
         file,
-        '--no-tls',
         '--no-dtls',
         '--allow-loopback-peers',
         '--listening-ip',
@@ -64,7 +82,7 @@ export class Turn {
       ],
       { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] },
     );
-    const turn = new Turn(process, folder, { urls: [`turn:127.0.0.1:${port}?transport=udp`], secret });
+    const turn = new Turn(process, folder, port, tlsPort);
     await turn.#isUp();
     return turn;
   }

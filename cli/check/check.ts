@@ -1,0 +1,64 @@
+/** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
+import { isIP } from 'node:net';
+import { parseArgs } from 'node:util';
+import { type Finding, lineOf } from './finding.ts';
+import { checkIce } from './ice.ts';
+import { checkPage } from './page.ts';
+import { checkSignaling } from './signaling.ts';
+
+export const help = `Usage: tabring check URL [OPTIONS]
+
+Tests a deployment from outside: the page, the WebSocket, the origin, STUN and TURN. Prints a line for
+each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
+
+  URL              the address that your users open, such as https://shop.example
+  --signaling URL  the signaling server, if the page names one of its own in openStore`;
+
+export async function run(args: readonly string[]): Promise<void> {
+  const options = { signaling: { type: 'string' } } as const;
+  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const [address, ...others] = positionals;
+  if (address === undefined || others.length > 0)
+    throw new Error('give one address, as in "tabring check https://shop.example"');
+  if (/^\s*wss?:/i.test(address))
+    throw new Error('give the address of the page, and name its signaling server with --signaling URL');
+  const signaling = values.signaling === undefined ? undefined : readAddress(values.signaling);
+  for await (const finding of check(readAddress(address), signaling)) {
+    console.log(lineOf(finding));
+    if (finding.verdict === 'FAIL') process.exitCode = 1;
+  }
+}
+
+/** Yields each finding as soon as it is known. */
+export async function* check(address: URL, signaling?: URL): AsyncGenerator<Finding> {
+  const { finding, page } = await checkPage(address);
+  yield finding;
+  const server = new URL(signaling ?? new URL('.', page));
+  server.protocol = server.protocol.replace('http', 'ws');
+  const { findings, iceServers } = await checkSignaling(server, page);
+  yield* findings;
+  if (iceServers !== undefined) {
+    yield* await checkIce(iceServers, page);
+    return;
+  }
+  for (const subject of ['origin', 'STUN', 'TURN'] as const) {
+    if (!findings.some((each) => each.subject === subject))
+      yield { verdict: 'note', subject, text: 'not checked: mend the failure above first' };
+  }
+}
+
+/** Takes an address as people type or paste it. An invitation loses its fragment, which has the room's secret. */
+export function readAddress(typed: string): URL {
+  const text = typed
+    .trim()
+    .replace(/^["'<]|["'>]$/g, '')
+    .replace(/#.*/s, '');
+  const hasScheme = /^[a-z][a-z\d+.-]*:\/\//i.test(text);
+  const whole = hasScheme ? text.replace(/^ws/i, 'http') : `https://${text}`;
+  const url = URL.canParse(whole) ? new URL(whole) : undefined;
+  if (url === undefined || !/^https?:$/.test(url.protocol))
+    throw new Error(`${JSON.stringify(text)} is no address of a page: give one such as https://shop.example`);
+  // A server that is reached by its IP address or as localhost rarely has a certificate.
+  const isBare = url.hostname === 'localhost' || isIP(url.hostname.replace(/^\[|\]$/g, '')) !== 0;
+  return isBare && !hasScheme ? new URL(`http://${text}`) : url;
+}

@@ -1,0 +1,37 @@
+/** Checks that the page is served. */
+import { isLoopback } from '../../signaling-server/loopback.ts';
+import { answerTimeoutMs, explainConnectionError, type Finding } from './finding.ts';
+
+/** `page` is the address after all redirects, which is the origin that a browser would name. */
+export async function checkPage(address: URL): Promise<{ finding: Finding; page: URL }> {
+  const found = (verdict: Finding['verdict'], text: string, page = address) => ({
+    finding: { verdict, subject: 'page', text: `${page.href} ${text}` } as const,
+    page,
+  });
+  let response: Response;
+  try {
+    response = await fetch(address, { headers: { accept: 'text/html' }, signal: AbortSignal.timeout(answerTimeoutMs) });
+    await response.body?.cancel();
+  } catch (error) {
+    return found('FAIL', explainConnectionError(error));
+  }
+  const page = new URL(response.url);
+  if (!response.ok) return found('FAIL', `answers ${response.status}: ${fixFor(response.status)}`, page);
+  if (!response.headers.get('content-type')?.includes('text/html'))
+    return found('FAIL', 'is no web page: give the address that your users open', page);
+  if (page.protocol === 'http:' && !isLoopback(page.hostname))
+    return found(
+      'note',
+      'comes by plain http, which others in the network can read and change: serve it by https',
+      page,
+    );
+  return found('ok', 'is served', page);
+}
+
+function fixFor(status: number): string {
+  if (status === 404)
+    return 'serve the page with "tabring serve --static DIR", or check the address of your page with --signaling URL';
+  if (status >= 502 && status <= 504)
+    return 'the proxy does not reach the server. Start it, and compare the ports of both';
+  return 'see the log of the server or its proxy';
+}

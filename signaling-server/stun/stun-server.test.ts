@@ -1,0 +1,97 @@
+/** STUN over real sockets on loopback. */
+import { execFile, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { networkInterfaces } from 'node:os';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+import { serve } from '../command.ts';
+import { metric, TestClient } from '../test-client.ts';
+import { attributeTypes, endpointOf, messageTypes, parse, serialize } from './message.ts';
+
+const hasIpv6 = Object.values(networkInterfaces()).some((addresses) =>
+  addresses?.some(({ address }) => address === '::1'),
+);
+const loopbacks = hasIpv6 ? ['127.0.0.1', '::1'] : ['127.0.0.1'];
+
+async function start(environment: Record<string, string>) {
+  const { server, notes } = await serve({ environment: { PORT: '0', ...environment }, args: [] });
+  onTestFinished(() => server.close());
+  const url = `http://127.0.0.1:${server.port}`;
+  return { server, url, notes: notes.join('\n'), stunPort: server.stun.state === 'on' ? server.stun.port : 0 };
+}
+
+async function udpSocket(address: string) {
+  const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4');
+  onTestFinished(() => void socket.close());
+  await once(socket.bind(0, address), 'listening');
+  return socket;
+}
+
+const request = () => serialize({ type: messageTypes.bindingRequest, transactionId: randomBytes(12), attributes: [] });
+const welcomeOf = async (url: string) => (await TestClient.join(url, 'room', 'aaaaaaaaaaaa')).hear();
+
+test('[SIG-14] a server on all addresses answers STUN on the number of its port, and names it to its tabs', async () => {
+  const { server, url, notes } = await start({ HOST: '0.0.0.0' });
+  expect(server.stun).toEqual({ state: 'on', port: server.port });
+  expect(notes).toContain(`STUN on UDP port ${server.port}`);
+  expect(await welcomeOf(url)).toEqual({
+    type: 'welcome',
+    peers: [],
+    iceServers: [{ urls: [`stun:127.0.0.1:${server.port}`] }],
+  });
+});
+
+test.for(loopbacks)('[SIG-14] behind a proxy, one setting lets a client at %s learn its address', async (address) => {
+  const { stunPort } = await start({ TABRING_STUN_PORT: '0' });
+  const socket = await udpSocket(address);
+  socket.send('no STUN', stunPort, address);
+  socket.send(request(), stunPort, address);
+  const [bytes] = await once(socket, 'message');
+  const response = parse(bytes);
+  expect(response && endpointOf(response, attributeTypes.xorMappedAddress)).toEqual({
+    address,
+    port: socket.address().port,
+  });
+});
+
+test.for(loopbacks)('[SIG-14] the client of coturn at %s learns its address', async (address, { skip }) => {
+  const program = 'turnutils_stunclient';
+  if (spawnSync(program).error) return skip('coturn is not installed');
+  const { stunPort } = await start({ TABRING_STUN_PORT: '0' });
+  const { stdout } = await promisify(execFile)(program, ['-p', String(stunPort), address], { timeout: 20_000 });
+  expect(stdout).toContain(`UDP reflexive addr: ${address}:`);
+});
+
+test('[SIG-14] a server on loopback names no STUN server, and warns if it is behind a proxy', async () => {
+  const alone = await start({});
+  expect([alone.notes.includes('STUN'), await welcomeOf(alone.url)]).toEqual([false, { type: 'welcome', peers: [] }]);
+  expect((await start({ TABRING_PROXIES: '127.0.0.1' })).notes).toContain('Set TABRING_STUN_PORT=3478');
+});
+
+test('[SIG-14] TABRING_STUN names other servers in place of this one', async () => {
+  const { url } = await start({ HOST: '0.0.0.0', TABRING_STUN: 'stun:stun.shop.example' });
+  expect(await welcomeOf(url)).toMatchObject({ iceServers: [{ urls: ['stun:stun.shop.example'] }] });
+});
+
+test('[SIG-14] if the UDP port is taken, the server says so, and introduces tabs without STUN', async () => {
+  const { port } = (await udpSocket('0.0.0.0')).address();
+  const { url, notes } = await start({ TABRING_STUN_PORT: String(port) });
+  expect(notes).toContain(`UDP port ${port} is taken`);
+  expect(await welcomeOf(url)).toEqual({ type: 'welcome', peers: [] });
+});
+
+test('[SIG-14] requests above the rate of an address get no answer', async () => {
+  const { url, stunPort } = await start({
+    TABRING_STUN_PORT: '0',
+    TABRING_STUN_BURST: '5',
+    TABRING_STUN_PER_SECOND: '1',
+  });
+  const socket = await udpSocket('127.0.0.1');
+  for (let count = 0; count < 50; count++) socket.send(request(), stunPort, '127.0.0.1');
+  const counted = (result: string) => metric(url, `tabring_stun_total{result="${result}"}`);
+  await expect.poll(async () => (await counted('answered')) + (await counted('limited')), { timeout: 10_000 }).toBe(50);
+  expect(await counted('answered')).toBeGreaterThanOrEqual(5);
+  expect(await counted('answered')).toBeLessThan(15);
+});
