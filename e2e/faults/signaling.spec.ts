@@ -6,12 +6,12 @@ import { SignalingProxy } from '../support/faults/signaling-proxy.ts';
 import { type Ring, survive } from '../support/faults/survive.ts';
 import { pageFolder, test } from '../support/fixtures.ts';
 
-/** Ends each connection of a tab. The other tabs give it a new link. */
+/** Ends one connection of a tab. The other tabs introduce its two ends to each other again. */
 async function breakAndMend(ring: Ring): Promise<void> {
   const { cluster, tabs, carts } = ring;
   const { page } = nth(tabs, 0);
   const made = await page.evaluate(() => links.connections.length);
-  await page.evaluate(() => links.channels[0]?.close());
+  await page.evaluate(() => links.breakOne());
   await carts.progress(5);
   await cluster.until(async () => {
     expect(await page.evaluate(() => links.connections.length)).toBeGreaterThan(made);

@@ -27,7 +27,7 @@ test('[SIG-1] [MEM-5] without the signaling server, tabs go on and mend their li
 
   const { page } = nth(tabs, 0);
   const made = await page.evaluate(() => links.connections.length);
-  await page.evaluate(() => links.channels[0]?.close());
+  await page.evaluate(() => links.breakOne());
   const mended = await cluster.until(async () => {
     expect(await page.evaluate(() => links.connections.length)).toBeGreaterThan(made);
     for (const { links } of await cluster.all((tab) => tab.view())) {

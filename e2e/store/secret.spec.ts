@@ -96,7 +96,7 @@ test('[SEC-1] pages with the secret are in, and the signaling server and pages a
   await server.close();
   const second = nth(cluster.tabs, 1);
   const made = await second.page.evaluate(() => links.connections.length);
-  await second.page.evaluate(() => links.channels.findLast(({ readyState }) => readyState === 'open')?.close());
+  await second.page.evaluate(() => links.breakOne());
   const mended = await cluster.until(async () => {
     expect(await second.page.evaluate(() => links.connections.length)).toBeGreaterThan(made);
     for (const { page } of cluster.tabs) expect(await openChannels(page)).toBe(2);

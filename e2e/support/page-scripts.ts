@@ -20,6 +20,8 @@ declare global {
     readonly touched: { lost: number; repeated: number; delayed: number };
     /** Sets what happens to frames to the page with this mark, on every connection to it. */
     setFault(mark: string, fault: LinkFault): void;
+    /** Ends one open connection. Earlier ones may be attempts that never opened. */
+    breakOne(): void;
     /** Ends every connection, as the browser does when it gives one up. */
     breakAll(): void;
   };
@@ -98,6 +100,9 @@ export function keepLinks(): void {
     channels,
     touched,
     setFault: (to, fault) => faults.set(to, fault),
+    breakOne() {
+      channels.findLast(({ readyState }) => readyState === 'open')?.close();
+    },
     breakAll() {
       for (const channel of channels) channel.close();
     },
