@@ -5,21 +5,37 @@ import { expect, test } from '@playwright/test';
 import { breaksIn } from './declarations.ts';
 import { project, root } from './pack.ts';
 
-/** By the namespaces of the recorded types. */
-const entries = { tabring: '.', testing: './testing', playwright: './testing/playwright', sim: './sim' };
+/** The entries of the package, by their namespaces in the recorded types. */
+const entries = {
+  tabring: '.',
+  testing: './testing',
+  playwright: './testing/playwright',
+  sim: './sim',
+  react: './react',
+  lit: './lit',
+  vite: './vite',
+};
 
-test('a program written against commit 12d161e still compiles', async () => {
-  const installed = join(project(), 'node_modules/tabring');
-  const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
-  const files = Object.entries(entries).map(([name, entry]) => [name, join(installed, exports[entry].types)] as const);
-  expect(Object.keys(exports)).toEqual(expect.arrayContaining(Object.values(entries)));
-  const breaks = breaksIn(join(root, 'e2e/builds/tabring-12d161e.d.ts'), Object.fromEntries(files));
+/** Differences that no program notices. */
+const unnoticed = [
   // A storage keeps the core's entries as plain data and never reads their fields, so the core may change them.
-  const ofEntries = /\bentry\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/;
-  // A tab is closed with the store that it was opened with, which may have learnt more.
-  const ofStores = /^playwright\.test\.ring\.\w+\(\w+\)\.store\.\w+ must be given$/;
-  expect(breaks.filter((each) => !ofEntries.test(each) && !ofStores.test(each))).toEqual([]);
-});
+  /\bentry\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
+  // A program hands back a store that `openStore` has made, which has all that stores and their results have gained.
+  /^(?:playwright|react|lit)\..*\bstore\b.* must be given$/,
+];
+
+for (const build of ['tabring-12d161e', 'tabring-4fdff1c']) {
+  test(`a program written against ${build} still compiles`, async () => {
+    const installed = join(project(), 'node_modules/tabring');
+    const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
+    expect(Object.keys(exports)).toEqual(expect.arrayContaining(Object.values(entries)));
+    const files = Object.entries(entries).map(
+      ([name, entry]) => [name, join(installed, exports[entry].types)] as const,
+    );
+    const breaks = breaksIn(join(root, `e2e/builds/${build}.d.ts`), Object.fromEntries(files));
+    expect(breaks.filter((each) => !unnoticed.some((pattern) => pattern.test(each)))).toEqual([]);
+  });
+}
 
 const before = `
   export interface Options { room: string; zone?: string; told?: (alarm: Alarm) => void }
@@ -53,12 +69,14 @@ const harmless = {
   anOptionIsNotAskedFor: ['room: string', 'room?: string'],
   oneArgumentMore: ['view(at?: number)', 'view(at?: number, by?: string)'],
   oneFieldMore: ['keys: number', 'keys: number; bytes: number'],
+  oneTypeParameterMore: ['interface View { keys: number', 'interface View<N = number> { keys: N'],
+  oneOverloadMore: ['view(at?: number): View', 'view(at: string): View | undefined; view(at?: number): View'],
   oneTextMore: ["'full' | 'lost'", "'full' | 'lost' | 'slow'"],
 } as const;
 
 test('the comparison names each change that would break a program, and no other', async () => {
   const folder = join(project(), 'declarations');
-  await mkdir(folder);
+  await mkdir(folder, { recursive: true });
   const cases = Object.entries({ ...breaking, ...harmless });
   const namespaces = cases.map(([name]) => `export declare namespace ${name} { ${before.replaceAll('declare ', '')} }`);
   await writeFile(join(folder, 'before.d.ts'), namespaces.join('\n'));

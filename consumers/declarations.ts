@@ -81,6 +81,10 @@ class Comparison {
 
   #types(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
     if (old === now) return [];
+    // An earlier program does not name a type parameter that was added since, and so gets its default.
+    const isAdded = (now.flags & ~old.flags & ts.TypeFlags.TypeParameter) !== 0;
+    const standard = isAdded ? this.#checker.getDefaultFromTypeParameter(now) : undefined;
+    if (standard !== undefined) return this.#types(old, standard, way, path);
     const known: Map<ts.Type, string[]> = this.#known[way].get(old) ?? new Map();
     this.#known[way].set(old, known);
     const before = known.get(now);
@@ -103,7 +107,8 @@ class Comparison {
     const oldObject = oldObjects[0];
     const nowObject = nowObjects[0];
     const isPair = oldObjects.length === 1 && nowObjects.length === 1 && oldObject && nowObject;
-    const breaks = isPair ? this.#types(oldObject, nowObject, way, path) : [];
+    // A copy, since `#types` remembers the list that it returns.
+    const breaks = isPair ? [...this.#types(oldObject, nowObject, way, path)] : [];
     const rest = (types: readonly ts.Type[]) => types.filter((type) => !(isPair && isObject(type)));
     const hasPartner = (type: ts.Type, others: readonly ts.Type[], isOld: boolean) =>
       others.some((it) => (isOld ? this.#types(type, it, way, path) : this.#types(it, type, way, path)).length === 0);

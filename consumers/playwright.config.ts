@@ -3,6 +3,7 @@
  * tests are part of `npm run test:long`.
  */
 import { defineConfig } from '@playwright/test';
+import { patienceMs } from '../e2e/support/cluster.ts';
 import { launchOptions } from '../e2e/support/launch.ts';
 
 export default defineConfig({
@@ -14,7 +15,8 @@ export default defineConfig({
   projects: [{ name: 'long', retries: 1 }],
   workers: 1,
   forbidOnly: true,
-  timeout: 60_000,
+  timeout: 180_000,
+  expect: { timeout: patienceMs },
   reporter: [['list'], ['json', { outputFile: '../test-results/consumers.json' }]],
   use: { launchOptions },
 });
