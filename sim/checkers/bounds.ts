@@ -1,6 +1,6 @@
 /**
  * [S11] The data of a node are bounded: the writers that it remembers of a key, its history, its hints, the messages of
- * one step, and what waits for a write or in a link. After a cut, a key may have more siblings than a put may leave,
+ * one step, and what waits for a write or in a link. After a network partition, a key may have more siblings than a put may leave,
  * since a merge refuses none. But peers accept each message about them.
  */
 import type { Limits } from '../../src/core/limits.ts';

@@ -30,7 +30,8 @@ export function needLink(world: World, a: Host, b: Host): boolean {
 
 export function crowdFaults(world: World): { checker: string; text: string }[] {
   const hosts = world.live().filter((host) => isInCrowd(world, host));
-  const [members, visitors] = [hosts.filter(({ isMember }) => isMember), hosts.filter(({ isMember }) => !isMember)];
+  const members = hosts.filter(({ isMember }) => isMember);
+  const visitors = hosts.filter(({ isMember }) => !isMember);
   const found: { checker: string; text: string }[] = [];
   const say = (checker: string, { id }: Host, text: string) =>
     found.push({ checker, text: `${shortName(id)} ${text}` });

@@ -45,7 +45,8 @@ const ring: Fault = (world) => {
   const circle = world.random.shuffle(world.hosts.filter(({ state }) => state !== 'gone')).map(({ id }) => id);
   const places = new Map(circle.map((id, at) => [id, at]));
   return cut(world, 'wall', (from, to) => {
-    const [one, other] = [places.get(from), places.get(to)];
+    const one = places.get(from);
+    const other = places.get(to);
     if (one === undefined || other === undefined) return false;
     const steps = Math.abs(one - other);
     return steps > 1 && steps < circle.length - 1;

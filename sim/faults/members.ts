@@ -112,7 +112,7 @@ function outOfLife(world: World, host: Host): EndFault {
   };
 }
 
-/** The ring is split, and each half changes its members without the other. */
+/** A network partition in which each side changes its members without the other. */
 const splitBrain: Fault = (world) => {
   const one = part(world);
   const heal = cut(world, 'wall', (from, to) => one.has(from) !== one.has(to));

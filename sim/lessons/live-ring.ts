@@ -14,7 +14,7 @@ export class LiveRing {
   /** The owner of each partition. */
   readonly owners = ownersOn(this.#stage);
 
-  /** Ant and Bee both own the cart, and are on different sides of a cut. */
+  /** Ant and Bee both own the cart, and are on different sides of a network partition. */
   write(on: 'Ant' | 'Bee', value: string): LessonStep {
     const { a, b } = this.#stage.cast;
     return this.#step(() => this.#replace(on === 'Ant' ? a : b, () => value));

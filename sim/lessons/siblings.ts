@@ -1,4 +1,4 @@
-/** The lesson of siblings: both sides of a cut write, both versions stay, and a merge replaces them. */
+/** The lesson of siblings: both sides of a network partition write, both versions stay, and a merge replaces them. */
 import type { Host } from '../world/host.ts';
 import type { Lesson } from './recording.ts';
 
@@ -17,7 +17,8 @@ export const siblings: Lesson = {
     missing: 'A version goes only when a tab that has seen it writes. Which tab has seen which version?',
     right: 'Dog’s note does not know the apple, so honey cannot replace it, although it came later.',
     happens({ cluster, cast: { d, e } }) {
-      const [read, alsoRead] = [cluster.get(e, 'cart'), cluster.get(d, 'cart')];
+      const read = cluster.get(e, 'cart');
+      const alsoRead = cluster.get(d, 'cart');
       cluster.put(e, 'cart', 'apple', read);
       cluster.wait(20);
       cluster.put(d, 'cart', 'honey', alsoRead);

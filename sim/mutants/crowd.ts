@@ -12,7 +12,7 @@ const changes: readonly Change[] = [
     name: 'in a crowd, slow members are replaced',
     file: 'crowd/gateway-role.ts',
     find: 'wanted - this.#present()',
-    replace: 'wanted - this.#hosted.length',
+    replace: 'wanted - this.#loads.length',
   },
   {
     name: 'a crowd never ends',

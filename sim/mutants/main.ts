@@ -41,7 +41,8 @@ function options() {
 async function main(): Promise<void> {
   const { only, quick, workers, about } = options();
   const named = mutants.filter(({ name }) => name.includes(only));
-  const [byTest, bySeeds] = [named.filter(({ test }) => test), named.filter(({ test }) => !test)];
+  const byTest = named.filter(({ test }) => test);
+  const bySeeds = named.filter(({ test }) => !test);
   const some = [...bySeeds.filter((_, at) => at % 4 === 0), ...byTest.filter((_, at) => at % 16 === 0)];
   const chosen = quick ? some : named;
   if (chosen.length === 0) throw new UsageError(`no mutant has '${only}' in its name`);

@@ -27,7 +27,7 @@ export const peers: readonly Mutant[] = [
   {
     name: 'a node that stood still blames the others',
     file: 'reactions.ts',
-    find: 'detector.excuse();',
+    find: 'detector.stalled();',
     replace: '',
     test: 'sim/scenarios/membership.test.ts',
   },
@@ -64,8 +64,8 @@ export const peers: readonly Mutant[] = [
   {
     name: 'a member that is cut off alone puts the others out',
     file: 'membership/out-voting.ts',
-    find: 'if (present.length < 2) this.#questions.clear();',
-    replace: 'if (ring.n < 0) this.#questions.clear();',
+    find: 'if (present.length < 2) {',
+    replace: 'if (present.length < 0) {',
     needs: { times: { outAfter: 4000 }, faults: ['crash', 'halves'] },
   },
   {
@@ -100,7 +100,7 @@ export const peers: readonly Mutant[] = [
   {
     name: 'a visitor is a member at once',
     file: 'membership/lifecycle.ts',
-    find: 'return this.#isMissed(patience, isPausing ? 0 : spareMembers) || (!isPausing && this.#hasStayed);',
+    find: 'return this.#isNeeded(patience, isPausing ? 0 : spareMembers) || (!isPausing && this.#hasStayed);',
     replace: 'return true;',
     test: 'sim/scenarios/visitors.test.ts',
   },
@@ -115,7 +115,7 @@ export const peers: readonly Mutant[] = [
   {
     name: 'all visitors become members for one free place',
     file: 'membership/lifecycle.ts',
-    find: 'Math.max(0, before - places + 1) * inTurn * times.gossip;',
+    find: 'Math.max(0, before - places + 1) * turnIntervals * times.gossip;',
     replace: '0;',
     test: 'sim/scenarios/visitors.test.ts',
   },

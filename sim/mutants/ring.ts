@@ -80,8 +80,8 @@ export const ring: readonly Mutant[] = [
   {
     name: 'a node that has believed a liar never stops',
     file: 'membership/membership.ts',
-    find: 'return isOfMost(events, this.#peers.values()) && this.#learn(events);',
-    replace: 'return this.#history.length === 0 && this.#learn(events);',
+    find: 'if (!isHeldByMajority(events, this.#peers.values())) return false;',
+    replace: 'if (this.#history.length > 0) return false;',
     test: 'sim/scenarios/wrong-histories.test.ts',
   },
   {

@@ -111,8 +111,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a node that still reads its disk claims to hold nothing',
     file: 'membership/membership.ts',
-    find: 'this.#env.isReading ? [...this.#ring.owners.keys()] : this.#env.extras()',
-    replace: 'this.#env.extras()',
+    find: 'env.isReading ? [...this.#ring.owners.keys()] : env.extras()',
+    replace: 'env.extras()',
     test: 'sim/scenarios/opening.test.ts',
   },
   {

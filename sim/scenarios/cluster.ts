@@ -162,7 +162,9 @@ export class Cluster {
     const of = (nodes: readonly Host[], at: number) => must(nodes.at(at), `a ring of five for ${key}`);
     const owners = this.owners(key);
     const others = this.others(key);
-    const [first, second, third] = [of(owners, 0), of(owners, 1), of(owners, 2)];
+    const first = of(owners, 0);
+    const second = of(owners, 1);
+    const third = of(owners, 2);
     return { first, second, third, spare: of(others, 0), outsider: of(others, -1) };
   }
 

@@ -279,7 +279,8 @@ export class Recorder implements Observer {
     for (const [about, is] of statuses) {
       const was = before?.get(about);
       if (was === undefined || was === is || is === 'left' || this.#isOver) continue;
-      const [who, whom] = [this.#words.node(host.id), this.#words.node(about)];
+      const who = this.#words.node(host.id);
+      const whom = this.#words.node(about);
       this.entries.push({ kind: 'verdict', at: this.#now, who, about: whom, is });
     }
   }

@@ -48,7 +48,8 @@ export class Runs implements Past {
 }
 
 function placeOf(order: Order, index: number): number | undefined {
-  let [low, high] = [0, order.length];
+  let low = 0;
+  let high = order.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((order[middle]?.index ?? 0) < index) low = middle + 1;

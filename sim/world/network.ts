@@ -157,7 +157,8 @@ export class Network {
   /** One end closes the link. Behind a wall, the other end notices as late as it notices any broken link. */
   hangUp(node: NodeId, peer: NodeId): void {
     const link = this.#link(node, peer);
-    const [mine, other] = [this.#end(link, node), this.#end(link, peer)];
+    const mine = this.#end(link, node);
+    const other = this.#end(link, peer);
     if (!mine.up) return;
     this.#reset(link);
     const { generation } = link;

@@ -137,9 +137,10 @@ export class Environment {
   }
 
   /**
-   * The nodes that may have data of the partition that no node here has: absent nodes that are or were
-   * its owners. If `isInDoubt`, also each node that has not said that it holds data only as an owner:
-   * members, nodes that are out, and linked nodes, since one may be a member that is not known yet.
+   * The nodes that may hold data of the partition that no reachable node has: its absent owners and former owners.
+   *
+   * With `isInDoubt`, it adds each member, each node that is out and each linked node, unless that node has reported that
+   * it holds nothing of the partition. Linked nodes count because one may be a member that this node does not know yet.
    */
   missing(partition: Partition, isInDoubt: boolean): NodeId[] {
     const { partitionHolders } = this.#sources.membership;
@@ -208,7 +209,7 @@ export class Environment {
     return this.#sources.detector.linked();
   }
 
-  /** The same without the visitors of a member in a crowd, which are too many to tell each news. */
+  /** The linked peers without this member's visitors in a crowd, which are too many to tell of each change. */
   peers(): readonly NodeId[] {
     const { crowd } = this.#sources;
     return crowd.isOn ? this.linked().filter((peer) => !crowd.isGuest(peer)) : this.linked();

@@ -11,12 +11,13 @@ export class HeldSends {
   /** Takes note of the write of a Ready, and holds what waits. Returns what leaves at once. */
   take({ writes, sends }: Pick<Ready, 'writes' | 'sends'>): Send[] {
     if (writes !== undefined) this.#held.set(writes.id, []);
-    return sends.filter((send) => {
-      if (send.after === undefined) return true;
-      // If the write is not under way, it has failed, since the node has heard of its end: the message is dropped.
-      this.#held.get(send.after)?.push(send);
-      return false;
-    });
+    const atOnce: Send[] = [];
+    for (const send of sends) {
+      if (send.after === undefined) atOnce.push(send);
+      // If the write is no longer under way, it has failed, and the message is dropped.
+      else this.#held.get(send.after)?.push(send);
+    }
+    return atOnce;
   }
 
   /** A write has ended, and the node has heard of it. Returns the messages that leave. */

@@ -10,7 +10,7 @@ export class Random {
 
   /** A whole number, 0 ≤ x < below ≤ 2³². */
   below(below: number): number {
-    // The last numbers do not fill a whole round, and would make the first results likelier.
+    // Rejection sampling: numbers from `end` on would make the small results likelier.
     const end = 2 ** 32 - (2 ** 32 % below);
     let drawn = end;
     while (drawn >= end) drawn = this.#generator.unsafeNext() + 2 ** 31;

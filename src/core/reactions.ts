@@ -48,8 +48,8 @@ export class Reactions {
   stalled(ms: number): void {
     const { detector, outVoting, lifecycle, uptime } = this.#parts;
     uptime.stalled(ms);
-    detector.excuse();
-    outVoting.excuse();
+    detector.stalled();
+    outVoting.stalled();
     lifecycle.stalled();
   }
 
@@ -151,7 +151,7 @@ export class Reactions {
     this.#linksMayHaveChanged();
   }
 
-  /** A peer has said it. */
+  /** A peer's `status` says whether the room is a crowd, and which role the peer has in it. */
   status(from: NodeId, status: MessageOf<'status'>): void {
     const { env, links } = this.#parts;
     links.receive(from, status);
@@ -162,7 +162,8 @@ export class Reactions {
   /** In a crowd, a visitor may have other gateways now, and they may reach other members ([CROWD-3]). */
   #linksMayHaveChanged(): void {
     const { env, links, gateways, relay, sync, watches } = this.#parts;
-    const [before, home] = [gateways.routes, env.home];
+    const before = gateways.routes;
+    const { home } = env;
     links.update();
     if (before.size + gateways.routes.size === 0) return;
     relay.reroute();
@@ -191,7 +192,7 @@ export class Reactions {
 
   /** The history may have changed, and with it the ring. */
   historyMayHaveChanged(): void {
-    // This comes first: a node that was out, and joins again at once, has owned nothing in between.
+    // The parts adapt before the node joins again. Otherwise they would not notice that it owned nothing while it was out.
     this.ringMayHaveChanged();
     this.tryJoin();
     this.#tryLeave();
@@ -335,8 +336,8 @@ export class Reactions {
     const { env, membership, replica, handOff } = this.#parts;
     if (this.#leaving.length === 0 || membership.isMember || !replica.isOpen) return;
     const { members, out, known } = env.ring;
-    // A node that is out may come back. A node that is there and not leaving joins soon, even if it
-    // was removed, had left, or was opened again in time ([ID-2]). Either can take over the data.
+    // The last member may leave with its data only if no node can take it over. A linked node that stays can: it joins
+    // soon, even if it was removed or had left ([ID-2]). So can a node that is out, when it comes back.
     if (this.#meetsStayingNode) this.#metAt = env.now;
     const isAlone = this.#metAt === undefined || env.now - this.#metAt > env.times.heirAfter;
     const isAwaited = out.size > 0 && replica.size > 0;

@@ -1,6 +1,7 @@
 /** The place in a sorted list of the first item for which `isBefore` is false; the list's length if there is none. */
 export function placeIn<T>(sorted: readonly T[], isBefore: (item: T) => boolean): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     const item = sorted[middle];

@@ -67,7 +67,8 @@ export class Timers {
 
   /** The node stood still for so many ms: peers that owe an answer get so much more time. */
   postponeAnswers(ms: number): void {
-    // Timers that repeat begin again. Else a hidden page, which wakes once a second, could be late by almost a second each time.
+    // Repeating timers count from a new origin. A hidden page wakes once a second, and would otherwise be late by up to
+    // a second each time.
     this.#origin = undefined;
     for (const entry of this.#queue) if (AWAIT_ANSWERS.has(entry.timer.kind)) entry.time += ms;
     this.#queue.sort((a, b) => b.time - a.time);
@@ -87,7 +88,7 @@ export class Timers {
     return this.#queue.at(-1)?.time ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Where the entries begin that are due by then. */
+  /** The index of the first entry that is due at that time. */
   #firstUpTo(time: number): number {
     return placeIn(this.#queue, (entry) => entry.time > time);
   }

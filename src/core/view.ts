@@ -84,11 +84,18 @@ export function viewOf(parts: Subsystems): CoreView {
   const { epoch } = replica;
   const { partitions, hash, owners, n, r, w } = ring;
   return {
-    self: { id: self, actor, epoch, zone, weight, visits: lifecycle.isVisiting },
+    self: {
+      id: self,
+      actor,
+      epoch,
+      zone,
+      weight,
+      visits: lifecycle.isVisiting,
+    },
     members: [...ring.known].map((id) => memberOf(parts, id)),
     visitors: env.linked().filter((node) => !ring.members.has(node)),
     crowd: crowd.isOn
-      ? { members: crowd.isVisitor ? gateways.hosted() : crowd.hosted(), gateways: gateways.usable }
+      ? { members: crowd.isVisitor ? gateways.loads() : crowd.loads(), gateways: gateways.usable }
       : undefined,
     ring: {
       partitions,
@@ -111,21 +118,25 @@ export function viewOf(parts: Subsystems): CoreView {
 }
 
 function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {
-  const { env, membership, detector, outVoting } = parts;
-  const { ring, self, now } = env;
-  const mine = id === self;
+  const { env, detector, outVoting } = parts;
+  const isSelf = id === env.self;
+  const { zone = '', weight = 0 } = env.ring.members.get(id) ?? {};
+  return {
+    id,
+    status: statusOf(parts, id),
+    closed: !isSelf && outVoting.hasSaidGoodbye(id),
+    zone,
+    weight,
+    heardAt: isSelf ? env.now : detector.heardAt(id),
+    rttMs: isSelf ? 0 : detector.roundTrip(id),
+  };
+}
+
+function statusOf({ env, membership, detector }: Subsystems, id: NodeId): MemberStatus {
+  if (env.ring.left.has(id)) return 'left';
+  if (env.ring.out.has(id)) return 'out';
   const verdict = env.isUsable(id) ? 'up' : detector.verdict(id);
-  const status = ring.left.has(id)
-    ? 'left'
-    : ring.out.has(id)
-      ? 'out'
-      : verdict === 'up' && membership.isHidden(id)
-        ? 'hidden'
-        : verdict;
-  const { zone = '', weight = 0 } = ring.members.get(id) ?? {};
-  const heardAt = mine ? now : detector.heardAt(id);
-  const closed = !mine && outVoting.hasSaidGoodbye(id);
-  return { id, status, closed, zone, weight, heardAt, rttMs: mine ? 0 : detector.roundTrip(id) };
+  return verdict === 'up' && membership.isHidden(id) ? 'hidden' : verdict;
 }
 
 export function explanationOf({ env, replica }: Pick<Subsystems, 'env' | 'replica'>, key: string): Explanation {

@@ -26,7 +26,8 @@ export const faults: Readonly<Record<string, HallFault>> = {
     return () => crashed.forEach((host) => void hall.world.start(host));
   },
   'the members are cut in two': (hall) => {
-    const [all, half] = [idsOf(hall.members), idsOf(some(hall, hall.members, hall.members.length / 2))];
+    const all = idsOf(hall.members);
+    const half = idsOf(some(hall, hall.members, hall.members.length / 2));
     return cutOf(hall, (from, to) => all.has(from) && all.has(to) && half.has(from) !== half.has(to));
   },
   'a tenth of the visitors are cut from their gateways': (hall) => {

@@ -105,7 +105,9 @@ function lateAfter(hall: Hall, begin: () => () => void): number {
   for (const host of world.random.shuffle(hall.members).slice(0, 1)) hall.update(host, poll);
   world.pass(1000);
   for (const end of ends) end();
-  let [late, calmAt, last] = [0, world.now, hall.last];
+  let late = 0;
+  let calmAt = world.now;
+  let last = hall.last;
   for (const until = world.now + times.watched; world.now < until && !world.broken; world.pass(times.look)) {
     if (hall.behind().length === 0 || hall.last !== last || !hall.isCalm) [calmAt, last] = [world.now, hall.last];
     else late = Math.max(late, world.now + times.look - calmAt);

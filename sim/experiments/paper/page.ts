@@ -2,7 +2,8 @@
 
 /** Replaces what is between `<!-- name -->` and `<!-- /name -->`, each on a line of its own. */
 export function fill(page: string, name: string, content: string): string {
-  const [begin, end] = [`<!-- ${name} -->`, `<!-- /${name} -->`];
+  const begin = `<!-- ${name} -->`;
+  const end = `<!-- /${name} -->`;
   const from = page.indexOf(begin);
   const to = page.indexOf(end);
   if (from < 0 || to < from) throw new Error(`the page has no place named ${name}`);

@@ -59,7 +59,8 @@ const works: readonly Kind[] = [
 function measure(kind: Kind, keys: number): number[] {
   const steps: number[] = [];
   const run = manyKeys({ ...kind, keys }, (step) => {
-    const [began, used] = [performance.now(), process.cpuUsage()];
+    const began = performance.now();
+    const used = process.cpuUsage();
     const ready = step();
     const { user, system } = process.cpuUsage(used);
     steps.push(Math.min(performance.now() - began, (user + system) / 1000));

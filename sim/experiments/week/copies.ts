@@ -18,7 +18,7 @@ export function acknowledged({ log, now, plan }: World, key: string): readonly W
   return [...expected(log, key).must].filter((write) => !isForgotten(write));
 }
 
-/** Those writes that the room must have: if a write never left its tab, or its side of a cut, it is only there. */
+/** Those writes that the room must have: if a write never left its tab, or its side of a network partition, it is only there. */
 export const mustBeThere = (world: World, shop: CornerShop, key: string): readonly WriteOperation[] =>
   acknowledged(world, key).filter((write) => !shop.isConfined(write));
 

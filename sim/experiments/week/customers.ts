@@ -26,9 +26,9 @@ export interface Deeds {
   /** Puts without a receipt, and those whose tab was gone before it came. */
   failed: number;
   reads: number;
-  /** Reads that missed a write which only tabs on the other side of a cut have. */
+  /** Reads that missed a write which only tabs on the other side of a network partition have. */
   severed: number;
-  /** Reads that missed a write which never left its tab, or its side of a cut. */
+  /** Reads that missed a write which never left its tab, or its side of a network partition. */
   confined: number;
   /** Other reads that missed an acknowledged write, and those of them for which tabs within reach have it. */
   missed: number;

@@ -144,7 +144,7 @@ function copiesUntil({ world, shop }: Week, random: SeededRandom, end: number): 
   const copies = { sampled: 0, thin: 0, away: 0 };
   while (world.now < end && !world.broken) {
     world.pass(countEvery);
-    // No copy can be made across a cut.
+    // No copy can be made across a network partition.
     if (shop.isCut) continue;
     const awake = shop.awake();
     const hosts = awake.map(({ host }) => host);

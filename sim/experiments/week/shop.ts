@@ -158,7 +158,7 @@ export class CornerShop {
     return this.#cuts.some(({ until }) => this.#world.now < until);
   }
 
-  /** Whether a write never left its tab, or its side of the cut during which it was made. */
+  /** Whether a write never left its tab, or its side of the network partition during which it was made. */
   isConfined({ committedBy, invokedAt }: WriteOperation): boolean {
     const nodes = [...committedBy];
     const during = this.#cuts.filter(({ since, until }) => since <= invokedAt && invokedAt < until);

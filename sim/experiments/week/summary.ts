@@ -8,15 +8,15 @@ export interface DayFigures {
   /** The mean number of tabs that are awake. */
   readonly awake: number;
   /**
-   * The share of reads that found the newest value, from 0 to 1. Reads of writes on the other side of a cut do not
+   * The share of reads that found the newest value, from 0 to 1. Reads of writes on the other side of a network partition do not
    * count.
    */
   readonly found: number;
   /** The share of all reads that missed a write which a tab within reach has. */
   readonly overlooked: number;
   /**
-   * The share of all reads that missed a write on the other side of a cut; and of those that missed a write which never
-   * left its tab, or its side of a cut.
+   * The share of all reads that missed a write on the other side of a network partition; and of those that missed a write which never
+   * left its tab, or its side of a network partition.
    */
   readonly severed: number;
   readonly confined: number;

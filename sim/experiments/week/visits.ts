@@ -47,7 +47,8 @@ const visitsPerDay = 300;
 const byHour = [2, 1, 1, 1, 1, 2, 4, 8, 12, 14, 15, 17, 20, 18, 15, 14, 15, 18, 20, 18, 14, 10, 6, 4];
 
 export function daysOf(seed: number, days: number): Days {
-  const [random, cutting] = [new SeededRandom(seed), new SeededRandom(seed + 1)];
+  const random = new SeededRandom(seed);
+  const cutting = new SeededRandom(seed + 1);
   const counter: Visit = {
     at: 0,
     until: (days + 1) * day,

@@ -1,12 +1,13 @@
 /**
- * Whether the room is a crowd, and the words of linked nodes on it, from their `status` ([CROWD-1]). In a crowd, members link
- * to each other, and each visitor to a few members, its gateways. Members count the room, and visitors believe them.
+ * Whether the room is a crowd, and what linked nodes report about it in their `status` ([CROWD-1]). In a crowd, members
+ * link to each other, and each visitor links to a few members, its gateways. Members count the room, and visitors
+ * believe them.
  *
- *   gateway-role.ts a member tells its visitors whom it reaches, spreads them, and calls some to join
- *   gateways.ts   a visitor chooses its gateways
- *   relay.ts      a visitor's messages go to other members through a gateway
- *   topics.ts     a member watches a key once for all its visitors
- *   links.ts      the driver and the peers hear what has changed
+ *   gateway-role.ts   a member tells its visitors which members it reaches, spreads them, and calls some to join
+ *   gateways.ts       a visitor chooses its gateways
+ *   relay.ts          a visitor's messages go to other members through a gateway
+ *   topics.ts         a member watches a key once for all its visitors
+ *   links.ts          the driver and the peers hear what has changed
  *
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
@@ -16,21 +17,28 @@ import type { GatewayLoad, GatewayStatus, MessageOf, VisitorStatus } from '../me
 
 /** So many members above N are enough: if one is absent, another takes its place. */
 export const spareMembers = 2;
-/** A crowd ends when the room has had this part of `crowdAbove` tabs, or fewer, for so many gossip intervals. */
-const END = { share: 0.75, after: 10 };
+/** A crowd ends later than it begins, so that a room near the threshold does not flap. */
+const END = {
+  /** The room must have shrunk to this part of `crowdAbove`. */
+  share: 0.75,
+  /** It must have stayed so small for so many gossip intervals. */
+  after: 10,
+};
 
 export class Crowd {
   readonly #env: Environment;
   isOn = false;
-  /** The last word of each linked member of a crowd. */
-  readonly hosts = new Map<NodeId, GatewayStatus>();
-  /** The last word of each linked visitor. */
-  readonly visits = new Map<NodeId, VisitorStatus>();
+  /** The last report of each linked member that takes the room for a crowd. */
+  readonly gatewayReports = new Map<NodeId, GatewayStatus>();
+  /** The last report of each linked visitor. */
+  readonly visitorReports = new Map<NodeId, VisitorStatus>();
   /** The last number that each gateway has asked this visitor to confirm. */
   readonly confirmed = new Map<NodeId, number>();
-  /** The numbers that each linked member has said of itself. */
-  readonly #own = new Map<NodeId, GatewayLoad | undefined>();
+  /** The load that each linked member has reported of itself. */
+  readonly #loadOf = new Map<NodeId, GatewayLoad | undefined>();
+  /** When this node last found the room large enough for a crowd. */
   #largeAt = Number.NEGATIVE_INFINITY;
+  /** When the introducer called the room a crowd; undefined if it has not, or has taken that back. */
   #announcedAt: number | undefined;
 
   constructor(env: Environment) {
@@ -46,36 +54,49 @@ export class Crowd {
 
   receive(from: NodeId, { census, visit }: MessageOf<'status'>): void {
     const { now, ring, self, times } = this.#env;
-    const wasHost = this.hosts.delete(from);
-    if (census) this.hosts.set(from, census);
-    this.#own.set(
-      from,
-      census?.members.find(([node]) => node === from),
-    );
+    const wasGateway = this.gatewayReports.delete(from);
+    if (census) this.gatewayReports.set(from, census);
+    const load = census?.members.find(([node]) => node === from);
+    this.#loadOf.set(from, load);
     if (census?.confirm !== undefined) this.confirmed.set(from, census.confirm);
-    if (visit) this.visits.set(from, visit);
-    else this.visits.delete(from);
+    if (visit) this.visitorReports.set(from, visit);
+    else this.visitorReports.delete(from);
+
+    // A member counts the room itself. A visitor believes the members.
     if (ring.members.has(self)) return;
-    // A member may need a moment to count the room. One of an earlier build never does.
+    if (census) {
+      this.isOn = true;
+      return;
+    }
+    if (visit || !ring.members.has(from)) return;
+    // This member knows of no crowd. It may need a moment to count the room, and one of an earlier build never does.
     const isEarly = now - (this.#announcedAt ?? Number.NEGATIVE_INFINITY) < END.after * times.gossip;
-    if (census) this.isOn = true;
-    else if (!visit && ring.members.has(from) && (wasHost || (this.hosts.size === 0 && !isEarly))) this.isOn = false;
+    if (wasGateway || (this.gatewayReports.size === 0 && !isEarly)) this.isOn = false;
   }
 
   lost(peer: NodeId): void {
-    for (const said of [this.hosts, this.#own, this.visits, this.confirmed]) said.delete(peer);
+    this.gatewayReports.delete(peer);
+    this.#loadOf.delete(peer);
+    this.visitorReports.delete(peer);
+    this.confirmed.delete(peer);
   }
 
-  /** A member counts the room. A new member goes on with what it believed as a visitor. */
+  /** A member counts the room, and decides whether it is a crowd. */
   count(): void {
     const { now, self, ring, limits, times } = this.#env;
-    if (!ring.members.has(self)) this.#largeAt = this.isOn ? now : Number.NEGATIVE_INFINITY;
+    if (!ring.members.has(self)) {
+      // If this visitor joins, it goes on with what it believes now.
+      this.#largeAt = this.isOn ? now : Number.NEGATIVE_INFINITY;
+      return;
+    }
     const isAnnounced = this.#announcedAt !== undefined && this.#env.linked().some((peer) => !ring.members.has(peer));
-    if (!ring.members.has(self) || (!this.isOn && !isAnnounced && this.visits.size + this.hosts.size === 0)) return;
-    const { members, visitors } = sizeOf(this.hosted());
+    if (!this.isOn && !isAnnounced && this.visitorReports.size + this.gatewayReports.size === 0) return;
+    const { members, visitors } = sizeOf(this.loads());
     const size = Math.max(members + visitors, this.#env.linked().length + 1);
-    const least = limits.crowdAbove * (this.isOn || members > 1 ? END.share : 1);
-    if (isAnnounced || (size > least && visitors + this.visits.size > 0)) this.#largeAt = now;
+    // `members` counts only those that take the room for a crowd. If another one does, the lower threshold holds.
+    const threshold = limits.crowdAbove * (this.isOn || members > 1 ? END.share : 1);
+    const hasVisitors = visitors + this.visitorReports.size > 0;
+    if (isAnnounced || (size > threshold && hasVisitors)) this.#largeAt = now;
     this.isOn = now - this.#largeAt < END.after * times.gossip;
   }
 
@@ -92,24 +113,24 @@ export class Crowd {
 
   /** The usable visitors whose gateway this member is. */
   guests(): NodeId[] {
-    const isMine = (node: NodeId) => this.visits.get(node)?.gateways.includes(this.#env.self);
+    const isMine = (node: NodeId) => this.visitorReports.get(node)?.gateways.includes(this.#env.self);
     return this.#env.linked().filter((node) => isMine(node) && this.isGuest(node) && this.#env.isUsable(node));
   }
 
-  /** This member, and the members of the crowd that it reaches, in the order of their ids. */
-  hosted(): GatewayLoad[] {
+  /** The loads of this member and of the gateways that it reaches, in the order of their ids. */
+  loads(): GatewayLoad[] {
     const { self, ring } = this.#env;
-    const served = this.guests().filter((node) => this.visits.get(node)?.gateways[0] === self);
+    const served = this.guests().filter((node) => this.visitorReports.get(node)?.gateways[0] === self);
     return [...ring.members.keys()].flatMap((node): GatewayLoad[] => {
       if (node === self) return [[self, this.linksOf(self), served.length]];
-      const row = this.#env.isUsable(node) && this.#own.get(node);
+      const row = this.#env.isUsable(node) && this.#loadOf.get(node);
       return row ? [row] : [];
     });
   }
 
   /** How many links to visitors a member has, as far as this node knows. */
   linksOf(member: NodeId): number {
-    if (member !== this.#env.self) return this.#own.get(member)?.[1] ?? 0;
+    if (member !== this.#env.self) return this.#loadOf.get(member)?.[1] ?? 0;
     return this.#env.linked().length - this.#env.peers().length;
   }
 
@@ -119,7 +140,8 @@ export class Crowd {
   }
 }
 
-export const sizeOf = (hosted: readonly GatewayLoad[]): { members: number; visitors: number } => ({
-  members: hosted.length,
-  visitors: hosted.reduce((sum, [, , served]) => sum + served, 0),
+/** The size of a crowd. Each visitor counts once, at its home. */
+export const sizeOf = (loads: readonly GatewayLoad[]): { members: number; visitors: number } => ({
+  members: loads.length,
+  visitors: loads.reduce((sum, [, , served]) => sum + served, 0),
 });

@@ -12,12 +12,19 @@ import type { OutVoting } from '../membership/out-voting.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
 
-/** In each tick, so many visitors hear numbers that have changed. */
+/** If only loads have changed, a member tells so many visitors in each tick. */
 const TOLD_AT_ONCE = 8;
 /** A member keeps so many times its share of links, since each new link is costly. */
 const TOLERANCE = 1.05;
-/** In gossip intervals: between two rounds of moves, between two calls, and until a silent node counts as gone. */
-const WAIT = { move: 3, turn: 5, silent: 30 };
+/** In gossip intervals. */
+const WAIT = {
+  /** Between two rounds of moving visitors. */
+  move: 3,
+  /** Between two calls to join, and between the turns of two members. */
+  turn: 5,
+  /** Until a silent node counts as gone. */
+  silent: 30,
+};
 
 export class GatewayRole {
   readonly #env: Environment;
@@ -25,11 +32,12 @@ export class GatewayRole {
   readonly #membership: Membership;
   readonly #detector: Detector;
   readonly #outVoting: OutVoting;
-  #hosted: readonly GatewayLoad[] = [];
-  /** The facts that visitors have to confirm, and their number. */
+  #loads: readonly GatewayLoad[] = [];
+  /** The facts that visitors have to confirm, as one text: the ring, whether this page is hidden, and the reachable members. */
   #news = '';
+  /** Grows when `#news` changes. A visitor confirms by sending this number back. */
   #version = 0;
-  /** The linked peers that know the present numbers. */
+  /** The linked peers that know the present loads. */
   readonly #told = new Set<NodeId>();
   /** The request to the visitor that is being greeted. */
   #request: Pick<GatewayStatus, 'moveTo' | 'join'> = {};
@@ -42,41 +50,41 @@ export class GatewayRole {
   #missing: { readonly since: number; readonly hash: string } | undefined;
 
   constructor(env: Environment, crowd: Crowd, membership: Membership, detector: Detector, outVoting: OutVoting) {
-    this.#outVoting = outVoting;
     this.#env = env;
     this.#crowd = crowd;
     this.#membership = membership;
     this.#detector = detector;
+    this.#outVoting = outVoting;
   }
 
-  get #isHost(): boolean {
+  get #isGateway(): boolean {
     return this.#crowd.isOn && this.#membership.isMember;
   }
 
-  /** The gateway status for a `status` to this peer. */
+  /** This member's part of a `status` to the peer; undefined outside of a crowd. */
   statusFor(peer: NodeId): GatewayStatus | undefined {
-    // A newcomer that heard no gateway status at its first link would take the crowd for over.
+    // The room is counted first: a newcomer whose first link brings no report concludes that the crowd has ended.
     if (!this.#crowd.isOn && !this.#env.ring.members.has(peer)) this.#crowd.count();
-    if (!this.#isHost) return undefined;
-    if (this.#hosted.length === 0) this.#hosted = this.#crowd.hosted();
+    if (!this.#isGateway) return undefined;
+    if (this.#loads.length === 0) this.#loads = this.#crowd.loads();
     this.#told.add(peer);
     const confirm = this.#crowd.isGuest(peer) && this.#isBehind(peer) && { confirm: this.#version };
-    return { members: this.#hosted, ...confirm, ...this.#request };
+    return { members: this.#loads, ...confirm, ...this.#request };
   }
 
   /** Whether the peer may have missed a `status`. */
   #isBehind(peer: NodeId): boolean {
-    const { hosts, visits } = this.#crowd;
+    const { gatewayReports, visitorReports } = this.#crowd;
     if (this.#crowd.isGuest(peer))
-      return visits.get(peer)?.confirms !== this.#version || !this.#membership.agrees(peer);
-    return this.#env.isUsable(peer) && !hosts.get(peer)?.members.some(([node]) => node === this.#env.self);
+      return visitorReports.get(peer)?.confirms !== this.#version || !this.#membership.agrees(peer);
+    return this.#env.isUsable(peer) && !gatewayReports.get(peer)?.members.some(([node]) => node === this.#env.self);
   }
 
   tick(): void {
     const { now, times } = this.#env;
     this.#crowd.count();
     this.#tell();
-    if (!this.#isHost) return;
+    if (!this.#isGateway) return;
     if (now - this.#movedAt >= WAIT.move * times.gossip) this.#spread();
     this.#call();
   }
@@ -91,27 +99,31 @@ export class GatewayRole {
   }
 
   /**
-   * All peers hear at once that this member reaches others than before, or that the crowd has ended. Members also hear its own
-   * numbers at once, visitors all numbers by and by. Each peer gets at most one `status` a tick.
+   * Tells peers what has changed, each by at most one `status` a tick:
+   * - If the ring or the reachable members have changed, or the crowd has ended, all peers hear at once.
+   * - If this member's own load has changed, the other members hear at once.
+   * - Visitors hear of changed loads a few at a time.
    */
   #tell(): void {
     const { now, self, times, random } = this.#env;
-    const [before, hosted] = [this.#hosted, this.#isHost ? this.#crowd.hosted() : []];
-    const news = this.#isHost
-      ? `${this.#membership.digest} ${this.#membership.isHidden(self)} ${hosted.map(([node]) => node)}`
-      : '';
+    const before = this.#loads;
+    const loads = this.#isGateway ? this.#crowd.loads() : [];
+    const reached = loads.map(([node]) => node);
+    const news = this.#isGateway ? `${this.#membership.digest} ${this.#membership.isHidden(self)} ${reached}` : '';
     const isNews = news !== this.#news;
-    [this.#hosted, this.#news] = [hosted, news];
+    this.#loads = loads;
+    this.#news = news;
     if (isNews) this.#version += 1;
-    if (isNews || `${hosted}` !== `${before}`) this.#told.clear();
-    if (!isNews && !this.#isHost) return;
+    if (isNews || `${loads}` !== `${before}`) this.#told.clear();
+    if (!isNews && !this.#isGateway) return;
+
     const reminds = now - this.#remindedAt >= times.gossip;
     if (isNews || reminds) this.#remindedAt = now;
-    const own = (rows: readonly GatewayLoad[]): string => `${rows.find(([node]) => node === self)}`;
     const linked = this.#env.linked();
-    const untold = linked.filter((peer) => this.#crowd.isGuest(peer) && !this.#told.has(peer));
     const behind = isNews ? linked : linked.filter((peer) => reminds && this.#isBehind(peer));
-    const members = own(hosted) === own(before) ? [] : this.#env.peers();
+    const ownLoad = (rows: readonly GatewayLoad[]): string => `${rows.find(([node]) => node === self)}`;
+    const members = ownLoad(loads) === ownLoad(before) ? [] : this.#env.peers();
+    const untold = linked.filter((peer) => this.#crowd.isGuest(peer) && !this.#told.has(peer));
     this.#greet([...new Set([...behind, ...members, ...random.pick(untold, TOLD_AT_ONCE)])]);
   }
 
@@ -119,14 +131,14 @@ export class GatewayRole {
   #spread(): void {
     const { now, self, random, out } = this.#env;
     const own = this.#crowd.linksOf(self);
-    const share = this.#hosted.reduce((sum, [, links]) => sum + links, 0) / this.#hosted.length;
+    const share = this.#loads.reduce((sum, [, links]) => sum + links, 0) / this.#loads.length;
     if (own <= Math.max(share * TOLERANCE, Math.ceil(share))) return;
     this.#movedAt = now;
     // A member is named once for each link that it lacks.
-    const free = this.#hosted.flatMap(([node, links]) =>
+    const free = this.#loads.flatMap(([node, links]) =>
       Array<NodeId>(Math.max(0, Math.ceil(share - links))).fill(node),
     );
-    const unmoved = new Map(random.pick([...this.#crowd.visits], this.#crowd.visits.size));
+    const unmoved = new Map(random.pick([...this.#crowd.visitorReports], this.#crowd.visitorReports.size));
     for (const moveTo of random.pick(free, own - Math.ceil(share))) {
       const [visitor] =
         [...unmoved].find(([, { gateways }]) => gateways.includes(self) && !gateways.includes(moveTo)) ?? [];
@@ -142,13 +154,11 @@ export class GatewayRole {
     const { now, self, ring, times, out } = this.#env;
     const called = this.#toCall();
     if (called.length === 0 || this.#missing?.hash !== ring.hash) this.#missing = { since: now, hash: ring.hash };
-    const turn = this.#hosted.filter(([node, links]) => node < self && links > 0).length;
+    const turn = this.#loads.filter(([node, links]) => node < self && links > 0).length;
+    const turnAt = this.#missing.since + turn * WAIT.turn * times.gossip;
     // Visitors that were called get time to join.
-    const at = Math.max(
-      this.#missing.since + turn * WAIT.turn * times.gossip,
-      this.#calledAt + WAIT.turn * times.gossip,
-    );
-    if (called.length === 0 || now < at) return;
+    const nextCallAt = this.#calledAt + WAIT.turn * times.gossip;
+    if (called.length === 0 || now < Math.max(turnAt, nextCallAt)) return;
     this.#calledAt = now;
     this.#missing = undefined;
     out.mark('visitor-called');
@@ -158,15 +168,16 @@ export class GatewayRole {
   /** Visitors that have stayed fill the ring. Others join only while the present members are too few for their visitors. */
   #toCall(): NodeId[] {
     const { ring, limits } = this.#env;
-    const { visits, membersMax } = this.#crowd;
-    const { visitors } = sizeOf(this.#hosted);
+    const { visitorReports, membersMax } = this.#crowd;
+    const { visitors } = sizeOf(this.#loads);
     const wanted = Math.min(membersMax, Math.max(ring.n + spareMembers, Math.ceil(visitors / limits.visitorsEach)));
+    // A hidden tab would be a slow member.
     const shown = this.#crowd.guests().filter((node) => !this.#membership.isHidden(node));
-    const [stayed = [], early = []] = ['stayed', 'early'].map((joins) =>
-      shown.filter((node) => visits.get(node)?.joins === joins),
-    );
-    const places = Math.max(0, wanted - this.#present(), Math.min(stayed.length, membersMax - ring.members.size));
-    return [...stayed, ...early].slice(0, places);
+    const stayed = shown.filter((node) => visitorReports.get(node)?.joins === 'stayed');
+    const early = shown.filter((node) => visitorReports.get(node)?.joins === 'early');
+    const needed = wanted - this.#present();
+    const welcome = Math.min(stayed.length, membersMax - ring.members.size);
+    return [...stayed, ...early].slice(0, Math.max(0, needed, welcome));
   }
 
   /** Counts the members that have a link, or may only be slow to get one. More members would make a busy room busier. */

@@ -11,8 +11,20 @@ import type { Detector } from '../membership/detector.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import type { Crowd } from './crowd.ts';
 
-/** In gossip intervals, the time for a link. It grows while links fail, since a busy device only gets busier by new tries. */
-const PATIENCE = { least: 4, most: 16 };
+/** In gossip intervals: how long a link may take to open. It doubles while links fail, since new tries make a busy device busier. */
+const PATIENCE = {
+  least: 4,
+  most: 16,
+};
+/** The cost of a member as a gateway. Each term outweighs the sum of those below it. */
+const COST = {
+  failedLately: 8,
+  /** Neither the introducer nor a gateway says that the member is there. */
+  unheardOf: 4,
+  /** A gateway reaches the member, but no link to it is under way. */
+  notIntroduced: 2,
+  sameZone: 1,
+};
 /** How many of the nodes that are out are dialled. The others dial when they are back, or the introducer lists them. */
 const DIALLED_OUT = 32;
 
@@ -28,6 +40,7 @@ export class Gateways {
   #chosen = new Map<NodeId, number>();
   readonly #failedAt = new Map<NodeId, number>();
   #patience = PATIENCE.least;
+  /** A gateway has sent this visitor on to another member. The old link stays until the new one works ([CROWD-5]). */
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
   /** A returning visitor chooses no member before this time: the introducer names some that are there. */
   #choosesAt = 0;
@@ -46,13 +59,15 @@ export class Gateways {
     this.#choosesAt = this.#env.now + PATIENCE.least * this.#env.times.gossip;
   }
 
-  /** Takes the gateway status of a member, before the crowd notes it. */
+  /** Takes the report of a member. `Crowd` still has the previous one, with which it is compared. */
   receive(from: NodeId, { members, moveTo, join }: GatewayStatus): void {
     if (!this.usable.includes(from)) return;
     const { now, times } = this.#env;
     // Pings are rare in a crowd. So the other gateways tell a visitor that one may be gone ([CROWD-9]).
-    for (const [node] of this.#hostedBy(from))
-      if (this.usable.includes(node) && !members.some(([other]) => other === node)) this.#detector.doubt(node);
+    for (const [node] of this.#loadsFrom(from)) {
+      const isLost = !members.some(([other]) => other === node);
+      if (isLost && this.usable.includes(node)) this.#detector.doubt(node);
+    }
     if (join) this.#joinsBy ??= now + PATIENCE.least * times.gossip;
     if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < limits.gateways) return;
     this.#move = { from, to: moveTo };
@@ -76,12 +91,12 @@ export class Gateways {
   }
 
   /** The members of the crowd and their visitors, as this visitor's home has told. */
-  hosted(): readonly GatewayLoad[] {
-    return this.#hostedBy(this.usable[0] ?? '');
+  loads(): readonly GatewayLoad[] {
+    return this.#loadsFrom(this.usable[0] ?? '');
   }
 
-  #hostedBy(gateway: NodeId): readonly GatewayLoad[] {
-    return this.#crowd.hosts.get(gateway)?.members ?? [];
+  #loadsFrom(gateway: NodeId): readonly GatewayLoad[] {
+    return this.#crowd.gatewayReports.get(gateway)?.members ?? [];
   }
 
   get #deadline(): number {
@@ -100,24 +115,51 @@ export class Gateways {
       this.#joinsBy = undefined;
     } else return;
     const { members } = this.#env.ring;
-    const ways = this.usable.flatMap((gateway) => this.#hostedBy(gateway).map(([node]) => [node, gateway] as const));
+    // Reversed, so that the first gateway that reaches a member wins.
+    const ways = this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => [node, gateway] as const));
     this.routes = new Map(ways.filter(([node]) => members.has(node)).reverse());
   }
 
   #usable(): NodeId[] {
     const { members } = this.#env.ring;
-    const isGood = (node: NodeId) => members.has(node) && this.#crowd.hosts.has(node) && this.#detector.usable(node);
+    const isGood = (node: NodeId) =>
+      members.has(node) && this.#crowd.gatewayReports.has(node) && this.#detector.usable(node);
     const move = this.#move && isGood(this.#move.to) ? this.#move : undefined;
     if (move) this.#move = undefined;
     const before = this.usable.map((node) => (node === move?.from ? move.to : node));
     const good = [...new Set([...before, ...this.#env.linked()])].filter(isGood).slice(0, limits.gateways);
     // A member that is cut off from most others is no home.
-    const most = Math.max(...good.map((node) => this.#hostedBy(node).length));
-    const isApart = (node: NodeId): number => Number(2 * this.#hostedBy(node).length <= most);
-    return good.sort((a, b) => isApart(a) - isApart(b));
+    const most = Math.max(...good.map((node) => this.#loadsFrom(node).length));
+    const isCutOff = (node: NodeId): number => Number(2 * this.#loadsFrom(node).length <= most);
+    return good.sort((a, b) => isCutOff(a) - isCutOff(b));
   }
 
+  /** Keeps the usable gateways and the tries under way, and adds members until there are enough. */
   #choose(): void {
+    const { now, ring } = this.#env;
+    const { usable } = this;
+    const failed = this.#giveUpLate();
+    const isOpen = (node: NodeId): boolean => ring.members.has(node) && this.#failedAt.get(node) !== now;
+    if (this.#move && (!isOpen(this.#move.to) || usable.length < limits.gateways)) this.#move = undefined;
+
+    const isNew = (node: NodeId): boolean => this.#detector.usable(node) && !this.#chosen.has(node);
+    const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
+    // A visitor dials one member more while it moves, or has no gateway at all.
+    const wanted = limits.gateways + (this.#move || usable.length === 0 ? 1 : 0);
+    const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
+    for (const node of this.#chosen.keys()) {
+      if (!chosen.includes(node) && !this.#detector.usable(node)) this.#failedAt.set(node, now);
+    }
+    if (chosen.length > 0 || now >= this.#choosesAt) this.#fill(chosen, Math.min(wanted, ring.members.size));
+
+    // A try that is under way keeps its deadline. All others get a new one.
+    const until = (node: NodeId): number | undefined =>
+      usable.includes(node) || failed.includes(node) ? undefined : this.#chosen.get(node);
+    this.#chosen = new Map(chosen.map((node) => [node, until(node) ?? this.#deadline]));
+  }
+
+  /** Notes the chosen members that have not become usable in time as failed, and returns them. */
+  #giveUpLate(): NodeId[] {
     const { now, ring, times } = this.#env;
     const { usable } = this;
     // A visitor that has a gateway is in no hurry.
@@ -125,33 +167,27 @@ export class Gateways {
     const isDue = ([node, until]: [NodeId, number]): boolean => until + leeway < now && !usable.includes(node);
     const failed = [...this.#chosen].filter(isDue).map(([node]) => node);
     for (const node of failed) this.#failedAt.set(node, now);
-    for (const node of this.#failedAt.keys()) if (!ring.members.has(node)) this.#failedAt.delete(node);
+    for (const node of this.#failedAt.keys()) {
+      if (!ring.members.has(node)) this.#failedAt.delete(node);
+    }
     if (failed.length > 0) this.#patience = Math.min(PATIENCE.most, 2 * this.#patience);
     else if (usable.length === limits.gateways) this.#patience = PATIENCE.least;
-
-    const isOpen = (node: NodeId): boolean => ring.members.has(node) && this.#failedAt.get(node) !== now;
-    if (this.#move && (!isOpen(this.#move.to) || usable.length < limits.gateways)) this.#move = undefined;
-    const isNew = (node: NodeId): boolean => this.#detector.usable(node) && !this.#chosen.has(node);
-    const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
-    const wanted = limits.gateways + (this.#move || usable.length === 0 ? 1 : 0);
-    const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
-    for (const node of this.#chosen.keys())
-      if (!chosen.includes(node) && !this.#detector.usable(node)) this.#failedAt.set(node, now);
-    if (chosen.length > 0 || now >= this.#choosesAt) this.#fill(chosen, Math.min(wanted, ring.members.size));
-    const until = (node: NodeId): number | undefined =>
-      usable.includes(node) || failed.includes(node) ? undefined : this.#chosen.get(node);
-    this.#chosen = new Map(chosen.map((node) => [node, until(node) ?? this.#deadline]));
+    return failed;
   }
 
-  /** Prefers members that have not failed lately, then those to which a link is under way, those known to be there, and other zones. */
+  /** Adds the cheapest members to `chosen`. Among equals it draws lots, so that visitors spread. */
   #fill(chosen: NodeId[], wanted: number): void {
     const { now, ring, random, times, unlinked } = this.#env;
-    const there = new Set(this.usable.flatMap((gateway) => this.#hostedBy(gateway).map(([node]) => node)));
+    const there = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
     const zoneOf = (node: NodeId) => ring.members.get(node)?.zone;
-    const cost = (node: NodeId): number =>
-      (now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY) < 2 * PATIENCE.most * times.gossip ? 8 : 0) +
-      (unlinked.includes(node) ? 0 : there.has(node) ? 2 : 4) +
-      (chosen.some((other) => zoneOf(other) === zoneOf(node)) ? 1 : 0);
+    const cost = (node: NodeId): number => {
+      const failedAgo = now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY);
+      let sum = 0;
+      if (failedAgo < 2 * PATIENCE.most * times.gossip) sum += COST.failedLately;
+      if (!unlinked.includes(node)) sum += there.has(node) ? COST.notIntroduced : COST.unheardOf;
+      if (chosen.some((other) => zoneOf(other) === zoneOf(node))) sum += COST.sameZone;
+      return sum;
+    };
     while (chosen.length < wanted) {
       const others = [...ring.members.keys()].filter((node) => !chosen.includes(node));
       const least = Math.min(...others.map(cost));
@@ -160,16 +196,22 @@ export class Gateways {
     }
   }
 
-  /** Whether this node keeps few links. A former member hands its data to all owners first, and a node that is to join needs them all. */
-  get #hasFew(): boolean {
+  /**
+   * Whether this node links to its gateways only. A former member needs all owners until it has handed over its data, and
+   * a node that is about to join needs all members.
+   */
+  get #linksToGatewaysOnly(): boolean {
     const { ring, self, options } = this.#env;
     const isFormer = ring.known.has(self) && (this.#env.isReading || this.#env.extras().length > 0);
     return this.#crowd.isVisitor && options.join !== 'now' && this.#joinsBy === undefined && !isFormer;
   }
 
-  /** The nodes to keep links to. Outside of a crowd, also those that went out last: two halves may have put each other out. */
+  /**
+   * The nodes to keep links to. Outside of a crowd, these include the nodes that went out last: after a network
+   * partition, each side may have voted the other one out.
+   */
   toDial(): NodeId[] {
-    if (this.#hasFew) return [...this.#chosen.keys()];
+    if (this.#linksToGatewaysOnly) return [...this.#chosen.keys()];
     const { ring, self } = this.#env;
     const out = this.#crowd.isOn ? [] : [...ring.out].slice(-DIALLED_OUT);
     return [...ring.members.keys(), ...out].filter((node) => node !== self);
@@ -177,7 +219,7 @@ export class Gateways {
 
   /** The links that this visitor does not need. Without a gateway it keeps those to other visitors, which may hear of a member. */
   toHangUp(): NodeId[] {
-    if (!this.#hasFew) return [];
+    if (!this.#linksToGatewaysOnly) return [];
     const { now, ring, times } = this.#env;
     // When a crowd begins, the gateways need a moment to hear of all members.
     const isEarly = now - this.#smallAt < PATIENCE.least * times.gossip;

@@ -1,5 +1,6 @@
 /**
- * Tells the driver which links to keep and to close, and peers the role of this node in a crowd. Each hears it when it has changed.
+ * Tells the driver which links to keep and which to close, and tells peers the role of this node in a crowd. Both are
+ * told only when something has changed.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
 import type { Environment } from '../environment.ts';
@@ -22,8 +23,9 @@ interface Roles {
 export class Links {
   readonly #env: Environment;
   readonly #roles: Roles;
-  /** The last words to the driver, and to the gateways. */
+  /** What the driver was last told, as a text to compare. */
   #dialled: string;
+  /** The same for the gateways of this visitor. */
   #visit = '';
 
   constructor(env: Environment, roles: Roles) {
@@ -43,9 +45,14 @@ export class Links {
     const census = gatewayRole.statusFor(peer);
     if (census) return { census };
     if (!crowd.isVisitor) return lifecycle.isVisiting ? { visit: { gateways: [] } } : {};
-    const [confirms, joins] = [crowd.confirmed.get(peer), lifecycle.joins];
+    const confirms = crowd.confirmed.get(peer);
+    const { joins } = lifecycle;
     return {
-      visit: { gateways: gateways.usable, ...(confirms !== undefined && { confirms }), ...(joins && { joins }) },
+      visit: {
+        gateways: gateways.usable,
+        ...(confirms !== undefined && { confirms }),
+        ...(joins && { joins }),
+      },
     };
   }
 
@@ -54,16 +61,19 @@ export class Links {
     this.#roles.crowd.receive(from, status);
   }
 
+  /** A visitor answers a gateway that asks for a confirmation. Its `status` carries the number back. */
   confirm(from: NodeId, { census }: MessageOf<'status'>): void {
     if (census?.confirm !== undefined && this.#roles.crowd.isVisitor) this.#roles.membership.greet(from);
   }
 
-  /** Links, the ring, or the word of a member may have changed. */
+  /** Links, the ring, or the report of a member may have changed. */
   update(): void {
     const { crowd, gateways, gatewayRole, membership, lifecycle } = this.#roles;
     gateways.update();
     const visit = crowd.isVisitor ? `${gateways.usable} ${lifecycle.joins}` : '';
-    if (visit !== this.#visit) for (const gateway of gateways.usable) membership.greet(gateway);
+    if (visit !== this.#visit) {
+      for (const gateway of gateways.usable) membership.greet(gateway);
+    }
     this.#visit = visit;
     const hangUp = crowd.isVisitor ? gateways.toHangUp() : gatewayRole.silent();
     const dialled = membership.digest + (crowd.isOn ? `${gateways.toDial()} ${hangUp}` : '');

@@ -13,7 +13,7 @@ import { isRelayed, type MessageOf, type Relayed } from '../message.ts';
 import type { Send } from '../ready.ts';
 import type { Gateways } from './gateways.ts';
 
-/** In ms. No answer takes longer than the longest request. */
+/** In ms. For so long a node remembers the way back to a visitor. No request takes longer. */
 const BACK_MS = 60_000;
 
 export class Relay {
@@ -42,17 +42,21 @@ export class Relay {
     if (!isRelayed(message) || this.#detector.usable(to)) return send;
     const via = this.#gateways.routes.get(to) ?? this.#back.get(to)?.via ?? this.#env.home;
     if (via === undefined) return send;
-    if ('id' in message && !isAnswer(message) && this.#env.calls.purpose(message.id))
+    if ('id' in message && !isAnswer(message) && this.#env.calls.purpose(message.id)) {
       this.#open.set(`${message.id} ${to}`, { id: message.id, via, send: { to, message } });
+    }
     return { ...send, to: via, message: { type: 'relay', to, message } };
   }
 
   /** Passes a message on, or returns it with its sender if it is for this node. */
   receive(peer: NodeId, { to, from, message }: MessageOf<'relay'>): [from: NodeId, message: Relayed] | undefined {
     const { now, self, ring, out } = this.#env;
-    if (to !== undefined && to !== self && this.#env.linked().includes(to))
-      out.send(to, { type: 'relay', from: peer, message });
-    if (to !== undefined || from === undefined || from === self) return undefined;
+    if (to !== undefined) {
+      // This node is the gateway.
+      if (to !== self && this.#env.linked().includes(to)) out.send(to, { type: 'relay', from: peer, message });
+      return undefined;
+    }
+    if (from === undefined || from === self) return undefined;
     // Members talk to each other directly, so no node can speak for a member to a member.
     if (ring.members.has(from) && !this.#gateways.usable.includes(peer)) return undefined;
     if (!ring.members.has(from)) this.#back.set(from, { via: peer, at: now });

@@ -1,6 +1,8 @@
 /**
- * The events that a node has learnt since its history had a given digest ([MEM-2]). So a peer with an earlier history is told only what
- * came since. The invariant: if a peer had the history of a digest known here, and takes these events, it has all that this node has.
+ * The recent changes of the history, each under the digest that the history had before it ([MEM-12]). So a peer that is a
+ * little behind gets only the events that it has missed.
+ *
+ * The invariant: a peer that has the history of a digest in this log, and takes the events since, has all that this node has.
  */
 import { checkpointOf, compareStamps, type MembershipHistory, unite } from '../ring/history.ts';
 

@@ -46,11 +46,17 @@ interface Ping {
 }
 
 /** The ticks from one turn of a peer to the next: 2 with 4 links, 5 with 15. So few messages a second are sent at rest. */
-const TURN = { perLink: 1 / 3, least: 2, most: 32 };
-/** In ticks. The node with the smaller id pings so long before its turn; the other one so long after it, if no ping has come. */
+const TURN = {
+  perLink: 1 / 3,
+  least: 2,
+  most: 32,
+};
+/** In ticks. Of two peers, the one with the smaller id pings so long before its turn, so that the other need not. */
 const LEAD = 0.5;
+/** In ticks. The peer with the larger id pings so long after its turn, if no ping has come. */
 const GRACE = 0.25;
 
+/** How many other nodes are asked whether they reach a suspect. */
 const PROBES = 3;
 /** The time between probes of an unreachable member doubles at most so often: from 1.8 s to a minute. */
 const MOST_DOUBLINGS = 5;
@@ -227,8 +233,9 @@ export class Detector {
   }
 
   /**
-   * The links between a member and its visitors take turns without a bound, so that a larger crowd sends it no more ([CROWD-7]).
-   * Two hidden tabs rest longer, since no user waits for their verdicts ([MEM-30]).
+   * The ticks between two pings of this peer. Between a member and its visitors they have no upper bound, so that a larger
+   * crowd sends the member no more pings ([CROWD-7]). Two hidden tabs rest longer, since no user waits for their
+   * verdicts ([MEM-30]).
    */
   #turnTicks(node: NodeId): number {
     const { crowd, self, times } = this.#env;
@@ -262,7 +269,7 @@ export class Detector {
       const patience = this.#patience(node, peer);
       const isAsked = silentMs >= times.ping;
       if (now >= peer.turnAt || isAsked || aloneMs >= times.ping) this.#ping(node, peer, patience);
-      // A slow peer that outlasts the others is still judged from the time at which all fell silent.
+      // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-15]).
       if (isAsked && aloneMs > times.suspectAfter) peer.owesSince = Math.min(peer.owesSince ?? now, now - aloneMs);
       if (now - (peer.owesSince ?? now) <= patience) continue;
       this.#suspect(node, peer);
@@ -277,7 +284,10 @@ export class Detector {
     return (suspectAfter + Math.min(rttMs, suspectAfter)) * (this.#isHidden(node) ? hiddenFactor : 1);
   }
 
-  /** Since when several peers were asked and none has answered. Most likely this node is cut off, so it judges all of them together. */
+  /**
+   * The time of the oldest request after which no peer has answered anything. Infinity if there is none, or only one
+   * peer is up.
+   */
   get #aloneSince(): number {
     const peers = [...this.#peers.values()].filter(({ linked, verdict }) => linked && verdict === 'up');
     const unanswered = peers.flatMap(({ owesSince }) => owesSince ?? []).filter((at) => at > this.#answeredAt);
@@ -351,7 +361,7 @@ export class Detector {
   }
 
   /** This node itself was stalled: the silence of peers proves nothing ([MEM-3]). */
-  excuse(): void {
+  stalled(): void {
     for (const peer of this.#peers.values()) {
       peer.owesSince = undefined;
       peer.pings = [];

@@ -19,23 +19,26 @@ import type { VisitorStatus } from '../message.ts';
 import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';
 import type { Membership } from './membership.ts';
 
-/** A joining node waits `until` then for the history of others, before it founds a ring of its own. */
-type Life =
+type Phase =
   | { readonly kind: 'outside' }
+  /** `until`: the end of the wait for the history of a peer. After that, the node founds a ring of its own. */
   | { readonly kind: 'joining'; readonly request: number; readonly until: number }
-  /** `patience`: how long it waits for other nodes, which come before it or are not linked yet, to become members instead. */
+  /** `patience`: for how many ms members must be few before this node joins. Their links may still be opening. */
   | { readonly kind: 'visiting'; readonly patience: number }
   | { readonly kind: 'member' };
 
-/** Visitors join one after the other: each waits so many gossip intervals for the one before it, which may notice later. */
-const inTurn = 3;
-/** A node that has been in the ring before gets so many gossip intervals to meet the members again. */
-const toMeet = 4;
-/** In ms. In a crowd, a newcomer waits so much longer for a history: all members would link to a ring apart ([CROWD-13]). */
-const forCrowdMs = 45_000;
+/** In gossip intervals. Visitors join one after the other: each gives the one before it this long to notice and to join. */
+const turnIntervals = 3;
+/** In gossip intervals: the time that a node needs to link with the members and to hear their history. */
+const meetIntervals = 4;
+/**
+ * In ms. In a crowd, a newcomer waits so much longer for a history. If it founded a ring, it would be a member, and all
+ * other members would have to link to it ([CROWD-13]).
+ */
+const crowdWaitMs = 45_000;
 /** The most tabs that a signaling server admits to a room. */
 const largestCrowd = 1000;
-/** In ms. The longest pause before a node joins again that is out and back again and again. */
+/** In ms. The longest pause before a node that goes out repeatedly joins again ([MEM-22]). */
 const longestPause = 3_600_000;
 
 export class Lifecycle {
@@ -43,18 +46,21 @@ export class Lifecycle {
   readonly #membership: Membership;
   readonly #crowd: Crowd;
   readonly #gateways: Gateways;
-  #life: Life = { kind: 'outside' };
+  #phase: Phase = { kind: 'outside' };
   /** Whether its disk knew no ring. */
   #isNew = true;
   /** Since when the node has been there without a break. */
   #awakeSince = 0;
   /** Since when members within reach are few; undefined while there are enough. */
   #fewSince: number | undefined;
-  /** Since when no node within reach is a member; undefined while one is. */
-  #forsakenSince: number | undefined;
+  /** Since when this node has had links, but no member within reach; undefined otherwise. */
+  #withoutMembersSince: number | undefined;
   /** When the node learnt that it is out or removed; undefined while it is neither. */
   #outSince: number | undefined;
-  /** In a crowd: when this visitor joins if it still reaches no member, or this member steps down if members are still too many. */
+  /**
+   * In a crowd, the time at which this node changes its role. A visitor joins then if it still reaches no member. A member
+   * steps down then if members are still too many.
+   */
   #changesAt: number | undefined;
   /** The number of tabs in the crowd, when this visitor last knew it. */
   #crowdSize = 0;
@@ -75,7 +81,7 @@ export class Lifecycle {
   }
 
   get isVisiting(): boolean {
-    return this.#life.kind === 'visiting';
+    return this.#phase.kind === 'visiting';
   }
 
   opened(history: MembershipHistory): void {
@@ -91,7 +97,7 @@ export class Lifecycle {
   join(request: number, time: number): void {
     const { now, times, timers } = this.#env;
     const until = now + times.gossip * 2;
-    this.#life = { kind: 'joining', request, until };
+    this.#phase = { kind: 'joining', request, until };
     this.#env.leaves = false;
     this.#awakeSince = now;
     this.#membership.joinTime = time;
@@ -100,13 +106,13 @@ export class Lifecycle {
   }
 
   leave(): void {
-    if (this.#life.kind === 'joining') this.#env.out.reply(this.#life.request, { kind: 'failed', error: 'closed' });
-    this.#life = { kind: 'outside' };
+    if (this.#phase.kind === 'joining') this.#env.out.reply(this.#phase.request, { kind: 'failed', error: 'closed' });
+    this.#phase = { kind: 'outside' };
     this.#env.leaves = true;
     this.#outside();
   }
 
-  /** Says that this node leaves; once more if others folded their history before they heard of it ([RING-2]). */
+  /** Adds the leave event while the ring still lists this node. So it is repeated if a checkpoint has dropped it ([RING-11]). */
   #outside(): void {
     const { self, ring, leaves } = this.#env;
     const isKnown = ring.members.has(self) || ring.out.has(self);
@@ -115,81 +121,85 @@ export class Lifecycle {
 
   /** Time has passed, or something was heard of the ring. */
   tick(): void {
-    switch (this.#life.kind) {
+    switch (this.#phase.kind) {
       case 'outside':
         return this.#outside();
       case 'joining':
-        return this.#joining(this.#life);
+        return this.#joining(this.#phase);
       case 'visiting':
-        return this.#visiting(this.#life);
+        return this.#visiting(this.#phase);
       case 'member':
         return this.#member();
       default:
-        this.#life satisfies never;
+        this.#phase satisfies never;
     }
   }
 
-  #joining({ request, until }: Life & { kind: 'joining' }): void {
+  #joining({ request, until }: Phase & { kind: 'joining' }): void {
     const { now, times } = this.#env;
     const { isMember, history } = this.#membership;
-    const [linked, isCrowd] = [this.#env.linked(), this.#crowd.isOn];
+    const linked = this.#env.linked();
+    const isCrowd = this.#crowd.isOn;
+    // A node without a history waits while a peer may bring one, or may found the ring.
     const mayHear = linked.some((peer) => !this.#membership.yields(peer)) || (isCrowd && linked.length === 0);
-    if (history.length === 0 && mayHear && now < until + (isCrowd ? forCrowdMs : 0)) return;
+    if (history.length === 0 && mayHear && now < until + (isCrowd ? crowdWaitMs : 0)) return;
     if (isMember) {
-      this.#life = { kind: 'member' };
-      return this.#membership.asked(request, this.#resuming());
+      this.#phase = { kind: 'member' };
+      return this.#membership.asked(request, this.#resumeFacts());
     }
     // The first link tells the node of all members, and the links to them come up one by one.
     const areFew = this.#membership.ring.members.size < this.#membership.ring.n + spareMembers;
-    const patience = this.#isNew && areFew ? 0 : toMeet * times.gossip;
-    if (this.#comesIn(patience)) {
-      const facts = this.#entering();
-      this.#life = { kind: hasRoomFor(history, facts) ? 'member' : 'outside' };
+    const patience = this.#isNew && areFew ? 0 : meetIntervals * times.gossip;
+    if (this.#shouldJoin(patience)) {
+      const facts = this.#joinFacts();
+      this.#phase = { kind: hasRoomFor(history, facts) ? 'member' : 'outside' };
       return this.#membership.asked(request, facts);
     }
-    this.#life = { kind: 'visiting', patience };
+    this.#phase = { kind: 'visiting', patience };
     this.#env.out.mark('visit');
     // While a crowd gathers, its history changes faster than a busy disk takes it.
     if (this.#isInCrowd) return this.#env.out.reply(request, { kind: 'done' });
     return this.#membership.asked(request, []);
   }
 
-  #visiting({ patience }: Life & { kind: 'visiting' }): void {
+  #visiting({ patience }: Phase & { kind: 'visiting' }): void {
     if (this.#membership.isMember) {
-      this.#life = { kind: 'member' };
+      this.#phase = { kind: 'member' };
       return;
     }
-    if (!this.#comesIn(patience)) return;
-    this.#life = { kind: 'member' };
+    if (!this.#shouldJoin(patience)) return;
+    this.#phase = { kind: 'member' };
     this.#outSince = undefined;
     this.#changesAt = undefined;
-    this.#membership.say(this.#entering());
+    this.#membership.say(this.#joinFacts());
   }
 
-  /** A member on probation joins once more when it has stayed. A node that is no member was removed, is out, or has said that it leaves. */
+  /** A member may step down, or end its probation by a second join. If the ring no longer lists it, it becomes a visitor. */
   #member(): void {
     const { self, ring } = this.#env;
     const known = ring.members.get(self);
     if (known && this.#stepsDown()) this.#membership.say([{ kind: 'leave', node: self }]);
-    else if (known?.onProbation && this.#joinsForGood) this.#membership.say(this.#entering());
+    else if (known?.onProbation && this.#joinsForGood) this.#membership.say(this.#joinFacts());
     if (known) return;
     this.#hasFounded = false;
     this.#changesAt = undefined;
     this.#outSince = this.#env.now;
-    const life = { kind: 'visiting', patience: toMeet * this.#env.times.gossip } as const;
-    this.#life = life;
-    this.#visiting(life);
+    const phase = { kind: 'visiting', patience: meetIntervals * this.#env.times.gossip } as const;
+    this.#phase = phase;
+    this.#visiting(phase);
   }
 
   /** Whether a visitor becomes a member now. */
-  #comesIn(patience: number): boolean {
+  #shouldJoin(patience: number): boolean {
     const { options, ring } = this.#env;
-    if (this.#isInCrowd && this.#membership.history.length > 0)
+    if (this.#isInCrowd && this.#membership.history.length > 0) {
       return this.#gateways.takeCall() || this.#isFirstToJoin();
+    }
     if (ring.members.size === 0) return true;
-    if (options.join === 'visit') return this.#isForsaken();
+    if (options.join === 'visit') return this.#isWithoutMembers();
+    // A node that pauses after it was out joins only to bring the members up to N.
     const isPausing = this.#isPausing;
-    return this.#isMissed(patience, isPausing ? 0 : spareMembers) || (!isPausing && this.#hasStayed);
+    return this.#isNeeded(patience, isPausing ? 0 : spareMembers) || (!isPausing && this.#hasStayed);
   }
 
   get #isPausing(): boolean {
@@ -206,31 +216,34 @@ export class Lifecycle {
    */
   #isFirstToJoin(): boolean {
     const { now, options, ring, random, times } = this.#env;
-    const { members, visitors } = sizeOf(this.#gateways.hosted());
+    const { members, visitors } = sizeOf(this.#gateways.loads());
     if (members > 0) this.#crowdSize = Math.min(largestCrowd, members + visitors);
     const usable = this.#env.linked().filter((node) => this.#env.isUsable(node));
-    const isForsaken = options.join !== 'visit' || ring.members.size === 0 || this.#isForsaken();
-    if (!isForsaken || usable.length === 0 || usable.some((node) => ring.members.has(node)))
+    const mayJoin = options.join !== 'visit' || ring.members.size === 0 || this.#isWithoutMembers();
+    if (!mayJoin || usable.length === 0 || usable.some((node) => ring.members.has(node))) {
       this.#changesAt = undefined;
-    else
-      this.#changesAt ??=
-        now + toMeet * times.gossip + random.below((this.#crowdSize || ring.members.size + 1) * times.gossip);
-    return now >= (this.#changesAt ?? Number.POSITIVE_INFINITY);
+      return false;
+    }
+    const candidates = this.#crowdSize || ring.members.size + 1;
+    this.#changesAt ??= now + meetIntervals * times.gossip + random.below(candidates * times.gossip);
+    return now >= this.#changesAt;
   }
 
   /** Whether this member has been above the bound for a while. Members on probation go first, since they hold no data. */
   #stepsDown(): boolean {
     const { now, self, ring, times } = this.#env;
     if (!this.#isInCrowd) return false;
-    // A new founder without visitors, beside many members, could not reach the crowd in time ([CROWD-11]).
+    // This node founded a ring only because it could not reach the crowd in time, and the crowd does not need it ([CROWD-11]).
     const isSpare = ring.members.get(self)?.onProbation && ring.members.size > ring.n + spareMembers;
     if (this.#hasFounded && isSpare && this.#crowd.guests().length === 0) return true;
     const present = [...ring.members].filter(([node]) => this.#env.isUsable(node));
-    const place = present
-      .sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation))
-      .findIndex(([node]) => node === self);
-    this.#changesAt = place < this.#crowd.membersMax ? undefined : (this.#changesAt ?? now + toMeet * times.gossip);
-    return now >= (this.#changesAt ?? Number.POSITIVE_INFINITY);
+    const ranked = present.sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation));
+    if (ranked.findIndex(([node]) => node === self) < this.#crowd.membersMax) {
+      this.#changesAt = undefined;
+      return false;
+    }
+    this.#changesAt ??= now + meetIntervals * times.gossip;
+    return now >= this.#changesAt;
   }
 
   /** In a full crowd, a node that fills in for absent members stays on probation, so that no data moves. */
@@ -239,23 +252,26 @@ export class Lifecycle {
     return this.#hasStayed && !(this.#isInCrowd && stayed.length >= this.#crowd.membersMax);
   }
 
-  /** Whether no member was there for the time after which one is out, while other visitors are there. */
-  #isForsaken(): boolean {
+  /** Whether this node has reached only visitors for `outAfter`. Without any link, it is most likely the one that is cut off. */
+  #isWithoutMembers(): boolean {
     const { now, ring, times } = this.#env;
-    const isLed = this.#env.linked().length === 0 || [...ring.members.keys()].some((node) => this.#env.isUsable(node));
-    this.#forsakenSince = isLed ? undefined : (this.#forsakenSince ?? now);
-    return times.outAfter > 0 && now - (this.#forsakenSince ?? now) >= times.outAfter;
+    const reachesMember = [...ring.members.keys()].some((node) => this.#env.isUsable(node));
+    if (reachesMember || this.#env.linked().length === 0) this.#withoutMembersSince = undefined;
+    else this.#withoutMembersSince ??= now;
+    return times.outAfter > 0 && now - (this.#withoutMembersSince ?? now) >= times.outAfter;
   }
 
+  /** Whether the node has been there for long enough to own data ([MEM-7]). */
   get #hasStayed(): boolean {
     const { now, options, times } = this.#env;
     return options.join !== 'auto' || now - this.#awakeSince >= times.probation;
   }
 
   /**
-   * Whether members are few, and there are not enough other visitors before this one, in the order of ids, to take the free places.
+   * Whether this visitor is needed because fewer than N + `spare` members are within reach. Visitors with smaller ids
+   * take the free places first. This one steps in if they have not done so in their turn ([MEM-25]).
    */
-  #isMissed(patience: number, spare: number): boolean {
+  #isNeeded(patience: number, spare: number): boolean {
     const { now, self, ring, times } = this.#env;
     const present = [...ring.members.keys()].filter((node) => this.#env.isUsable(node)).length;
     const places = ring.n + spare - present;
@@ -265,7 +281,7 @@ export class Lifecycle {
     }
     this.#fewSince ??= now;
     const before = this.#env.linked().filter((peer) => !ring.members.has(peer) && peer < self).length;
-    return now - this.#fewSince >= patience + Math.max(0, before - places + 1) * inTurn * times.gossip;
+    return now - this.#fewSince >= patience + Math.max(0, before - places + 1) * turnIntervals * times.gossip;
   }
 
   /** How many ms a node that is out waits before it joins again: none the first time, then twice as long each time. */
@@ -276,8 +292,8 @@ export class Lifecycle {
     return outs < 2 ? 0 : Math.min(longestPause, times.outAfter * 2 ** (outs - 2));
   }
 
-  /** A node that is no member founds a ring if there is none, and joins; on probation, if it has not stayed yet. */
-  #entering(): Fact[] {
+  /** The facts by which this node joins, on probation if it has not stayed yet. If there is no ring, it founds one first. */
+  #joinFacts(): Fact[] {
     const { self, options, out } = this.#env;
     const facts: Fact[] = [];
     if (this.#membership.history.length === 0) {
@@ -290,8 +306,8 @@ export class Lifecycle {
     return facts;
   }
 
-  /** A member that is back says its new weight and zone. */
-  #resuming(): Fact[] {
+  /** The facts of a member that opens again with another weight or zone ([RING-15]). */
+  #resumeFacts(): Fact[] {
     const { self, options, ring } = this.#env;
     const known = ring.members.get(self);
     const zone = options.zone || self;

@@ -13,14 +13,18 @@ import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
 import { digestOf, type Fact, hasRoomFor, type MembershipHistory, nextStamp, unite } from '../ring/history.ts';
 import { movesBetween } from '../ring/preference.ts';
 import { DeltaLog, newIn } from './delta-log.ts';
-import { areIrreconcilable, isOfMost, isOver } from './irreconcilable.ts';
+import { areIrreconcilable, hasExhaustedStamps, isHeldByMajority } from './irreconcilable.ts';
 import { PartitionHolders } from './partition-holders.ts';
 
+/** The last `status` of a linked peer. */
 interface Peer {
+  /** Digest of the peer's history and ring. */
   digest: string;
   /** Whether the history of that digest is on the peer's disk. */
   stored: boolean;
+  /** Whether the peer's page is hidden, so that its timers are slow. */
   hidden: boolean;
+  /** Whether the peer is leaving the ring. */
   leaves: boolean;
 }
 
@@ -33,19 +37,22 @@ type Disk =
 /** With more linked peers than this, a change is told to `FAN_OUT` of them. */
 const TOLD_AT_ONCE = 32;
 const FAN_OUT = 8;
-/** If all linked peers have the same history, a node gossips one time in so many. */
-const AGREED = 3;
+/**
+ * If all linked peers have the same history, a node gossips in only one of so many rounds. It never stops, because its
+ * last `status` may have been lost.
+ */
+const ROUNDS_WHEN_AGREED = 3;
 
-/** Equal digests mean equal histories, however much of each is folded, that have led to the same ring. */
+/** Two nodes with equal digests have the same events, folded or not, and have computed the same ring from them. */
 const digestWith = (ring: Ring, history: MembershipHistory): string => digestOf(history) + ring.hash;
-const nothing = digestWith(foldHistory([]), []);
+const emptyDigest = digestWith(foldHistory([]), []);
 
 export class Membership {
   readonly partitionHolders = new PartitionHolders();
   readonly #env: Environment;
   readonly #ofCrowd: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit'>;
   #history: MembershipHistory = [];
-  #digest = nothing;
+  #digest = emptyDigest;
   #disk: Disk = { kind: 'stored' };
   /** Requests that are answered once the history is on disk. */
   #waiting: number[] = [];
@@ -54,6 +61,7 @@ export class Membership {
   readonly #peers = new Map<NodeId, Peer>();
   /** Whether the last change of the ring took a partition from this node. */
   #lostLately = false;
+  /** The partitions that this node has last announced to hold without owning them. */
   #extras: readonly Partition[] = [];
   /** Partitions of which this node has told a peer that it holds hints. */
   readonly #hinted = new Set<Partition>();
@@ -89,14 +97,17 @@ export class Membership {
     return node === this.#env.self ? this.#hidden : (this.#peers.get(node)?.hidden ?? false);
   }
 
-  /** Whether a peer says that it is leaving: a node that has left before may be back. Undefined if it has not said. */
+  /**
+   * Whether a peer says that it is leaving; undefined before its first `status`. The history cannot tell, because a node
+   * that has left may be back.
+   */
   isLeaving(peer: NodeId): boolean | undefined {
     return this.#peers.get(peer)?.leaves;
   }
 
   /** Storage was opened: its history and the known one are merged, and written if storage lacks events. */
   open(found: MembershipHistory): void {
-    const stored = isOver(found) ? [] : found;
+    const stored = hasExhaustedStamps(found) ? [] : found;
     this.#adopt(unite(this.#history, stored));
     if (unite(stored, this.#history) === stored) this.#stored();
     else this.#persist();
@@ -137,7 +148,10 @@ export class Membership {
     return this.#toHaveIt.every((node) => this.#hasStored(node) && present.has(node));
   }
 
-  /** Whether a leaving node is there. A fold forgets that it left, and a node that has not heard of it would wait for it ([XFER-1]). */
+  /**
+   * Whether this node or a linked peer is leaving, so that the fold has to wait. After a fold, the ring no longer lists
+   * the leaver as left, and a node that has not heard of the leave would wait for it ([XFER-1]).
+   */
   get #isLeaverHere(): boolean {
     const isLeaving = this.#env.leaves || this.#env.linked().some((node) => this.isLeaving(node));
     return isLeaving && !this.#isHalfFull;
@@ -166,11 +180,13 @@ export class Membership {
   }
 
   #answerWhenStored(request: number): void {
-    if (this.#disk.kind === 'stored') this.#env.out.reply(request, { kind: 'done' });
-    else {
-      this.#waiting.push(request);
-      this.#env.timers.at(this.#env.now + this.#env.times.requestTimeout, { kind: 'end', of: 'event', id: request });
+    const { now, out, timers, times } = this.#env;
+    if (this.#disk.kind === 'stored') {
+      out.reply(request, { kind: 'done' });
+      return;
     }
+    this.#waiting.push(request);
+    timers.at(now + times.requestTimeout, { kind: 'end', of: 'event', id: request });
   }
 
   /** The disk takes too long: the event may still reach other nodes, but the client stops waiting for it ([REQ-1]). */
@@ -183,7 +199,7 @@ export class Membership {
 
   /** Whether a peer knows no ring either, and has the larger id: then this node founds the ring. */
   yields(peer: NodeId): boolean {
-    return this.#peers.get(peer)?.digest === nothing && this.#env.self < peer;
+    return this.#peers.get(peer)?.digest === emptyDigest && this.#env.self < peer;
   }
 
   /** Changes the settings of the ring ([CFG-1]). */
@@ -212,16 +228,27 @@ export class Membership {
     this.#learn(history);
   }
 
-  /** Tells a peer the digest. A node that still reads its storage may hold any partition. */
+  /** Tells a peer the digest of this node's history, and what the node holds. The peer answers if its own digest differs. */
   greet(peer: NodeId): void {
-    const extras = this.#env.isReading ? [...this.#ring.owners.keys()] : this.#env.extras();
-    const own = { digest: this.#digest, extras, hidden: this.#hidden, leaves: this.#env.leaves };
-    const [stored, uptime] = [this.#disk.kind !== 'refused', Math.round(this.#env.uptime)];
-    const hints = this.#env.partitionsOutsideTrees();
+    const env = this.#env;
+    // A node that still reads its storage may hold any partition.
+    const extras = env.isReading ? [...this.#ring.owners.keys()] : env.extras();
+    const hints = env.partitionsOutsideTrees();
     for (const partition of hints) this.#hinted.add(partition);
-    this.#tell(peer, { type: 'status', ...own, stored, hints, uptime, ...this.#ofCrowd(peer) });
+    this.#tell(peer, {
+      type: 'status',
+      digest: this.#digest,
+      extras,
+      hidden: this.#hidden,
+      leaves: env.leaves,
+      stored: this.#disk.kind !== 'refused',
+      hints,
+      uptime: Math.round(env.uptime),
+      ...this.#ofCrowd(peer),
+    });
   }
 
+  /** A message about the history leaves only when the history is on disk. */
   #tell(peer: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {
     this.#env.out.send(peer, message, this.#disk.kind === 'writing' ? this.#disk.write : undefined);
   }
@@ -251,7 +278,11 @@ export class Membership {
     return this.#peers.get(peer)?.digest === this.#digest;
   }
 
-  /** The peers that hear of a change at once: in a large ring only some, unless this node has just lost a partition. */
+  /**
+   * The peers that hear of a change at once. In a large ring, the node tells only a few, which tell others, so the news
+   * takes a logarithmic number of hops. But a node that has lost a partition tells all peers, because they presume that
+   * it holds the data until it says what it holds.
+   */
   toTell(): readonly NodeId[] {
     const peersUp = this.#env.peers();
     if (peersUp.length <= TOLD_AT_ONCE || this.#lostLately) return peersUp;
@@ -261,7 +292,7 @@ export class Membership {
   /** The larger a crowd, the less its visitors gossip ([CROWD-7]): their gateways make sure that they hear of each change. */
   gossip(): void {
     const { home, crowd, random } = this.#env;
-    if (this.agreesWithAll && random.below(Math.max(AGREED, home ? crowd.linksOf(home) : 0)) > 0) return;
+    if (this.agreesWithAll && random.below(Math.max(ROUNDS_WHEN_AGREED, home ? crowd.linksOf(home) : 0)) > 0) return;
     for (const peer of random.pick(this.#env.peers(), 1)) this.greet(peer);
   }
 
@@ -274,14 +305,17 @@ export class Membership {
   #status(from: NodeId, message: MessageOf<'status'>): void {
     const { digest, stored, hidden, leaves } = message;
     this.#peers.set(from, { digest, stored, hidden, leaves });
-    this.partitionHolders.says(from, message, this.#digest);
+    this.partitionHolders.reported(from, message, this.#digest);
     if (digest === this.#digest) return;
-    if (digest === nothing || this.#history.length === 0) this.#tellAll(from);
-    else {
-      // If a peer is where this node was, it hears what came since. Otherwise it is asked for its news.
-      const events = this.#deltaLog.since(digest);
-      this.#tellNews(from, events ?? [], events ? digest : this.#digest);
+    if (digest === emptyDigest || this.#history.length === 0) {
+      this.#tellAll(from);
+      return;
     }
+    const missed = this.#deltaLog.since(digest);
+    // If the peer has a history that this node once had, it gets the events since then.
+    if (missed) this.#tellNews(from, missed, digest);
+    // Otherwise the peer is ahead, or has diverged. Empty news ask it for its own.
+    else this.#tellNews(from, [], this.#digest);
   }
 
   #tellNews(peer: NodeId, events: MembershipHistory, after: string): void {
@@ -296,25 +330,30 @@ export class Membership {
   /** Takes a peer's history, and tells the peer what it lacks. */
   #reconcile(from: NodeId, events: MembershipHistory): void {
     this.#take(events);
-    const isToTell = !areIrreconcilable(events, this.#history) || isOfMost(this.#history, this.#peers.values());
+    const isToTell = !areIrreconcilable(events, this.#history) || isHeldByMajority(this.#history, this.#peers.values());
     if (isToTell && unite(events, this.#history) !== events) this.#tellAll(from);
   }
 
-  /** Takes the events that a peer has beside a history that both had, and tells it what else there is here. */
+  /** Takes the events that a peer has learnt since the common digest `after`, and answers with those that it lacks. */
   #newsFrom(from: NodeId, { events, after, digest }: MessageOf<'news'>): void {
     const own = after === this.#digest ? [] : this.#deltaLog.since(after);
     const isNews = own !== undefined && this.#take(events);
     if (digest === this.#digest) return;
     const lacking = newIn(own ?? [], events);
-    // If the events are no news, and a difference is left, one of the two has folded what the other has heard lately.
+    // If the digests still differ though the events were known, one node has folded events that the other learnt
+    // recently. Only the whole history settles that.
     if (lacking.length > 0 && (isNews || events.length === 0)) this.#tellNews(from, lacking, after);
     else this.#tellAll(from);
   }
 
-  /** Returns whether there was news. */
+  /** Merges a peer's events into the history. Returns whether the digest has changed. */
   #take(events: MembershipHistory): boolean {
-    if (isOver(events)) return false;
-    if (areIrreconcilable(events, this.#history)) return isOfMost(events, this.#peers.values()) && this.#learn(events);
+    if (hasExhaustedStamps(events)) return false;
+    if (areIrreconcilable(events, this.#history)) {
+      // No merge is possible: this node gives up its own history if most peers have the other one.
+      if (!isHeldByMajority(events, this.#peers.values())) return false;
+      return this.#learn(events);
+    }
     const own = this.#history;
     const united = unite(own, events);
     if (united.length > this.#env.limits.historyEvents) return false;
@@ -349,6 +388,7 @@ export class Membership {
     return true;
   }
 
+  /** Adopts a history and stores it. Returns whether the digest has changed. */
   #learn(history: MembershipHistory): boolean {
     if (history === this.#history) return false;
     const isNews = this.#adopt(history);
@@ -356,7 +396,7 @@ export class Membership {
     return isNews;
   }
 
-  /** Returns whether there is news. Another fold of the same events is none. */
+  /** Returns whether the digest has changed. Folding the same events does not change it. */
   #adopt(history: MembershipHistory): boolean {
     const before = { ring: this.#ring, digest: this.#digest, history: this.#history };
     this.#history = history;

@@ -1,14 +1,16 @@
 /**
- * If no node has heard of a member for a while, it is out, by agreement ([MEM-6]); after a longer time it is removed ([MEM-1]). Down
- * is not out, as in Ceph: stand-ins replace a silent member at once, and its copies are made again elsewhere only after that time. A
- * node that has said goodbye is out sooner, since few closed tabs are opened again soon. So is any node if few members are left.
+ * The vote by which members declare a silent member out ([MEM-6]), or after a longer time remove it ([MEM-11]). Down is
+ * not out, as in Ceph: stand-ins replace a silent member at once, but its copies are made again only when it is out.
  *
  *   unreachable here for so long ──▶ all members within reach are asked ──all have heard nothing either──▶ out, or removed
  *                                                                    └──one has heard of it────────▶ the time begins again
  *
- * The invariants: a node asks only if it was running all that time. No node is out or removed
- * that a member within reach has heard of. A single member declares no node out, since it may
- * be the one that is cut off. Both halves of a long cut declare each other out, and join again.
+ * The invariants:
+ * - A node asks only if it was running all that time.
+ * - A node of which a reachable member has heard is neither out nor removed.
+ * - A single member declares no node out, since it may be the one that is cut off.
+ *
+ * In a long network partition, both sides declare each other out. The nodes join again when it ends.
  * Scenarios: sim/scenarios/out-voting.test.ts.
  */
 import type { Environment } from '../environment.ts';
@@ -25,11 +27,16 @@ interface Question {
   readonly waitsFor: Set<NodeId>;
 }
 
-/** A node that has said goodbye is out so many times sooner. So is any node if members are few, since each copy counts then. */
-const SOONER = { closed: 20, few: 10 };
+/** By how much `outAfter` is divided ([MEM-20]). */
+const SOONER = {
+  /** The node has said goodbye: few closed tabs are opened again soon. */
+  closed: 20,
+  /** Fewer than N members are left: each copy counts. */
+  few: 10,
+};
 
 /** The most questions at a time: a faulty member may have named thousands of members that never existed. */
-const MANY = 100;
+const QUESTIONS_MAX = 100;
 
 export class OutVoting {
   readonly #env: Environment;
@@ -46,7 +53,7 @@ export class OutVoting {
   }
 
   /** This node was stalled: it has seen nothing of the time that has passed. */
-  excuse(): void {
+  stalled(): void {
     this.#since.clear();
     this.#questions.clear();
   }
@@ -62,42 +69,75 @@ export class OutVoting {
 
   /** Time has passed. Returns the facts on which all members within reach have agreed. */
   tick(): readonly Fact[] {
-    const { now, self, ring, times } = this.#env;
-    // Nodes that are out, perhaps a thousand, can only be removed: they are asked about only if nodes are removed at all.
-    const asked = times.removeAfter > 0 ? [...ring.members.keys(), ...ring.out] : [...ring.members.keys()];
-    const absent = new Set(asked.filter((node) => node !== self && this.#detector.verdict(node) === 'unreachable'));
-    for (const node of this.#since.keys()) if (!absent.has(node)) this.#since.delete(node);
-    for (const node of absent) if (!this.#since.has(node)) this.#since.set(node, now);
+    const absent = this.#absent();
+    this.#track(absent);
+    this.#dropObsoleteQuestions(absent);
+    const members = [...this.#env.ring.members.keys()].filter((member) => this.#env.isUsable(member));
+    // A leaving node votes, too: it knows which nodes are silent, and it may be waiting for one of them to go out.
+    const leaving = this.#env.linked().filter((node) => this.#env.isLeaving(node) && this.#env.isUsable(node));
+    const present = [...members, ...leaving];
+    if (present.length < 2) {
+      this.#questions.clear();
+      return [];
+    }
+    for (const node of absent) {
+      // A single member may be the one that is cut off, together with leaving nodes. It trusts only a goodbye.
+      if (members.length > 1 || this.#closed.has(node)) this.#consider(node, present);
+    }
+    return this.#agreed();
+  }
+
+  /** The unreachable nodes on which a vote is possible. */
+  #absent(): Set<NodeId> {
+    const { self, ring, times } = this.#env;
+    // Nodes that are out, perhaps a thousand, can only be removed. So they matter only if nodes are removed at all.
+    const nodes = times.removeAfter > 0 ? [...ring.members.keys(), ...ring.out] : [...ring.members.keys()];
+    return new Set(nodes.filter((node) => node !== self && this.#detector.verdict(node) === 'unreachable'));
+  }
+
+  /** Notes since when each node is absent, and forgets the nodes that are back or no longer in the ring. */
+  #track(absent: ReadonlySet<NodeId>): void {
+    const { now, ring } = this.#env;
+    for (const node of this.#since.keys()) {
+      if (!absent.has(node)) this.#since.delete(node);
+    }
+    for (const node of absent) {
+      if (!this.#since.has(node)) this.#since.set(node, now);
+    }
     for (const node of this.#closed) {
       const isKnown = ring.members.has(node) || ring.out.has(node);
       if (this.#env.isUsable(node) || !isKnown) this.#closed.delete(node);
     }
-    for (const [node, { kind, endsAt }] of this.#questions) {
-      const isSaid = kind === 'out' && ring.out.has(node);
-      if (!absent.has(node) || endsAt <= now || isSaid) this.#questions.delete(node);
-    }
-    // A node that has agreed may be out of reach by now.
-    const members = [...ring.members.keys()].filter((member) => this.#env.isUsable(member));
-    // A node that is leaving but still there knows as well which nodes are silent. It waits for others to take over its data.
-    const leaving = this.#env.linked().filter((node) => this.#env.isLeaving(node) && this.#env.isUsable(node));
-    const present = [...members, ...leaving];
-    if (present.length < 2) this.#questions.clear();
-    // A single member may be the one that is cut off, together with leaving nodes.
-    else for (const node of absent) if (members.length > 1 || this.#closed.has(node)) this.#consider(node, present);
-    return this.#agreed();
   }
 
+  #dropObsoleteQuestions(absent: ReadonlySet<NodeId>): void {
+    const { now, ring } = this.#env;
+    for (const [node, { kind, endsAt }] of this.#questions) {
+      const isDecided = kind === 'out' && ring.out.has(node);
+      if (!absent.has(node) || endsAt <= now || isDecided) this.#questions.delete(node);
+    }
+  }
+
+  /** Begins a vote on the node if it has been absent for long enough. */
   #consider(node: NodeId, present: readonly NodeId[]): void {
-    const { now, ring, times } = this.#env;
-    if (this.#questions.has(node) || this.#questions.size >= MANY) return;
-    const sooner = this.#closed.has(node) ? SOONER.closed : present.length < ring.n ? SOONER.few : 1;
-    const after = { out: ring.out.has(node) ? 0 : times.outAfter / sooner, remove: times.removeAfter };
-    const silent = now - (this.#since.get(node) ?? now);
+    const { now, self, times } = this.#env;
+    if (this.#questions.has(node) || this.#questions.size >= QUESTIONS_MAX) return;
+    const silentMs = now - (this.#since.get(node) ?? now);
     // Members ask one after the other, so that most often only one does.
-    const turn = Math.max(0, present.indexOf(this.#env.self)) * times.gossip;
-    const isDue = (ms: number): boolean => ms > 0 && silent > ms + turn;
-    if (isDue(after.remove)) this.#ask(node, 'remove', after.remove, present);
-    else if (isDue(after.out)) this.#ask(node, 'out', after.out, present);
+    const turnMs = Math.max(0, present.indexOf(self)) * times.gossip;
+    const isDue = (ms: number): boolean => ms > 0 && silentMs > ms + turnMs;
+    const outAfter = this.#outAfter(node, present.length);
+    if (isDue(times.removeAfter)) this.#ask(node, 'remove', times.removeAfter, present);
+    else if (isDue(outAfter)) this.#ask(node, 'out', outAfter, present);
+  }
+
+  /** After how many ms of silence the node is out; 0 if it cannot go out. */
+  #outAfter(node: NodeId, voters: number): number {
+    const { ring, times } = this.#env;
+    if (ring.out.has(node)) return 0;
+    if (this.#closed.has(node)) return times.outAfter / SOONER.closed;
+    if (voters < ring.n) return times.outAfter / SOONER.few;
+    return times.outAfter;
   }
 
   #ask(node: NodeId, kind: Question['kind'], ms: number, present: readonly NodeId[]): void {
@@ -122,7 +162,7 @@ export class OutVoting {
     }
   }
 
-  /** Whether this node has not heard of the other one for so long, even if it has not been here for so long itself. */
+  /** Whether this node has not heard of the other one for `ms`. A node that opened more recently agrees if it never has. */
   #isSilent(node: NodeId, ms: number): boolean {
     const { now, self } = this.#env;
     if (node === self || this.#detector.verdict(node) !== 'unreachable') return false;

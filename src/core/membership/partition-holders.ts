@@ -1,14 +1,18 @@
 /**
- * The partitions of others that each peer holds: what it has said, and what it likely holds until it says so ([XFER-1]). The word of
- * a member is kept while it is away, since it may come back with data that others lack. The invariant: a node that has said nothing
- * may hold anything. The word of a peer counts once both have the same ring, since it does not name what it owns by its own ring.
+ * Which peers hold data of partitions that they do not own ([XFER-1]). Each peer reports that in its `status`. After a
+ * change of the ring, a former owner is presumed to hold its old partitions until it reports again.
+ *
+ * A report leaves out what the peer owns by its own ring, so it counts only once both nodes have the same ring. The report
+ * of an absent member is kept, since the member may come back with data that others lack.
+ *
+ * The invariant: a node that has not reported may hold anything.
  * Scenarios: sim/scenarios/former-owners.test.ts.
  */
 import type { NodeId, Partition } from '../ids.ts';
 import type { Ring } from '../ring/fold.ts';
 import type { Moves } from '../ring/preference.ts';
 
-interface Said {
+interface Report {
   /** Digest of the peer's history at that time. */
   readonly digest: string;
   /** The partitions of which it has plain copies. */
@@ -18,51 +22,59 @@ interface Said {
 }
 
 export class PartitionHolders {
-  /** The last word of each linked node, by whatever ring. */
-  readonly #latest = new Map<NodeId, Said>();
-  /** The last word of each node by a ring that this node had as well. */
-  readonly #said = new Map<NodeId, Said>();
+  /** The last report of each linked node, whatever its ring was. */
+  readonly #latest = new Map<NodeId, Report>();
+  /** The last report that each node made with a ring that this node has had as well. */
+  readonly #confirmed = new Map<NodeId, Report>();
   /** The partitions that former primaries likely hold. */
   readonly #presumed = new Map<NodeId, Set<Partition>>();
 
-  /** `digest`: of this node's history. */
-  says(
+  /** Takes the report of a peer. `ownDigest`: of this node's history. */
+  reported(
     node: NodeId,
-    { digest: of, extras, hints }: { digest: string; extras: readonly Partition[]; hints: readonly Partition[] },
-    digest: string,
+    { digest, extras, hints }: { digest: string; extras: readonly Partition[]; hints: readonly Partition[] },
+    ownDigest: string,
   ): void {
-    const said = { digest: of, extras: new Set(extras), hints: new Set(hints) };
-    this.#latest.set(node, said);
-    if (of === digest) this.#agree(node, said);
+    const report = { digest, extras: new Set(extras), hints: new Set(hints) };
+    this.#latest.set(node, report);
+    if (digest === ownDigest) this.#confirm(node, report);
   }
 
-  #agree(node: NodeId, said: Said): void {
-    this.#said.set(node, said);
+  #confirm(node: NodeId, report: Report): void {
+    this.#confirmed.set(node, report);
     this.#presumed.delete(node);
   }
 
   /** A former primary of a partition likely still holds it, unless it has had this ring already. */
   ringChanged(moves: Moves, { members, out, known }: Ring, digest: string): void {
-    for (const node of this.#said.keys()) if (!members.has(node) && !out.has(node)) this.#said.delete(node);
-    for (const [node, partitions] of moves)
-      this.#presumed.set(node, new Set([...(this.#presumed.get(node) ?? []), ...partitions]));
-    for (const node of this.#presumed.keys()) if (!known.has(node)) this.#presumed.delete(node);
-    for (const [node, said] of this.#latest) if (said.digest === digest) this.#agree(node, said);
+    for (const node of this.#confirmed.keys()) {
+      if (!members.has(node) && !out.has(node)) this.#confirmed.delete(node);
+    }
+    for (const [node, partitions] of moves) {
+      const before = this.#presumed.get(node) ?? [];
+      this.#presumed.set(node, new Set([...before, ...partitions]));
+    }
+    for (const node of this.#presumed.keys()) {
+      if (!known.has(node)) this.#presumed.delete(node);
+    }
+    for (const [node, report] of this.#latest) {
+      if (report.digest === digest) this.#confirm(node, report);
+    }
   }
 
-  /** The link of a node has gone. Of visitors nothing is kept, since there are many. */
+  /** The link to a node has closed. `isKept` is false for a visitor: there are too many to keep their reports. */
   lost(node: NodeId, isKept: boolean): void {
     this.#latest.delete(node);
-    if (!isKept) this.#said.delete(node);
+    if (!isKept) this.#confirmed.delete(node);
   }
 
   mayHold(node: NodeId, partition: Partition): boolean {
     return this.#latest.get(node)?.extras.has(partition) || this.#presumed.get(node)?.has(partition) || false;
   }
 
-  /** Whether the node has said that it holds nothing of the partition. */
+  /** Whether the node has reported that it holds nothing of the partition. */
   isClear(node: NodeId, partition: Partition): boolean {
-    const said = this.#said.get(node);
-    return said !== undefined && !said.extras.has(partition) && !said.hints.has(partition);
+    const report = this.#confirmed.get(node);
+    return report !== undefined && !report.extras.has(partition) && !report.hints.has(partition);
   }
 }

@@ -27,8 +27,8 @@ interface Claimant {
 export class Claim {
   readonly #n: number;
   readonly #owners: (Claimant | undefined)[];
-  /** For each partition, how many others of its owner are nearer than N; 0 if it is free. */
-  readonly #crowds: Uint8Array;
+  /** For each partition, how many other partitions of its owner are nearer than N; 0 if it has no owner. */
+  readonly #neighbours: Uint8Array;
   /** Partitions without an owner. */
   readonly #free: Set<Partition>;
   readonly #claimants = new Map<NodeId, Claimant>();
@@ -38,7 +38,7 @@ export class Claim {
   constructor(partitions: number, n: number) {
     this.#n = n;
     this.#owners = new Array(partitions).fill(undefined);
-    this.#crowds = new Uint8Array(partitions);
+    this.#neighbours = new Uint8Array(partitions);
     this.#free = new Set(this.#owners.keys());
   }
 
@@ -68,7 +68,7 @@ export class Claim {
         copy.#free.delete(partition);
       }
     }
-    copy.#crowds.set(this.#crowds);
+    copy.#neighbours.set(this.#neighbours);
     return copy;
   }
 
@@ -94,7 +94,7 @@ export class Claim {
     this.#claimants.delete(node);
     for (const partition of orphans) {
       this.#owners[partition] = undefined;
-      this.#crowds[partition] = 0;
+      this.#neighbours[partition] = 0;
       this.#free.add(partition);
     }
     if (this.#claimants.size === 0) return;
@@ -108,7 +108,7 @@ export class Claim {
     for (const claimant of claimants) {
       claimant.surplus = claimant.partitions.size - (this.#owners.length * claimant.weight) / weights;
     }
-    // A founder has no choice, and its first put waits for this.
+    // A single member gets everything at once. Choosing each move would delay a founder's first put.
     const [only, other] = claimants;
     if (only && !other) for (const partition of this.#free) this.#give(partition, only);
     for (;;) {
@@ -123,23 +123,26 @@ export class Claim {
   }
 
   /**
-   * The best move of one of these partitions to one of the receivers: to where the receiver's
-   * others are farthest (N is far enough), from where most of the giver's others are near.
+   * The best move of one of these partitions to one of the receivers. It prefers a partition that is far from the
+   * receiver's other partitions (N is far enough), and then one that has many neighbours of its present owner.
    */
   #bestMove(givers: readonly ReadonlySet<Partition>[], receivers: readonly Claimant[]): [Partition, Claimant] {
     let best: [Partition, Claimant] | undefined;
-    let [mostUse, leastTie] = [-1, 0];
+    let bestScore = -1;
+    let bestTie = 0;
     // These loops are most of the time of a fold, and a new page runs them before they are compiled.
     for (const to of receivers) {
       const distances = this.#distancesOf(to);
       for (const partitions of givers) {
         for (const partition of partitions) {
-          const use = ((distances[partition] ?? 0) << 8) + (this.#crowds[partition] ?? 0);
-          if (use < mostUse) continue;
+          // The distance counts first, the number of near neighbours second.
+          const score = ((distances[partition] ?? 0) << 8) + (this.#neighbours[partition] ?? 0);
+          if (score < bestScore) continue;
           const tie = mix(to.seed, partition);
-          if (use === mostUse && tie >= leastTie) continue;
+          if (score === bestScore && tie >= bestTie) continue;
           best = [partition, to];
-          [mostUse, leastTie] = [use, tie];
+          bestScore = score;
+          bestTie = tie;
         }
       }
     }
@@ -153,30 +156,48 @@ export class Claim {
    */
   #untangle(orphans: readonly Partition[]): void {
     // Each step puts one orphan right and none wrong, so there are at most as many steps as orphans.
-    while (orphans.some((partition) => this.#isTangled(partition) && this.#putRight(partition, orphans)));
+    while (this.#untangleOne(orphans));
   }
 
-  #putRight(partition: Partition, orphans: readonly Partition[]): boolean {
+  /** Returns false if no orphan can be improved. */
+  #untangleOne(orphans: readonly Partition[]): boolean {
+    for (const partition of orphans) {
+      if (!this.#isTangled(partition)) continue;
+      const receiver = this.#betterOwner(partition);
+      if (receiver !== undefined) {
+        this.#give(partition, receiver);
+        return true;
+      }
+      const other = this.#swapPartner(partition, orphans);
+      if (other !== undefined) {
+        const owner = this.#ownerOf(partition);
+        this.#give(partition, this.#ownerOf(other));
+        this.#give(other, owner);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A node that has a smaller surplus than the owner, and no partition near this one. */
+  #betterOwner(partition: Partition): Claimant | undefined {
     const owner = this.#ownerOf(partition);
     const near = this.#near(partition);
-    const heirs = [...this.#claimants.values()]
-      .filter((other) => other.surplus <= owner.surplus - 1 + epsilon && this.#isNone(near, other))
+    const [receiver] = [...this.#claimants.values()]
+      .filter((other) => other.surplus <= owner.surplus - 1 + epsilon && this.#ownsNoneOf(near, other))
       .sort((a, b) => mix(a.seed, partition) - mix(b.seed, partition));
-    const [heir] = heirs;
-    if (heir) {
-      this.#give(partition, heir);
-      return true;
-    }
-    const other = orphans.find((other) => {
+    return receiver;
+  }
+
+  /** Another orphan such that, after a swap, neither is near a partition of its new owner. */
+  #swapPartner(partition: Partition, orphans: readonly Partition[]): Partition | undefined {
+    const owner = this.#ownerOf(partition);
+    const near = this.#near(partition);
+    return orphans.find((other) => {
       const partner = this.#ownerOf(other);
-      return (
-        partner !== owner && this.#isNone(near, partner, other) && this.#isNone(this.#near(other), owner, partition)
-      );
+      if (partner === owner) return false;
+      return this.#ownsNoneOf(near, partner, other) && this.#ownsNoneOf(this.#near(other), owner, partition);
     });
-    if (other === undefined) return false;
-    this.#give(partition, this.#ownerOf(other));
-    this.#give(other, owner);
-    return true;
   }
 
   #give(partition: Partition, to: Claimant): void {
@@ -190,21 +211,21 @@ export class Claim {
     to.partitions.add(partition);
     to.surplus++;
     this.#owners[partition] = to;
-    this.#crowd(partition, giver, to);
+    this.#countNeighbours(partition, giver, to);
     const distances = this.#distances.get(to);
     if (distances) this.#approach(distances, partition);
   }
 
-  /** Updates the crowds around a partition that changes hands. */
-  #crowd(partition: Partition, giver: Claimant | undefined, to: Claimant): void {
-    const crowds = this.#crowds;
-    crowds[partition] = 0;
+  /** Updates the counts of neighbours around a partition that changes hands. */
+  #countNeighbours(partition: Partition, giver: Claimant | undefined, to: Claimant): void {
+    const neighbours = this.#neighbours;
+    neighbours[partition] = 0;
     for (const near of this.#near(partition)) {
       const owner = this.#owners[near];
       if (owner === to) {
-        crowds[near] = (crowds[near] ?? 0) + 1;
-        crowds[partition] = (crowds[partition] ?? 0) + 1;
-      } else if (owner !== undefined && owner === giver) crowds[near] = (crowds[near] ?? 0) - 1;
+        neighbours[near] = (neighbours[near] ?? 0) + 1;
+        neighbours[partition] = (neighbours[partition] ?? 0) + 1;
+      } else if (owner !== undefined && owner === giver) neighbours[near] = (neighbours[near] ?? 0) - 1;
     }
   }
 
@@ -242,11 +263,11 @@ export class Claim {
   }
 
   #isTangled(partition: Partition): boolean {
-    return this.#crowds[partition] !== 0;
+    return this.#neighbours[partition] !== 0;
   }
 
   /** Whether the claimant owns none of these, apart from the one that it gives away. */
-  #isNone(partitions: readonly Partition[], claimant: Claimant, given?: Partition): boolean {
+  #ownsNoneOf(partitions: readonly Partition[], claimant: Claimant, given?: Partition): boolean {
     return partitions.every((partition) => partition === given || this.#owners[partition] !== claimant);
   }
 }

@@ -42,7 +42,7 @@ export interface Ring {
   readonly members: ReadonlyMap<NodeId, Member>;
   /** How many zones the owners have. Owners on probation do not count if N others have stayed ([MEM-7]). */
   readonly zones: number;
-  /** Nodes that no member has heard of for a while ([MEM-6]): they own nothing, and join again when they are back. The last comes last. */
+  /** Nodes that have been silent for long, oldest first ([MEM-6]). They own nothing, and join again when they are back. */
   readonly out: ReadonlySet<NodeId>;
   /** All nodes that have ever joined. */
   readonly known: ReadonlySet<NodeId>;
@@ -92,7 +92,7 @@ export function checkpoint(history: MembershipHistory): MembershipHistory {
     stamp: last.stamp,
     kind: 'checkpoint',
     digest: digestOf(history),
-    // A faulty member may have made up a number. This is the last one that peers and disks take.
+    // A faulty member may have sent a huge count. Peers and disks refuse one that is no safe integer.
     folded: Math.min(lengthOf(history), Number.MAX_SAFE_INTEGER),
     since: foundedAt(history) ?? 0,
     partitions,
@@ -111,7 +111,7 @@ export function checkpoint(history: MembershipHistory): MembershipHistory {
 /** A fold of the whole history is quadratic in the number of partitions; one more event is linear. */
 function fold(history: MembershipHistory): Fold {
   const known = longestPrefix(history);
-  const folded = known?.history.length === history.length ? known : goOn(known, history);
+  const folded = known?.history.length === history.length ? known : continueFold(known, history);
   if (known === folded) latest.splice(latest.indexOf(folded), 1);
   latest.unshift(folded);
   latest.length = Math.min(latest.length, LATEST);
@@ -128,7 +128,10 @@ function longestPrefix(history: MembershipHistory): Fold | undefined {
   return longest;
 }
 
-/** Compares events by identity: equal ones from elsewhere are folded again, so that no fold hides behind another. */
+/**
+ * Compares events by identity. Equal events of another node in this process are folded again, so that the memo cannot
+ * hide a difference between two nodes.
+ */
 function startsWith(history: MembershipHistory, prefix: MembershipHistory): boolean {
   if (prefix.length > history.length) return false;
   for (let at = prefix.length - 1; at >= 0; at--) {
@@ -137,7 +140,7 @@ function startsWith(history: MembershipHistory, prefix: MembershipHistory): bool
   return true;
 }
 
-function goOn(prefix: Fold | undefined, history: MembershipHistory): Fold {
+function continueFold(prefix: Fold | undefined, history: MembershipHistory): Fold {
   // A prefix without the founding has another table.
   const base = prefix?.history.some(({ kind }) => kind === 'found' || kind === 'checkpoint') ? prefix : begin(history);
   const { founding } = base;
@@ -156,14 +159,8 @@ function goOn(prefix: Fold | undefined, history: MembershipHistory): Fold {
     if (event.kind === 'config') config = event;
     else apply(event, { members, out, claim });
   }
-  return {
-    history,
-    founding,
-    claim,
-    members,
-    out,
-    ring: ringOf({ founding, config, claim, members, out, known, removed }),
-  };
+  const ring = ringOf({ founding, config, claim, members, out, known, removed });
+  return { history, founding, claim, members, out, ring };
 }
 
 /** The start of a fold without a known prefix: the checkpoint, or the state before the first event. */

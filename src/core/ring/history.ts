@@ -110,9 +110,10 @@ export function compareStamps(a: Stamp, b: Stamp): number {
 }
 
 /**
- * The stamp of this node's next event: after all that it knows. A ring's first stamp is its wall time
- * in ms. So if a node founds a ring apart, late, its events come late in the order of the other ring,
- * too, and move no more there than those of any node that joins. Nothing else depends on that time.
+ * The stamp of this node's next event, which is after all that it knows.
+ *
+ * A ring's first stamp is its wall time in ms. So if a node founds a second ring in the same room, its events sort after
+ * those of the first ring. When both rings merge, they move no more data than any other join.
  */
 export function nextStamp(history: MembershipHistory, by: NodeId, time: number): Stamp {
   // A clock that is wrong by millennia must still leave room for later events.
@@ -121,8 +122,8 @@ export function nextStamp(history: MembershipHistory, by: NodeId, time: number):
 }
 
 /**
- * Whether every peer takes the history with these events. The last places are kept for
- * events that make it shorter, since it is folded only when all members are there.
+ * Whether the history stays within the limits of all peers with these events ([RING-9]). The last places are reserved for
+ * events that take a member out of the ring, since an absent member keeps the history from being folded.
  */
 export function hasRoomFor(history: MembershipHistory, events: readonly Pick<RingEvent, 'kind'>[]): boolean {
   const shortens = events.every(({ kind }) => kind === 'leave' || kind === 'remove' || kind === 'out');
@@ -172,7 +173,7 @@ function union(a: MembershipHistory, b: MembershipHistory): MembershipHistory {
   }
 }
 
-/** Equal digests mean equal histories, however much of them is folded. */
+/** The XOR of the hashes of all events. A checkpoint carries that of its events, so folding does not change the digest. */
 export function digestOf(history: MembershipHistory): string {
   const sum = new Uint8Array(16);
   for (const event of history)

@@ -112,7 +112,10 @@ export function movesBetween(before: Ring, after: Ring): Moves {
 
 const isSkip = (step: WalkStep | undefined, node: NodeId): boolean => step?.role === 'skipped' && step.node === node;
 
-/** Stops at the owners clockwise from the partition. An owner that waits for the second round is one stop in the first. */
+/**
+ * Calls `stop` for the owner of each partition, clockwise from `from`. If members are on probation, it goes round twice.
+ * In the first round, each of them is reported once, with `isLate`.
+ */
 function goRound(ring: Ring, from: Partition, isDone: () => boolean, stop: (node: NodeId, isLate: boolean) => void) {
   const { partitions, owners } = ring;
   const { late } = listsOf(ring);
@@ -125,16 +128,18 @@ function goRound(ring: Ring, from: Partition, isDone: () => boolean, stop: (node
 }
 
 /**
- * The walk, with the stops that are passed over until the primaries are found (a
- * run of one node is one stop). It goes to the end, or as far as the primaries.
+ * The preference list of a partition, step by step. Until the primaries are found, it also lists the nodes that it skips,
+ * and why. Consecutive partitions of one node are one stop. With `primariesOnly`, it ends at the last primary.
  */
 export function walk(ring: Ring, partition: Partition, primariesOnly = false): readonly WalkStep[] {
   if (ring.members.size === 0) return [];
   const wanted = Math.min(ring.n, ring.members.size);
   const steps: WalkStep[] = [];
-  /** The first stop of each node, and of each zone that has a primary. */
+  /** The first stop of each node. */
   const stops = new Map<NodeId, number>();
+  /** The first stop of each zone that has a primary. */
   const zoneStops = new Map<string, number>();
+  /** Nodes that were skipped for their zone. They follow as soon as no other zone is needed or left. */
   let passedOver: NodeId[] = [];
   let primaries = 0;
   const take = (node: NodeId) => {
@@ -147,7 +152,8 @@ export function walk(ring: Ring, partition: Partition, primariesOnly = false): r
     stops.set(node, steps.length + 1);
     if (primaries < wanted && zoneStop !== undefined && zoneStops.size < ring.zones) {
       steps.push({ node, role: 'skipped', reason: `same zone as stop ${zoneStop}` });
-      return void passedOver.push(node);
+      passedOver.push(node);
+      return;
     }
     if (zoneStop === undefined) zoneStops.set(zone, steps.length + 1);
     take(node);
