@@ -25,17 +25,6 @@ test('[S11] too many remembered writers of a key, and too many messages in one s
   expect(step(1, 6000)).toBe(2);
 });
 
-test('[S11] [VER-15] the last minute of a key is that of the node, whose time may be far behind', () => {
-  const { world, hosts } = strangers(1);
-  hosts[0].pause();
-  world.pass(600_000);
-  const seen = Array.from({ length: limits.writersMax + 1 }, (_, at): Sighting => [`w${at + 1000}`, at, [1, 1]]);
-  const write = { kind: 'key', key: 'k', entry: { seen, live: [], hintFor: [] }, values: [], drop: [] } as const;
-  const writes = { id: 1, strict: true, writes: [write] };
-  new BoundsChecker(world).stepped(hosts[0], { type: 'wake' }, ready({ writes }));
-  expect(found(world)).toEqual([]);
-});
-
 test('[S11] [VER-4] siblings that are too long for one message are found', () => {
   const { world, hosts } = strangers(1);
   const checker = new BoundsChecker(world);

@@ -11,6 +11,7 @@ import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
+import { forgottenBefore } from '../world/oracle.ts';
 import { laneBytesMax } from '../world/pipe.ts';
 import type { World } from '../world/world.ts';
 
@@ -49,12 +50,10 @@ export class BoundsChecker implements Observer {
 
   #state(host: Host, key: string, { seen, live }: KeyState): void {
     const alive = new Set(live.map(({ dot }) => dot[0]));
-    // Some writers are dated too late. A node that is often opened again counts far less time than has passed.
-    const now = Math.min(host.disk.uptime / 1000, Math.max(...seen.map(([, at]) => at)));
-    // Writers of the last minute, and those of live versions, stay.
-    const old = seen.filter(([writer, at]) => at < now - 120 && !alive.has(writer));
-    const most = Math.max(0, this.#limits.writersMax - (seen.length - old.length));
-    this.#most(host, `writers in what was seen of ${key}`, old.length, most);
+    const dates = seen.map(([, at]) => at);
+    const before = forgottenBefore(dates, this.#limits.writersMax) ?? Number.NEGATIVE_INFINITY;
+    const old = seen.filter(([writer, at]) => at < before && !alive.has(writer));
+    this.#most(host, `writers of ${key} that it should have forgotten`, old.length, 0);
   }
 
   /** A single sibling has its own message, however long it is. */

@@ -66,8 +66,9 @@ export class ReadsChecker implements Observer {
       const { index, session, excused, mayReturn } = write;
       if (write.dot === undefined || excused || isSeen(context.seen, write)) continue;
       // All nodes forget writes that were deleted or replaced long ago.
-      if (this.#isForgotten(write)) continue;
-      if (read.seen.past.has(index)) {
+      if (mayBeForgotten(this.#world, write)) continue;
+      // A session stops asking for a write that too many writers have followed ([VER-24]).
+      if (read.seen.past.has(index) && write.outnumbered === undefined) {
         // Read-your-writes for the session's own writes, monotonic-reads for those that it had read.
         const checker = session === read.session ? 'read-your-writes' : 'monotonic-reads';
         this.#world.report(
@@ -79,10 +80,5 @@ export class ReadsChecker implements Observer {
       if (after && !mayReturn)
         this.#world.report('writes-follow-reads', `${where}: write ${after.index} does not follow write ${index}`);
     }
-  }
-
-  #isForgotten(write: WriteOperation): boolean {
-    const isGone = write.kind === 'delete' || write.replacedAt !== undefined;
-    return mayBeForgotten(this.#world, write) || (isGone && this.#world.plan.node.limits.writersMax < 500);
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Clients } from '../load/clients.ts';
 import { Cluster } from '../scenarios/cluster.ts';
-import { unsettled, withSurplus } from './settled.ts';
+import { unsettled } from './settled.ts';
 
 test('[AE-1] a ring is not at rest until a node that is gone for good is removed', () => {
   const cluster = new Cluster(5);
@@ -35,17 +35,4 @@ test('[VER-8] a ring is not at rest until members that a liar has made up are re
   cluster.answer(other, { kind: 'remove', node: 'ghost2222222' });
   cluster.settle();
   expect(unsettled(cluster.world, clients)).toEqual([]);
-});
-
-test('[VER-15] owners may differ in a surplus of new writers, but not of old ones', () => {
-  const cluster = new Cluster(1, { times: { alive: 1000 } });
-  const host = cluster.host(0);
-  for (const value of ['apple', 'pear', 'plum']) {
-    cluster.put(host, 'cart', value, cluster.get(host, 'cart'));
-    cluster.world.stop(host, 'close');
-    cluster.restart(host);
-  }
-  expect([withSurplus(host, 2), withSurplus(host, 3)]).toEqual([[host.core?.explain('cart').partition], []]);
-  cluster.wait(120_000);
-  expect(withSurplus(host, 2)).toEqual([]);
 });

@@ -5,7 +5,6 @@
  */
 
 import { foldHistory } from '../../src/core/ring/fold.ts';
-import type { Sighting } from '../../src/core/version/seen.ts';
 import type { Clients } from '../load/clients.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
@@ -127,22 +126,6 @@ function placement(world: World): Unsettled[] {
   return found;
 }
 
-/** In seconds: the minute for which a writer stays, and time for the next comparison. */
-const lately = 90;
-
-/**
- * The partitions in which a key has too many writers, and none of them is old enough to go ([VER-15]). The times of nodes differ
- * by up to a minute, so another owner may have dropped some already. Writers that are dated too late make this last long.
- */
-export function withSurplus({ core, disk }: Host, writersMax: number): number[] {
-  return [...disk.keys()].flatMap((key) => {
-    const { seen = [], live = [] } = disk.entry(key) ?? {};
-    const isOld = ([writer, at]: Sighting): boolean =>
-      at < disk.uptime / 1000 - lately && !live.some(({ dot }) => dot[0] === writer);
-    return core && seen.length > writersMax && !seen.some(isOld) ? [core.explain(key).partition] : [];
-  });
-}
-
 function trees(world: World): Unsettled[] {
   const found: Unsettled[] = [];
   const held = world.live().flatMap((host) => [...(host.core?.held() ?? [])].map(({ key }) => key));
@@ -151,9 +134,7 @@ function trees(world: World): Unsettled[] {
     const partition = primaries[0]?.core?.explain(key).partition ?? 0;
     const roots = new Set(primaries.map((host) => host.core?.root(partition)));
     const states = new Set(primaries.map((host) => JSON.stringify(host.core?.state(key).live.map(({ dot }) => dot))));
-    const mayDiffer = (host: Host): boolean => withSurplus(host, world.plan.node.limits.writersMax).includes(partition);
-    if (roots.size > 1 && !primaries.some(mayDiffer))
-      found.push({ checker: 'L1', text: `partition ${partition} of ${key} has ${roots.size} roots` });
+    if (roots.size > 1) found.push({ checker: 'L1', text: `partition ${partition} of ${key} has ${roots.size} roots` });
     if (states.size > 1)
       found.push({ checker: 'L1', text: `${key} has ${states.size} states: ${[...states].join(' ')}` });
   }

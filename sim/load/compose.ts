@@ -7,6 +7,7 @@ import { cartEdits } from './cart-edits.ts';
 import type { Clients } from './clients.ts';
 import { deleters } from './deleters.ts';
 import { interleavedWriters } from './interleaved.ts';
+import { newcomers } from './newcomers.ts';
 import { registers } from './registers.ts';
 import { readers } from './sessions.ts';
 import { sets } from './sets.ts';
@@ -22,6 +23,7 @@ const kinds = {
   deleters: { make: deleters, share: 1 },
   sessions: { make: readers, share: 1 },
   sets: { make: sets, share: 1 },
+  newcomers: { make: newcomers, share: 4 },
 } as const satisfies Readonly<Record<WorkloadKind, { readonly make: Make; readonly share: number }>>;
 
 /** Together, the workloads do something as often as the plan says. */

@@ -5,8 +5,11 @@
  */
 
 import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
+import type { Dot } from '../../src/core/ids.ts';
 import type { PutError } from '../../src/core/message.ts';
-import { merge } from '../../src/core/version/state.ts';
+import { covers, dateOf } from '../../src/core/version/seen.ts';
+import { type KeyContext, merge, partOf } from '../../src/core/version/state.ts';
+import { isOutnumbered } from '../../src/core/version/writer-limit.ts';
 import type { Host } from '../world/host.ts';
 import {
   nothingTracked,
@@ -23,6 +26,8 @@ const definite: ReadonlySet<PutError> = new Set<PutError>(['siblings', 'closed']
 interface WriteOptions {
   readonly token?: TrackedContext;
   readonly w?: number;
+  /** The name of the write, in place of one from the node's writer. */
+  readonly dot?: Dot;
 }
 
 export class ClientSession {
@@ -61,6 +66,7 @@ export class ClientSession {
       } else if (reply.kind === 'get') {
         const { context, siblings } = reply.outcome;
         const token = { context, past: this.#world.log.pastOf(key, siblings, context) };
+        if (reply.outcome.quorum === 'under') this.#forgetOutnumbered(key, context);
         this.#saw(key, token);
         this.#world.tell((observer) => observer.answered?.(read, reply));
         then?.(reply.outcome, token);
@@ -86,7 +92,7 @@ export class ClientSession {
     kind: 'put' | 'delete',
     key: string,
     value: (index: number) => string,
-    { token = nothingTracked, w = 0 }: WriteOptions,
+    { token = nothingTracked, w = 0, dot }: WriteOptions,
     then?: () => void,
   ): WriteOperation {
     const { log, now } = this.#world;
@@ -96,7 +102,7 @@ export class ClientSession {
     const { context } = token;
     const { time } = write;
     const request = { kind: 'put', key, value: bytesOf(write.value), deleted: kind === 'delete' } as const;
-    this.#world.ask(this.host, { ...request, context, w, time }, (reply) => {
+    this.#world.ask(this.host, { ...request, context, w, time, ...(dot && { dot }) }, (reply) => {
       this.#pending.delete(write);
       this.#ended(write, reply);
       this.#world.tell((observer) => observer.answered?.(write, reply));
@@ -115,6 +121,18 @@ export class ClientSession {
     write.status = 'ok';
     write.receipt = reply.outcome;
     this.#saw(write.key, { context, past: this.#world.log.past(write.key, [write.token.past], [write.index]) });
+  }
+
+  /** As the public store does ([VER-24]). `past` keeps these writes, so that the checkers judge whether they may be missing. */
+  #forgetOutnumbered(key: string, found: KeyContext): void {
+    const { context, past } = this.#seen.get(key) ?? nothingTracked;
+    const { writersMax } = this.#world.plan.node.limits;
+    const kept = context.live.filter(
+      ({ dot }) => covers(found.seen, dot) || !isOutnumbered(dateOf(context.seen, dot[0]) ?? 0, found.seen, writersMax),
+    );
+    if (kept.length === context.live.length) return;
+    this.#seen.set(key, { context: partOf(context, kept), past });
+    this.#world.mark('session stopped asking');
   }
 
   #saw(key: string, token: TrackedContext): void {

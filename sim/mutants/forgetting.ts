@@ -1,4 +1,4 @@
-/** Bugs of what is remembered, and for how long ([DEL-2], [DEL-3], [VER-5]). */
+/** Bugs of what is remembered, and for how long ([DEL-2], [DEL-3]). */
 import type { Mutant } from './mutant.ts';
 
 export const forgetting: readonly Mutant[] = [
@@ -25,9 +25,9 @@ export const forgetting: readonly Mutant[] = [
   },
   {
     name: 'the writer of a live version is forgotten',
-    file: 'version/seen.ts',
-    find: 'at >= oldest || alive.has(actor)',
-    replace: 'at >= oldest',
+    file: 'version/writer-limit.ts',
+    find: 'alive.has(writer) || ',
+    replace: '',
     needs: { times: { reapMemory: 20000, day: 5000, alive: 1000 } },
   },
   {
@@ -36,20 +36,6 @@ export const forgetting: readonly Mutant[] = [
     find: 'seenOf([...touched, dot], at)',
     replace: 'seenOf([...touched.slice(touched.length), dot], at)',
     needs: { times: { reapMemory: 20000, day: 5000, alive: 1000 } },
-  },
-  {
-    name: 'a surplus of writers stays until the next write',
-    file: 'reactions.ts',
-    find: 'forgetting.trim();',
-    replace: '',
-    test: 'sim/scenarios/many-writers.test.ts',
-  },
-  {
-    name: 'a key remembers any number of writers',
-    file: 'replica/replica.ts',
-    find: 'this.limits.writersMax, this.#second());\n    if (seen === merged.seen)',
-    replace: 'Number.POSITIVE_INFINITY, this.#second());\n    if (seen === merged.seen)',
-    test: 'src/core/replica/replica.test.ts',
   },
   {
     name: 'the time of a node goes on while its machine sleeps',

@@ -9,6 +9,7 @@ import { repair } from './repair.ts';
 import { ring } from './ring.ts';
 import { storage } from './storage.ts';
 import { versions } from './versions.ts';
+import { writers } from './writers.ts';
 
 export const mutants: readonly Mutant[] = [
   ...versions,
@@ -20,4 +21,5 @@ export const mutants: readonly Mutant[] = [
   ...ring,
   ...peers,
   ...crowd,
+  ...writers,
 ];

@@ -92,11 +92,4 @@ export const puts: readonly Mutant[] = [
     replace: '',
     test: 'sim/scenarios/puts.test.ts',
   },
-  {
-    name: 'puts pile up any number of siblings',
-    file: 'replica/replica.ts',
-    find: 'beside.length >= this.limits.siblingsMax || ',
-    replace: '',
-    test: 'src/core/replica/replica.test.ts',
-  },
 ];

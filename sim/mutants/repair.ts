@@ -154,7 +154,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a comparison asks only for keys that are missing',
     file: 'repair/sync.ts',
-    find: 'listed.stored && lacks(this.#replica.state(listed.key), listed)',
+    find: 'listed.stored && this.#needs(this.#replica.state(listed.key), listed)',
     replace: 'listed.stored && this.#replica.held(listed.key) === undefined',
     seed: 2,
   },

@@ -77,14 +77,14 @@ export const versions: readonly Mutant[] = [
   {
     name: 'a writer that counts too many keys goes on under its name',
     file: 'coordinator/writer.ts',
-    find: '!this.#counts.has(key)) this.#rename();',
-    replace: '!this.#counts.has(key)) this.#counts.clear();',
+    find: '!this.#counts.has(counter)) this.#rename();',
+    replace: '!this.#counts.has(counter)) this.#counts.clear();',
     needs: { limits: { countedKeys: 2 } },
   },
   {
     name: 'a writer goes on under a name that another node has used',
     file: 'coordinator/writer.ts',
-    find: 'if ((spansOf(seen, this.actor).at(-1) ?? 0) > ',
+    find: 'if (last !== undefined && last > ',
     replace: 'if (-1 > ',
     seed: 14,
     needs: { events: 1000, lies: ['dots', 'contexts'] },

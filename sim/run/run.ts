@@ -17,10 +17,11 @@ import { LostChecker } from '../checkers/lost.ts';
 import { OutVotingChecker } from '../checkers/out-voting.ts';
 import { ReadsChecker } from '../checkers/reads.ts';
 import { RingsChecker } from '../checkers/ring.ts';
-import { type Unsettled, unsettled, withSurplus } from '../checkers/settled.ts';
+import { type Unsettled, unsettled } from '../checkers/settled.ts';
 import { ValuesChecker } from '../checkers/values.ts';
 import { VersionsChecker } from '../checkers/versions.ts';
 import { WatchesChecker } from '../checkers/watches.ts';
+import { WritersChecker } from '../checkers/writers.ts';
 import { Faults } from '../faults/faults.ts';
 import { beginLies, endLies } from '../faults/liar.ts';
 import { Clients } from '../load/clients.ts';
@@ -81,6 +82,8 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   );
   const lost = new LostChecker(world);
   const finalQuorum = new FinalQuorumChecker(world);
+  // This one comes first: it tells the other checkers which writes a key may have forgotten.
+  if (!plan.liars) world.observe(new WritersChecker(world));
   // These checkers judge a step by what its node was told. If a member lies, they would blame the nodes that believe
   // it.
   const believing = (...judges: readonly Observer[]): readonly Observer[] => (plan.liars ? [] : judges);
@@ -100,8 +103,9 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   if (isLarge(plan.nodes)) openLarge(world);
   else setUp(world);
   // Opening a ring of tens of nodes takes more steps than most runs have.
-  const begunAt = isLarge(plan.nodes) || world.steps > plan.events / 2 ? world.steps : 0;
+  const countedSteps = isLarge(plan.nodes) || world.steps > plan.events / 2 ? 0 : world.steps;
   for (const workload of workloads.values()) workload.setup?.();
+  const begunAt = world.steps - countedSteps;
   for (const workload of workloads.values()) workload.start();
   faults.begin();
   if (plan.liars) beginLies(world, plan.liars);
@@ -208,29 +212,21 @@ function restsAgain(world: World, reasons: () => readonly Unsettled[]): boolean 
 /**
  * [L4] After all replicas are equal and all requests have ended, no state flows. The exception: if two rooms have
  * become one, some nodes may forget a write a day later than others ([DEL-2]), and it flows once more. This can happen
- * on each day for which a write is remembered. And for a while, nodes whose times differ keep other writers of a key
- * that has too many ([VER-15]).
+ * on each day for which a write is remembered.
  */
 function quiet(world: World): void {
   const sent = (): number => world.live().reduce((sum, host) => sum + (host.core?.view().repair.sent ?? 0), 0);
   const { reapMemory, day, syncInterval } = world.plan.node.times;
   const days = Math.ceil(reapMemory / day) + 1;
-  const until = world.now + bounds.rest;
-  const hasSurplus = ({ disk }: Host): boolean =>
-    [...disk.keys()].some((key) => (disk.entry(key)?.seen.length ?? 0) > world.plan.node.limits.writersMax);
   // A write flows in the comparison after it was forgotten, which may fall into the next try.
   const forgotten = [undefined, world.marks.get('forgotten')];
   for (let tries = 1; ; tries++) {
     const before = sent();
-    const waits = world.now < until && world.live().some(hasSurplus);
-    const mayDiffer = world.live().some((host) => withSurplus(host, world.plan.node.limits.writersMax).length > 0);
     world.pass(2 * syncInterval);
     const states = sent() - before;
     if (states === 0) return;
     forgotten.push(world.marks.get('forgotten'));
     if (tries <= days + 1 && forgotten.at(-1) !== forgotten.at(-3)) continue;
-    if (waits) continue;
-    if (mayDiffer) return;
     return world.report('L4', `${states} states were sent between equal replicas`);
   }
 }

@@ -175,20 +175,21 @@ describe('a deleted value does not come back', () => {
 });
 
 test('[VER-5] a key with too many writers forgets the oldest, has an alarm, and can be written and read', () => {
-  const cluster = new Cluster(3, { limits: { writersMax: 20 } });
+  const cluster = new Cluster(3, { limits: { writersMax: 10 } });
   const [host, other] = [cluster.host(0), cluster.host(1)];
-  for (let load = 0; load < 30; load++) {
+  for (let load = 0; load < 20; load++) {
     cluster.put(host, 'cart', `load ${load}`, { ...cluster.get(host, 'cart'), w: 3 });
-    cluster.wait(5000);
+    cluster.wait(15_000);
     cluster.world.stop(host, 'crash');
     cluster.restart(host);
   }
   const { seen } = must(other.disk.entry('cart'), 'an entry');
-  expect(seen.length).toBeLessThanOrEqual(20);
+  // Ten writers, and those of the minute before them.
+  expect(seen.length).toBeLessThanOrEqual(15);
   cluster.wait(1000);
   expect(cluster.view(other).alarms).toMatchObject([{ code: 'clock-size', message: expect.stringContaining('cart') }]);
   const { siblings, context } = cluster.get(host, 'cart', 3);
-  expect(valuesOf(siblings)).toEqual(['load 29']);
+  expect(valuesOf(siblings)).toEqual(['load 19']);
   expect(siblings.every(({ dot }) => covers(context.seen, dot))).toBe(true);
   cluster.settle();
 });

@@ -249,7 +249,7 @@ describe('an old hint', () => {
 
 describe('what is held for absent owners', () => {
   /** The third owner is down. Its stand-in has room for about four hints. */
-  function crowded() {
+  function withManyHints() {
     const cluster = new Cluster(6, { limits: { hintBytes: 1500 }, times: { syncInterval: 1e9 } });
     const away = cluster.host(5);
     cluster.crash(away);
@@ -263,7 +263,7 @@ describe('what is held for absent owners', () => {
   };
 
   test('[HINT-3] is bounded in bytes: a full stand-in refuses, and the coordinator asks the next one', () => {
-    const { cluster, keys } = crowded();
+    const { cluster, keys } = withManyHints();
     for (const key of keys.slice(0, 12)) {
       const [owner] = cluster.owners(key).filter(({ state }) => state === 'up');
       if (owner) expect(cluster.put(owner, key, key).quorum).toBe('met');
@@ -280,7 +280,7 @@ describe('what is held for absent owners', () => {
   });
 
   test('[HINT-1] has no bound for the puts of the node’s own client', () => {
-    const { cluster, away, keys } = crowded();
+    const { cluster, away, keys } = withManyHints();
     const [one, ...others] = cluster.world.live();
     if (one === undefined) throw new Error('a node runs');
     for (const host of others) cluster.crash(host);

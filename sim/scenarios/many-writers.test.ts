@@ -97,28 +97,3 @@ test('[VER-9] a watcher is told only the news, or everything if it has missed so
   cluster.until(() => watching.latest()?.join() === 'pear', 'the watcher to see the last');
   expect(Math.max(...told(healed))).toBeGreaterThan(2);
 });
-
-test('[VER-5] [AE-2] an owner forgets its surplus of writers when they are no longer new, as the others do', () => {
-  const cluster = new Cluster(3, { limits: { writersMax: 4 }, times: { outAfter: 0 } });
-  const first = cluster.host(0);
-  cluster.isolate(first);
-  // The last writer was dated by a node whose time is ahead.
-  const seen = [...'abcdefgh'].map((name): Sighting => [name.repeat(10), name === 'h' ? 100 : 0, [1, 1]]);
-  const message = {
-    type: 'store',
-    id: 1,
-    key: 'cart',
-    seen,
-    live: [],
-    hintFor: [],
-    reason: 'sync',
-    strict: true,
-  } as const;
-  first.feed({ type: 'message', from: cluster.host(1).id, message });
-  cluster.wait(1000);
-  expect(first.disk.entry('cart')?.seen).toHaveLength(8);
-  cluster.wait(120_000);
-  cluster.heal();
-  cluster.wait(30_000);
-  expect(cluster.hosts.map(({ disk }) => disk.entry('cart')?.seen.length)).toEqual([4, 4, 4]);
-});

@@ -63,7 +63,7 @@ describe('a key with many siblings', () => {
     expect(cluster.view(host).alarms).toEqual([]);
   });
 
-  test('[VER-17] of 100 refuses puts without a context, and takes repairs', () => {
+  test('[VER-17] of 100 refuses the next put of a writer that has not read, and takes repairs', () => {
     const cluster = new Cluster(3);
     const [a, b, c] = [cluster.host(0), cluster.host(1), cluster.host(2)];
     cluster.isolate(a);
@@ -72,17 +72,25 @@ describe('a key with many siblings', () => {
     cluster.heal();
     cluster.settle();
     expect(cluster.dots(c, 'cart')).toHaveLength(120);
-    expect(cluster.outcome(cluster.begin(c, 'cart', 'blind'))).toMatchObject({ ok: false, error: 'siblings' });
+    expect(cluster.outcome(cluster.begin(b, 'cart', 'blind'))).toMatchObject({ ok: false, error: 'siblings' });
     expect(cluster.dots(c, 'cart')).toHaveLength(120);
     cluster.put(c, 'cart', 'all', cluster.get(c, 'cart', 3));
     cluster.settle();
     expect(cluster.read(b, 'cart', 3)).toEqual(['all']);
   });
 
+  test('[VER-23] takes one put of each tab that writes at the same time, also above the limit for one writer', () => {
+    const cluster = new Cluster(6, { limits: { siblingsMax: 2 } });
+    const puts = cluster.hosts.map((host) => cluster.begin(host, 'cart', host.id));
+    for (const put of puts) expect(cluster.outcome(put)).toMatchObject({ ok: true, quorum: 'met' });
+    cluster.settle();
+    expect(cluster.read(cluster.host(0), 'cart')).toHaveLength(6);
+  });
+
   test('[VER-6] that has refused a put refuses its message again, even after the siblings were merged', () => {
     const cluster = new Cluster(2, { replication: { n: 1, r: 1, w: 1 }, limits: { siblingsMax: 2 } });
     const [[owner], [other]] = [cluster.owners('cart'), cluster.others('cart')] as [[Host], [Host]];
-    for (const value of ['apple', 'pear']) cluster.put(owner, 'cart', value);
+    for (const value of ['apple', 'pear']) cluster.put(other, 'cart', value);
     expect(cluster.outcome(cluster.begin(other, 'cart', 'plum'))).toMatchObject({ ok: false, error: 'siblings' });
     const refused = must(cluster.sends('store').at(-1), 'the refused message');
     cluster.put(owner, 'cart', 'both', cluster.get(owner, 'cart'));

@@ -206,7 +206,8 @@ test('[WATCH-1] [VER-5] a watcher can replace a key with many writers by the con
   const reply = asked.replies.at(-1);
   if (reply?.kind !== 'watch') throw new Error('nothing was watched');
   const { context } = reply.outcome;
-  expect(context.seen.length).toBeLessThanOrEqual(11);
+  // Ten writers, and those of the minute before them.
+  expect(context.seen.length).toBeLessThanOrEqual(15);
   cluster.put(outsider, 'cart', 'by the watcher', { context });
   cluster.settle();
   expect(cluster.read(first, 'cart', 3)).toEqual(['by the watcher']);

@@ -54,6 +54,8 @@ export interface WriteOperation extends Operation {
   excused: boolean;
   /** The write was replaced, and nothing is left that proves it (see checkers/forgotten.ts). */
   mayReturn: boolean;
+  /** So many writers have followed the write, or even its replacement, that its key may have forgotten it (see checkers/writers.ts). */
+  outnumbered?: 'write' | 'replacement';
   /** The node that gave up the write has handed it to only one other, as W = 1 of a leaver or N = 1 allow. */
   leftToOne: boolean;
 }

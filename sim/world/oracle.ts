@@ -19,3 +19,9 @@ export const same = (a: Dot, b: Dot): boolean => a[0] === b[0] && a[1] === b[1];
 
 export const has = (versions: readonly { readonly dot: Dot }[], dot: Dot): boolean =>
   versions.some((version) => same(version.dot, dot));
+
+/** A key whose writers have these dates may forget those before this one ([VER-15]). Undefined if it has fewer than `most`. */
+export function forgottenBefore(dates: readonly number[], most: number): number | undefined {
+  const last = dates.length < most ? undefined : dates.toSorted((a, b) => b - a)[most - 1];
+  return last === undefined ? undefined : last - 60;
+}

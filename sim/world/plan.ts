@@ -75,8 +75,8 @@ const ofChurn: ReadonlySet<FaultKind> = new Set<FaultKind>(['visit', 'heir']);
 /** The kinds of clients, by name: sim/load has a workload for each. */
 export const workloadKinds = ['registers', 'carts', 'blind', 'interleaved', 'deleters', 'sessions', 'sets'] as const;
 
-/** The name of a workload. */
-export type WorkloadKind = (typeof workloadKinds)[number];
+/** The name of a workload. `newcomers` is costly, so few seeds have it. */
+export type WorkloadKind = (typeof workloadKinds)[number] | 'newcomers';
 
 /** The kinds of lies, by name: sim/faults has one for each. */
 export const lieKinds = [
@@ -173,6 +173,7 @@ function smallLimits(seed: number): Partial<Limits> {
     partBytes: pick(200, 'partBytes'),
     listBytes: pick(500, 'listBytes'),
     answerBytes: pick(5, 'answerBytes'),
+    concurrentMax: pick(8, 'concurrentMax'),
   };
 }
 
@@ -210,6 +211,21 @@ function keysAtOnceOf(seed: number): number {
   return random.chance(1 / 3) ? random.int(1, 5) : 0;
 }
 
+/**
+ * In one small ring of 15, a key gets more writers than it remembers. Mostly the limit is
+ * low for that. In one ring of 100 it is the true one, and the key has hundreds of writers.
+ */
+function withNewcomers(plan: Plan): Plan {
+  const random = new SeededRandom(plan.seed + 1_900_000_043);
+  if (plan.nodes > crowdNodes || !random.chance(1 / 15)) return plan;
+  const writersMax = random.chance(0.15) ? limits.writersMax : random.int(12, 40);
+  return {
+    ...plan,
+    node: { ...plan.node, limits: { ...plan.node.limits, writersMax } },
+    workloads: [...plan.workloads, 'newcomers'],
+  };
+}
+
 /** The number of nodes that a seed chooses. A ring of 20 takes as long as seven rings of 6. */
 export function drawnNodes(seed: number): number {
   const random = new SeededRandom(seed);
@@ -232,7 +248,7 @@ export function makePlan(seed: number, nodes: number, events: number, without: r
     ...memoryOf(pick(defaultTimes.reapMemory, defaultTimes.reapMemory, 60_000)),
     ...absencesOf(seed),
   };
-  return {
+  return withNewcomers({
     seed,
     nodes,
     events,
@@ -270,7 +286,7 @@ export function makePlan(seed: number, nodes: number, events: number, without: r
     allLeave: !isLarge(nodes) && seed % 4 === 1,
     mixed: random.chance(0.25),
     someOnlyVisit: onlyVisitOf(seed),
-  };
+  });
 }
 
 /**
@@ -354,7 +370,7 @@ export function withLiars(plan: Plan, only?: readonly LieKind[]): Plan {
       replication: { n, r: random.int(1, n), w: random.int(count + 1, n) },
     },
     faults: plan.faults.filter((kind) => !notWithLiars.has(kind)),
-    workloads: plan.workloads.filter((kind) => kind !== 'carts' && kind !== 'sets'),
+    workloads: plan.workloads.filter((kind) => kind !== 'carts' && kind !== 'sets' && kind !== 'newcomers'),
     leavesOneDead: false,
   };
 }

@@ -209,7 +209,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   delete(key: string, options?: RequestOptions & { context?: Context; w?: number }): Promise<Receipt>;
   /**
    * Reads a key, passes all its versions to `change`, and puts the result in their place. For a new key the list is empty. Updates of
-   * one key run one after the other.
+   * one key run one after the other. If other tabs add 20 MiB of siblings meanwhile, it reads again and calls `change` again ([VER-25]).
    *
    * Rejects like `get` and `put`.
    */

@@ -3,7 +3,7 @@ import { Alarms } from './alarms.ts';
 
 const none = new Map<string, number>();
 const calm = {
-  crowded: { siblings: none, clocks: none },
+  oversized: { siblings: none, writers: none },
   isAlone: false,
   isLeaving: false,
   leaveWaitsFor: [],
@@ -11,8 +11,8 @@ const calm = {
   unfolded: undefined,
   stranded: { count: 0, owners: new Set<string>() },
 };
-const crowded = (what: 'siblings' | 'clocks', count: number) => {
-  return { ...calm, crowded: { ...calm.crowded, [what]: new Map([['cart', count]]) } };
+const oversized = (what: 'siblings' | 'writers', count: number) => {
+  return { ...calm, oversized: { ...calm.oversized, [what]: new Map([['cart', count]]) } };
 };
 const codes = (alarms: Alarms) => alarms.raised.map(({ code }) => code);
 
@@ -21,7 +21,7 @@ describe('the node’s alarms', () => {
     const alarms = new Alarms();
     alarms.update(1, calm);
     expect(alarms.raised).toEqual([]);
-    alarms.update(2, crowded('clocks', 51));
+    alarms.update(2, oversized('writers', 51));
     expect(alarms.raised).toMatchObject([{ code: 'clock-size', since: 2, message: expect.stringContaining('"cart"') }]);
   });
 
@@ -52,10 +52,10 @@ describe('the node’s alarms', () => {
 
   test('[MON-1] an alarm keeps its beginning while its cause lasts, and begins again after it', () => {
     const alarms = new Alarms();
-    for (const now of [1, 2]) alarms.update(now, crowded('siblings', 25));
+    for (const now of [1, 2]) alarms.update(now, oversized('siblings', 25));
     expect(alarms.raised).toMatchObject([{ code: 'siblings', since: 1 }]);
     alarms.update(3, calm);
-    alarms.update(4, crowded('siblings', 25));
+    alarms.update(4, oversized('siblings', 25));
     expect(alarms.raised).toMatchObject([{ code: 'siblings', since: 4 }]);
   });
 });

@@ -46,7 +46,7 @@ export interface Alarm {
 /** A fact from which the core derives an alarm. */
 export interface Condition {
   /** Keys with many siblings, or so many writers that some are forgotten early, and how many. */
-  readonly crowded: Readonly<Record<'siblings' | 'clocks', ReadonlyMap<string, number>>>;
+  readonly oversized: Readonly<Record<'siblings' | 'writers', ReadonlyMap<string, number>>>;
   /** Whether no other node could be reached for the time of a suspicion, though there are members. */
   readonly isAlone: boolean;
   /** Whether this node is leaving the ring, and still has data to hand over. */
@@ -82,17 +82,17 @@ type Message = Omit<Alarm, 'since'>;
 
 const messages = (condition: Condition): Message[] => [...ofKeys(condition), ...ofRing(condition)];
 
-function ofKeys({ crowded }: Condition): Message[] {
+function ofKeys({ oversized }: Condition): Message[] {
   const found: Message[] = [];
-  const [siblings] = crowded.siblings;
+  const [siblings] = oversized.siblings;
   if (siblings) {
     const [key, count] = siblings;
     const message = `Key ${JSON.stringify(key)} has ${count} siblings: read it, merge them, and put with the context.`;
     found.push({ code: 'siblings', message });
   }
-  const [clock] = crowded.clocks;
-  if (clock) {
-    const [key, count] = clock;
+  const [writers] = oversized.writers;
+  if (writers) {
+    const [key, count] = writers;
     const message =
       `Key ${JSON.stringify(key)} was written by ${count} tabs or more within days, and the oldest are forgotten: ` +
       'a tab that was away may bring back what they have replaced. Spread the writes over several keys.';

@@ -43,7 +43,7 @@ export function compose(options: NodeOptions) {
   const sources = {} as Sources;
   const env = new Environment(options, sources);
   const peers = composePeers(env);
-  const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
+  const replica = new Replica(env.out, env.limits);
   Object.assign(sources, { ...peers, uptime, replica } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const backoff = new Backoff(env);

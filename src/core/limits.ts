@@ -3,17 +3,26 @@ export const limits = {
   /** [KEY-1] */
   keyBytes: 1024,
   valueBytes: 1_048_576,
-  /** [VER-6] At the first number of siblings, an alarm is raised. At the second, puts without a covering context are refused. */
+  /** [VER-16] A key with so many siblings raises an alarm. */
   siblingsAlarm: 25,
+  /** [VER-6] Beside so many siblings, or so many bytes of them on the wire, a writer that has one of them cannot add another. */
   siblingsMax: 100,
-  /** Such a put is also refused beside siblings that take more bytes than this on the wire, with values and contexts. */
   siblingsBytes: 4_194_304,
+  /**
+   * [VER-23] Beside so many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
+   * bytes are less than a third of `readBytes`, so that a key stays readable if three owners have taken different puts.
+   */
+  concurrentMax: 2000,
+  concurrentBytes: 20_971_520,
   /** [VER-5] How many writers of one key are remembered. Above it, those that have not written for longest are forgotten. */
   writersMax: 500,
   /** [VER-9] A peer that most likely knows the other writers is told only so many of them, the last ones. */
   writersTold: 8,
-  /** [VER-1] The number of keys of which a writer counts its writes. Above it, the writer takes another name. */
-  countedKeys: 10_000,
+  /**
+   * [VER-11] The number of keys of which a writer counts its writes. Above it, the writer takes another name, which
+   * adds a writer to each key that it writes again. So the number is above what a tab can hold. A count takes under 100 bytes.
+   */
+  countedKeys: 1_000_000,
   /** [OVR-1] [WATCH-1] Watchers of one store, and the leases that a replica keeps for one node. */
   watches: 1000,
   /** [OVR-1] Keys that background work looks at in one step. */

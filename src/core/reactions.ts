@@ -248,9 +248,8 @@ export class Reactions {
     if (!isAlone) uptime.heard(env.now);
     this.#aloneSince = isAlone ? (this.#aloneSince ?? env.now) : undefined;
     const isLate = uptime.away > env.times.reapMemory;
-    const { crowded } = replica;
     alarms.update(env.now, {
-      crowded,
+      oversized: replica.oversized,
       isAlone: this.#aloneSince !== undefined && env.now - this.#aloneSince >= env.times.suspectAfter,
       isLeaving: env.leaves,
       leaveWaitsFor: this.#leaveWaitsFor(),
@@ -262,9 +261,8 @@ export class Reactions {
 
   /** Compares with all peers that share partitions with this node. */
   compareAll(): void {
-    const { env, replica, handOff, sync, answers, forgetting } = this.#parts;
+    const { env, replica, handOff, sync, answers } = this.#parts;
     answers.sweep();
-    forgetting.trim();
     if (replica.isRefusing) {
       // If the disk takes this write, what it has refused is asked for in the same round.
       this.noteAlive();

@@ -51,8 +51,15 @@ export interface Send {
 export type Notice =
   | { readonly kind: 'changed'; readonly key: string }
   | { readonly kind: 'membership' }
-  /** The write of this client request has got this name. */
-  | { readonly kind: 'named'; readonly request: number; readonly key: string; readonly dot: Dot; readonly time: number }
+  /** The write of this client request has got this name. `time`: wall time in ms. `date`: in seconds of the room ([VER-22]). */
+  | {
+      readonly kind: 'named';
+      readonly request: number;
+      readonly key: string;
+      readonly dot: Dot;
+      readonly time: number;
+      readonly date: number;
+    }
   | { readonly kind: 'mark'; readonly name: string };
 
 /** All that a driver must do after a step. */

@@ -65,6 +65,9 @@ function decoded<T>(key: string, siblings: readonly Version[], codec: Codec<T>, 
   throw new DecodeError(message, context, values, { cause: causes[0] });
 }
 
+/** The owners have refused a put for the key's siblings ([VER-6]). To a caller, it is an OverloadedError like any other. */
+export class TooManySiblingsError extends OverloadedError {}
+
 /** Throws the named error if the put was refused. */
 export function receiptOf(key: string, outcome: PutOutcome): Receipt {
   if (!outcome.ok) throw refusal(key, outcome);
@@ -88,7 +91,7 @@ function refusal(key: string, outcome: Extract<PutOutcome, { ok: false }>): Erro
         needed,
       );
     case 'siblings':
-      return new OverloadedError(
+      return new TooManySiblingsError(
         `${JSON.stringify(key)} has too many, or too large, siblings: get it, merge its values, put the result with the context`,
       );
     case 'unknown':

@@ -4,7 +4,7 @@
  * for as long as its deletion would be remembered, and no longer. After that, no answer covers it ([DEL-2]).
  */
 import { limits } from '../core/limits.ts';
-import { remembered } from '../core/version/seen.ts';
+import { covers, dateOf } from '../core/version/seen.ts';
 import {
   contextOf,
   type Dotted,
@@ -14,12 +14,20 @@ import {
   nothing,
   partOf,
 } from '../core/version/state.ts';
+import { isOutnumbered, remembered } from '../core/version/writer-limit.ts';
 
 const keysMax = 10_000;
 
+interface SeenVersion extends Dotted {
+  /** When the session last saw that the version was there, in ms. */
+  readonly time: number;
+  /** The date of its writer at that moment, in seconds of the room. */
+  readonly at: number;
+}
+
 export class Session {
-  /** In order of use: a Map keeps the order of insertion. `time`: when the version was last seen to be there. */
-  readonly #seen = new Map<string, KeyState<Dotted>>();
+  /** In order of use: a Map keeps the order of insertion. */
+  readonly #seen = new Map<string, KeyState<SeenVersion>>();
   readonly #now: () => number;
   readonly #memory: () => number;
   readonly #limit: number;
@@ -37,8 +45,8 @@ export class Session {
 
   saw(key: string, { seen, live }: KeyContext): void {
     const time = this.#now();
-    const news = { seen, live: live.map(({ dot }) => ({ dot, time })) };
-    const state = this.#ofLate(merge<Dotted>(this.#seen.get(key) ?? nothing, news));
+    const news = { seen, live: live.map(({ dot }) => ({ dot, time, at: dateOf(seen, dot[0]) ?? 0 })) };
+    const state = this.#ofLate(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
     this.#seen.delete(key);
     this.#seen.set(key, {
       seen: remembered(state.seen, state.live, Number.NEGATIVE_INFINITY, limits.writersMax),
@@ -50,13 +58,28 @@ export class Session {
     }
   }
 
+  /**
+   * Stops asking for the versions that a get has not found, if so many writers have followed them
+   * that the owners have forgotten them ([VER-24]). Returns whether there were any.
+   */
+  forgetOutnumbered(key: string, found: KeyContext): boolean {
+    const state = this.#seen.get(key) ?? nothing;
+    const kept = state.live.filter(
+      ({ dot, at }) => covers(found.seen, dot) || !isOutnumbered(at, found.seen, limits.writersMax),
+    );
+    if (kept.length === state.live.length) return false;
+    // The session does not claim that they were replaced: a put with such a claim could drop a version that is still live.
+    this.#seen.set(key, partOf<SeenVersion>(state, kept));
+    return true;
+  }
+
   /** A session that only writes does not hear which of its versions were replaced: only the last ones are asked for. */
-  #ofLate(state: KeyState<Dotted>): KeyState<Dotted> {
+  #ofLate(state: KeyState<SeenVersion>): KeyState<SeenVersion> {
     const oldest = this.#now() - this.#memory();
-    const late = state.live.filter(({ time = 0 }) => time > oldest);
+    const late = state.live.filter(({ time }) => time > oldest);
     if (late.length === state.live.length && late.length <= limits.siblingsMax) return state;
-    const newest = new Set(late.sort((a, b) => (b.time ?? 0) - (a.time ?? 0)).slice(0, limits.siblingsMax));
-    return partOf<Dotted>(
+    const newest = new Set(late.sort((a, b) => b.time - a.time).slice(0, limits.siblingsMax));
+    return partOf(
       state,
       state.live.filter((version) => newest.has(version)),
     );

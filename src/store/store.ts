@@ -32,7 +32,15 @@ import { type OrphanHandoff, type OrphanHandoffHost, orphanHandoffOf } from '../
 import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import { AlarmTimes } from './alarm-times.ts';
-import { contextOf, expectReply, receiptOf, replicaStateOf, seenIn, versionsOf } from './answers.ts';
+import {
+  contextOf,
+  expectReply,
+  receiptOf,
+  replicaStateOf,
+  seenIn,
+  TooManySiblingsError,
+  versionsOf,
+} from './answers.ts';
 import { entryOf, type Many, outcomesOf, type Source } from './bulk-requests.ts';
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
@@ -51,6 +59,9 @@ import { type CallOptions, checkKey, encodedBy, type Given, givenOptions, isObje
 import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
+
+/** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
+const updateAttempts = 20;
 
 export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;
@@ -235,8 +246,15 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { signal, w } = this.#given(options);
     if (typeof change !== 'function') throw new TypeError(`update: change must be a function, not ${told(change)}`);
     const task = async (): Promise<Receipt> => {
-      const { values, context } = await this.#get(key, { signal });
-      return this.#write(key, encodedBy(this.#codec, key, change(values)), false, { context, signal, w });
+      for (let attempt = 1; ; attempt++) {
+        const { values, context } = await this.#get(key, { signal });
+        try {
+          return await this.#write(key, encodedBy(this.#codec, key, change(values)), false, { context, signal, w });
+        } catch (error) {
+          // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
+          if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
+        }
+      }
     };
     return this.#updates.run(key, task, { size: sizeOfRequest(key), signal });
   }
@@ -320,7 +338,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const request = () => ({ kind: 'get', key, r, session: this.#session.seen(key) }) as const;
     const { outcome } = expectReply(await this.#driver.request(request(), signal, request), 'get');
     this.#session.saw(key, outcome.context);
-    return outcome;
+    // The get may be `under` only because the session has asked for versions that no node remembers.
+    const asksForLess = outcome.quorum === 'under' && this.#session.forgetOutnumbered(key, outcome.context);
+    return asksForLess ? this.#read(key, r, signal) : outcome;
   }
 
   async #write(

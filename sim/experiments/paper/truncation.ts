@@ -7,8 +7,8 @@
  *   write ─► write ─► … (so many are missed) ─► merge of the first and the last: one version, or falsely two
  */
 import { limits } from '../../../src/core/limits.ts';
-import { remembered } from '../../../src/core/version/seen.ts';
 import { type KeyState, merge, nothing, writeOf } from '../../../src/core/version/state.ts';
+import { remembered } from '../../../src/core/version/writer-limit.ts';
 import { SeededRandom } from '../../world/random.ts';
 import { colors, lineChart } from './chart.ts';
 import type { Figure } from './figure.ts';

@@ -15,6 +15,7 @@ import type { NodeId } from '../ids.ts';
 import type { MessageOf, PutOutcome } from '../message.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
+import { dateAfter } from '../version/writer-limit.ts';
 import { type Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
 import type { HedgeBudget } from './hedging.ts';
 import { Tally, underPolicy } from './quorum.ts';
@@ -43,7 +44,7 @@ interface Put {
   /** Whether a node has not answered, and may have stored the write. */
   isDoubtful: boolean;
   /** Whether an owner has refused the write because of too many siblings ([VER-6]). */
-  isCrowded: boolean;
+  hasTooManySiblings: boolean;
   /** Whether the put waits for this node's own disk, which is being opened again ([PUT-4]). */
   awaitsDisk: boolean;
 }
@@ -75,7 +76,8 @@ export class Puts implements CallOwner {
     const write = this.#write(client, request, context);
     // If an owner asked for the rest, a long value would be sent twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
-    const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, this.#writer.actor) };
+    const writer = request.dot?.[0] ?? this.#writer.actor;
+    const news = isLong ? write : { ...write, ...newsOf(write.seen, env.limits.writersTold, writer) };
     const put: Put = {
       id,
       client,
@@ -90,7 +92,7 @@ export class Puts implements CallOwner {
       isReplied: false,
       isLate: false,
       isDoubtful: false,
-      isCrowded: false,
+      hasTooManySiblings: false,
       awaitsDisk: false,
     };
     this.#puts.set(id, put);
@@ -104,9 +106,11 @@ export class Puts implements CallOwner {
     { key, value, deleted, time, dot: copied }: Extract<ClientRequest, { kind: 'put' }>,
     context: KeyContext,
   ): KeyState<Version> {
-    const dot = copied ?? this.#writer.next(key, [context.seen, this.#seenHere(key)]);
-    this.#env.out.notice({ kind: 'named', request, key, dot, time });
-    return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, this.#env.second);
+    const known = [context.seen, this.#seenHere(key)];
+    const dot = copied ?? this.#writer.next(key, known);
+    const date = Math.max(this.#env.second, ...known.map(dateAfter));
+    this.#env.out.notice({ kind: 'named', request, key, dot, time, date });
+    return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
   }
 
   /** If no other node can take the write, this node keeps it for the owners, unless it is leaving ([PUT-4]). */
@@ -142,7 +146,7 @@ export class Puts implements CallOwner {
       return this.#ship(put, put.fanout.again(from), true);
     if (answer.type === 'refused' && answer.why !== 'siblings') return this.#failed(put, from);
     const target = put.fanout.answered(from);
-    if (answer.type === 'refused') put.isCrowded = true;
+    if (answer.type === 'refused') put.hasTooManySiblings = true;
     else if (answer.type === 'stored' && target)
       put.tally.acked(from, { primary: target.primary, strict: answer.strict });
     this.#settle(put);
@@ -212,7 +216,7 @@ export class Puts implements CallOwner {
     const { tally, fanout } = put;
     if (!put.isReplied && tally.met && !this.#awaitsOwners(put)) this.#conclude(put);
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
-    if (tally.acks.length > 0 || put.isCrowded) return this.#end(put);
+    if (tally.acks.length > 0 || put.hasTooManySiblings) return this.#end(put);
     const { self, diskIsClosed } = this.#env;
     // None of the nodes that were asked could store the write: this node keeps it.
     const keeper = fanout.asks(self) ? undefined : this.#keepHere(put.key, fanout);
@@ -240,7 +244,7 @@ export class Puts implements CallOwner {
     const { acks, durable, needed } = tally;
     if (acks.length === 0) {
       const isUnknown = put.isDoubtful || (fanout.waiting.length > 0 && !put.awaitsDisk);
-      const error = put.isCrowded && !isUnknown ? 'siblings' : isUnknown ? 'unknown' : 'storage';
+      const error = put.hasTooManySiblings && !isUnknown ? 'siblings' : isUnknown ? 'unknown' : 'storage';
       this.#reply(client, { ok: false, error, acks, needed });
       return;
     }

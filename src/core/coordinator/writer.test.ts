@@ -28,6 +28,16 @@ test('[VER-1] a writer with too many keys to count takes another name', () => {
   expect(new Set(dots).size).toBe(40);
 });
 
+test('[VER-11] a writer that rewrites 100,000 keys keeps its name', () => {
+  const writer = open(1, 1, limits.countedKeys);
+  const { actor } = writer;
+  const keys = [...Array.from({ length: 100_000 }, (_, at) => `key${at}`), 'long'.repeat(100), 'long'.repeat(101)];
+  for (const round of [1, 2]) {
+    const dots = new Set(keys.map((key) => writer.next(key, []).join()));
+    expect([...dots]).toEqual([`${actor},${round}`]);
+  }
+});
+
 test('[VER-20] a writer gives up a name under which a peer has made up a write', () => {
   const writer = open();
   const { actor } = writer;

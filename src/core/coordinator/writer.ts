@@ -6,11 +6,14 @@
 import type { Actor, Dot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Opened } from '../storage.ts';
-import { md5Of } from '../utf8.ts';
+import { digest, md5Of } from '../utf8.ts';
 import { type Seen, spansOf } from '../version/seen.ts';
 
 const letters = 'abcdefghijklmnopqrstuvwxyz234567';
 const nameLength = 10;
+
+/** A long key is counted under its digest, which bounds the memory. Two keys with one count would still never repeat a dot. */
+const counterOf = (key: string): string => (key.length > 32 ? digest(key) : key);
 
 export class Writer {
   readonly #limits: Limits;
@@ -38,15 +41,17 @@ export class Writer {
 
   /** If `seen` has more writes of this writer than it has made, a peer made them up: the writer takes a new name ([VER-8]). */
   hears(key: string, seen: Seen): void {
-    if ((spansOf(seen, this.actor).at(-1) ?? 0) > (this.#counts.get(key) ?? 0)) this.#rename();
+    const last = spansOf(seen, this.actor).at(-1);
+    if (last !== undefined && last > (this.#counts.get(counterOf(key)) ?? 0)) this.#rename();
   }
 
   /** The name of the next write of the key. `known`: the dots that were seen of it. */
   next(key: string, known: readonly Seen[]): Dot {
     for (const seen of known) this.hears(key, seen);
-    if (this.#counts.size >= this.#limits.countedKeys && !this.#counts.has(key)) this.#rename();
-    const seq = (this.#counts.get(key) ?? 0) + 1;
-    this.#counts.set(key, seq);
+    const counter = counterOf(key);
+    if (this.#counts.size >= this.#limits.countedKeys && !this.#counts.has(counter)) this.#rename();
+    const seq = (this.#counts.get(counter) ?? 0) + 1;
+    this.#counts.set(counter, seq);
     return [this.actor, seq];
   }
 }

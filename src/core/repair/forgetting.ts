@@ -51,18 +51,6 @@ export class Forgetting {
     return !slices.isUnderWay('forget');
   }
 
-  /** A key keeps a surplus of writers while they are new ([VER-15]). If it stayed longer, owners would differ until the next write. */
-  trim(): void {
-    if (this.#replica.isOpen && this.#replica.crowded.clocks.size > 0) this.#env.slices.begin('trim', this.#trim());
-  }
-
-  *#trim(): SlicedWork {
-    for (const key of this.#replica.crowded.clocks.keys()) {
-      this.#replica.forget(key);
-      yield;
-    }
-  }
-
   *#forget(oldest: number): SlicedWork {
     const jump = this.#jump;
     if (jump.from < Number.POSITIVE_INFINITY || jump.by * 1000 > this.#env.times.day) {

@@ -84,11 +84,11 @@ export class Hints implements CallOwner {
     else this.#refused(from);
   }
 
-  #stored({ key, to: owner, state, isPart }: SentCopy): void {
+  #stored({ key, to: owner, state, lacksValue }: SentCopy): void {
     this.#reassign(key);
     const entry = this.#replica.held(key)?.entry;
     // A value that was lost may be back by now. The scan sends the hint again.
-    if (entry?.hintFor.includes(owner) && !isPart) {
+    if (entry?.hintFor.includes(owner) && !lacksValue) {
       if (merge(state, entry) === state) this.#delivered(key, owner, entry.hintFor);
       // The hint has changed meanwhile, if only in its dates: by the earlier ones the owner would forget too soon ([DEL-2]).
       else this.#sender.send(key, owner, true);

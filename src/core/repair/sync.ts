@@ -20,7 +20,8 @@ import type { NodeId, Partition } from '../ids.ts';
 import type { Listed, MessageOf } from '../message.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
-import { dotsInBoth, lacks, nothing, sizeOf } from '../version/state.ts';
+import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
+import { lacksDates } from '../version/writer-limit.ts';
 import type { Backoff } from './backoff.ts';
 import {
   type Comparison,
@@ -243,11 +244,11 @@ export class Sync implements CallOwner {
       const listed = theirs.get(key);
       const has = listed && (listed.stored || shares) ? listed : nothing;
       const state = this.#replica.state(key);
-      return lacks(has, state) ? [{ key, known: dotsInBoth(state.live, has.live) }] : [];
+      return this.#needs(has, state) ? [{ key, known: dotsInBoth(state.live, has.live) }] : [];
     });
     // A key on its way to the peer's disk is mostly on its way here, too.
     const want = (shares ? [...theirs.values()] : [])
-      .filter((listed) => listed.stored && lacks(this.#replica.state(listed.key), listed))
+      .filter((listed) => listed.stored && this.#needs(this.#replica.state(listed.key), listed))
       .map(({ key, live }) => {
         return { key, known: dotsInBoth(this.#replica.state(key).live, live), bytes: sizeOf(live) };
       });
@@ -255,6 +256,11 @@ export class Sync implements CallOwner {
     const result = isFresh && listing.result === 'committed' ? 'fresh' : listing.result;
     const more = upTo === undefined ? undefined : { leaves, after: upTo };
     return { kind: 'exchanging', push, want, result, more };
+  }
+
+  /** Whether a replica with the state `own` must get `other` for both to become equal. */
+  #needs(own: KeyState, other: KeyState): boolean {
+    return lacks(own, other) || lacksDates(own.seen, other.seen, this.#env.limits.writersMax);
   }
 
   /** Fills both windows, and ends the exchange of each partition that has no keys left or under way. */

@@ -71,7 +71,7 @@ export interface SentCopy {
   /** The state that the peer knows once it has stored the copy. */
   readonly state: KeyState;
   /** Whether it has left without a value that could not be read. Then the peer knows less. */
-  isPart?: true;
+  lacksValue?: true;
   /** The ids of its messages that are not acknowledged yet. */
   readonly left: Set<number>;
   /** When the copy is given up without an answer. */
@@ -132,7 +132,7 @@ export class WindowedSender {
       this.#copies.set(id, copy);
       return id;
     };
-    this.#sender.send(key, to, { nextId, reason, strict }, known, () => (copy.isPart = true));
+    this.#sender.send(key, to, { nextId, reason, strict }, known, () => (copy.lacksValue = true));
   }
 
   /** The peer has answered. Returns the copy if all of it is acknowledged, or some is refused. */

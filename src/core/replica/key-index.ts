@@ -28,9 +28,9 @@ export interface IndexedKey {
 }
 
 /** Keys with too many siblings or remembered writers, and how many they have. */
-export interface Crowded {
+interface OversizedKeys {
   readonly siblings: Map<string, number>;
-  readonly clocks: Map<string, number>;
+  readonly writers: Map<string, number>;
 }
 
 /** The key's entry on disk once this write is complete. Write 0 is complete. */
@@ -44,7 +44,7 @@ export class KeyIndex {
   /** Keys held only for absent owners ([HINT-1]). */
   readonly hints = new HintIndex();
   /** Keys that raise an alarm ([VER-5], [VER-6]). */
-  readonly crowded: Crowded = { siblings: new Map(), clocks: new Map() };
+  readonly oversized: OversizedKeys = { siblings: new Map(), writers: new Map() };
   protected readonly out: Outbox;
   protected readonly limits: Limits;
   readonly #values: ValueCache;
@@ -74,7 +74,7 @@ export class KeyIndex {
   protected empty(partitions: number): void {
     for (const all of [this.#index, this.#pending, this.#writes, this.#values, this.#relaxed, this.#strict])
       all.clear();
-    for (const all of [this.hints, this.forest, this.crowded.siblings, this.crowded.clocks]) all.clear();
+    for (const all of [this.hints, this.forest, this.oversized.siblings, this.oversized.writers]) all.clear();
     this.#deleted = 0;
     this.#partitions = partitions;
   }
@@ -267,8 +267,8 @@ export class KeyIndex {
     else this.#index.delete(key);
     if (before?.hintFor.length || entry?.hintFor.length) this.hints.change(key, partition, before, entry);
     const [siblings, writers] = [entry?.live.length ?? 0, entry?.seen.length ?? 0];
-    count(this.crowded.siblings, key, siblings, siblings >= this.limits.siblingsAlarm);
-    count(this.crowded.clocks, key, writers, writers >= this.limits.writersMax);
+    count(this.oversized.siblings, key, siblings, siblings >= this.limits.siblingsAlarm);
+    count(this.oversized.writers, key, writers, writers >= this.limits.writersMax);
   }
 
   /** The forest follows what is on disk. */

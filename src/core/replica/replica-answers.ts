@@ -11,6 +11,7 @@ import { covers, digestOf, newsOf } from '../version/seen.ts';
 import { type KeyState, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
 import { Leases } from './leases.ts';
 import { partsOf, type Replica } from './replica.ts';
+import { hasTooManySiblings } from './sibling-limit.ts';
 import type { ValueReader } from './value-reader.ts';
 
 type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load' | 'watch'>;
@@ -39,7 +40,7 @@ export class ReplicaAnswers {
   /** For each write under way, the `store` messages that it completes. */
   readonly #waiting = new Map<number, { readonly to: NodeId; readonly id: number }[]>();
   /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
-  #crowdedOut: readonly string[] = [];
+  #refusedForSiblings: readonly string[] = [];
 
   /** `isWhole`: whether this node lacks nothing of a partition ([XFER-1]). */
   constructor(env: Environment, replica: Replica, values: ValueReader, isWhole: (partition: Partition) => boolean) {
@@ -77,7 +78,7 @@ export class ReplicaAnswers {
       out.send(from, { type: 'refused', id, why: 'seen' });
       return;
     }
-    if (reason === 'put' && this.#isCrowdedOut(from, message, state)) {
+    if (reason === 'put' && this.#refusesForSiblings(from, message, state)) {
       out.send(from, { type: 'refused', id, why: 'siblings' });
       return;
     }
@@ -95,10 +96,10 @@ export class ReplicaAnswers {
     if (this.#replica.entryOf(key) !== before) this.notify(key);
   }
 
-  #isCrowdedOut(from: NodeId, { id, key }: MessageOf<'store'>, put: KeyState): boolean {
-    if (this.#crowdedOut.length > 0 && this.#crowdedOut.includes(`${from} ${id}`)) return true;
-    if (!this.#replica.isCrowded(key, put)) return false;
-    this.#crowdedOut = [`${from} ${id}`, ...this.#crowdedOut].slice(0, refusalsKept);
+  #refusesForSiblings(from: NodeId, { id, key }: MessageOf<'store'>, put: KeyState): boolean {
+    if (this.#refusedForSiblings.length > 0 && this.#refusedForSiblings.includes(`${from} ${id}`)) return true;
+    if (!hasTooManySiblings(this.#replica.state(key), put, this.#env.limits)) return false;
+    this.#refusedForSiblings = [`${from} ${id}`, ...this.#refusedForSiblings].slice(0, refusalsKept);
     return true;
   }
 

@@ -75,26 +75,6 @@ describe('a write that the disk refuses', () => {
   });
 });
 
-describe('a put beside versions that its writer has not seen', () => {
-  test('[VER-6] is crowded if they are too many or too large, unless it replaces them', () => {
-    const few = new Replica(out, { ...limits, siblingsMax: 3 });
-    open(few, opened());
-    const all = versions(version('a', 1), version('b', 1), version('c', 1));
-    few.store('cart', versions(version('a', 1), version('b', 1)), [], true);
-    expect(few.isCrowded('cart', nothing)).toBe(false);
-    few.store('cart', all, [], true);
-    expect([few.isCrowded('cart', nothing), few.isCrowded('cart', all)]).toEqual([true, false]);
-    const large = (actor: string) => ({
-      ...version(actor, 1),
-      size: limits.valueBytes,
-      value: new Uint8Array(limits.valueBytes),
-    });
-    const four = versions(...['a', 'b', 'c', 'd'].map(large));
-    replica.store('cart', four, [], true);
-    expect([replica.isCrowded('cart', nothing), replica.isCrowded('cart', four)]).toEqual([true, false]);
-  });
-});
-
 describe('the Merkle forest', () => {
   test('[AE-1] shows what is on disk, not what is on its way there', () => {
     const { partition } = replica.place('cart');

@@ -3,19 +3,11 @@
  * a node has one state of a key, and never claims to have seen a write that it has not.
  */
 import { type Dot, type NodeId, type Partition, sameDot } from '../ids.ts';
-import { type Limits, limits } from '../limits.ts';
-import type { Outbox } from '../outbox.ts';
+import { limits } from '../limits.ts';
 import type { Entry } from '../storage.ts';
-import { covers, includes, remembered, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
-import {
-  type KeyState,
-  merge,
-  metadataOf,
-  nothing,
-  type Version,
-  type VersionMetadata,
-  versionAt,
-} from '../version/state.ts';
+import { includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
+import { type KeyState, metadataOf, nothing, type Version, type VersionMetadata, versionAt } from '../version/state.ts';
+import { mergeDated, remembered } from '../version/writer-limit.ts';
 import { KeyIndex } from './key-index.ts';
 import { Losses } from './losses.ts';
 
@@ -32,16 +24,9 @@ export class Replica extends KeyIndex {
   readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
   /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
-  readonly #second: () => number;
   #open = false;
   /** Counts the openings of the storage. */
   epoch = 0;
-
-  /** `second`: how long the room has run, in seconds. */
-  constructor(out: Outbox, limits: Limits, second: () => number = () => Number.POSITIVE_INFINITY) {
-    super(out, limits);
-    this.#second = second;
-  }
 
   /** Storage was opened: writes on their way to the old one are void. The entries of the new one follow, see entry-loader.ts. */
   open(epoch: number, partitions: number): void {
@@ -87,7 +72,8 @@ export class Replica extends KeyIndex {
     confirm = false,
   ): number | undefined {
     const before = this.entryOf(key);
-    const merged = this.#bounded(before, merge<VersionMetadata>(before ?? nothing, { seen, live }));
+    const held = this.state(key);
+    const merged = this.#bounded(before, mergeDated<VersionMetadata>(held, { seen, live }, this.limits.writersMax));
     const kept = hintForAfter(before, hintFor);
     if (merged.seen.length === 0) return before && this.apply(key, undefined, [], strict);
     if (before && merged === before && kept === before.hintFor) {
@@ -104,7 +90,7 @@ export class Replica extends KeyIndex {
    * them yet does not bring them back. Returns `before` itself if nothing changes.
    */
   #bounded(before: Entry | undefined, merged: KeyState): KeyState {
-    const seen = remembered(merged.seen, merged.live, this.oldest, this.limits.writersMax, this.#second());
+    const seen = remembered(merged.seen, merged.live, this.oldest, this.limits.writersMax);
     if (seen === merged.seen) return merged;
     const isSame =
       before?.live === merged.live &&
@@ -138,7 +124,7 @@ export class Replica extends KeyIndex {
   /** Forgets the dots of the key that have had their time ([DEL-2]), and the key with the last of them. */
   forget(key: string): void {
     const before = this.entryOf(key);
-    const seen = before && remembered(before.seen, before.live, this.oldest, this.limits.writersMax, this.#second());
+    const seen = before && remembered(before.seen, before.live, this.oldest, this.limits.writersMax);
     if (before === undefined || (seen?.length && seen === before.seen)) return;
     this.apply(key, seen?.length ? { ...before, seen } : undefined, [], false);
     this.out.mark('forgotten');
@@ -213,12 +199,6 @@ export class Replica extends KeyIndex {
     this.refused.delete(key);
     return false;
   }
-
-  /** Whether a put would get too many siblings, or too many bytes of them, that its writer has not seen ([VER-6]). */
-  isCrowded(key: string, put: KeyState): boolean {
-    const beside = this.state(key).live.filter(({ dot }) => !covers(put.seen, dot));
-    return beside.length >= this.limits.siblingsMax || bytesOf(beside) >= this.limits.siblingsBytes;
-  }
 }
 
 /** A known version stays the same object. A new one is kept without its value. */
@@ -233,11 +213,18 @@ export const bytesOf = (versions: readonly VersionMetadata[]): number =>
 
 /** Splits the versions into parts that fit into one message each. A part has at least one version; if there are none, one part is empty. */
 export function partsOf<T extends VersionMetadata>(versions: readonly T[], most: number): T[][] {
-  const parts: T[][] = [[]];
+  let part: T[] = [];
+  let bytes = 0;
+  const parts = [part];
   for (const version of versions) {
-    const last = parts.at(-1) ?? [];
-    if (last.length > 0 && bytesOf([...last, version]) > most) parts.push([version]);
-    else last.push(version);
+    const more = bytesOf([version]);
+    if (part.length > 0 && bytes + more > most) {
+      part = [];
+      bytes = 0;
+      parts.push(part);
+    }
+    part.push(version);
+    bytes += more;
   }
   return parts;
 }

@@ -23,21 +23,21 @@ export class StateSender {
 
   /**
    * `known`: versions that the receiver has. Each message has an id of its own: if one is answered twice, no other one is taken
-   * for stored. `onPart` is called if a message leaves without a value, since that could not be read.
+   * for stored. `onValueMissing` is called if a message leaves without a value, since that could not be read.
    */
   send(
     key: string,
     to: NodeId,
     { nextId, ...about }: Pick<MessageOf<'store'>, 'reason' | 'strict'> & { readonly nextId: () => number },
     known: readonly Dot[] = [],
-    onPart?: () => void,
+    onValueMissing?: () => void,
   ): void {
     const state = this.#replica.state(key);
     const isNews = ({ dot }: VersionMetadata): boolean => !known.some((other) => sameDot(other, dot));
     for (const part of partsOf(state.live.filter(isNews), this.#env.limits.partBytes)) {
       const id = nextId();
       this.#values.read(key, part, (versions) => {
-        if (versions.length < part.length) onPart?.();
+        if (versions.length < part.length) onValueMissing?.();
         const message = { type: 'store', key, id, hintFor: [], ...about, ...partOf(state, versions) } as const;
         this.#env.out.send(to, message);
       });

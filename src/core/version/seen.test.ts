@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Dot } from '../ids.ts';
-import { covers, includes, joinSeen, remembered, type Seen, seenOf, without } from './seen.ts';
+import { covers, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 
@@ -53,26 +53,5 @@ describe('the set of writes that were seen', () => {
         expect(without(seenOf(all, 0), gone)).toEqual(seenOf(left, 0));
       }),
     );
-  });
-});
-
-describe('the forgotten part of it', () => {
-  const live = (...names: string[]) => names.map((name) => ({ dot: [name, 1] as const }));
-  const at = (times: Readonly<Record<string, number>>): Seen =>
-    Object.entries(times).map(([actor, time]) => [actor, time, [1, 1]]);
-  const left = (...of: Parameters<typeof remembered>) => remembered(...of).map(([actor]) => actor);
-
-  test('[DEL-2] has the writes that were replaced before that time, of writers without a version here', () => {
-    const seen = at({ a: 1, b: 5, c: 9 });
-    expect(left(seen, [], 5, 100)).toEqual(['b', 'c']);
-    expect(left(seen, live('a'), 5, 100)).toEqual(['a', 'b', 'c']);
-    expect(remembered(seen, [], 1, 100)).toBe(seen);
-  });
-
-  test('[VER-15] has the oldest writers if there are too many, and no recent ones', () => {
-    const seen = at({ a: 300, b: 100, c: 200, d: 300 });
-    expect(left(seen, [], 0, 2)).toEqual(['a', 'd']);
-    expect(left(seen, [], 0, 1)).toEqual(['a', 'd']);
-    expect(left(seen, live('b'), 0, 3)).toEqual(['a', 'b', 'd']);
   });
 });

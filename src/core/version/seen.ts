@@ -23,10 +23,14 @@ export const UNDATED = -1;
 
 const noSpans: readonly number[] = [];
 
-export function spansOf(seen: Seen, actor: Actor): readonly number[] {
+function sightingOf(seen: Seen, actor: Actor): Sighting | undefined {
   const found = seen[placeIn(seen, ([other]) => other < actor)];
-  return found?.[0] === actor ? found[2] : noSpans;
+  return found?.[0] === actor ? found : undefined;
 }
+
+export const spansOf = (seen: Seen, actor: Actor): readonly number[] => sightingOf(seen, actor)?.[2] ?? noSpans;
+
+export const dateOf = (seen: Seen, actor: Actor): number | undefined => sightingOf(seen, actor)?.[1];
 
 export function covers(seen: Seen, [actor, seq]: Dot): boolean {
   const spans = spansOf(seen, actor);
@@ -83,10 +87,10 @@ export function joinSeen(a: Seen, b: Seen): Seen {
 }
 
 /** These writes alone, with this time. Joined by halves, since thousands of them would be slow one after the other. */
-export function seenOf(dots: readonly Dot[], day: number): Seen {
-  if (dots.length < 2) return dots.map(([actor, seq]) => [actor, day, [seq, seq]]);
+export function seenOf(dots: readonly Dot[], at: number): Seen {
+  if (dots.length < 2) return dots.map(([actor, seq]) => [actor, at, [seq, seq]]);
   const half = dots.length >>> 1;
-  return joinSeen(seenOf(dots.slice(0, half), day), seenOf(dots.slice(half), day));
+  return joinSeen(seenOf(dots.slice(0, half), at), seenOf(dots.slice(half), at));
 }
 
 /** The set without these writes; in one pass, since there may be thousands ([VER-8]). */
@@ -137,37 +141,4 @@ export function newsOf(seen: Seen, most: number, writer?: Actor): { readonly see
   const times = seen.map(([, at]) => at).sort((a, b) => b - a);
   const newest = seen.filter(([actor, at]) => at >= (times[most - 1] ?? 0) || actor === writer);
   return newest.length < seen.length ? { seen: newest, all: digestOf(seen) } : { seen };
-}
-
-/** In seconds. An entry that is so new is not forgotten for lack of room: it may be on its way to other nodes. */
-const RECENT = 60;
-/** If there are more writers in so short a time, they are made up, and no message could name them all ([VER-8]). */
-const CROWD = 1000;
-
-/**
- * Forgets the entries from before `oldest`, and the oldest ones above `most` ([DEL-2]). Entries of writers with a
- * version in `live` stay. Returns the set itself if all of it stays. `now`: some entries may have a later time.
- */
-export function remembered(
-  seen: Seen,
-  live: readonly { readonly dot: Dot }[],
-  oldest: number,
-  most: number,
-  now = Number.POSITIVE_INFINITY,
-): Seen {
-  if (seen.length <= most && seen.every(([, at]) => at >= oldest)) return seen;
-  const alive = new Set(live.map(({ dot }) => dot[0]));
-  const left = seen.filter(([actor, at]) => at >= oldest || alive.has(actor));
-  if (left.length <= most) return left.length === seen.length ? seen : left;
-  const recentFrom =
-    Math.min(
-      now,
-      left.reduce((newest, [, at]) => Math.max(newest, at), 0),
-    ) - RECENT;
-  const isMadeUp = left.filter(([, at]) => at >= recentFrom).length > CROWD;
-  const mayGo = left.filter(([actor, at]) => !alive.has(actor) && (isMadeUp || at < recentFrom));
-  const oldestFirst = mayGo.sort((a, b) => a[1] - b[1] || (a[0] < b[0] ? -1 : 1));
-  const gone = new Set(oldestFirst.slice(0, left.length - most));
-  if (gone.size > 0) return left.filter((sighting) => !gone.has(sighting));
-  return left.length === seen.length ? seen : left;
 }

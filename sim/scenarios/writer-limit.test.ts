@@ -1,0 +1,96 @@
+/** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
+import { expect, test } from 'vitest';
+import { dateOf, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster } from './cluster.ts';
+
+const hours = 3600;
+const setup = { limits: { writersMax: 12 }, times: { outAfter: 0 } };
+
+/** Up to 26 writers, one second apart. */
+const writers = (count: number, from: number, letter = 'a'): Seen =>
+  Array.from({ length: count }, (_, index): Sighting => {
+    return [letter.repeat(9) + String.fromCharCode(97 + index), from + index, [1, 1]];
+  });
+
+/** The host gets these replaced writes, as by anti-entropy. */
+function tell(cluster: Cluster, host: Host, seen: Seen): void {
+  const from = cluster.except(host)[0]?.id ?? '';
+  const message = {
+    type: 'store',
+    id: 1,
+    key: 'cart',
+    seen,
+    live: [],
+    hintFor: [],
+    reason: 'sync',
+    strict: true,
+  } as const;
+  host.feed({ type: 'message', from, message });
+  cluster.wait(100);
+}
+
+/** Tabs that were closed overnight have written the cart: their dates are 12 hours later than those of a new tab. */
+function writtenAfterANight() {
+  const cluster = new Cluster(5, setup);
+  for (const owner of cluster.owners('cart')) tell(cluster, owner, writers(20, 12 * hours));
+  return { cluster, ...cluster.roles('cart') };
+}
+
+test.each(['a get', 'the receipt of a put without a context'])(
+  '[VER-22] [DEL-1] the newest delete of a key holds if earlier writers have later clocks, with the context of %s',
+  (source) => {
+    const { cluster, first, second, third, outsider } = writtenAfterANight();
+    const receipt = cluster.put(outsider, 'cart', 'a mistake', { w: 3 });
+    const { context } = source === 'a get' ? cluster.get(outsider, 'cart') : receipt;
+    for (const host of cluster.except(first, second, outsider)) cluster.crash(host);
+    cluster.put(outsider, 'cart', undefined, { context });
+    // Only the owners know of the delete, and no hint.
+    cluster.crash(outsider);
+    cluster.wait(120_000);
+    cluster.restart(third);
+    cluster.wait(30_000);
+    expect([first, second, third].map((owner) => cluster.dots(owner, 'cart'))).toEqual([[], [], []]);
+  },
+);
+
+test('[VER-22] [PUT-3] owners remember an early-dated delete of a version that has not reached them yet', () => {
+  const { cluster, outsider } = writtenAfterANight();
+  const dot = ['zzzzzzzzzz', 1] as const;
+  cluster.put(outsider, 'cart', undefined, { context: { seen: seenOf([dot], 0), live: [{ dot }] }, w: 3 });
+  expect(cluster.owners('cart').map(({ disk }) => disk.knows('cart', dot))).toEqual([true, true, true]);
+});
+
+test('[VER-22] [VER-9] a write is dated after the writers in its context, so owners need only its news', () => {
+  const { cluster, outsider } = writtenAfterANight();
+  const since = cluster.world.now;
+  const { context } = cluster.put(outsider, 'cart', 'apple', { ...cluster.get(outsider, 'cart'), w: 3 });
+  expect(dateOf(context.seen, cluster.view(outsider).self.actor)).toBeGreaterThan(12 * hours);
+  expect(cluster.sends('refused', since)).toEqual([]);
+});
+
+test('[VER-5] [AE-2] owners whose dates differ end with the same writers, and then send nothing', () => {
+  const cluster = new Cluster(3, setup);
+  for (const host of cluster.hosts) tell(cluster, host, [...writers(5, 0), ...writers(12, 10, 'b')]);
+  // The same writes with later dates: the Merkle trees would not show that, but the owner forgets five writers.
+  tell(cluster, cluster.host(0), writers(12, 100, 'b'));
+  cluster.settle();
+  expect(cluster.hosts.map(({ disk }) => disk.entry('cart')?.seen.length)).toEqual([12, 12, 12]);
+  cluster.wait(5000);
+  const since = cluster.world.now;
+  cluster.wait(30_000);
+  expect(cluster.sends('store', since)).toEqual([]);
+});
+
+test('[VER-5] time alone does not change which writers an owner keeps', () => {
+  const cluster = new Cluster(1, setup);
+  const host = cluster.host(0);
+  for (let load = 0; load < 15; load++) {
+    cluster.put(host, 'cart', `load ${load}`, cluster.get(host, 'cart'));
+    cluster.world.stop(host, 'close');
+    cluster.restart(host);
+  }
+  const before = host.disk.entry('cart')?.seen;
+  cluster.wait(200_000);
+  expect(host.disk.entry('cart')?.seen).toEqual(before);
+});

@@ -1,0 +1,21 @@
+/**
+ * When an owner refuses a put because of the key's siblings. The invariant: a writer that piles up siblings
+ * is stopped early ([VER-6]), but all tabs of a room can write one key at the same time ([VER-23]).
+ * Scenarios: sim/scenarios/siblings.test.ts.
+ */
+import type { Limits } from '../limits.ts';
+import { covers } from '../version/seen.ts';
+import type { KeyState } from '../version/state.ts';
+import { bytesOf } from './replica.ts';
+
+export function hasTooManySiblings(held: KeyState, put: KeyState, limits: Limits): boolean {
+  const [version] = put.live;
+  // A delete adds no sibling.
+  if (version === undefined) return false;
+  const siblings = held.live.filter(({ dot }) => !covers(put.seen, dot));
+  const bytes = bytesOf(siblings);
+  // A writer that reads before it writes has seen its own last version, however many other tabs write meanwhile.
+  const isPilingUp = siblings.some(({ dot }) => dot[0] === version.dot[0]);
+  if (isPilingUp && (siblings.length >= limits.siblingsMax || bytes >= limits.siblingsBytes)) return true;
+  return siblings.length >= limits.concurrentMax || bytes >= limits.concurrentBytes;
+}

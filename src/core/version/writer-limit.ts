@@ -1,0 +1,102 @@
+/**
+ * Which writers a key forgets if it has too many ([VER-5]), and the dates that put them in order ([VER-22]).
+ *
+ * The invariant: the rules depend on the key's state alone, never on a clock. So owners with the same state forget the same writers.
+ * Scenarios: sim/scenarios/writer-limit.test.ts.
+ */
+import type { Actor } from '../ids.ts';
+import { dateOf, includes, joinSeen, type Seen, type Sighting, seenOf } from './seen.ts';
+import { type Dotted, type KeyState, merge, versionAt } from './state.ts';
+
+/** In seconds. A writer stays if it is at most so much older than the last of `writersMax`: its versions may still be on their way. */
+const GRACE = 60;
+
+/** The most writers that a key keeps, grace or not. No room has so many at once, so a faulty member has made them up ([VER-8]). */
+export const WRITERS_CEILING = 2500;
+
+/**
+ * A write is dated after all writers of its key but the newest few. So one wrong clock does not move the dates
+ * of all later writes, and the dates of a busy key do not advance by a second with each write.
+ */
+const NEWEST_FEW = 8;
+
+/** The date of the n-th newest writer, counted from 1. Minus infinity if there are fewer writers. */
+function nthNewestDate(seen: Seen, n: number): number {
+  if (seen.length < n) return Number.NEGATIVE_INFINITY;
+  const dates = Float64Array.from(seen, ([, at]) => at).sort();
+  return dates[seen.length - n] ?? Number.NEGATIVE_INFINITY;
+}
+
+/**
+ * The earliest date for a write that follows these writes. The clock of its node is not enough: a node
+ * that was closed dates its writes later than a new node does, by as long as it was closed ([DEL-2]).
+ */
+export const dateAfter = (seen: Seen): number => Math.min(nthNewestDate(seen, NEWEST_FEW) + 1, Number.MAX_SAFE_INTEGER);
+
+/** Merges a state into that of a replica, and corrects the dates by which the key would forget its newest writes first. */
+export function mergeDated<T extends Dotted>(held: KeyState<T>, incoming: KeyState<T>, most: number): KeyState<T> {
+  const merged = withReplacementsDated(held, merge(held, incoming));
+  return withNewsDated(held.seen, incoming.seen, merged, most);
+}
+
+/**
+ * `merged`, with a later date for each version of `before` that a write has replaced under a far too early date. That happens
+ * if the write's context lacked the key's last writers. With the early date, the key would forget its newest delete first.
+ */
+function withReplacementsDated<T extends Dotted>(before: KeyState<T>, merged: KeyState<T>): KeyState<T> {
+  if (merged.live === before.live || before.seen.length < NEWEST_FEW) return merged;
+  const due = dateAfter(before.seen);
+  const replaced = before.live.map(({ dot }) => dot).filter((dot) => versionAt(merged.live, dot) === undefined);
+  // Small differences stay: with other dates than the writer's context, its next put would take a second round trip ([VER-9]).
+  const early = replaced.filter(([writer]) => (dateOf(merged.seen, writer) ?? due) < due - GRACE);
+  return early.length === 0 ? merged : { seen: joinSeen(merged.seen, seenOf(early, due)), live: merged.live };
+}
+
+/**
+ * `merged`, with a later date for those of the last writers of `incoming` that bring news and would be forgotten at once. The
+ * write that `incoming` carries is among them. An owner must not acknowledge a delete and keep nothing of it ([PUT-3]).
+ */
+function withNewsDated<T extends Dotted>(before: Seen, incoming: Seen, merged: KeyState<T>, most: number): KeyState<T> {
+  if (merged.seen === before || merged.seen.length <= Math.max(most, NEWEST_FEW)) return merged;
+  const lastFrom = nthNewestDate(incoming, NEWEST_FEW);
+  const keptFrom = nthNewestDate(merged.seen, most) - GRACE;
+  const early = incoming.filter((sighting) => {
+    const [, at] = sighting;
+    return at >= lastFrom && at < keptFrom && !includes(before, [sighting]);
+  });
+  if (early.length === 0) return merged;
+  const due = dateAfter(merged.seen);
+  const dated = early.map(([writer, , spans]): Sighting => [writer, due, spans]);
+  return { seen: joinSeen(merged.seen, dated), live: merged.live };
+}
+
+/** Whether a key that has seen these writes may have forgotten a writer of this date, for having more than `most`. */
+export const isOutnumbered = (at: number, seen: Seen, most: number): boolean =>
+  at < nthNewestDate(seen, most) - GRACE || at <= nthNewestDate(seen, WRITERS_CEILING);
+
+/**
+ * Whether `other` has dates by which a replica with `own` may forget writers. Merkle trees leave dates out, so
+ * owners can have different dates. One of them then forgets more, and they differ until the other has its dates.
+ */
+export const lacksDates = (own: Seen, other: Seen, most: number): boolean =>
+  own.length > most && joinSeen(own, other) !== own;
+
+/**
+ * Forgets the writers from before `oldest` ([DEL-2]), and the oldest ones above `most`. Writers with a version in
+ * `live` stay ([VER-15]). Returns the set itself if all of it stays.
+ */
+export function remembered(seen: Seen, live: readonly Dotted[], oldest: number, most: number): Seen {
+  if (seen.length <= most && seen.every(([, at]) => at >= oldest)) return seen;
+  const alive = new Set(live.map(({ dot }) => dot[0]));
+  const keptFrom = Math.max(oldest, nthNewestDate(seen, most) - GRACE);
+  const aboveCeiling = writersAboveCeiling(seen);
+  const left = seen.filter(([writer, at]) => alive.has(writer) || (at >= keptFrom && !aboveCeiling.has(writer)));
+  return left.length === seen.length ? seen : left;
+}
+
+/** The oldest writers. The sort is stable, so names decide among equal dates, in the same way on all nodes. */
+function writersAboveCeiling(seen: Seen): ReadonlySet<Actor> {
+  if (seen.length <= WRITERS_CEILING) return new Set();
+  const newestFirst = seen.toSorted((a, b) => b[1] - a[1]);
+  return new Set(newestFirst.slice(WRITERS_CEILING).map(([writer]) => writer));
+}
