@@ -5,6 +5,7 @@ import type { World } from '../world/world.ts';
 import { blindWriters } from './blind.ts';
 import { cartEdits } from './cart-edits.ts';
 import type { Clients } from './clients.ts';
+import { copies } from './copies.ts';
 import { deleters } from './deleters.ts';
 import { interleavedWriters } from './interleaved.ts';
 import { newcomers } from './newcomers.ts';
@@ -20,6 +21,7 @@ const kinds = {
   carts: { make: cartEdits, share: 2 },
   blind: { make: blindWriters, share: 0.5 },
   interleaved: { make: interleavedWriters, share: 1.5 },
+  copies: { make: copies, share: 3 },
   deleters: { make: deleters, share: 1 },
   sessions: { make: readers, share: 1 },
   sets: { make: sets, share: 1 },

@@ -10,6 +10,20 @@ export const puts: readonly Mutant[] = [
     seed: 2,
   },
   {
+    name: 'a copy is stored as a new write',
+    file: 'coordinator/put.ts',
+    find: 'const dot = copied ?? this.#writer.next(',
+    replace: 'const dot = this.#writer.next(',
+    needs: { plan: { workloads: ['copies'] } },
+  },
+  {
+    name: 'the limits on siblings refuse a copy',
+    file: 'coordinator/put.ts',
+    find: "request.dot === undefined ? 'put' : 'repair'",
+    replace: "'put'",
+    test: 'src/room-file/import-room.test.ts',
+  },
+  {
     name: 'a hinted ack counts as durable',
     file: 'coordinator/quorum.ts',
     find: 'filter(({ primary, strict }) => primary && strict)',

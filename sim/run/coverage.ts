@@ -42,6 +42,7 @@ export const sometimes: readonly string[] = [
   'opened again',
   'power cut lost something',
   'watcher told',
+  'copy imported',
   // Results of faults
   'away longer than the tombstone time',
   'cut of 6 s',

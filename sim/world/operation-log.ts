@@ -50,6 +50,8 @@ export interface WriteOperation extends Operation {
   /** Nodes that have committed the write and not lost it since. They may have handed it over and given it up. */
   readonly keptBy: Set<NodeId>;
   receipt: WriteReceipt | undefined;
+  /** A client has imported a copy of the write. The copy has the time 0. */
+  isCopied?: true;
   /** The only copies were on a disk that was destroyed, so the write may be missing. */
   excused: boolean;
   /** The write was replaced, and nothing is left that proves it (see checkers/forgotten.ts). */
@@ -134,6 +136,8 @@ export class OperationLog {
 
   /** A node has given a dot to the write with this time. */
   named(key: string, dot: Dot, time: number, now: number): void {
+    // A copy has its name already. No write of a client has that time.
+    if (time === 0 && !this.#times.has(time)) return;
     const write = this.#times.get(time);
     const ofKey = this.#ofWriters.get(key) ?? new Map<Actor, WriteOperation[]>();
     this.#ofWriters.set(key, ofKey);
@@ -175,7 +179,8 @@ export class OperationLog {
       .get(key)
       ?.get(actor)
       ?.find(({ dot }) => dot?.[1] === seq);
-    if (write === undefined || write.kind === 'delete' || write.time !== version.time) {
+    const hasItsTime = write?.time === version.time || (write?.isCopied && version.time === 0);
+    if (write === undefined || write.kind === 'delete' || !hasItsTime) {
       this.#report('S2', `${dotName(version.dot)} of ${key} is a version that nobody wrote`);
       return undefined;
     }

@@ -76,7 +76,7 @@ const ofChurn: ReadonlySet<FaultKind> = new Set<FaultKind>(['visit', 'heir']);
 export const workloadKinds = ['registers', 'carts', 'blind', 'interleaved', 'deleters', 'sessions', 'sets'] as const;
 
 /** The name of a workload. `newcomers` is costly, so few seeds have it. */
-export type WorkloadKind = (typeof workloadKinds)[number] | 'newcomers';
+export type WorkloadKind = (typeof workloadKinds)[number] | 'copies' | 'newcomers';
 
 /** The kinds of lies, by name: sim/faults has one for each. */
 export const lieKinds = [
@@ -226,6 +226,10 @@ function withNewcomers(plan: Plan): Plan {
   };
 }
 
+/** In one run of five, tabs also export keys and import them. */
+const copiesOf = (seed: number): WorkloadKind[] =>
+  new SeededRandom(seed + 2_100_000_011).chance(0.2) ? ['copies'] : [];
+
 /** The number of nodes that a seed chooses. A ring of 20 takes as long as seven rings of 6. */
 export function drawnNodes(seed: number): number {
   const random = new SeededRandom(seed);
@@ -276,7 +280,7 @@ export function makePlan(seed: number, nodes: number, events: number, without: r
     operationEvery: pick(20, 60, 150),
     faultEvery: pick(400, 1500, 4000),
     faults,
-    workloads: workloadKinds.filter((kind) => kind === 'registers' || random.chance(0.6)),
+    workloads: [...workloadKinds.filter((kind) => kind === 'registers' || random.chance(0.6)), ...copiesOf(seed)],
     blind: pick(0, 0.1, 0.4),
     diskLatency: pick(2, 10, 40),
     keysAtOnce: keysAtOnceOf(seed),
@@ -370,7 +374,7 @@ export function withLiars(plan: Plan, only?: readonly LieKind[]): Plan {
       replication: { n, r: random.int(1, n), w: random.int(count + 1, n) },
     },
     faults: plan.faults.filter((kind) => !notWithLiars.has(kind)),
-    workloads: plan.workloads.filter((kind) => kind !== 'carts' && kind !== 'sets' && kind !== 'newcomers'),
+    workloads: plan.workloads.filter((kind) => !['carts', 'sets', 'copies', 'newcomers'].includes(kind)),
     leavesOneDead: false,
   };
 }
