@@ -21,6 +21,7 @@ const nextSteps = (): Readonly<Record<string, string>> => ({
   DecodeError: msg('Another program wrote this cart: use another cart, with another address.'),
   SiblingsTooLargeError: msg('Open “Ring”, and keep one of the versions that it lists.'),
   UnsupportedError: msg('Tabring runs in current versions of Chrome, Edge, Firefox and Safari.'),
+  OtherFileError: msg('Choose a file that “Save to a file” has made.'),
   MemberError: msg('That tab may have left already: check the list of tabs.'),
 });
 

@@ -1268,7 +1268,27 @@ export const german: readonly Translation[] = [
   [str`Stopped after ${0}.`, str`Angehalten nach ${0}.`],
   [str`It failed after ${0}.`, str`Nach ${0} ging es nicht weiter.`],
   [str`Saved ${0}.`, str`${0} gesichert.`],
-  [str`Read ${0}.`, str`${0} eingelesen.`],
+  [str`Changed ${0}.`, str`${0} geändert.`],
+  [str`Now with several versions: ${0}.`, str`Jetzt mit mehreren Versionen: ${0}.`],
+  [str`Already as in the file: ${0}.`, str`Schon wie in der Datei: ${0}.`],
+  [
+    str`Newer in the room: ${0}. “Restore a file” replaces newer changes.`,
+    str`Im Raum neuer: ${0}. „Eine Datei wiederherstellen“ ersetzt neuere Änderungen.`,
+  ],
+  ['Choose a file that “Save to a file” has made.', 'Wähl eine Datei, die mit „In eine Datei sichern“ entstanden ist.'],
+  ['Restore a file', 'Eine Datei wiederherstellen'],
+  [str`Restore ${0}?`, str`${0} wiederherstellen?`],
+  [
+    'Its values replace those in the room, also newer ones. Keys that are not in the file stay.',
+    'Die Werte der Datei ersetzen die im Raum, auch neuere. Schlüssel, die nicht in der Datei stehen, bleiben.',
+  ],
+  ['Only keys that begin with', 'Nur Schlüssel, die so beginnen'],
+  ['Comparing the file with the room …', 'Die Datei wird mit dem Raum verglichen …'],
+  [str`Would bring back: ${0}.`, str`Würde zurückgeholt: ${0}.`],
+  [str`Would overwrite: ${0}.`, str`Würde überschrieben: ${0}.`],
+  [str`Would delete: ${0}.`, str`Würde gelöscht: ${0}.`],
+  ['Nothing would change.', 'Nichts würde sich ändern.'],
+  [str`Restore ${0}`, str`${0} wiederherstellen`],
   [str`${0} could not be read: the file says why.`, str`${0} nicht lesbar: Die Datei sagt, warum.`],
   [
     'Changes that only absent tabs have are not in the file.',
@@ -1331,6 +1351,7 @@ export const alarms: Readonly<Record<AlarmCode, TemplateLike>> = {
 /** The texts of errors, by name; `${0}` is the store's own sentence. */
 export const errors: Readonly<Record<string, TemplateLike>> = {
   Error: str`Das hat nicht geklappt. Die Meldung auf Englisch: „${0}“`,
+  OtherFileError: 'Das ist nicht die Datei eines Raums.',
   OverloadedError: 'Gerade wird zu viel auf einmal verlangt.',
   QuorumError: 'Zu wenige Tabs haben es rechtzeitig gespeichert.',
   StorageError: 'Dieser Browser konnte es nicht speichern.',

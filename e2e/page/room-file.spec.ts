@@ -36,9 +36,48 @@ test('[FILE-1] the page saves a room to a file, and merges a file into a room', 
   const buffer = Buffer.from(`\uFEFFdamaged\r\n${file.replaceAll('\n', '\r\n')}`);
   await other.locator('input[type=file]').setInputFiles({ name: 'room.jsonl', mimeType: 'text/plain', buffer });
   await expect(other.getByTestId('room-file-end')).toHaveText(
-    '2 Schlüssel eingelesen. Zeilen, die nicht zu gebrauchen waren: 1.',
+    '2 Schlüssel geändert. Zeilen, die nicht zu gebrauchen waren: 1.',
   );
   await other.getByRole('link', { name: 'Laden' }).click();
   await expect(other.getByTestId('line-honey')).toBeVisible();
   await other.context().close();
+});
+
+test('[FILE-5] the page shows what a backup would restore, and restores the keys of a prefix', async ({ cluster }) => {
+  const { page } = nth(await cluster.open(1), 0);
+  await page.evaluate(async () => {
+    for (const key of ['list/deleted', 'list/overwritten', 'note', 'same']) await tabring.put(key, 'good');
+  });
+  await openRing(page);
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save to a file' }).click();
+  const backup = await readFile(await (await saving).path());
+  await page.evaluate(async () => {
+    await tabring.delete('list/deleted');
+    for (const key of ['list/overwritten', 'note']) await tabring.update(key, () => 'mistake');
+  });
+  const choose = async (button: string, buffer: Buffer): Promise<void> => {
+    const choosing = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: button }).click();
+    await (await choosing).setFiles({ name: 'room.jsonl', mimeType: 'text/plain', buffer });
+  };
+  const valuesOf = (key: string) => page.evaluate(async (key) => (await tabring.get(key)).values, key);
+  const [end, effects] = [page.getByTestId('room-file-end'), page.getByTestId('restore-effects')];
+
+  await choose('Read a file', Buffer.from('key,value\na,1\n'));
+  await expect(end).toContainText('This is no export of a room');
+  await choose('Read a file', backup);
+  await expect(end).toContainText('Changed 0 keys. Newer in the room: 3 keys.');
+
+  await choose('Restore a file', backup);
+  await expect(effects).toContainText('Would overwrite: list/overwritten and note.');
+  await page.getByLabel('Only keys that begin with').fill('list/');
+  await expect(effects.locator('p')).toHaveText([
+    'Would bring back: list/deleted.',
+    'Would overwrite: list/overwritten.',
+  ]);
+  expect(await valuesOf('list/deleted')).toEqual([]);
+  await page.getByRole('button', { name: 'Restore 2 keys' }).click();
+  await expect(end).toHaveText('Changed 2 keys.');
+  expect([await valuesOf('list/deleted'), await valuesOf('note')]).toEqual([['good'], ['mistake']]);
 });

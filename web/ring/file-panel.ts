@@ -1,13 +1,15 @@
-/** Saves the room to a file, and reads one ([FILE-1]). The work goes on while another part of the page is shown. */
+/** Saves the room to a file, and reads or restores one ([FILE-1]). The work goes on while another part of the page is shown. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
-import { exportRoom, importRoom } from '../../src/index.ts';
+import { exportRoom, type ImportOptions } from '../../src/index.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count, listed, share } from '../words.ts';
 import { fileNameOf } from './file-name.ts';
+import { doneInWords, readFile } from './file-reading.ts';
+import './restore-question.ts';
 
 class Work {
   readonly stop = new AbortController();
@@ -19,9 +21,6 @@ class Work {
   changed = (): void => undefined;
 }
 
-/** How many lines are listed by number. */
-const mostNamed = 5;
-
 /** The last work of each store. */
 const works = new WeakMap<OpenSession['store'], Work>();
 
@@ -29,11 +28,18 @@ export class FilePanel extends LitElement {
   static override properties = { session: { attribute: false } };
   declare session: OpenSession | undefined;
 
+  /** The button that has opened the browser's list of files. */
+  #choosesFor: 'reading' | 'restoring' = 'reading';
+  /** The file whose restoring the user has to confirm. */
+  #toRestore: File | undefined;
+
   static override styles = [
     base,
     controls,
     css`
       .panel { display: grid; gap: 12px; justify-items: start; }
+      tb-restore { justify-self: stretch; }
+      p { overflow-wrap: anywhere; }
       progress { inline-size: 100%; accent-color: var(--accent); }
     `,
   ];
@@ -48,6 +54,7 @@ export class FilePanel extends LitElement {
     if (!session) return;
     const work = new Work();
     works.set(session.store, work);
+    this.#toRestore = undefined;
     this.requestUpdate();
     try {
       work.end = await run(session, work);
@@ -93,44 +100,47 @@ export class FilePanel extends LitElement {
         ].join(' ');
     });
 
-  readonly #read = (event: Event) => {
-    const input = event.target;
+  #choose(purpose: 'reading' | 'restoring'): void {
+    this.#choosesFor = purpose;
+    this.renderRoot.querySelector('input')?.click();
+  }
+
+  readonly #chosen = ({ target: input }: Event) => {
     if (!(input instanceof HTMLInputElement)) return;
     const [file] = input.files ?? [];
     // The same file may be chosen again.
     input.value = '';
-    if (file) void this.#merge(file);
+    if (file === undefined) return;
+    if (this.#choosesFor === 'reading') void this.#import(file, {});
+    else this.#toRestore = file;
+    this.requestUpdate();
   };
 
-  #merge(file: File) {
+  #import(file: File, options: ImportOptions): Promise<void> {
     return this.#do(async ({ store }, work) => {
-      let read = 0;
-      const counted = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
-        transform(chunk, control) {
-          read += chunk.length;
-          control.enqueue(chunk);
-        },
-      });
-      const failed: number[] = [];
-      let refusal: unknown;
-      for await (const outcome of importRoom(store, file.stream().pipeThrough(counted), { signal: work.stop.signal })) {
-        work.done = read / file.size;
-        if (outcome.status === 'fulfilled') work.keys += 1;
-        else {
-          failed.push(outcome.line);
-          // For a bad line its number is enough.
-          if (outcome.reason instanceof Error && 'code' in outcome.reason) refusal ??= outcome.reason;
-        }
+      const reading = await readFile(store, file, { ...options, signal: work.stop.signal }, (done, keys) => {
+        work.done = done;
+        work.keys = keys;
         work.changed();
-      }
-      const lines = failed.toSorted((a, b) => a - b).map(String);
-      return () =>
-        [
-          msg(str`Read ${count(work.keys, 'key')}.`),
-          lines.length > 0 ? msg(str`Lines that could not be used: ${listed(lines, mostNamed)}.`) : '',
-          refusal === undefined ? '' : explained(refusal),
-        ].join(' ');
+      });
+      return () => doneInWords(reading).join(' ');
     });
+  }
+
+  /** The question had the focus, and is gone now. */
+  async #closeQuestion(): Promise<void> {
+    this.#toRestore = undefined;
+    this.requestUpdate();
+    await this.updateComplete;
+    this.renderRoot.querySelector<HTMLElement>('.restore')?.focus();
+  }
+
+  #question(store: OpenSession['store'], file: File) {
+    const restore = async ({ detail: prefix }: CustomEvent<string>): Promise<void> => {
+      await this.#import(file, { restore: true, prefix });
+      await this.#closeQuestion();
+    };
+    return html`<tb-restore .store=${store} .file=${file} @yes=${restore} @no=${this.#closeQuestion}></tb-restore>`;
   }
 
   protected override render() {
@@ -141,11 +151,13 @@ export class FilePanel extends LitElement {
       <p class="soft small">${msg('The file has a line for each key. What you read from it is merged into the room: newer changes stay.')}</p>
       <div class="row">
         <button class="compact" ?disabled=${isBusy} @click=${this.#save}>${msg('Save to a file')}</button>
-        <button class="compact" ?disabled=${isBusy} @click=${() => this.renderRoot.querySelector('input')?.click()}>${msg('Read a file')}</button>
-        <input type="file" hidden aria-label=${msg('Read a file')} @change=${this.#read} />
+        <button class="compact" ?disabled=${isBusy} @click=${() => this.#choose('reading')}>${msg('Read a file')}</button>
+        <button class="compact restore" ?disabled=${isBusy} @click=${() => this.#choose('restoring')}>${msg('Restore a file')}</button>
+        <input type="file" hidden aria-label=${msg('Read a file')} @change=${this.#chosen} />
       </div>
       ${isBusy ? this.#progress(work) : nothing}
-      ${work?.end ? html`<p class="small" data-testid="room-file-end">${work.end()}</p>` : nothing}
+      ${this.session && this.#toRestore ? this.#question(this.session.store, this.#toRestore) : nothing}
+      ${work?.end && !this.#toRestore ? html`<p class="small" data-testid="room-file-end">${work.end()}</p>` : nothing}
     </div>`;
   }
 
