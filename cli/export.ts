@@ -1,46 +1,73 @@
-/** `tabring export`: all keys of a room, as lines on standard output. */
-import { Readable } from 'node:stream';
+/** `tabring export`: all keys of a room, as lines in a file or on standard output. */
+import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { exportRoom, type RoomExport } from '../src/index.ts';
-import { counted, progress, visit, visitHelp } from './visit.ts';
+import { readArguments, unusedArgument } from './arguments.ts';
+import { counted, escaped, progress } from './output.ts';
+import { checkWritable, replaceFile } from './replace-file.ts';
+import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 
-export const help = `Usage: tabring export LINK > room.jsonl
+export const help = `Usage: tabring export LINK [FILE] [--prefix TEXT]
 
 Writes all keys of the room of an invitation link, one a line, as JSON that you can read and edit.
 "tabring import" reads them. Another node must be in the room: a tab, or a kept node.
 
+The file is replaced when the export has ended. Without a file, the lines go to standard output, where
+characters above ASCII are written as escapes, since some shells would change them.
+
   --prefix TEXT     only keys that begin with this
 ${visitHelp}`;
 
-export function run(args: readonly string[]): Promise<void> {
-  return visit(args, true, async ({ store, prefix = '' }) => {
-    const lines = exportRoom(store, { prefix });
+export async function run(args: readonly string[]): Promise<void> {
+  const { values, positionals } = readArguments({ args: [...args], options: visitOptions, allowPositionals: true });
+  const { link, files } = linkAndFiles(positionals);
+  const [named, further] = files;
+  if (further !== undefined) throw unusedArgument(further, 'an export has one file');
+  const file = named === '-' ? undefined : named;
+  if (file !== undefined) await checkWritable(file);
+  await visit(link ?? (await linkOfStandardInput()), values, async (store) => {
+    const lines = exportRoom(store, { prefix: values.prefix ?? '' });
     try {
-      await pipeline(Readable.from(told(lines)), process.stdout, { end: false });
+      if (file === undefined) await pipeline(withProgress(lines), forShells, process.stdout, { end: false });
+      else await replaceFile(file, withProgress(lines));
     } catch (error) {
       // The program that reads the lines has ended early, as "head" does.
       if (Object(error).code === 'EPIPE') return;
       throw error;
     }
-    const { keys, failed, unreached, coverage } = lines;
-    console.error(`Exported ${counted(keys - failed, 'key')}.`);
-    if (failed > 0) console.error(`${counted(failed, 'key')} could not be read: the lines say why.`);
-    const away = counted(unreached.length, 'node');
-    if (coverage < 1) {
-      const share = Math.ceil((1 - coverage) * 100);
-      console.error(
-        `Keys may be missing: no owner answered for ${share}% of the ring, and ${away} could not be asked. Open the tabs that are away, and export again.`,
-      );
-    } else if (unreached.length > 0) {
-      console.error(
-        `Note: ${away} of the room could not be asked. Writes that no other node has seen yet are not in the file.`,
-      );
-    }
-    if (failed > 0 || coverage < 1) process.exitCode = 1;
+    report(lines);
   });
 }
 
-async function* told(lines: RoomExport): AsyncGenerator<string> {
+function linkOfStandardInput(): Promise<string> {
+  if (process.stdin.isTTY) console.error('Paste the invitation link, press Enter, then Ctrl+D:');
+  return text(process.stdin);
+}
+
+/** Windows PowerShell reads the output of a command in a code page, and pipes it on as ASCII. */
+async function* forShells(lines: AsyncIterable<string>): AsyncGenerator<string> {
+  for await (const line of lines) yield process.stdout.isTTY ? line : line.replace(/[\u0080-\uffff]/g, escaped);
+}
+
+function report(lines: RoomExport): void {
+  const { keys, failed, unreached, coverage } = lines;
+  console.error(`Exported ${counted(keys - failed, 'key')}.`);
+  if (failed > 0) console.error(`${counted(failed, 'key')} could not be read: the lines say why.`);
+  const away = counted(unreached.length, 'node');
+  if (coverage < 1) {
+    const share = Math.ceil((1 - coverage) * 100);
+    console.error(
+      `Keys may be missing: no owner answered for ${share}% of the ring, and ${away} could not be asked. Open the tabs that are away, and export again.`,
+    );
+  } else if (unreached.length > 0) {
+    console.error(
+      `Note: ${away} of the room could not be asked. Writes that no other node has seen yet are not in the file.`,
+    );
+  }
+  if (failed > 0 || coverage < 1) process.exitCode = 1;
+}
+
+async function* withProgress(lines: RoomExport): AsyncGenerator<string> {
   const say = progress();
   for await (const line of lines) {
     say(`${counted(lines.keys, 'key')} of about ${counted(lines.total, 'key')}`);

@@ -1,47 +1,58 @@
-/** `tabring import`: merges the lines that `tabring export` wrote into a room. */
+/** `tabring import`: merges the lines that `tabring export` wrote into a room, or restores them. */
 import { createReadStream } from 'node:fs';
-import { importRoom, type LineOutcome } from '../src/index.ts';
-import { counted, progress, visit, visitHelp } from './visit.ts';
+import { access, constants, stat } from 'node:fs/promises';
+import { importRoom } from '../src/index.ts';
+import { readArguments } from './arguments.ts';
+import { ImportReport } from './import-report.ts';
+import { fileError } from './output.ts';
+import { linkAndFiles, visit, visitHelp, visitOptions } from './visit.ts';
 
-export const help = `Usage: tabring import LINK < room.jsonl
-       tabring import LINK room.jsonl
+export const help = `Usage: tabring import LINK [FILE …] [--restore] [--prefix TEXT] [--dry-run]
 
-Merges the keys of a file into the room of an invitation link. Newer data in the room stays, and keys
-that were deleted there stay deleted, so you can import the same file again. A line needs no
-more than {"key": "a", "value": 1}. Another node must be in the room: a tab, or a kept node.
+Merges the keys of each file, or of standard input, into the room of an invitation link. Newer data in
+the room stays, and keys that were deleted there stay deleted, so you can import the same file again.
+A line needs no more than {"key": "a", "value": 1}. Another node must be in the room: a tab, or a kept
+node.
 
+  --restore         makes the values of the file the present ones, also where the room has newer
+                    ones. Keys that are not in the file stay
+  --prefix TEXT     only keys that begin with this
+  --dry-run         lists the keys that would change, and changes nothing
 ${visitHelp}`;
 
-/** The problems that are printed, one by one. */
-const mostTold = 20;
+const options = {
+  ...visitOptions,
+  restore: { type: 'boolean' },
+  'dry-run': { type: 'boolean' },
+} as const;
 
-export function run(args: readonly string[]): Promise<void> {
-  return visit(args, false, async ({ store, files }) => {
-    const self = store.view().self.id;
-    let [stored, failed] = [0, 0];
-    const say = progress();
-    const take = (outcome: LineOutcome, file: string): void => {
-      const problem = problemOf(outcome, self);
-      if (problem === undefined) stored += 1;
-      else if (++failed <= mostTold) console.error(`${file}line ${outcome.line}: ${problem}`);
-      say(`${counted(stored, 'key')} so far`);
-    };
-    if (files.length === 0 && process.stdin.isTTY) console.error('Paste the lines, press Enter, then Ctrl+D:');
-    if (files.length === 0) for await (const outcome of importRoom(store, process.stdin)) take(outcome, '');
-    for (const file of files)
-      for await (const outcome of importRoom(store, createReadStream(file))) take(outcome, `${file}, `);
-    console.error(`Imported ${counted(stored, 'key')}.`);
-    if (failed === 0) return;
-    console.error(
-      `${counted(failed, 'line')} ${failed === 1 ? 'was' : 'were'} not imported: correct them, and import the file again.`,
-    );
-    process.exitCode = 1;
+const standardInput = '-';
+
+export async function run(args: readonly string[]): Promise<void> {
+  const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
+  const { link = '', files } = linkAndFiles(positionals);
+  // A wrong name ends the command before the first file has changed the room.
+  for (const file of files) if (file !== standardInput) await checkReadable(file);
+  const { prefix = '', restore = false, 'dry-run': dryRun = false } = values;
+  const wanted = { prefix, restore, dryRun };
+  await visit(link, values, async (store) => {
+    const report = new ImportReport(store.view().self.id, wanted);
+    for (const file of files.length > 0 ? files : [standardInput]) {
+      const isNamed = file !== standardInput;
+      if (!isNamed && process.stdin.isTTY) console.error('Paste the lines, press Enter, then Ctrl+D:');
+      const source = isNamed ? createReadStream(file) : process.stdin;
+      for await (const outcome of importRoom(store, source, wanted)) report.add(outcome, isNamed ? file : undefined);
+    }
+    report.end();
+    if (report.hasFailed) process.exitCode = 1;
   });
 }
 
-/** The copy of this visitor does not count, since it ends with the command. */
-function problemOf(outcome: LineOutcome, self: string): string | undefined {
-  if (outcome.status === 'rejected')
-    return outcome.reason instanceof Error ? outcome.reason.message : String(outcome.reason);
-  return outcome.value.acks.some((node) => node !== self) ? undefined : 'no other node has stored it';
+async function checkReadable(file: string): Promise<void> {
+  try {
+    await access(file, constants.R_OK);
+  } catch (error) {
+    throw fileError(error, 'read', file);
+  }
+  if ((await stat(file)).isDirectory()) throw new Error(`cannot read ${file}: it is a folder`);
 }

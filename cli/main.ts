@@ -1,6 +1,8 @@
 #!/usr/bin/env node
 /** The command `tabring`: loads only the command that the user asks for. */
 import { version } from '../package.json';
+import { UsageError, unusedArgument } from './arguments.ts';
+import { messageOf, printable } from './output.ts';
 
 interface Command {
   /** The text of `--help`. */
@@ -17,7 +19,7 @@ const commands: Readonly<Record<string, { readonly does: string; readonly load: 
   serve: { does: 'introduces tabs to each other, and serves a page if you have one', load: () => import('./serve.ts') },
   check: { does: 'tests a deployment from outside, and says what to mend', load: () => import('./check/check.ts') },
   export: { does: 'writes all keys of a room to a file', load: () => import('./export.ts') },
-  import: { does: 'merges such a file into a room', load: () => import('./import.ts') },
+  import: { does: 'merges such a file into a room, or restores it', load: () => import('./import.ts') },
   keep: { does: 'keeps a node in a room, so that its data outlives all tabs', load: () => import('./keep.ts') },
   status: { does: 'says what the kept nodes hold', load: () => import('./status.ts') },
 };
@@ -34,20 +36,33 @@ ${Object.entries(commands)
 const isAsked = (args: readonly string[], ...names: readonly string[]): boolean =>
   args.slice(0, args.includes('--') ? args.indexOf('--') : undefined).some((arg) => names.includes(arg));
 
-async function main([name = '--help', ...args]: readonly string[]): Promise<void> {
-  if (['--help', '-h', 'help'].includes(name)) return console.log(help);
-  if (['--version', '-v'].includes(name)) return console.log(version);
+async function load(name: string): Promise<Command> {
   const found = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (found === undefined) throw new Error(`there is no command "${name}"\n\n${help}`);
-  const command = await found.load();
+  return found.load();
+}
+
+async function main([name = '--help', ...args]: readonly string[]): Promise<void> {
+  const [first, second] = args;
+  if (['--help', '-h', 'help'].includes(name)) {
+    if (second !== undefined) throw unusedArgument(second, 'help takes the name of one command');
+    return console.log(first === undefined ? help : (await load(first)).help);
+  }
+  if (['--version', '-v'].includes(name)) {
+    if (first !== undefined) throw unusedArgument(first, `${name} takes none`);
+    return console.log(version);
+  }
+  const command = await load(name);
   return isAsked(args, '--help', '-h') ? console.log(command.help) : command.run(args);
 }
 
+const args = process.argv.slice(2);
 try {
-  await main(process.argv.slice(2));
+  await main(args);
 } catch (error) {
-  console.error(`tabring: ${error instanceof Error ? error.message : String(error)}`);
-  const isAboutOptions = error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS');
-  if (isAboutOptions) console.error(`"tabring ${process.argv[2]} --help" lists the options.`);
+  console.error(`tabring: ${messageOf(error).split('\n').map(printable).join('\n')}`);
+  const [name = ''] = args;
+  if (error instanceof UsageError && Object.hasOwn(commands, name))
+    console.error(`"tabring ${name} --help" lists the options.`);
   process.exitCode = 1;
 }

@@ -1,7 +1,7 @@
 /** Exports and imports rooms with the command as it is shipped. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rm } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -28,7 +28,7 @@ const linkTo = (room: string): string => `${server.url}/#/r/${room}`;
 const openRoom = (room: string) => openNode<unknown>(linkTo(room), { codec: json() });
 
 async function tabring(args: readonly string[], input = ''): Promise<{ out: string; said: string; code: number }> {
-  const child = spawn(process.execPath, [join(folder, 'main.js'), ...args], { stdio: 'pipe' });
+  const child = spawn(process.execPath, [join(folder, 'main.js'), ...args], { cwd: folder, stdio: 'pipe' });
   child.stdin.end(input);
   const [out, said, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { out, said, code };
@@ -46,7 +46,9 @@ test('[FILE-1] an exported room can be imported into a new one, and damaged line
 
   await using garden = await openRoom('garden');
   const damaged = await tabring(['import', linkTo('garden')], `\uFEFFlist\r\n${exported.out.replaceAll('\n', '\r\n')}`);
-  expect(damaged.said).toMatch(/^line 1: it is no JSON.*\nImported 3 keys\.\n1 line was not imported/);
+  expect(damaged.said).toMatch(
+    /^line 1: it is no JSON.*\nImported 2 keys \(2 added\); 1 there already\.\n1 line was not imported/,
+  );
   expect(damaged.code).toBe(1);
   expect((await garden.get('list')).values).toEqual((await kitchen.get('list')).values);
   expect((await garden.get('note')).found).toBe('deleted');
@@ -60,4 +62,56 @@ test('[FILE-1] export and import fail in a room without other nodes', async () =
     expect([out, code]).toEqual(['', 1]);
     expect(said).toContain('nobody is in this room now');
   }
+}, 60_000);
+
+test('[FILE-5] [FILE-6] a backup in a file is counted, tried and restored', async () => {
+  const link = linkTo('pantry');
+  await using pantry = await openRoom('pantry');
+  for (const key of ['cart/größe', 'cart/\u009b', 'note', 'same']) await pantry.put(key, 'good');
+  await writeFile(join(folder, 'backup#1.jsonl'), 'the last backup');
+  const [toFile, toPipe] = await Promise.all([tabring(['export', link, 'backup#1.jsonl']), tabring(['export', link])]);
+  expect(toFile).toMatchObject({ out: '', code: 0 });
+  expect(await readFile(join(folder, 'backup#1.jsonl'), 'utf8')).toContain('"cart/größe"');
+  expect(toPipe.out).toContain(String.raw`"cart/gr\u00f6\u00dfe"`);
+  expect((await readdir(folder)).filter((name) => name.endsWith('.partial'))).toEqual([]);
+
+  await pantry.delete('cart/größe');
+  for (const key of ['cart/\u009b', 'note']) await pantry.update(key, () => 'mistake');
+  const restore = ['import', 'backup#1.jsonl', link, '--restore', '--prefix', 'cart/'];
+  const [merged, tried] = await Promise.all([
+    tabring(['import', link], toPipe.out),
+    tabring([...restore, '--dry-run']),
+  ]);
+  expect(merged.said).toMatch(/^Imported 0 keys; 1 there already; 3 newer in the room\.\n.*--restore/);
+  expect(tried.out.trimEnd().split('\n').sort()).toEqual(['would add "cart/größe"', 'would replace "cart/\\u009b"']);
+  expect((await pantry.get('cart/größe')).found).toBe('deleted');
+  expect(await tabring(restore)).toEqual({ out: '', said: 'Imported 2 keys (1 added, 1 replaced).\n', code: 0 });
+  expect((await pantry.get('cart/größe')).values).toEqual(['good']);
+  expect((await pantry.get('note')).values).toEqual(['mistake']);
+}, 120_000);
+
+test('[FILE-6] an import succeeds if one node of two is there, and a file of another kind takes one line', async () => {
+  await using kept = await openRoom('night');
+  await (await openNode(linkTo('night'), { join: 'now' })).close();
+  const [stored, other] = await Promise.all([
+    tabring(['import', linkTo('night')], '{"key":"new","value":1}'),
+    tabring(['import', linkTo('night')], 'key,value\na,1\nb,2\n'),
+  ]);
+  expect(stored).toMatchObject({ said: expect.stringMatching(/^Imported 1 key/), code: 0 });
+  expect((await kept.get('new')).values).toEqual([1]);
+  expect(other).toMatchObject({ said: expect.stringMatching(/^standard input: this is no export.*CSV\n$/), code: 1 });
+}, 120_000);
+
+test('export and import refuse arguments that they cannot use, before they enter the room', async () => {
+  const link = linkTo('empty');
+  const cases = [
+    [['export', link, 'a.jsonl', 'b.jsonl'], '"b.jsonl" is not used'],
+    [['export', link, linkTo('other')], 'a further link is not used'],
+    [['export', link, '--restore'], "'--restore'"],
+    [['export', link, 'none/a.jsonl'], 'cannot write none/a.jsonl: there is no such'],
+    [['import', link, '--prefix', 'a', '--prefix', 'b'], '--prefix is given twice'],
+    [['import', link, 'main.js', 'none.jsonl'], 'cannot read none.jsonl: there is no such'],
+  ] as const;
+  for (const [args, said] of cases)
+    expect(await tabring(args)).toMatchObject({ said: expect.stringContaining(said), code: 1 });
 }, 60_000);

@@ -1,6 +1,6 @@
 /** `tabring serve`: the signaling server, which can serve a page, too. */
-import { parseArgs } from 'node:util';
 import { serve } from '../signaling-server/command.ts';
+import { readArguments } from './arguments.ts';
 import { builtPage } from './built-page.ts';
 import { onEnd } from './on-end.ts';
 
@@ -32,9 +32,12 @@ const options = {
   https: { type: 'boolean' },
 } as const;
 
+/** Throws a UsageError. `npm start` calls it before it builds the page. */
+export const optionsIn = (args: readonly string[]) => readArguments({ args: [...args], options }).values;
+
 /** `demo`: the folder of this repository's page, which is served if the user names no other. */
 export async function run(args: readonly string[], demo?: string): Promise<void> {
-  const { values } = parseArgs({ args: [...args], options });
+  const values = optionsIn(args);
   const { PORT, HOST, TABRING_ORIGINS = '' } = process.env;
   const environment = {
     ...process.env,

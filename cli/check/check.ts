@@ -1,6 +1,6 @@
 /** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
 import { isIP } from 'node:net';
-import { parseArgs } from 'node:util';
+import { readArguments } from '../arguments.ts';
 import { type Finding, lineOf } from './finding.ts';
 import { checkIce } from './ice.ts';
 import { checkPage } from './page.ts';
@@ -16,7 +16,7 @@ each, with the fix, and exits with 1 if one fails. Run it on another machine tha
 
 export async function run(args: readonly string[]): Promise<void> {
   const options = { signaling: { type: 'string' } } as const;
-  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
   const [address, ...others] = positionals;
   if (address === undefined || others.length > 0)
     throw new Error('give one address, as in "tabring check https://shop.example"');

@@ -2,51 +2,90 @@
  * Opens the node that a folder has for a room. Each room has a file there, with the state of its node: its data,
  * its token at the signaling server, and the newest secret of the room, in case the link is an old one ([SEC-3]).
  */
-import { createHash } from 'node:crypto';
-import { existsSync, realpathSync, symlinkSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import type { Store } from '../api/api.ts';
-import { nameOfRoom } from '../invitations/invitation-url.ts';
-import { type Invitation, readInvitation } from './invitation.ts';
+import { readInvitation } from './invitation.ts';
+import { addAlias, findFile, nameFor } from './kept-files.ts';
 import { type OpenNodeOptions, openNode } from './open-node.ts';
+import { findPredecessors, type Predecessor } from './predecessors.ts';
 import { sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 
 export interface KeepOptions extends Omit<OpenNodeOptions<Uint8Array>, 'storage' | 'token' | 'secret' | 'onSecret'> {
   readonly folder: string;
+  /** The files of the other rooms of this process. */
+  readonly filesInUse: readonly string[];
+}
+
+export interface KeptNode extends AsyncDisposable {
+  readonly store: Store<Uint8Array>;
+  /** 'followed': the room has a newer secret than the link, and the file has it. 'unsaved': the disk has refused that secret. */
+  readonly link: 'as given' | 'followed' | 'unsaved';
+  /** Stopped nodes of this folder that may have been in this room before its secret was replaced. */
+  readonly predecessors: readonly Predecessor[];
+  /** Lets a predecessor hand over what only it has, and deletes its file. Its links lead to this node from then on. */
+  takeOver(predecessor: Predecessor): Promise<void>;
 }
 
 /** Path of the file of the link's room. Earlier links of the room lead to the same one. TypeError for anything but a link. */
 export function fileOf(link: string, { folder, app = '' }: Pick<KeepOptions, 'folder' | 'app'>): string {
-  const path = join(folder, nameFor(readInvitation(link), app));
-  return existsSync(path) ? realpathSync(path) : path;
+  return findFile(folder, nameFor(readInvitation(link), app));
 }
 
 /** Rejects as `openNode` does, and with a StorageFailure if the file cannot be used. */
-export async function keepRoom(link: string, { folder, ...options }: KeepOptions): Promise<Store<Uint8Array>> {
+export async function keepRoom(link: string, { folder, filesInUse, ...options }: KeepOptions): Promise<KeptNode> {
   const invitation = readInvitation(link);
   const { app = '' } = options;
-  const path = fileOf(link, { folder, app });
-  const storage = new SqliteStorage(path, sqliteOfNode());
-  const secret = storage.note('secret') ?? invitation.secret;
-  const onSecret = (successor: string): void => {
-    storage.setNote('secret', successor);
-    // The new link leads to the same file.
-    symlinkSync(basename(path), join(folder, nameFor({ ...invitation, secret: successor }, app)));
-  };
-  const closed = secret === undefined ? {} : { secret, onSecret };
-  try {
-    return await openNode(link, { join: 'now', ...options, ...closed, storage, token: () => storage.token });
-  } catch (error) {
-    await storage.close();
-    throw error;
-  }
-}
+  const file = fileOf(link, { folder, app });
+  const storage = new SqliteStorage(file, sqliteOfNode());
+  let secret = storage.note('secret') ?? invitation.secret;
+  let isSaved = true;
 
-/** A room with a secret is the same one at every server. */
-function nameFor({ room, secret, page }: Invitation, app: string): string {
-  const place = secret === undefined ? [app, room, page.host + page.pathname] : [app, room, secret];
-  const digest = createHash('sha256').update(JSON.stringify(place)).digest('hex').slice(0, 8);
-  const words = nameOfRoom(room).match(/[\p{L}\p{N}]+/gu) ?? [];
-  return `${[...words, digest].join('-').slice(-60)}.sqlite`;
+  function onSecret(successor: string): void {
+    secret = successor;
+    try {
+      storage.setNote('secret', successor);
+      addAlias(nameFor({ ...invitation, secret: successor }, app), file);
+      isSaved = true;
+    } catch {
+      isSaved = false;
+    }
+  }
+
+  async function open(own: SqliteStorage, more: OpenNodeOptions<Uint8Array>): Promise<Store<Uint8Array>> {
+    const closed = secret === undefined ? {} : { secret };
+    try {
+      return await openNode(link, {
+        join: 'now',
+        ...options,
+        ...closed,
+        ...more,
+        storage: own,
+        token: () => own.token,
+      });
+    } catch (error) {
+      await own.close();
+      throw error;
+    }
+  }
+
+  const predecessors = secret === undefined ? [] : findPredecessors(file, filesInUse);
+  const store = await open(storage, secret === undefined ? {} : { onSecret });
+  return {
+    store,
+    predecessors,
+    get link() {
+      if (secret === invitation.secret) return 'as given';
+      return isSaved ? 'followed' : 'unsaved';
+    },
+    async takeOver(predecessor) {
+      // An earlier link that leads here must find the present secret.
+      if (secret !== undefined) storage.setNote('secret', secret);
+      addAlias(basename(predecessor.file), file);
+      const quietly = { signal: store.closed, onWaiting: () => undefined };
+      await using earlier = await open(new SqliteStorage(predecessor.file, sqliteOfNode()), quietly);
+      await earlier.leave();
+    },
+    [Symbol.asyncDispose]: () => store.close(),
+  };
 }

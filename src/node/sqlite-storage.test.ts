@@ -1,6 +1,6 @@
 /** If this Node.js has no SQLite, a newer one runs this file. `npm test` provides it (scripts/install-programs.mjs). */
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -90,6 +90,30 @@ if (openSqlite === undefined) {
       expect(acked.length).toBeGreaterThan(299);
       const kept = new Set(await keysOf(path));
       expect(acked.filter((key) => !kept.has(key))).toEqual([]);
+    });
+
+    test('[HOST-10] soon after a write, the file alone has it', async () => {
+      const [path, copy] = [join(folder(), 'node.sqlite'), join(folder(), 'copy.sqlite')];
+      const storage = new SqliteStorage(path, openSqlite);
+      await storage.open(() => undefined);
+      await storage.write(batchOf('k'));
+      const keysOfCopy = () => {
+        copyFileSync(path, copy);
+        return keysOf(copy);
+      };
+      await expect.poll(keysOfCopy, { timeout: 10_000, interval: 300 }).toEqual(['k']);
+      await storage.close();
+    });
+
+    test('[STO-1] on macOS, a commit flushes the cache of the drive', async () => {
+      let sqlite: Sqlite | undefined;
+      const storage = new SqliteStorage(join(folder(), 'node.sqlite'), (path) => {
+        sqlite = openSqlite(path);
+        return sqlite;
+      });
+      await storage.open(() => undefined);
+      expect(sqlite?.prepare('pragma fullfsync').get()).toEqual({ fullfsync: 1 });
+      await storage.close();
     });
 
     test('[STO-7] keys of all kinds come back, the first of many at once', async () => {

@@ -24,6 +24,9 @@ const keysAtOnce = 5000;
 /** Milliseconds that another process gets to close the file, as when a service is started again. */
 const busyMs = 1000;
 
+/** So long after a commit, it is moved from SQLite's log into the file itself. The file alone is then a whole copy ([HOST-10]). */
+const checkpointMs = 1000;
+
 interface Group {
   readonly batches: WriteBatch[];
   readonly done: Promise<void>;
@@ -43,6 +46,7 @@ export class SqliteStorage implements StoragePort {
   readonly #openSqlite: OpenSqlite;
   #connection: Connection | undefined;
   #gathering: Group | undefined;
+  #checkpoint: NodeJS.Timeout | undefined;
   #onLost: () => void = () => undefined;
 
   constructor(path: string, openSqlite: OpenSqlite) {
@@ -179,6 +183,7 @@ export class SqliteStorage implements StoragePort {
     try {
       write();
       sqlite.exec('commit');
+      this.#checkpointLater(sqlite);
     } catch (error) {
       try {
         sqlite.exec('rollback');
@@ -187,6 +192,17 @@ export class SqliteStorage implements StoragePort {
       }
       throw error;
     }
+  }
+
+  #checkpointLater(sqlite: Sqlite): void {
+    this.#checkpoint ??= setTimeout(() => {
+      this.#checkpoint = undefined;
+      try {
+        sqlite.exec('pragma wal_checkpoint(truncate)');
+      } catch {
+        // The log keeps the commits. If the disk is at fault, the next write reports it.
+      }
+    }, checkpointMs).unref();
   }
 
   /** Throws a StorageFailure. A lost connection is reported once, and the next call makes another one. */
@@ -217,6 +233,8 @@ export class SqliteStorage implements StoragePort {
   #forget(): boolean {
     const connection = this.#connection;
     this.#connection = undefined;
+    clearTimeout(this.#checkpoint);
+    this.#checkpoint = undefined;
     this.#gathering?.settle(notOpen());
     this.#gathering = undefined;
     try {
@@ -241,6 +259,8 @@ function connect(path: string, openSqlite: OpenSqlite): Connection {
   const sqlite = openSqlite(path);
   try {
     sqlite.exec(`pragma busy_timeout = ${busyMs}; pragma locking_mode = exclusive; pragma journal_mode = wal;`);
+    // On macOS, fsync leaves data in the cache of the drive. Other systems ignore this setting.
+    sqlite.exec('pragma fullfsync = on');
     const version = Number(Reflect.get(Object(sqlite.prepare('pragma user_version').get()), 'user_version'));
     if (version > databaseVersion)
       throw new StorageFailure('failed', `a newer version of Tabring has written ${path}: update this one`);

@@ -1,0 +1,37 @@
+/** Reads the arguments of a command. The invariant: an argument is used or refused, and never ignored. */
+import { type ParseArgsConfig, parseArgs } from 'node:util';
+
+/** A mistake in the arguments. The message is followed by a pointer to `--help`. */
+export class UsageError extends Error {}
+
+/** As `parseArgs`, which would take the last of two values for one option. Throws a UsageError. */
+export function readArguments<const C extends ParseArgsConfig>(config: C): ReturnType<typeof parseArgs<C>> {
+  try {
+    const given = new Set<string>();
+    const loose: ParseArgsConfig = config;
+    for (const token of parseArgs({ ...loose, tokens: true }).tokens) {
+      if (token.kind !== 'option' || token.value === undefined || config.options?.[token.name]?.multiple) continue;
+      if (given.has(token.name)) throw new Error(`--${token.name} is given twice: it takes one value`);
+      given.add(token.name);
+    }
+    return parseArgs(config);
+  } catch (error) {
+    throw new UsageError(error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** The message does not quote an argument that may have a secret. */
+export function unusedArgument(argument: string, why: string): UsageError {
+  const name = /#|%23|s=/.test(argument) ? 'a further link' : `the argument "${argument}"`;
+  return new UsageError(`${name} is not used: ${why}`);
+}
+
+/** STUN and TURN servers from the environment, as options of a node. */
+export function iceServersOfEnvironment(): { iceServers?: RTCIceServer[] } {
+  const text = process.env.TABRING_ICE_SERVERS ?? '';
+  try {
+    return text === '' ? {} : { iceServers: JSON.parse(text) };
+  } catch {
+    throw new Error('TABRING_ICE_SERVERS must be JSON, such as [{"urls":"stun:stun.example"}]');
+  }
+}

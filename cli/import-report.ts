@@ -1,0 +1,103 @@
+/** What `tabring import` prints. Problems and counts go to standard error, and the keys of a dry run to standard output. */
+import { type ImportOptions, type LineEffect, type LineOutcome, OtherFileError, type Receipt } from '../src/index.ts';
+import { counted, formatted, messageOf, printable, progress } from './output.ts';
+
+/** Further problems are only counted. */
+const problemsMax = 20;
+
+/** The effects that change the room: as a dry run lists them, and as they are counted. */
+const changes = [
+  { effect: 'added', verb: 'add', counted: 'added' },
+  { effect: 'replaced', verb: 'replace', counted: 'replaced' },
+  { effect: 'sibling', verb: 'add a sibling to', counted: 'with a further sibling' },
+  { effect: 'deleted', verb: 'delete', counted: 'deleted' },
+] as const;
+
+type Wanted = Required<Pick<ImportOptions, 'prefix' | 'dryRun'>>;
+
+export class ImportReport {
+  readonly #self: string;
+  readonly #wanted: Wanted;
+  readonly #showProgress = progress();
+  readonly #effects: Record<LineEffect, number> = { added: 0, replaced: 0, sibling: 0, deleted: 0, same: 0, newer: 0 };
+  #taken = 0;
+  #underQuorum = 0;
+  #failedLines = 0;
+  #otherFiles = 0;
+
+  /** `self`: the node of this command. */
+  constructor(self: string, wanted: Wanted) {
+    this.#self = self;
+    this.#wanted = wanted;
+  }
+
+  get hasFailed(): boolean {
+    return this.#failedLines + this.#otherFiles > 0;
+  }
+
+  add(outcome: LineOutcome<Receipt | undefined>, file: string | undefined): void {
+    const place = `${file === undefined ? '' : `${file}, `}line ${outcome.line}`;
+    if (outcome.status === 'rejected' && outcome.reason instanceof OtherFileError) {
+      this.#otherFiles += 1;
+      console.error(printable(`${file ?? 'standard input'}: ${outcome.reason.message}`));
+    } else if (outcome.status === 'rejected') {
+      this.#fail(place, messageOf(outcome.reason));
+    } else if (outcome.value?.acks.every((node) => node === this.#self)) {
+      // The copy of this visitor does not count, since it ends with the command.
+      this.#fail(place, 'no other node has stored it');
+    } else {
+      this.#count(outcome.key, outcome.effect, outcome.value);
+    }
+  }
+
+  #fail(place: string, problem: string): void {
+    this.#failedLines += 1;
+    if (this.#failedLines <= problemsMax) console.error(printable(`${place}: ${problem}`));
+  }
+
+  #count(key: string | undefined, effect: LineEffect, receipt: Receipt | undefined): void {
+    this.#taken += 1;
+    this.#effects[effect] += 1;
+    this.#showProgress(`${counted(this.#taken, 'key')} so far`);
+    const change = changes.find((each) => each.effect === effect);
+    if (change === undefined) return;
+    if (receipt === undefined) console.log(printable(`would ${change.verb} ${JSON.stringify(key)}`));
+    else if (receipt.quorum === 'under') this.#underQuorum += 1;
+  }
+
+  end(): void {
+    if (this.#taken > 0) console.error(this.#counts());
+    else if (!this.hasFailed) console.error(this.#nothingFound());
+    if (this.#effects.newer > 0)
+      console.error('Newer changes and deletions in the room stay. To replace them, import the file with --restore.');
+    if (this.#underQuorum > 0) {
+      const keys = counted(this.#underQuorum, 'key');
+      console.error(
+        `Note: fewer than W nodes have stored ${keys}. The absent owners get their copies when they are back.`,
+      );
+    }
+    if (this.#failedLines > 0) {
+      const verb = this.#wanted.dryRun ? 'would not be' : this.#failedLines === 1 ? 'was not' : 'were not';
+      console.error(`${counted(this.#failedLines, 'line')} ${verb} imported: correct the file, and import it again.`);
+    }
+  }
+
+  /** "Imported 3 keys (2 added, 1 deleted); 5 there already; 1 newer in the room." */
+  #counts(): string {
+    const { same, newer } = this.#effects;
+    const kinds = changes
+      .filter(({ effect }) => this.#effects[effect] > 0)
+      .map((change) => `${formatted(this.#effects[change.effect])} ${change.counted}`);
+    const changed = `${this.#wanted.dryRun ? 'Would import' : 'Imported'} ${counted(this.#taken - same - newer, 'key')}`;
+    const parts = [kinds.length > 0 ? `${changed} (${kinds.join(', ')})` : changed];
+    if (same > 0) parts.push(`${formatted(same)} there already`);
+    if (newer > 0) parts.push(`${formatted(newer)} newer in the room`);
+    return `${parts.join('; ')}.`;
+  }
+
+  #nothingFound(): string {
+    const { prefix } = this.#wanted;
+    const why = prefix === '' ? 'the file has no keys' : `no key of the file begins with ${JSON.stringify(prefix)}`;
+    return printable(`Imported 0 keys: ${why}.`);
+  }
+}
