@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { transportContract } from '../../src/testing/transport.contract.ts';
-import { skip } from '../support/fixtures.ts';
+import { figure, skip } from '../support/fixtures.ts';
 import { buildTransportPage } from '../support/transport-page/build.ts';
 import { Turn } from '../support/turn.ts';
 
@@ -78,7 +78,7 @@ for (const count of [2, 5]) {
     const pages = await Promise.all(ids.slice(0, count).map(() => openPage(browser)));
     await Promise.all(pages.map((page, i) => start(page, ids[i] ?? '', ids.slice(0, count))));
     const times = await Promise.all(pages.map((page) => page.evaluate((links) => harness.connected(links), count - 1)));
-    console.log(`connect time of ${count} pages: ${times.join(', ')} ms`);
+    figure(`connect time of ${count} pages: ${times.join(', ')} ms`);
     for (const page of pages) {
       const up = await eventsOf(page);
       expect(up.length).toBe(count - 1);
@@ -127,7 +127,7 @@ test('[NET-2] a reload is seen as one down and one up, and leaves no ghost', asy
     const from = Date.now();
     await page.reload();
     await expect.poll(async () => (await eventsOf(other)).length, { intervals: [10] }).toBeGreaterThan(before);
-    console.log(`a reload of ${id} was noticed after ${Date.now() - from} ms (with the reload itself)`);
+    figure(`a reload of ${id} was noticed after ${Date.now() - from} ms (with the reload itself)`);
     await start(page, id);
     await page.evaluate(() => harness.connected(1));
     await expect.poll(() => other.evaluate(() => harness.open())).toBe(1);
@@ -144,7 +144,7 @@ test('[NET-2] closing a page is noticed at once', async ({ browser }) => {
   await second.close();
   await expect.poll(() => eventsOf(first), { intervals: [10] }).toEqual([`up ${b}`, `down ${b}`]);
   const took = Date.now() - from;
-  console.log(`a closed page was noticed after ${took} ms`);
+  figure(`a closed page was noticed after ${took} ms`);
   // Without a goodbye, the browser gives a link up after 15 s at the earliest.
   expect(took).toBeLessThan(10_000);
   await closeAll([first, second]);
@@ -159,7 +159,7 @@ test('[NET-1] after a crash, the new page replaces the old link', async ({ brows
   const again = await openPage(browser);
   await start(again, b);
   const took = await again.evaluate(() => harness.connected(1));
-  console.log(`the page after a crash was linked after ${took} ms`);
+  figure(`the page after a crash was linked after ${took} ms`);
   await expect.poll(() => eventsOf(first)).toEqual([`up ${b}`, `down ${b}`, `up ${b}`]);
   expect(await first.evaluate(() => harness.links())).toEqual([{ peer: b, state: 'open' }]);
   await closeAll([first, second, again]);
@@ -258,7 +258,7 @@ test('[SIG-8] without signaling, links stay, and a broken one is made again thro
   await expect
     .poll(() => first.evaluate(() => harness.events().length), { intervals: [10] })
     .toBe((before[0] ?? 0) + 2);
-  console.log(`without signaling a broken link was back after ${Date.now() - from} ms`);
+  figure(`without signaling a broken link was back after ${Date.now() - from} ms`);
   for (const page of pages) await expect.poll(() => page.evaluate(() => harness.open())).toBe(2);
   for (const page of pages) expect(await page.evaluate(() => harness.alive())).toBe(2);
 

@@ -1,7 +1,7 @@
 /** Many values of nearly a megabyte, over links that hold 32 MiB and no more ([NET-1], [VER-4]). */
 import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
-import { test } from '../support/fixtures.ts';
+import { figure, test } from '../support/fixtures.ts';
 
 const bytes = 1_000_000;
 
@@ -35,6 +35,6 @@ test('[VER-4] [NET-1] 100 values of 1 MB are read at once by a tab that keeps no
     );
     return { lost, ms: Math.round(performance.now() - since), answers: [...new Set(answers)] };
   }, keys);
-  console.log(`  ${keys.length} values of 1 MB were read in ${ms} ms`);
+  figure(`${keys.length} values of 1 MB were read in ${ms} ms`);
   expect({ lost, answers }).toEqual({ lost: 0, answers: [`value, met, ${bytes - 2}`] });
 });
