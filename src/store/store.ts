@@ -104,7 +104,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     });
     this.#alarmTimes = new AlarmTimes(() => Date.now() - deadlines.now());
     this.#news = new ChangeEvents(deadlines, {
-      membership: () => !this.closed.aborted && this.emit('membership'),
+      membership: () => {
+        if (!this.closed.aborted) this.emit('membership');
+      },
       alarm: (alarm) => this.emit('alarm', alarm),
       alarms: () => this.#alarms(),
     });
