@@ -175,7 +175,7 @@ export function seenIn(context: Context | undefined, key: string): KeyContext {
   const seen = typeof context === 'string' ? decodeToken(context, key) : undefined;
   if (seen === undefined)
     throw new ContextError(
-      `this context was not returned for ${JSON.stringify(key)}: pass one that a get or put of this key gave, or none`,
+      `this context was not returned for ${JSON.stringify(key)}: pass one that its get or put gave, or none`,
     );
   return seen;
 }
