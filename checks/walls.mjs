@@ -62,7 +62,7 @@ export const walls = {
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
-    imports: ['src/api', 'src/async', 'src/store/open-store.ts'],
+    imports: ['src/api', 'src/async', 'src/store/{open-store,store,answers,settings}.ts'],
     tests: ['src/bindings/{react,lit}.ts', 'src/reconcile', 'src/store', 'src/testing', 'lit', 'react', 'react-dom'],
   },
   'src/bindings/{react,lit}.ts': {
@@ -110,7 +110,7 @@ export const walls = {
   'src/core/repair': { is: 'hints, comparing, handing over, forgetting', imports: ofTheCore, tests: [core] },
   'src/wire': {
     is: 'bytes ↔ messages, greetings, frames, context tokens; schemas of stored data',
-    imports: ['src/core', 'src/core/ring', 'src/core/version', 'valibot'],
+    imports: ['src/core', 'src/core/ring', 'src/core/version', 'src/schema'],
     tests: ['@msgpack/msgpack'],
   },
   'src/room-file': {
@@ -126,7 +126,8 @@ export const walls = {
     tests: ['src/store/store.fixture.ts', 'node:fs'],
   },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: ['src/runtime/random-id.ts'] },
-  'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['valibot'] },
+  'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },
+  'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['src/schema'] },
   'src/secret': {
     is: 'admission by a secret: keys, sealed signals, and the proof on a link',
     imports: ['src/core', 'src/signaling', 'src/wire/base64-url.ts', hashes, '@noble/ciphers'],
@@ -160,7 +161,7 @@ export const walls = {
       'src/core',
       'src/signaling',
       'src/secret',
-      'valibot',
+      'src/schema',
     ],
     tests: browserTests,
   },
@@ -178,7 +179,7 @@ export const walls = {
       'src/core',
       'src/runtime',
       'src/secret',
-      'valibot',
+      'src/schema',
       hashes,
     ],
     tests: browserTests,
@@ -365,7 +366,7 @@ export const walls = {
       'web/state',
       'web/shop',
       'web/picture',
-      'valibot',
+      'src/schema',
       'lit',
       '@lit/localize',
     ],
@@ -423,7 +424,7 @@ export const walls = {
       'mrmime',
       'ipaddr.js',
       'node-forge',
-      'valibot',
+      'src/schema',
     ],
     tests: ['@vitejs/plugin-basic-ssl'],
   },

@@ -3,7 +3,7 @@
  * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
  * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-5]).
  */
-import * as v from 'valibot';
+import * as v from '../schema/valibot.ts';
 
 /** Close codes of the introducer that a tab understands. */
 export const closeCodes = {

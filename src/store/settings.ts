@@ -1,5 +1,5 @@
 /** Checks the options of `openStore`, once. All other code trusts them. */
-import type { StoreOptions } from '../api/api.ts';
+import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersRule, isIceServers } from '../api/ice-servers.ts';
 import { isSignal } from '../async/on-abort.ts';
@@ -12,7 +12,7 @@ import { nodeIdOf } from '../runtime/random-id.ts';
 import { isSecret } from '../secret/keys.ts';
 import { isWellFormed } from '../wire/text.ts';
 import { lacking, missingOf } from './required-features.ts';
-import { checkNames, checkQuorums, isObject } from './validation.ts';
+import { checkNames, checkQuorums, isObject, optionOf } from './validation.ts';
 
 /** `zone` is undefined if none is asked for. */
 export type StoreSettings = Pick<NodeOptions, 'weight' | 'replication' | 'durability' | 'underQuorum' | 'join'> & {
@@ -57,6 +57,8 @@ const callable: Rule = [(given) => typeof given === 'function', 'a function'];
 const hasMethods = (given: unknown, ...names: readonly string[]): boolean =>
   names.every((name) => typeof Reflect.get(Object(given), name) === 'function');
 
+export const isCodec = (given: unknown): given is Codec<unknown> => hasMethods(given, 'encode', 'decode');
+
 const { weightMin, weightMax, roomLength, zoneLength } = limits;
 
 const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
@@ -76,7 +78,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   ],
   join: oneOf('now', 'auto', 'visit'),
   zone: text(0, zoneLength),
-  codec: [(given) => hasMethods(given, 'encode', 'decode'), 'an object with encode and decode'],
+  codec: [isCodec, 'an object with encode and decode'],
   durability: oneOf('strict', 'one-strict', 'relaxed'),
   underQuorum: oneOf('accept', 'reject'),
   iceServers: [
@@ -96,10 +98,11 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
 export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
   checkNames('openStore: options', options, Object.keys(rules));
   const entries = Object.keys(rules).flatMap((name) => {
-    const value: unknown = Reflect.get(options, name);
+    const value: unknown = optionOf(options, name as keyof StoreOptions<T>);
     return value === undefined ? [] : [[name, name === 'signaling' ? String(value) : copied(value)]];
   });
-  const given = { room: '', signaling: serverOfPage(), ...Object.fromEntries(entries) };
+  // Without a prototype, an option that was left out is undefined, whatever scripts have added to all objects.
+  const given = { __proto__: null, room: '', signaling: serverOfPage(), ...Object.fromEntries(entries) };
   for (const [name, [isSo, must]] of Object.entries(rules))
     if (name in given && !isSo(Reflect.get(given, name), given)) throw wrong(name, must);
   return given;

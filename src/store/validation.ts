@@ -34,11 +34,26 @@ export function checkNames(
 ): void {
   if (!isObject(given)) throw new TypeError(`${what} must be an object, not ${told(given)}`);
   for (const name in given) {
-    if (known.includes(name)) continue;
+    if (known.includes(name) || isOfAllObjects(given, name)) continue;
     const [nearest] = known.toSorted((one, other) => unlikeness(name, one) - unlikeness(name, other));
     throw new Refusal(`${what} must not have ${told(name)}: did you mean ${nearest}?`);
   }
 }
+
+/**
+ * Whether the object has this member only from `Object.prototype`, of whatever window. A script of the page may have
+ * added it there, and it is no option ([API-15]).
+ */
+function isOfAllObjects(given: object, name: string): boolean {
+  let holder: object | null = given;
+  while (holder !== null && !Object.hasOwn(holder, name)) holder = Object.getPrototypeOf(holder);
+  if (holder === null || holder === given) return false;
+  return Object.getPrototypeOf(holder) === null && Object.hasOwn(holder, 'constructor');
+}
+
+/** An option as it was given. It may be inherited or computed. */
+export const optionOf = <O extends object, K extends keyof O & string>(options: O, name: K): O[K] | undefined =>
+  isOfAllObjects(options, name) ? undefined : options[name];
 
 /** By other letters and another length. Their order does not count, since it is mistyped most. */
 const unlikeness = (name: string, known: string): number =>
@@ -54,7 +69,13 @@ const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted
 export function givenOptions(options: CallOptions, n: number): Given<CallOptions> {
   // The result of a get or a put may be passed as options, for its context.
   if (!isObject(options) || !('quorum' in options)) checkNames('options', options, callOptions);
-  const { signal, r, w, context, values, prefix, deleted } = options;
+  const signal = optionOf(options, 'signal');
+  const r = optionOf(options, 'r');
+  const w = optionOf(options, 'w');
+  const context = optionOf(options, 'context');
+  const values = optionOf(options, 'values');
+  const prefix = optionOf(options, 'prefix');
+  const deleted = optionOf(options, 'deleted');
   checkSignal(signal);
   checkQuorums('', { n, r: r ?? 1, w: w ?? 1 });
   return { signal, r, w, context, values, prefix, deleted };

@@ -2,9 +2,10 @@
  * Converts between bytes and messages ([NET-3]). The invariant: `decode` never throws, and never allocates more
  * than a fixed multiple of what arrived. It returns a Message within all bounds, or the reason of a refusal.
  */
-import * as v from 'valibot';
+
 import { limits } from '../core/limits.ts';
 import type { Message } from '../core/message.ts';
+import * as v from '../schema/valibot.ts';
 import { pack } from './pack.ts';
 import { type Rejected, rejected } from './rejected.ts';
 import { schemaByType, type WireMessage } from './schema.ts';

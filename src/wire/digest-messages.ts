@@ -2,8 +2,9 @@
  * The question for a node's view, and its answer ([MON-3]): payloads between the ends of a link, beside the core's messages.
  * The invariant: an answer has at most 64 KiB and 1,000 members. A longer one is refused, and of a larger room a part is sent.
  */
-import * as v from 'valibot';
+
 import { utf8Of } from '../core/utf8.ts';
+import * as v from '../schema/valibot.ts';
 import { counter, nodeId } from './schema-parts.ts';
 
 const bytesMax = 65_536;

@@ -2,7 +2,7 @@
  * The parts of messages, as schemas. The invariant: every string, number and list has a
  * bound here, and lists that the core takes as sorted and unique are checked for that.
  */
-import * as v from 'valibot';
+
 import { boundsOf, isRingTime, type RingTimes } from '../core/config.ts';
 import { limits } from '../core/limits.ts';
 import { DEPARTURES_REMEMBERED } from '../core/ring/dropped-events.ts';
@@ -10,6 +10,7 @@ import { compareStamps } from '../core/ring/history.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';
+import * as v from '../schema/valibot.ts';
 import { isWellFormed } from './text.ts';
 
 /**

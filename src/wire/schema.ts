@@ -3,9 +3,9 @@
  * fields are of a later build, and are left out ([NET-5]). A change of any schema is a new protocol: see version.ts.
  */
 
-import * as v from 'valibot';
 import { limits } from '../core/limits.ts';
 import { type MessageType, relayedTypes } from '../core/message.ts';
+import * as v from '../schema/valibot.ts';
 import {
   branch,
   counter,

@@ -3,9 +3,10 @@
  * ([STO-4]). They are upgraded when they are read, since a storage of one's own keeps them as plain data. The invariant:
  * all versions that nothing had replaced are there, and all that had been replaced or deleted are remembered.
  */
-import * as v from 'valibot';
+
 import type { Entry } from '../core/storage.ts';
 import { joinSeen, type Seen, seenOf, UNDATED } from '../core/version/seen.ts';
+import * as v from '../schema/valibot.ts';
 import { dotsInOrder, inDotOrder, metadataEntries, nodeIds, vector } from './schema-parts.ts';
 
 /** All writes of each actor up to a number, and single ones apart from those. */

@@ -3,9 +3,10 @@
  * the disk may have damaged it ([STO-4]). The invariant: data that passes is as the core wrote it, and other
  * data is lost. A change of any schema is a new version of the database: see src/browser/indexeddb/upgrade.ts.
  */
-import * as v from 'valibot';
+
 import { bytesOf } from '../core/bytes.ts';
 import type { Alive, Entry } from '../core/storage.ts';
+import * as v from '../schema/valibot.ts';
 import {
   counter,
   history,

@@ -6,9 +6,10 @@
  *
  * Earlier builds made versions 1 to 3, of a vector and dots apart from it. They stay valid.
  */
-import * as v from 'valibot';
+
 import { positionOf } from '../core/ring/position.ts';
 import type { KeyContext } from '../core/version/state.ts';
+import * as v from '../schema/valibot.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import { pack } from './pack.ts';
 import { dotsInOrder, isSound, seen } from './schema-parts.ts';

@@ -2,9 +2,10 @@
  * Mends histories from disks and from other builds ([RING-2]): invalid events are left out, and the rest stands. The
  * invariant: the result passes the schema of histories, so that each peer takes it, and equal histories give equal results.
  */
-import * as v from 'valibot';
+
 import { limits } from '../core/limits.ts';
 import { compareStamps, type MembershipHistory, type RingEvent } from '../core/ring/history.ts';
+import * as v from '../schema/valibot.ts';
 import { nodeId, ringConfig, ringEvent, weight, zone } from './schema-parts.ts';
 
 export interface SoundHistory {

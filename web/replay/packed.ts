@@ -2,7 +2,7 @@
  * A recording as the end of a link: `1.LENGTH.DATA`, with its format, and its JSON deflated in base64url. The length tells a link that
  * was cut from one that was changed, which the checksum of deflate finds.
  */
-import { safeParse } from 'valibot';
+import { safeParse } from '../../src/schema/valibot.ts';
 import { fromBase64Url, toBase64Url } from '../../src/wire/base64-url.ts';
 import { recordingSchema, type SplitRecording } from './recording.ts';
 

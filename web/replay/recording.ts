@@ -1,5 +1,5 @@
 /** A split and its merge, as one tab saw them. The schema checks recordings that come in links, and bounds each of their parts. */
-import * as v from 'valibot';
+import * as v from '../../src/schema/valibot.ts';
 import { slotCount } from '../animals.ts';
 
 export const most = { tabs: 24, steps: 40, lines: 24, messages: 24, letters: 40 };

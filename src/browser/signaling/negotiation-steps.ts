@@ -2,7 +2,7 @@
  * The steps by which two ends of a connection describe themselves to each other: those
  * that simple-peer needs, and nothing else that it would take from a stranger ([NET-3]).
  */
-import * as v from 'valibot';
+import * as v from '../../schema/valibot.ts';
 import { parseJson } from '../../signaling/protocol.ts';
 
 const step = v.variant('type', [
