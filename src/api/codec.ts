@@ -21,13 +21,12 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
  * as 0. Values of other nodes are parsed, but not checked against `T`.
  */
 export function json<T>(): Codec<T> {
-  return {
-    encode(value) {
-      return utf8Of(JSON.stringify(value, sayable));
-    },
-    decode: (bytes) => JSON.parse(decoder.decode(bytes)),
-  };
+  // Always the same functions, by which components see that they have the same codec.
+  return { encode: encodeJson, decode: decodeJson };
 }
+
+const encodeJson = (value: unknown): Uint8Array => utf8Of(JSON.stringify(value, sayable));
+const decodeJson = <T>(bytes: Uint8Array): T => JSON.parse(decoder.decode(bytes));
 
 /** The member itself, not the result of its `toJSON`. Throws a TypeError if JSON cannot represent it. */
 function sayable(this: Record<string, unknown>, name: string): unknown {

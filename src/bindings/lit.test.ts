@@ -1,56 +1,47 @@
-import type { ReactiveController } from 'lit';
-import { expect, test, vi } from 'vitest';
+// @vitest-environment happy-dom
+import { html, LitElement } from 'lit';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import type { Codec } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
 import { union } from '../reconcile/union.ts';
+import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { delayMessages } from './latency.fixture.ts';
 import { KeyController, StoreController } from './lit.ts';
 
-/** Updates its controllers like a component of Lit: a moment later, and once for all requests until then. */
-class Host {
-  readonly #controllers: ReactiveController[] = [];
-  #update: Promise<void> | undefined;
-  readonly updateComplete = Promise.resolve(true);
+const signaling = 'ws://127.0.0.1:7420';
+const portsOf = (hub = new MemoryHub()) => ({ transport: hub.transport(), storage: new MemoryStorage() });
+const until = (check: () => unknown) => vi.waitFor(check, { interval: 5, timeout: 5000 });
 
-  addController(controller: ReactiveController): void {
-    this.#controllers.push(controller);
-  }
-
-  removeController(): void {}
-
-  requestUpdate(): void {
-    this.#update ??= Promise.resolve().then(() => {
-      this.#update = undefined;
-      for (const controller of this.#controllers) controller.hostUpdate?.();
-    });
-  }
-
-  connect(): void {
-    for (const controller of this.#controllers) controller.hostConnected?.();
-    this.requestUpdate();
-  }
-
-  disconnect(): void {
-    for (const controller of this.#controllers) controller.hostDisconnected?.();
-  }
-}
-
-class List extends Host {
-  room: 'kitchen' | 'garden' = 'kitchen';
+class List extends LitElement {
+  room = 'kitchen';
   key = 'list';
-  readonly #hub = new MemoryHub();
-  readonly #portsOf = () => ({ transport: this.#hub.transport(), storage: new MemoryStorage() });
-  readonly #ports = { kitchen: this.#portsOf(), garden: this.#portsOf() };
-  readonly #signaling = 'ws://127.0.0.1:7420';
+  ports: () => ReturnType<typeof portsOf> = portsOf;
+  codec: () => Codec<string[]> = json;
   readonly opening = new StoreController(this, () => ({
     room: this.room,
-    signaling: this.#signaling,
-    codec: json<string[]>(),
-    ports: this.#ports[this.room],
+    signaling,
+    codec: this.codec(),
+    ports: this.ports(),
   }));
   readonly list = new KeyController(this, () => [this.opening.store, this.key], union);
+
+  override render() {
+    return html`<p>${`${this.opening.state} ${this.list.state} ${this.list.value.join()}`}</p>`;
+  }
+}
+customElements.define('test-list', List);
+
+afterEach(() => document.body.replaceChildren());
+
+const shows = (element: List, text: string) => until(() => expect(element.shadowRoot?.textContent?.trim()).toBe(text));
+
+/** Elements that share one store. */
+function sharing(ports = portsOf()): () => List {
+  return () => Object.assign(new List(), { ports: () => ports });
 }
 
 test('the controllers of a component follow the room and the key that it names', async () => {
@@ -58,30 +49,115 @@ test('the controllers of a component follow the room and the key that it names',
   const { opening, list } = component;
   expect([opening.state, list.state, list.value]).toEqual(['opening', 'loading', []]);
   await expect(list.update(() => ['tea'])).rejects.toThrow('not open yet');
-  component.connect();
-  await vi.waitFor(() => expect(list.state).toBe('ready'));
+  document.body.append(component);
+  await shows(component, 'ready ready');
   await list.update((siblings) => [...union(siblings), 'tea']);
-  await vi.waitFor(() => expect(list.value).toEqual(['tea']));
+  await shows(component, 'ready ready tea');
   const { value } = list;
   expect(list.value).toBe(value);
 
   // Lit moves a component by taking it out and putting it in again.
   const { store } = opening;
-  component.disconnect();
-  component.connect();
+  component.remove();
+  document.body.append(component);
   await nextTask();
   expect(opening.store === store).toBe(true);
   expect(list.value).toBe(value);
 
   component.key = 'other';
   component.requestUpdate();
-  await vi.waitFor(() => expect([list.state, list.value]).toEqual(['ready', []]));
+  await shows(component, 'ready ready');
   component.room = 'garden';
   component.requestUpdate();
-  await vi.waitFor(() => expect(opening.store !== store && list.state === 'ready').toBe(true));
-  // A store closes in a later task, and the next one may be ready before that.
-  await vi.waitFor(() => expect(store?.get('list')).rejects.toThrow(ClosedError));
+  await until(() => expect(opening.store !== store && list.state === 'ready').toBe(true));
+  await until(() => expect(store?.closed.aborted).toBe(true));
   const last = opening.store;
-  component.disconnect();
-  await vi.waitFor(() => expect(last?.get('list')).rejects.toThrow(ClosedError));
+  component.remove();
+  await until(() => expect(last?.closed.aborted).toBe(true));
+  await expect(last?.get('list')).rejects.toThrow(ClosedError);
+});
+
+test('[BIND-3] an element that was detached while its store opened shows the store when it is back', async () => {
+  const create = sharing();
+  const [staying, leaving] = [create(), create()];
+  document.body.append(staying, leaving);
+  await leaving.updateComplete;
+  expect(leaving.opening.state).toBe('opening');
+  leaving.remove();
+  await shows(staying, 'ready ready');
+  await staying.list.update(() => ['tea']);
+  document.body.append(leaving);
+  await shows(leaving, 'ready ready tea');
+});
+
+test('[BIND-3] an element whose store has closed meanwhile opens another when it is back', async () => {
+  const element = new List();
+  document.body.append(element);
+  await shows(element, 'ready ready');
+  const { store } = element.opening;
+  element.remove();
+  await until(() => expect(store?.closed.aborted).toBe(true));
+  document.body.append(element);
+  await until(() => expect(element.opening.state).toBe('ready'));
+  await element.updateComplete;
+  await element.list.update(() => ['tea']);
+  await shows(element, 'ready ready tea');
+});
+
+test('[BIND-1] the updates of an element that removes itself are stored', async () => {
+  const hub = new MemoryHub();
+  const other = await openStore({ room: 'kitchen', signaling, codec: json<string[]>(), ports: portsOf(hub) });
+  onTestFinished(() => other.close());
+  const ports = portsOf(hub);
+  const element = sharing(ports)();
+  document.body.append(element);
+  await shows(element, 'ready ready');
+  const { store } = element.opening;
+  delayMessages(ports.transport);
+  const items = Array.from({ length: 20 }, (_, at) => `item ${at}`);
+  const updates = items.map((item) => element.list.update((siblings) => [...union(siblings), item]));
+  element.remove();
+  await Promise.all(updates);
+  await until(() => expect(store?.closed.aborted).toBe(true));
+  expect(union((await other.get('list')).values)).toEqual(items.toSorted());
+});
+
+test('[BIND-2] elements read with their own codecs, also if one function made them', async () => {
+  const marked = (mark: string): Codec<string[]> => ({
+    encode: json<string[]>().encode,
+    decode: (bytes) =>
+      json<string[]>()
+        .decode(bytes)
+        .map((item) => mark + item),
+  });
+  const create = sharing();
+  const [one, other] = [create(), create()];
+  one.codec = () => marked('+');
+  other.codec = () => marked('-');
+  document.body.append(one, other);
+  await shows(one, 'ready ready');
+  await one.list.update(() => ['tea']);
+  await shows(one, 'ready ready +tea');
+  await shows(other, 'ready ready -tea');
+  other.codec = () => marked('*');
+  other.requestUpdate();
+  await shows(other, 'ready ready *tea');
+});
+
+test('a key that is declared before its store is shown, also if the store is open already', async () => {
+  const ports = portsOf();
+  class Reversed extends LitElement {
+    readonly list: KeyController<string[]> = new KeyController(this, () => [this.opening.store, 'list']);
+    readonly opening = new StoreController(this, () => ({
+      room: 'kitchen',
+      signaling,
+      codec: json<string[]>(),
+      ports,
+    }));
+  }
+  customElements.define('test-reversed', Reversed);
+  const first = document.body.appendChild(sharing(ports)());
+  await shows(first, 'ready ready');
+  const reversed = document.body.appendChild(new Reversed());
+  await until(() => expect(reversed.list.state).toBe('ready'));
 });

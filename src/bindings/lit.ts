@@ -5,7 +5,8 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Store } from '../api/api.ts';
-import { notYet, type Opening, type SharedStoreOptions, StoreUse } from './shared-store.ts';
+import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
+import { StoreUse } from './store-use.ts';
 import { type KeyValues, WatchedKey } from './watched-key.ts';
 
 export type { KeyValues, Opening, SharedStoreOptions };
@@ -27,6 +28,8 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
   hostConnected(): void {
     this.#isConnected = true;
     this.#follow();
+    // Lit does not render an element again when it comes back, and it may have missed news ([BIND-3]).
+    this.#host.requestUpdate();
   }
 
   hostUpdate(): void {
@@ -35,6 +38,11 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
     this.#stop();
     this.followed = next;
     this.#follow();
+  }
+
+  /** A controller that is declared after this one may have changed what this one should follow. */
+  hostUpdated(): void {
+    if (this.#next(this.followed) !== this.followed) this.#host.requestUpdate();
   }
 
   hostDisconnected(): void {
@@ -48,16 +56,16 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
 }
 
 /**
- * Opens the store of a room while its host is connected. Components with the same `room`, `app`, `signaling`, `secret` and codec share one
- * store. The first component sets its other options, and it closes after the last component has gone. `options` is called at each
- * update of the host, so a component can change its room.
+ * Opens the store of a room while its host is connected. Components with the same `room`, `app`, `signaling` and `secret` share one store,
+ * and each uses it with its own codec. The first component sets its other options. It closes after the last component has gone and its
+ * calls have ended. `options` is called at each update of the host, so a component can change its room.
  */
 export class StoreController<T = Uint8Array> extends Following<StoreUse<T>> {
   constructor(host: ReactiveControllerHost, options: () => SharedStoreOptions<T>) {
     super(host, (use) => {
       const now = options();
       const next = use?.next(now) ?? new StoreUse(now);
-      next.options = now;
+      next.commit(now);
       return next;
     });
   }
@@ -117,6 +125,11 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
   /** All versions, merged into one by `merge`. */
   get value(): V {
     return this.#watched.merged(this.#merge);
+  }
+
+  /** In the state 'ready': 'under' if the key's owners were out of reach, so that empty `values` do not mean that it has no value. */
+  get quorum(): KeyValues<T>['quorum'] {
+    return this.#watched.now().quorum;
   }
 
   /** Why the key could not be read. */

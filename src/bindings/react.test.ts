@@ -1,14 +1,16 @@
 // @vitest-environment happy-dom
-import { act, createElement, type FunctionComponent, StrictMode, useState } from 'react';
+import { act, createElement, type FunctionComponent, StrictMode, useEffect, useState } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import type { Codec, Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
-import { ClosedError, SignalingError } from '../api/errors.ts';
+import { ClosedError, DecodeError, SignalingError } from '../api/errors.ts';
 import { union } from '../reconcile/union.ts';
 import * as opener from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { delayMessages } from './latency.fixture.ts';
 import { useKey, useStore } from './react.ts';
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
@@ -67,7 +69,7 @@ test('a component in StrictMode opens one store, however its options are written
   expect(app.now().store).toBe(store);
   expect(openStore).toHaveBeenCalledTimes(1);
   await unmount();
-  await vi.waitFor(() => expect(store?.get('list')).rejects.toThrow(ClosedError));
+  await vi.waitFor(() => expect(store?.closed.aborted).toBe(true));
 });
 
 test('components that ask for the same store share it, even if one replaces another', async () => {
@@ -101,7 +103,7 @@ test('another room, and another codec, is another store', async () => {
   expect(app.returned[0]).toMatchObject({ state: 'opening', store: undefined });
   await until(() => expect(app.now().state).toBe('ready'));
   expect(app.now().store === store).toBe(false);
-  await vi.waitFor(() => expect(store?.get('list')).rejects.toThrow(ClosedError));
+  await vi.waitFor(() => expect(store?.closed.aborted).toBe(true));
   ports.garden = portsOf();
   await show({ room: 'garden', isText: true });
   await until(() => expect(app.now().state).toBe('ready'));
@@ -194,3 +196,228 @@ test('a server renders a store that is opening, and the browser goes on from the
   await until(() => expect(page.textContent).toBe('ready, ready, 0'));
   expect(onRecoverableError).not.toHaveBeenCalled();
 });
+
+type Fields = Record<string, string>;
+
+/** As a schema library does, the codec leaves out the fields that it does not know. */
+function checked(...fields: string[]): Codec<Fields> {
+  const plain = json<Fields>();
+  const parse = (value: Fields) => Object.fromEntries(Object.entries(value).filter(([name]) => fields.includes(name)));
+  return { encode: (value) => plain.encode(parse(value)), decode: (bytes) => parse(plain.decode(bytes)) };
+}
+
+/** Its instances differ in their state alone. */
+class Checked implements Codec<Fields> {
+  readonly #codec: Codec<Fields>;
+
+  constructor(...fields: string[]) {
+    this.#codec = checked(...fields);
+  }
+
+  encode(value: Fields): Uint8Array {
+    return this.#codec.encode(value);
+  }
+
+  decode(bytes: Uint8Array): Fields {
+    return this.#codec.decode(bytes);
+  }
+}
+
+const note = { name: 'shopping', text: 'tea' };
+
+async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const list: T[] = [];
+  for await (const item of items) list.push(item);
+  return list;
+}
+
+function opened<T>({ store }: { store: Store<T> | undefined }): Store<T> {
+  if (store === undefined) throw new Error('the store is not open');
+  return store;
+}
+
+test.each([
+  ['a function', checked],
+  ['a class', (...fields: string[]) => new Checked(...fields)],
+])('[BIND-2] components use their own codecs on one node, also if %s made both', async (_, make) => {
+  const ports = portsOf();
+  const part = (...fields: string[]) =>
+    using(() => {
+      const { store } = useStore({ room: 'kitchen', signaling, codec: make(...fields), ports: { ...ports } });
+      return { store, values: useKey(store, 'put').values };
+    });
+  const [people, notes] = [part('name'), part('name', 'text')];
+  await render(() => [createElement(people.component, { key: 1 }), createElement(notes.component, { key: 2 })], {});
+  await until(() => opened(notes.now()));
+  const [ofPeople, ofNotes] = [opened(people.now()), opened(notes.now())];
+  await act(async () => {
+    await ofNotes.put('put', note);
+    await ofNotes.update('update', () => note);
+    await all(ofNotes.putMany([['many', note]]));
+  });
+  for (const [store, value] of [
+    [ofNotes, note],
+    [ofPeople, { name: 'shopping' }],
+  ] as const) {
+    for (const key of ['put', 'update', 'many']) expect((await store.get(key)).values).toEqual([value]);
+    expect(await all(store.getMany(['put']))).toEqual([
+      expect.objectContaining({ value: expect.objectContaining({ values: [value] }) }),
+    ]);
+    expect((await store.inspect('put', { values: true }))[0]?.versions[0]?.value).toEqual(value);
+    for await (const { values } of store.watch('put')) {
+      expect(values).toEqual([value]);
+      break;
+    }
+  }
+  await until(() => expect([people.now().values, notes.now().values]).toEqual([[{ name: 'shopping' }], [note]]));
+  expect([people.now().store === ofPeople, notes.now().store === ofNotes]).toEqual([true, true]);
+  expect(openStore).toHaveBeenCalledTimes(1);
+});
+
+test('[BIND-2] a component that changes its codec uses the new one at once, and other components keep theirs', async () => {
+  const ports = portsOf();
+  const [narrow, wide] = [checked('name'), checked('name', 'text')];
+  const usePart = (codec: Codec<Fields>) => {
+    const { store } = useStore({ room: 'kitchen', signaling, codec, ports });
+    return { store, values: useKey(store, 'note').values };
+  };
+  const staying = using(() => usePart(narrow));
+  const changing = using(({ codec }: { codec: Codec<Fields> }) => {
+    const part = usePart(codec);
+    useEffect(() => {
+      if (codec === wide) void part.store?.put('note', note);
+    }, [codec, part.store]);
+    return part;
+  });
+  await render(staying.component, {});
+  const { show } = await render(changing.component, { codec: narrow });
+  await until(() => opened(changing.now()));
+  await show({ codec: wide });
+  await until(() => expect([staying.now().values, changing.now().values]).toEqual([[{ name: 'shopping' }], [note]]));
+  await show({ codec: checked('text') });
+  await until(() => expect(changing.now().values).toEqual([{ text: 'tea' }]));
+  expect(openStore).toHaveBeenCalledTimes(1);
+});
+
+test.each([
+  ['objects of a class', () => new Date(0)],
+  ['other values at each call', () => Math.random()],
+])('options that are new at each render cause no further render, with a codec that makes %s', async (_, make) => {
+  const app = using(() => {
+    const codec: Codec<unknown> = { encode: () => Uint8Array.of(1), decode: () => make() };
+    const { store } = useStore({ room: 'kitchen', signaling, codec, ports: portsOf(), iceServers: () => [] });
+    return { store, values: useKey(store, 'key').values };
+  });
+  const { show } = await render(app.component, {});
+  await until(() => opened(app.now()));
+  await act(() => opened(app.now()).put('key', 1));
+  await until(() => expect(app.now().values).toHaveLength(1));
+  const before = app.now();
+  await show({});
+  await show({});
+  expect(app.now().store === before.store).toBe(true);
+  expect(app.now().values).toBe(before.values);
+  expect(openStore).toHaveBeenCalledTimes(1);
+});
+
+test('a version that the codec of a component cannot decode is a DecodeError with a context', async () => {
+  const ports = portsOf();
+  const bytes = using(() => useStore({ room: 'kitchen', signaling, ports }));
+  const text = using(() => useKey(useStore({ room: 'kitchen', signaling, codec: json(), ports }).store, 'key'));
+  await render(bytes.component, {});
+  await render(text.component, {});
+  await until(() => opened(bytes.now()));
+  const store = opened(bytes.now());
+  await act(() => store.put('key', Uint8Array.of(0xff)));
+  await until(() => expect(text.now()).toMatchObject({ state: 'failed', error: expect.any(DecodeError) }));
+  const { context } = text.now().error as DecodeError;
+  await act(() => store.put('key', json().encode('tea'), { context }));
+  await until(() => expect(text.now()).toMatchObject({ state: 'ready', values: ['tea'] }));
+});
+
+test('a wrong codec fails its own component alone', async () => {
+  const ports = portsOf();
+  const wrong = using(() => useStore({ room: 'kitchen', signaling, codec: Object(json), ports }));
+  const right = using(() => useStore({ room: 'kitchen', signaling, codec: json(), ports }));
+  await render(wrong.component, {});
+  await render(right.component, {});
+  await until(() => expect(right.now().state).toBe('ready'));
+  expect(String(wrong.now().error)).toContain('codec must be');
+});
+
+test('the store asks the latest function of its component for ICE servers', async () => {
+  const ports = portsOf();
+  const app = using(({ urls }: { urls: string }) =>
+    useStore({ room: 'kitchen', signaling, ports, iceServers: () => [{ urls }] }),
+  );
+  const { show } = await render(app.component, { urls: 'stun:old.test' });
+  await show({ urls: 'stun:new.test' });
+  const iceServers = openStore.mock.calls[0]?.[0].iceServers;
+  expect(typeof iceServers === 'function' && iceServers()).toEqual([{ urls: 'stun:new.test' }]);
+});
+
+const pause = () => new Promise((resolve) => setTimeout(resolve, 5));
+
+async function* slowly(): AsyncGenerator<[string, number]> {
+  await pause();
+  yield ['other', 1];
+  await pause();
+  yield ['key', 2];
+}
+
+/** Each begins with the value 1 in the key, and should end with these values. */
+const lastWrites: [string, (store: Store<number>) => Promise<unknown>, number[]][] = [
+  ['put', (store) => store.put('key', 2), [1, 2]],
+  ['delete', (store) => store.delete('key'), []],
+  ['update', (store) => store.update('key', () => 2), [2]],
+  ['queued updates', (store) => Promise.all([1, 2, 3, 4].map(() => store.update('key', ([n = 0]) => n + 1))), [5]],
+  ['putMany', (store) => all(store.putMany(slowly())), [1, 2]],
+  [
+    'a put after its get',
+    async (store) => store.put('key', 2, await store.get('key').then(({ context }) => ({ context }))),
+    [2],
+  ],
+];
+
+test.each(lastWrites)('[BIND-1] the store closes after %s of its last component', async (_, write, expected) => {
+  const other = await opener.openStore({ room: 'kitchen', signaling, codec: json<number>(), ports: portsOf() });
+  onTestFinished(() => other.close());
+  const ports = portsOf();
+  const app = using(() => useStore({ room: 'kitchen', signaling, codec: json<number>(), ports }));
+  const { unmount } = await render(app.component, {});
+  await until(() => opened(app.now()));
+  const store = opened(app.now());
+  await store.put('key', 1);
+  delayMessages(ports.transport);
+  const written = write(store);
+  await unmount();
+  await written;
+  await vi.waitFor(() => expect(store.closed.aborted).toBe(true));
+  expect((await other.get('key')).values.toSorted()).toEqual(expected);
+});
+
+test('[BIND-1] a component that comes while the last writes are under way keeps the store open', async () => {
+  const ports = portsOf();
+  const app = using(() => useStore({ room: 'kitchen', signaling, codec: json<number>(), ports }));
+  const { unmount } = await render(app.component, {});
+  await until(() => opened(app.now()));
+  const written = all(opened(app.now()).putMany(slowly()));
+  await unmount();
+  await pause();
+  await render(app.component, {});
+  await written;
+  await pause();
+  expect((await opened(app.now()).get('key')).values).toEqual([2]);
+});
+
+test('[BIND-4] more components than a store has watchers can use one key', async () => {
+  const ports = portsOf();
+  const states: string[] = [];
+  const row = ({ at }: { at: number }) => {
+    const { store } = useStore({ room: 'kitchen', signaling, codec: checked('name'), ports });
+    states[at] = useKey(store, 'key').state;
+    return null;
+  };
+  await render(() => Array.from({ length: 1100 }, (_, at) => createElement(row, { key: at, at })), {});
+  await expect.poll(() => act(async () => new Set(states)), { timeout: 20_000 }).toEqual(new Set(['ready']));
+}, 30_000);

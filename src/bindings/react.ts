@@ -4,9 +4,10 @@
  * @module
  */
 'use client';
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useInsertionEffect, useState, useSyncExternalStore } from 'react';
 import type { Store } from '../api/api.ts';
-import { notYet, type Opening, type SharedStoreOptions, StoreUse } from './shared-store.ts';
+import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
+import { StoreUse } from './store-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
 export type { KeyValues, Opening, SharedStoreOptions };
@@ -15,16 +16,15 @@ export type { KeyValues, Opening, SharedStoreOptions };
 export type UsedKey<T> = KeyValues<T> & Pick<WatchedKey<T>, 'update' | 'delete'>;
 
 /**
- * Opens the store of a room. Components with the same `room`, `app`, `signaling`, `secret` and codec share one store. The first component
- * sets its other options, and it closes after the last component has gone.
+ * Opens the store of a room. Components with the same `room`, `app`, `signaling` and `secret` share one store, and each uses it with its own
+ * codec. The first component sets its other options. It closes after the last component has gone and its calls have ended.
  */
 export function useStore<T = Uint8Array>(options: SharedStoreOptions<T>): Opening<T> {
   const [held, hold] = useState(() => new StoreUse(options));
   const use = held.next(options);
   if (use !== held) hold(use);
-  useEffect(() => {
-    use.options = options;
-  });
+  // Before all other effects, also those of children: they may write with this render's codec.
+  useInsertionEffect(() => use.commit(options));
   return useSyncExternalStore(use.follow, use.now, () => notYet);
 }
 

@@ -1,20 +1,24 @@
 /**
- * Whether two values are alike, so that a component that has the first need not hear of the
- * second. Only plain data and bytes can be alike: an object of a class may hide its state.
+ * Whether two values are alike, so that a component that has the first need not hear of the second. Plain data and
+ * bytes are compared by their contents. An object of a class may hide its state, so two of those differ unless
+ * `areAlike` says otherwise.
  */
-export function isSame(a: unknown, b: unknown): boolean {
+export function isSame(a: unknown, b: unknown, areAlike?: (a: object, b: object) => boolean): boolean {
   if (Object.is(a, b)) return true;
-  if (a instanceof Uint8Array && b instanceof Uint8Array) return isSameList(a, b);
-  if (Array.isArray(a) && Array.isArray(b)) return isSameList(a, b);
-  if (!isRecord(a) || !isRecord(b)) return false;
-  const names = Object.keys(a);
-  return (
-    names.length === Object.keys(b).length && names.every((name) => Object.hasOwn(b, name) && isSame(a[name], b[name]))
-  );
+  if (a instanceof Uint8Array && b instanceof Uint8Array)
+    return a.length === b.length && a.every((byte, at) => byte === b[at]);
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, at) => isSame(item, b[at], areAlike));
+  if (isRecord(a) && isRecord(b)) {
+    const names = Object.keys(a);
+    if (names.length !== Object.keys(b).length) return false;
+    return names.every((name) => Object.hasOwn(b, name) && isSame(a[name], b[name], areAlike));
+  }
+  return areAlike !== undefined && isObject(a) && isObject(b) && areAlike(a, b);
 }
 
-const isSameList = (a: ArrayLike<unknown>, b: ArrayLike<unknown>): boolean =>
-  a.length === b.length && Array.prototype.every.call(a, (item, at) => isSame(item, b[at]));
+/** Functions are objects, too. */
+const isObject = (value: unknown): value is object => Object(value) === value;
 
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value));

@@ -1,16 +1,23 @@
 /**
- * One store for all components of a page that ask for the same one. The invariant: it is open while
- * a component uses it, and until the end of the task in which the last one has gone. So a component
- * that is mounted again at once, as by React's StrictMode and by hot reload, finds it as it was.
+ * One store for all components of a page that ask for the same room. The invariant: it is open while a component uses
+ * it or a call is pending, and until the end of that task ([BIND-1]). So a component that is mounted again at once, as
+ * by React's StrictMode and by hot reload, finds it as it was.
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
+import { raw } from '../api/codec.ts';
 import { tell } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { openStore } from '../store/open-store.ts';
+import { isCodec } from '../store/settings.ts';
+import type { CodecSlot } from './codec-slot.ts';
+import { PendingCalls } from './pending-calls.ts';
+import { handleOf } from './store-handle.ts';
 
 /** The options of `openStore`, without `signal`: the store closes when no component uses it any more. */
 export type SharedStoreOptions<T> = Omit<StoreOptions<T>, 'signal'>;
+
+type Options = SharedStoreOptions<unknown>;
 
 /** The state of a component's store. `retry` opens the store again if its state is 'failed'. */
 export type Opening<T> = { readonly retry: () => void } & (
@@ -28,12 +35,20 @@ export const notYet = {
   retry: () => undefined,
 } as const;
 
-/**
- * The name by which a store is shared. It has the text of the codec: one
- * that is written within a component is another object at each render.
- */
-function nameOf({ room, app = '', signaling = '/', secret, codec }: SharedStoreOptions<unknown>): string {
-  return JSON.stringify([app, serverOf(signaling), room, secret, String(codec?.encode), String(codec?.decode)]);
+/** A component, as its store knows it. */
+export interface StoreUser {
+  /** Its latest options, whose functions the store calls. */
+  readonly options: Options;
+  changed(): void;
+}
+
+/** A wrong codec gets a store of its own, whose opening fails and says why. */
+const hasWrongCodec = ({ codec }: Options): boolean => codec !== undefined && !isCodec(codec);
+
+/** The name by which a store is shared. */
+export function nameOf(options: Options): string {
+  const { room, app = '', signaling = '/', secret } = options;
+  return JSON.stringify([app, serverOf(signaling), room, secret, hasWrongCodec(options)]);
 }
 
 /** If the address is wrong, `openStore` says so. */
@@ -46,44 +61,70 @@ function serverOf(signaling: string | URL): string {
   }
 }
 
+/** The object around the ports may be written within a component, and so may the function `random`. */
+const areSamePorts = (one: Options['ports'], other: Options['ports']): boolean =>
+  one?.transport === other?.transport && one?.storage === other?.storage && one?.clock === other?.clock;
+
 /** All stores that are open, or about to be. */
 const shared = new Set<SharedStore>();
 
-class SharedStore {
+export class SharedStore {
   /** The names by which it is asked for: a replaced secret adds one. */
   readonly names: Set<string>;
-  readonly users = new Set<StoreUse<unknown>>();
-  opening: Opening<unknown>;
-  options: SharedStoreOptions<unknown>;
-  #end = new AbortController();
+  readonly #users = new Set<StoreUser>();
+  readonly #calls = new PendingCalls(() => this.#closeIfUnused());
+  readonly #end = new AbortController();
+  #options: Options;
+  #opening: Opening<unknown>;
+  /** The state 'ready' for each codec, each with its own handle of the store. */
+  #readyBySlot = new WeakMap<CodecSlot, Opening<unknown>>();
 
-  constructor(name: string, options: SharedStoreOptions<unknown>) {
-    this.names = new Set([name]);
-    this.options = options;
-    this.opening = { ...notYet, retry: this.#retry };
+  static find(name: string, ports: Options['ports']): SharedStore | undefined {
+    return [...shared].find((store) => store.names.has(name) && areSamePorts(store.#options.ports, ports));
+  }
+
+  constructor(options: Options) {
+    this.names = new Set([nameOf(options)]);
+    this.#options = options;
+    this.#opening = { ...notYet, retry: this.#retry };
     shared.add(this);
     void this.#open();
   }
 
-  close(): void {
-    shared.delete(this);
-    this.#end.abort();
+  /** The same object until there is news. */
+  openingFor(slot: CodecSlot): Opening<unknown> {
+    const opening = this.#opening;
+    if (opening.state !== 'ready') return opening;
+    const ready = this.#readyBySlot.get(slot) ?? { ...opening, store: handleOf(opening.store, slot, this.#calls) };
+    this.#readyBySlot.set(slot, ready);
+    return ready;
+  }
+
+  /** Returns a function that removes the user. */
+  add(user: StoreUser): () => void {
+    this.#users.add(user);
+    const { secret } = this.#options;
+    // The secret was replaced before this component came.
+    if (secret !== undefined && secret !== user.options.secret) tell(user.options.onSecret, secret);
+    return () => {
+      this.#users.delete(user);
+      this.#closeIfUnused();
+    };
+  }
+
+  #closeIfUnused(): void {
+    if (this.#users.size > 0) return;
+    void nextTask().then(() => {
+      if (this.#users.size > 0 || !this.#calls.isIdle) return;
+      shared.delete(this);
+      this.#end.abort();
+    });
   }
 
   async #open(): Promise<void> {
-    const { signal } = this.#end;
     const retry = this.#retry;
-    const onWaiting = (waitsFor: WaitsFor): void => {
-      for (const { options } of this.users) tell(options.onWaiting, waitsFor);
-      this.#set({ ...notYet, retry, waitsFor });
-    };
-    const onSecret = (secret: string): void => {
-      this.options = { ...this.options, secret };
-      this.names.add(nameOf(this.options));
-      for (const { options } of this.users) tell(options.onSecret, secret);
-    };
     try {
-      const store = await openStore({ ...this.options, signal, onWaiting, onSecret });
+      const store = await openStore(this.#storeOptions());
       this.#set({ state: 'ready', store, error: undefined, retry });
       onAbort([store.closed], (error) => this.#set({ state: 'failed', store: undefined, error, retry }));
     } catch (error) {
@@ -91,58 +132,44 @@ class SharedStore {
     }
   }
 
+  /** The options of the first component, with functions that reach the present components. */
+  #storeOptions(): StoreOptions<unknown> {
+    const options: StoreOptions<unknown> = {
+      ...this.#options,
+      signal: this.#end.signal,
+      onWaiting: (waitsFor) => {
+        for (const user of this.#users) tell(user.options.onWaiting, waitsFor);
+        this.#set({ ...notYet, retry: this.#retry, waitsFor });
+      },
+      onSecret: (secret) => {
+        this.#options = { ...this.#options, secret };
+        this.names.add(nameOf(this.#options));
+        for (const user of this.#users) tell(user.options.onSecret, secret);
+      },
+    };
+    if (!hasWrongCodec(options)) options.codec = raw;
+    const first = options.iceServers;
+    if (typeof first === 'function') {
+      // The function of an earlier render may hold credentials that have expired.
+      options.iceServers = () => {
+        const given = [...this.#users].map((user) => user.options.iceServers);
+        const latest = given.find((iceServers) => typeof iceServers === 'function') ?? first;
+        return latest();
+      };
+    }
+    return options;
+  }
+
   readonly #retry = (): void => {
-    if (this.opening.state !== 'failed') return;
+    if (this.#opening.state !== 'failed') return;
     this.#set({ ...notYet, retry: this.#retry });
     void this.#open();
   };
 
   #set(opening: Opening<unknown>): void {
     if (this.#end.signal.aborted) return;
-    this.opening = opening;
-    for (const { changed } of this.users) changed();
-  }
-}
-
-/** One component's use of a store. */
-export class StoreUse<T> {
-  /** The present options, whose callbacks are called. All others are as they were when the store was opened. */
-  options: SharedStoreOptions<T>;
-  changed = (): void => undefined;
-  readonly #name: string;
-  readonly #ports: StoreOptions<T>['ports'];
-
-  constructor(options: SharedStoreOptions<T>) {
-    this.options = options;
-    this.#name = nameOf(options);
-    this.#ports = options.ports;
-  }
-
-  /** This use, if these options ask for the same store; else another one. */
-  next(options: SharedStoreOptions<T>): StoreUse<T> {
-    return nameOf(options) === this.#name ? this : new StoreUse(options);
-  }
-
-  /** Calls `changed` when there is news. Returns a function that ends the use. */
-  readonly follow = (changed: () => void): (() => void) => {
-    const store = this.#find() ?? new SharedStore(this.#name, this.options);
-    this.changed = changed;
-    store.users.add(this);
-    const { secret } = store.options;
-    // The secret was replaced before this component came.
-    if (secret !== undefined && secret !== this.options.secret) tell(this.options.onSecret, secret);
-    return () => {
-      store.users.delete(this);
-      void nextTask().then(() => store.users.size === 0 && store.close());
-    };
-  };
-
-  /** The same object until there is news. */
-  readonly now = (): Opening<T> =>
-    // A store of this name has a codec of the same text.
-    (this.#find()?.opening ?? notYet) as Opening<T>;
-
-  #find(): SharedStore | undefined {
-    return [...shared].find(({ names, options }) => names.has(this.#name) && options.ports === this.#ports);
+    this.#opening = opening;
+    this.#readyBySlot = new WeakMap();
+    for (const user of this.#users) user.changed();
   }
 }

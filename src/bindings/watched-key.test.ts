@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { json } from '../api/codec.ts';
 import { ClosedError, DecodeError, KeyError } from '../api/errors.ts';
-import { open, ring, until } from '../store/store.fixture.ts';
+import { heal, isolate, open, ring, until } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { WatchedKey } from './watched-key.ts';
 
@@ -42,7 +42,7 @@ test('an unreadable version hides no other, and the key is read again', async ()
   const { context } = await other.get('list');
   await store.put('list', ['rum'], { context });
   await until(() => watched.now().state === 'ready');
-  expect(watched.now()).toEqual({ state: 'ready', values: [['rum']], error: undefined });
+  expect(watched.now()).toMatchObject({ state: 'ready', values: [['rum']], error: undefined });
   expect(seen).toHaveLength(2);
   stop();
 });
@@ -61,4 +61,33 @@ test('an invalid key and a closed store are errors, and a write before the openi
   await until(() => watched.now().state === 'failed');
   expect(watched.now().error).toBeInstanceOf(ClosedError);
   await expect(new WatchedKey(undefined, 'list').update(() => json())).rejects.toThrow('not open yet');
+});
+
+test('[BIND-4] followers of a key share one watcher, which ends with the last of them', async () => {
+  const store = await open(new MemoryHub());
+  await store.put('list', ['tea']);
+  const watch = vi.spyOn(store, 'watch');
+  const [first, second] = [new WatchedKey(store, 'list'), new WatchedKey(store, 'list')];
+  const stopFirst = first.follow(() => undefined);
+  await until(() => first.now().state === 'ready');
+  const stopSecond = second.follow(() => undefined);
+  expect(second.now().values).toEqual([['tea']]);
+  stopFirst();
+  await store.update('list', () => ['rum']);
+  await until(() => second.now().values[0]?.[0] === 'rum');
+  stopSecond();
+  expect(watch.mock.calls.map(([, options]) => options?.signal?.aborted)).toEqual([true]);
+});
+
+test('[BIND-5] a key that is out of reach differs from an empty one, until its owners answer', async () => {
+  const { a, opened } = await ring(3);
+  isolate(opened, a);
+  const watched = new WatchedKey(a, 'list');
+  const stop = watched.follow(() => undefined);
+  await until(() => watched.now().state === 'ready');
+  expect(watched.now()).toMatchObject({ values: [], quorum: 'under' });
+  heal(opened);
+  await until(() => watched.now().quorum === 'met');
+  expect(watched.now().values).toEqual([]);
+  stop();
 });

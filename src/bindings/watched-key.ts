@@ -1,19 +1,24 @@
 /** A key as a component shows it. The invariant: an unchanged value stays the same object, so that nothing is painted again. */
-import type { Receipt, RequestOptions, Store } from '../api/api.ts';
-import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
+import type { Codec, Receipt, RequestOptions, Store } from '../api/api.ts';
+import { ClosedError } from '../api/errors.ts';
+import { decodeReading, readsDifferently } from './decoded-reading.ts';
 import { isSame } from './same.ts';
-
-/** Milliseconds until a key that could not be read is read again: another tab may have mended it. */
-const againMs = 3000;
+import { listenToKey, type Reading } from './shared-watch.ts';
+import { type HandleParts, partsOf } from './store-handle.ts';
 
 /** The state of a key in a component. */
 export interface KeyValues<T> {
   /** 'failed': `error` says why, and `values` has the versions that could be read. */
   readonly state: 'loading' | 'ready' | 'failed';
-  /** All versions that no other version has replaced. Empty while the key loads, and if it was deleted or never written. */
+  /** All versions that no other version has replaced. Empty while the key loads, and if no version was found. */
   readonly values: T[];
   /** Why the key could not be read. */
   readonly error: unknown;
+  /**
+   * In the state 'ready': 'met' if enough owners have answered, so that empty `values` mean that the key has no value. 'under' if they were
+   * out of reach, and may have versions that `values` lacks ([BIND-5]).
+   */
+  readonly quorum?: 'met' | 'under' | undefined;
 }
 
 type WriteOptions = RequestOptions & { w?: number };
@@ -43,19 +48,35 @@ export class WatchedKey<T> {
 
   /** Calls `changed` when there is news. Returns a function that ends this. */
   readonly follow = (changed: () => void): (() => void) => {
-    const end = new AbortController();
-    let again: ReturnType<typeof setTimeout> | undefined;
-    const watch = async (store: Store<T>): Promise<void> => {
-      const error = await this.#watch(store, end.signal, changed);
-      const isFinal = end.signal.aborted || error instanceof ClosedError || error instanceof KeyError;
-      if (!isFinal) again = setTimeout(watch, againMs, store);
+    if (this.#store === undefined) return () => undefined;
+    const show = (reading: Reading): void => {
+      const now = this.#shown(reading);
+      if (isSame(now, this.#now)) return;
+      this.#now = now;
+      changed();
     };
-    if (this.#store) void watch(this.#store);
-    return () => {
-      end.abort();
-      clearTimeout(again);
-    };
+    const parts = partsOf(this.#store);
+    return parts === undefined ? listenToKey(this.#store, this.#key, show) : this.#followBytes(parts, show);
   };
+
+  /** Components with different codecs share a watcher of the bytes, and each decodes them. */
+  #followBytes({ store, slot }: HandleParts, show: (reading: Reading) => void): () => void {
+    const key = this.#key;
+    let last: { readonly bytes: Reading; readonly codec: Codec<unknown> } | undefined;
+    const decode = (bytes: Reading): void => {
+      last = { bytes, codec: slot.codec };
+      show(decodeReading(key, bytes, slot.codec));
+    };
+    const codecChanged = (): void => {
+      if (last !== undefined && readsDifferently(key, last.bytes, last.codec, slot.codec)) decode(last.bytes);
+    };
+    slot.listeners.add(codecChanged);
+    const stop = listenToKey(store, key, decode);
+    return () => {
+      slot.listeners.delete(codecChanged);
+      stop();
+    };
+  }
 
   readonly update = async (change: (siblings: T[]) => T, options?: WriteOptions): Promise<Receipt> =>
     this.#opened().update(this.#key, change, options);
@@ -78,24 +99,12 @@ export class WatchedKey<T> {
     throw new ClosedError('nothing was written: the store is not open yet; wait until its state is ready');
   }
 
-  /** Resolves with the reason when the watch has ended. */
-  async #watch(store: Store<T>, signal: AbortSignal, changed: () => void): Promise<unknown> {
-    const set = (state: KeyValues<T>['state'], values: T[], error?: unknown): void => {
-      const now = { state, values: this.#kept(values), error };
-      if (signal.aborted || isSame(now, this.#now)) return;
-      this.#now = now;
-      changed();
-    };
-    try {
-      for await (const { values } of store.watch(this.#key, { signal })) set('ready', values);
-      throw new ClosedError('the store was closed');
-    } catch (error) {
-      const before = this.#now.error;
-      const isHalfRead = error instanceof DecodeError || error instanceof SiblingsTooLargeError;
-      const values = isHalfRead ? (error.values as T[]) : this.#now.values;
-      set('failed', values, String(before) === String(error) ? before : error);
-      return error;
-    }
+  #shown(reading: Reading): KeyValues<T> {
+    const values = this.#kept(reading.values as T[]);
+    if (reading.state === 'ready') return { state: 'ready', values, error: undefined, quorum: reading.quorum };
+    // A key that fails again for the same reason is no news.
+    const before = this.#now.error;
+    return { state: 'failed', values, error: String(before) === String(reading.error) ? before : reading.error };
   }
 
   #kept(values: T[]): T[] {

@@ -49,7 +49,12 @@ function decodedValue<T>(bytes: Uint8Array, codec: Codec<T>): T {
 }
 
 /** Decodes the values. Throws a DecodeError if the codec fails for one. */
-function decoded<T>(key: string, siblings: readonly Version[], codec: Codec<T>, context: Context): T[] {
+export function decoded<T>(
+  key: string,
+  siblings: readonly Pick<Version, 'value'>[],
+  codec: Codec<T>,
+  context: Context,
+): T[] {
   const values: T[] = [];
   const causes: unknown[] = [];
   for (const { value } of siblings) {

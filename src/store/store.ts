@@ -63,6 +63,10 @@ type WriteOptions = RequestOptions & { context?: Context; w?: number };
 /** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
 const updateAttempts = 20;
 
+/**
+ * Methods that encode or decode take the codec as a last parameter, which is not public. Components that share a store
+ * pass their own ([BIND-2]).
+ */
 export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;
   readonly #host: StoreHost;
@@ -165,25 +169,26 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     });
   }
 
-  async get(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<T>> {
-    return this.#get(key, this.#given(options));
+  async get(key: string, options: RequestOptions & { r?: number } = {}, codec = this.#codec): Promise<Versions<T>> {
+    return this.#get(key, this.#given(options), codec);
   }
 
   /** Calls `came` with the length of the values. */
   async #get(
     key: string,
     { r, signal }: Partial<Given<CallOptions>>,
+    codec: Codec<T>,
     came?: (bytes: number) => void,
   ): Promise<Versions<T>> {
     checkKey(key);
     const outcome = await this.#read(key, r ?? 0, signal);
     came?.(outcome.siblings.reduce((sum, { value }) => sum + value.length, 0));
-    return versionsOf(key, outcome, this.#codec);
+    return versionsOf(key, outcome, codec);
   }
 
-  async put(key: string, value: T, options: WriteOptions = {}): Promise<Receipt> {
+  async put(key: string, value: T, options: WriteOptions = {}, codec = this.#codec): Promise<Receipt> {
     const given = this.#given(options);
-    return this.#write(key, encodedBy(this.#codec, key, value), false, given);
+    return this.#write(key, encodedBy(codec, key, value), false, given);
   }
 
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
@@ -198,22 +203,27 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   putMany(
     entries: Source<PutEntry<T>>,
     options: RequestOptions & { w?: number } = {},
+    codec = this.#codec,
   ): AsyncIterable<KeyOutcome<Receipt>> {
     const { signal, w } = this.#given(options);
     return this.#many(entries, signal, 0, (entry: PutEntry<T>) => {
       const [key, value, context] = entryOf(entry);
       let bytes: Uint8Array | undefined;
       // Encoded once, though the request may be repeated: by then the buffer may have another entry.
-      const encoded = () => (bytes ??= encodedBy(this.#codec, key, value));
+      const encoded = () => (bytes ??= encodedBy(codec, key, value));
       return { key, request: async (signal) => this.#write(key, encoded(), false, { context, signal, w }) };
     });
   }
 
-  getMany(keys: Source<string>, options: RequestOptions & { r?: number } = {}): AsyncIterable<KeyOutcome<Versions<T>>> {
+  getMany(
+    keys: Source<string>,
+    options: RequestOptions & { r?: number } = {},
+    codec = this.#codec,
+  ): AsyncIterable<KeyOutcome<Versions<T>>> {
     const { signal, r } = this.#given(options);
     return this.#many(keys, signal, limits.valueBytes, (key: string) => ({
       key,
-      request: (signal, came) => this.#get(key, { r, signal }, came),
+      request: (signal, came) => this.#get(key, { r, signal }, codec, came),
     }));
   }
 
@@ -243,15 +253,16 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     key: string,
     change: (siblings: T[]) => T,
     options: RequestOptions & { w?: number } = {},
+    codec = this.#codec,
   ): Promise<Receipt> {
     checkKey(key);
     const { signal, w } = this.#given(options);
     if (typeof change !== 'function') throw new TypeError(`update: change must be a function, not ${told(change)}`);
     const task = async (): Promise<Receipt> => {
       for (let attempt = 1; ; attempt++) {
-        const { values, context } = await this.#get(key, { signal });
+        const { values, context } = await this.#get(key, { signal }, codec);
         try {
-          return await this.#write(key, encodedBy(this.#codec, key, change(values)), false, { context, signal, w });
+          return await this.#write(key, encodedBy(codec, key, change(values)), false, { context, signal, w });
         } catch (error) {
           // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
           if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
@@ -261,13 +272,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return this.#updates.run(key, task, { size: sizeOfRequest(key), signal });
   }
 
-  watch(key: string, options: RequestOptions = {}): AsyncIterable<Versions<T>> {
+  watch(key: string, options: RequestOptions = {}, codec = this.#codec): AsyncIterable<Versions<T>> {
     checkKey(key);
     const signals = [this.closed, this.#given(options).signal];
     const read = (signal: AbortSignal) => this.#read(key, 0, signal);
     const versions = (outcome: GetOutcome) => {
       this.#session.saw(key, outcome.context);
-      return versionsOf(key, outcome, this.#codec);
+      return versionsOf(key, outcome, codec);
     };
     return { [Symbol.asyncIterator]: () => watchValues({ driver: this.#driver, read, versions }, key, signals) };
   }
@@ -286,11 +297,15 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return structuredClone<unknown>(this.#opened().explain(key)) as Placement;
   }
 
-  async inspect(key: string, options: RequestOptions & { values?: boolean } = {}): Promise<ReplicaState<T>[]> {
+  async inspect(
+    key: string,
+    options: RequestOptions & { values?: boolean } = {},
+    codec = this.#codec,
+  ): Promise<ReplicaState<T>[]> {
     checkKey(key);
     const { values = false, signal } = this.#given(options);
     const { replicas } = expectReply(await this.#driver.request({ kind: 'inspect', key, values }, signal), 'inspect');
-    return replicas.map((replica) => replicaStateOf(replica, this.#codec));
+    return replicas.map((replica) => replicaStateOf(replica, codec));
   }
 
   async *held(): AsyncIterable<{ key: string; role: HeldRole }> {

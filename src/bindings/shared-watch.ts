@@ -1,0 +1,90 @@
+/**
+ * One watcher for all components that use a key of a store ([BIND-4]). The invariant: it runs while it has a listener,
+ * and begins again after an error that another tab can mend.
+ */
+import type { Context, Store, Versions } from '../api/api.ts';
+import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
+
+/** Milliseconds until a key is read again that could not be read, or was out of reach. */
+const retryMs = 3000;
+
+/** The last thing that the watcher has learnt. */
+export type Reading =
+  | { readonly state: 'ready'; readonly values: unknown[]; readonly context: Context; readonly quorum: 'met' | 'under' }
+  /** `values`: those that could be read, or else the last known ones. */
+  | { readonly state: 'failed'; readonly values: unknown[]; readonly error: unknown };
+
+type Listener = (reading: Reading) => void;
+
+const watches = new WeakMap<Store<unknown>, Map<string, SharedWatch>>();
+
+/** Calls the listener with each reading, and at once if there is one already. Returns a function that ends this. */
+export function listenToKey(store: Store<unknown>, key: string, listener: Listener): () => void {
+  const byKey = watches.get(store) ?? new Map<string, SharedWatch>();
+  watches.set(store, byKey);
+  const watch = byKey.get(key) ?? new SharedWatch(store, key);
+  byKey.set(key, watch);
+  watch.listeners.add(listener);
+  if (watch.reading !== undefined) listener(watch.reading);
+  return () => {
+    if (!watch.listeners.delete(listener) || watch.listeners.size > 0) return;
+    byKey.delete(key);
+    watch.stop();
+  };
+}
+
+class SharedWatch {
+  readonly listeners = new Set<Listener>();
+  reading: Reading | undefined;
+  readonly #store: Store<unknown>;
+  readonly #key: string;
+  readonly #end = new AbortController();
+  #retry: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(store: Store<unknown>, key: string) {
+    this.#store = store;
+    this.#key = key;
+    void this.#watch();
+  }
+
+  stop(): void {
+    this.#end.abort();
+    clearTimeout(this.#retry);
+  }
+
+  async #watch(): Promise<void> {
+    try {
+      for await (const versions of this.#store.watch(this.#key, { signal: this.#end.signal })) this.#read(versions);
+      throw new ClosedError('the store was closed');
+    } catch (error) {
+      const isHalfRead = error instanceof DecodeError || error instanceof SiblingsTooLargeError;
+      const values = isHalfRead ? [...error.values] : (this.reading?.values ?? []);
+      const isFinal = error instanceof ClosedError || error instanceof KeyError;
+      this.#publish({ state: 'failed', values, error }, isFinal ? undefined : () => this.#watch());
+    }
+  }
+
+  #read({ values, context, quorum }: Versions<unknown>): void {
+    const isOutOfReach = values.length === 0 && quorum === 'under';
+    this.#publish({ state: 'ready', values, context, quorum }, isOutOfReach ? () => this.#confirmEmpty() : undefined);
+  }
+
+  /** A watcher hears of new versions alone. That the owners are back and have none is the answer of a get ([BIND-5]). */
+  async #confirmEmpty(): Promise<void> {
+    const before = this.reading;
+    const versions = await this.#store.get(this.#key, { signal: this.#end.signal }).catch(() => undefined);
+    if (this.reading !== before || before === undefined) return;
+    // If there are values, the watcher will bring them.
+    if (versions?.values.length === 0) this.#read(versions);
+    else this.#publish(before, () => this.#confirmEmpty());
+  }
+
+  /** `retry` runs later, unless there is another reading until then. */
+  #publish(reading: Reading, retry: (() => Promise<void>) | undefined): void {
+    if (this.#end.signal.aborted) return;
+    clearTimeout(this.#retry);
+    if (retry !== undefined) this.#retry = setTimeout(retry, retryMs);
+    this.reading = reading;
+    for (const listener of this.listeners) listener(reading);
+  }
+}

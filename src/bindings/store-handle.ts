@@ -1,0 +1,48 @@
+/**
+ * The `store` that a component gets: the shared store, with the component's codec ([BIND-2]). The shared store itself
+ * has no codec, and keeps bytes. The handle also tells it of each call, so that it does not close meanwhile ([BIND-1]).
+ */
+import type { Store } from '../api/api.ts';
+import type { NodeStore } from '../store/store.ts';
+import type { CodecSlot } from './codec-slot.ts';
+import type { PendingCalls } from './pending-calls.ts';
+
+/** What a handle stands for. */
+export interface HandleParts {
+  readonly store: Store<unknown>;
+  readonly slot: CodecSlot;
+}
+
+const parts = new WeakMap<object, HandleParts>();
+
+/** Undefined for a store that is no handle, such as one from `openStore`. */
+export const partsOf = (store: object): HandleParts | undefined => parts.get(store);
+
+/** `shared` is a result of `openStore`. */
+export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: PendingCalls): Store<unknown> {
+  const store = shared as NodeStore<unknown>;
+  // Reads count as well: the application may read a key in order to write it.
+  const methods: Partial<Store<unknown>> = {
+    get: (key, options) => calls.promise(store.get(key, options, slot.codec)),
+    put: (key, value, options) => calls.promise(store.put(key, value, options, slot.codec)),
+    update: (key, change, options) => calls.promise(store.update(key, change, options, slot.codec)),
+    inspect: (key, options) => calls.promise(store.inspect(key, options, slot.codec)),
+    getMany: (keys, options) => calls.loop(store.getMany(keys, options, slot.codec)),
+    putMany: (entries, options) => calls.loop(store.putMany(entries, options, slot.codec)),
+    watch: (key, options) => store.watch(key, options, slot.codec),
+    delete: (key, options) => calls.promise(store.delete(key, options)),
+    getCopy: (key, options) => calls.promise(store.getCopy(key, options)),
+    putCopy: (key, copy, options) => calls.promise(store.putCopy(key, copy, options)),
+    configure: (change) => calls.promise(store.configure(change)),
+    remove: (node) => calls.promise(store.remove(node)),
+    rotate: () => calls.promise(store.rotate()),
+    leave: () => calls.promise(store.leave()),
+    // The store's other methods are its own members, and bound to it. These are not.
+    removeEventListener: store.removeEventListener.bind(store),
+    dispatchEvent: store.dispatchEvent.bind(store),
+    [Symbol.asyncDispose]: () => store.close(),
+  };
+  const handle: Store<unknown> = Object.assign(Object.create(Object.getPrototypeOf(store)), store, methods);
+  parts.set(handle, { store, slot });
+  return handle;
+}
