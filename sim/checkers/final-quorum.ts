@@ -64,8 +64,11 @@ export class FinalQuorumChecker implements Observer {
     // A liar may invent a member, or make one of a node that is gone.
     if (host === undefined || (this.#world.plan.liars !== undefined && !host.lives)) return true;
     if (!host.lives) return this.#destroyed.has(host) || this.#leftUnnoticed.has(node);
-    // It runs as a visitor of a crowd, and has links to its gateways only.
-    return primariesOf(this.#world, key).some((owner) => !this.#world.network.whole(owner.id, node));
+    // It runs as a visitor of a crowd, and has links to its gateways only. Owners learn from each other that they are
+    // complete, so this matters only to a single owner, or after a disk has lost data.
+    const owners = primariesOf(this.#world, key);
+    const mayDoubt = owners.length === 1 || this.#destroyed.size > 0 || this.#lostValue.size > 0;
+    return mayDoubt && owners.some((owner) => !this.#world.network.whole(owner.id, node));
   }
 
   #hasDamagedSingleOwner(key: string): boolean {
