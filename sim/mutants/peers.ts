@@ -20,8 +20,8 @@ export const peers: readonly Mutant[] = [
   {
     name: 'a ping proves that its sender hears this node',
     file: 'membership/detector.ts',
-    find: 'return message.rttMs !== undefined && this.#proven(',
-    replace: 'return this.#proven(',
+    find: "message.type === 'ping' && message.rttMs !== undefined",
+    replace: "message.type === 'ping'",
     test: 'src/core/membership/detector.test.ts',
   },
   {

@@ -76,8 +76,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'the pass over storage gives nothing up',
     file: 'repair/scrub.ts',
-    find: 'if (missing.length === 0) return',
-    replace: 'if (missing.length >= 0) return',
+    find: 'if (lost.length === 0) this',
+    replace: 'if (lost.length >= 0) this',
     seed: 28,
     needs: {
       faults: ['rot'],

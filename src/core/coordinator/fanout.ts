@@ -99,7 +99,10 @@ export class Fanout {
     return undefined;
   }
 
-  /** A node that left after the request began would never answer, and nothing would report that. */
+  /**
+   * The next fallback that is usable now, not at the start of the request: a node that has gone since would never answer,
+   * and nothing would report that.
+   */
   #standInOf({ node, primary, hintFor }: Target): Target | undefined {
     const [next] = this.#standIns();
     return next === undefined ? undefined : { node: next, primary: false, hintFor: primary ? [node] : hintFor };
@@ -193,6 +196,6 @@ export function readersOf(env: Environment, key: string): Fanout {
 /** The node that commits strictly in mode one-strict ([STO-1]): one of the N, if possible outside this node's zone (P§6.1). */
 export function strictTarget({ ring, self }: Environment, { targets }: Fanout): NodeId | undefined {
   const zone = ring.members.get(self)?.zone;
-  const apart = targets.find(({ node, primary }) => primary && ring.members.get(node)?.zone !== zone);
-  return (apart ?? targets[0])?.node;
+  const inOtherZone = targets.find(({ node, primary }) => primary && ring.members.get(node)?.zone !== zone);
+  return (inOtherZone ?? targets[0])?.node;
 }

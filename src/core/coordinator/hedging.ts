@@ -60,11 +60,12 @@ const SHARE = 0.05;
 const PER_MS = 0.002;
 /** The most that a quiet time saves up: enough to replace a dead node at once. */
 const MOST = 32;
-/**
- * If so many extra nodes are silent, all nodes are late, and more requests
- * would delay them further. After so many ms, an answer counts as lost.
- */
-const SILENT = { most: 2, ms: 2000 };
+const SILENT = {
+  /** If so many extra nodes are silent, all nodes are late, and more requests would delay them further. */
+  most: 2,
+  /** After so many ms, the answer of an extra node counts as lost. */
+  ms: 2000,
+};
 
 /**
  * The budget for requests to more nodes than needed. The invariant: extra requests are a small part

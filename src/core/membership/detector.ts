@@ -176,23 +176,27 @@ export class Detector {
     peer.heardOfAt = now;
     // The link may be whole again.
     if (peer.verdict !== 'up') peer.turnAt = now;
-    if (message.type === 'ping') return message.rttMs !== undefined && this.#proven(peer, peer.pongedAt);
-    return PROOFS.has(typeOf(message)) && this.#proven(peer, now);
+    const provenAt = this.#provenAt(peer, message);
+    if (provenAt === undefined) return false;
+    this.#answeredAt = Math.max(this.#answeredAt, provenAt);
+    // Requests that were sent later may still be lost.
+    if (peer.owesSince !== undefined && peer.owesSince <= provenAt) peer.owesSince = undefined;
+    if (!peer.linked || peer.verdict === 'up') return false;
+    peer.verdict = 'up';
+    return true;
+  }
+
+  /** The time at which the link has worked both ways, if the message proves that. */
+  #provenAt(peer: Peer, message: Message): number | undefined {
+    // A ping that reports a round trip proves that this node's last pong has arrived.
+    if (message.type === 'ping' && message.rttMs !== undefined) return peer.pongedAt;
+    return PROOFS.has(typeOf(message)) ? this.#env.now : undefined;
   }
 
   /** A message goes to the peer, which may have to answer it. */
   sent(node: NodeId, message: Message): void {
     const peer = ASKS.has(typeOf(message)) ? this.#peers.get(node) : undefined;
     if (peer?.verdict === 'up') peer.owesSince ??= this.#env.now;
-  }
-
-  /** The link worked both ways at that time. Requests sent later may still be lost. */
-  #proven(peer: Peer, at: number): boolean {
-    this.#answeredAt = Math.max(this.#answeredAt, at);
-    if (peer.owesSince !== undefined && peer.owesSince <= at) peer.owesSince = undefined;
-    if (!peer.linked || peer.verdict === 'up') return false;
-    peer.verdict = 'up';
-    return true;
   }
 
   receive(from: NodeId, message: MessageOf<'ping' | 'pong' | 'probe' | 'probed'>): void {

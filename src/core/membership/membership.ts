@@ -337,7 +337,8 @@ export class Membership {
   /** Takes the events that a peer has learnt since the common digest `after`, and answers with those that it lacks. */
   #newsFrom(from: NodeId, { events, after, digest }: MessageOf<'news'>): void {
     const own = after === this.#digest ? [] : this.#deltaLog.since(after);
-    const isNews = own !== undefined && this.#take(events);
+    // Without a common digest, the events may be only a part of what this node lacks.
+    const isNews = own === undefined ? false : this.#take(events);
     if (digest === this.#digest) return;
     const lacking = newIn(own ?? [], events);
     // If the digests still differ though the events were known, one node has folded events that the other learnt

@@ -14,7 +14,7 @@ import type { IndexedKey } from '../replica/key-index.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import type { Entry, Found } from '../storage.ts';
-import { sizeOf, textOf } from '../version/state.ts';
+import { sizeOf, textOf, type VersionMetadata } from '../version/state.ts';
 
 /** The most that one slice reads: keys, and bytes of values. One key is always read. */
 const SLICE_KEYS = 8;
@@ -77,20 +77,18 @@ export class Scrub {
   }
 
   #judge(key: string, entry: Entry, found: Found): void {
-    const stored = withValue(entry);
-    const isThere = stored.map(({ dot, size }, at) => {
+    const unreadable: VersionMetadata[] = [];
+    for (const [at, version] of withValue(entry).entries()) {
       const value = found.values[at];
-      if (value?.length === size) this.#replica.cache(key, dot, value);
-      return value?.length === size;
-    });
-    if (!isThere.includes(false) && found.entry !== undefined && sameEntry(found.entry, entry)) return;
+      if (value?.length === version.size) this.#replica.cache(key, version.dot, value);
+      else unreadable.push(version);
+    }
+    if (unreadable.length === 0 && found.entry !== undefined && sameEntry(found.entry, entry)) return;
     this.#env.out.mark('rot-found');
-    const missing = stored.filter((version, at) => !isThere[at] && this.#replica.value(key, version) === undefined);
-    if (missing.length === 0) return this.#replica.restore(key);
-    this.#replica.lost(
-      key,
-      missing.map(({ dot }) => dot),
-    );
+    // A value that is still in the cache can be written again.
+    const lost = unreadable.filter((version) => this.#replica.value(key, version) === undefined).map(({ dot }) => dot);
+    if (lost.length === 0) this.#replica.restore(key);
+    else this.#replica.lost(key, lost);
   }
 }
 

@@ -31,7 +31,7 @@ export class Leases {
     return [...this.#leases].flatMap(([watcher, leases]) => ((leases.get(key) ?? now) > now ? [watcher] : []));
   }
 
-  /** Forgets leases that are over. A watcher that left without a word may have watched keys that never change again. */
+  /** Forgets leases that are over. Otherwise those of a crashed watcher would stay for ever. */
   *sweep(): SlicedWork {
     for (const [watcher, leases] of this.#leases) {
       for (const [key, until] of leases) {

@@ -28,19 +28,20 @@ export class ValueReader {
 
   /** Calls `then` with those of these versions whose values are there, at once or when storage has answered. */
   read(key: string, versions: readonly VersionMetadata[], then: (found: readonly Version[]) => void): void {
-    // By the names of their dots: the cache may evict them meanwhile.
+    // Cached values are collected now, since the cache may evict them while storage is read.
     const values = new Map<string, Uint8Array>();
-    const missing = versions.filter((version) => {
+    const missing: VersionMetadata[] = [];
+    for (const version of versions) {
       const value = this.#replica.value(key, version);
-      if (value) values.set(dotName(version.dot), value);
-      return value === undefined;
-    });
+      if (value === undefined) missing.push(version);
+      else values.set(dotName(version.dot), value);
+    }
     if (missing.length === 0) return then(withValues(versions, values));
     this.#owed += 1;
     this.#env.out.mark('read-from-disk');
     this.#env.read({ key, dots: missing.map(({ dot }) => dot), withEntry: false }, (found) => {
       this.#owed -= 1;
-      // Another storage than the one that was asked may have answered.
+      // If storage was opened again meanwhile, the answer comes from the new one, whose entry may not be loaded yet.
       this.#loader.whenKnown(key, () => {
         const lost = this.#take(key, missing, found.values, values);
         const isBeingWritten = this.#replica.uncommitted(key) !== undefined;
@@ -59,14 +60,19 @@ export class ValueReader {
     values: Map<string, Uint8Array>,
   ): Dot[] {
     const { live } = this.#replica.state(key);
-    return missing.flatMap((version, at) => {
+    const lost: Dot[] = [];
+    for (const [at, version] of missing.entries()) {
       const value = found[at];
+      // A version that was replaced meanwhile is neither cached nor missed.
       const isHeld = live.includes(version);
-      if (value?.length !== version.size) return isHeld ? [version.dot] : [];
-      values.set(dotName(version.dot), value);
-      if (isHeld) this.#replica.cache(key, version.dot, value);
-      return [];
-    });
+      if (value?.length === version.size) {
+        values.set(dotName(version.dot), value);
+        if (isHeld) this.#replica.cache(key, version.dot, value);
+      } else if (isHeld) {
+        lost.push(version.dot);
+      }
+    }
+    return lost;
   }
 }
 

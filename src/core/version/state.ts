@@ -55,9 +55,12 @@ export function merge<T extends Dotted>(a: KeyState<T>, b: KeyState<T>): KeyStat
   if (a === b) return a;
   const seen = joinSeen(a.seen, b.seen);
   const live: T[] = [];
-  let [i, j] = [0, 0];
+  // Both lists are sorted by dot. A version that only one side has stays, unless the other side has seen and dropped it.
+  let i = 0;
+  let j = 0;
   for (;;) {
-    const [left, right] = [a.live[i], b.live[j]];
+    const left = a.live[i];
+    const right = b.live[j];
     const order = left && right ? compareDots(left.dot, right.dot) : left ? -1 : 1;
     if (order < 0 && left) {
       if (!covers(b.seen, left.dot)) live.push(left);
