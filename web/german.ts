@@ -985,8 +985,8 @@ export const german: readonly Translation[] = [
   ],
   [str`A deletion is remembered for ${0}, not ${1}.`, str`Eine Löschung wird ${0} gemerkt (bisher ${1}).`],
   [
-    'A tab that was away for longer may bring back what was deleted meanwhile.',
-    'Ein Tab, der länger weg war, kann zurückbringen, was inzwischen gelöscht wurde.',
+    'A tab that was away for longer may briefly show what was deleted meanwhile.',
+    'Ein Tab, der länger weg war, kann kurz zeigen, was inzwischen gelöscht wurde.',
   ],
   [str`Already away for longer: ${0}.`, str`Schon länger weg: ${0}.`],
   [
@@ -1315,7 +1315,7 @@ export const alarms: Readonly<Record<AlarmCode, TemplateLike>> = {
   isolated:
     'Dieser Tab erreicht keinen anderen. Deine Änderungen bleiben hier und gehen an die anderen Tabs, sobald er sie wieder erreicht.',
   'late-return':
-    'Dieser Tab war länger weg, als Löschungen gemerkt werden. Ist etwas Gelöschtes wieder da, lösch es noch einmal.',
+    'Dieser Tab hatte sehr lange keinen Kontakt zu den anderen. Seine Änderungen bleiben erhalten. Ist etwas Gelöschtes wieder da, lösch es noch einmal.',
   'storage-full': 'Der Speicher ist voll: Dieser Tab speichert nichts Neues, bis du Platz schaffst.',
   'storage-nearfull':
     'Diese Seite hat kaum noch Platz für Daten: Schaff Platz auf diesem Gerät oder verlass Räume, die du nicht mehr brauchst.',

@@ -96,7 +96,19 @@ export class AcksChecker implements Observer {
         relaxed.push(operation);
       }
     }
+    if (batch.reaped) relaxed.push(...this.#reapedAtOnce(host));
     if (batch.strict) this.#flushed(host);
+  }
+
+  /** A write with a date of weeks ago is committed in the reaped set, and never in an entry ([REAP-1]). */
+  #reapedAtOnce({ id, disk }: Host): WriteOperation[] {
+    const pending = [...this.#world.log.writes.values()].filter(({ status }) => status === 'pending');
+    const reaped = pending.filter(({ key, dot, keptBy }) => dot && !keptBy.has(id) && disk.hasReaped(key, dot));
+    for (const operation of reaped) {
+      operation.committedBy.add(id);
+      operation.keptBy.add(id);
+    }
+    return reaped;
   }
 
   /** If a write was left to one disk, and that disk was lost while this one gave up its copy, both copies are gone. */
@@ -136,16 +148,14 @@ export class AcksChecker implements Observer {
     if (liars > 0 && acks.length - liars < this.#needed(operation, operation.w, 'w')) operation.excused = true;
     const say = (text: string): void =>
       this.#world.report('S7', `write ${operation.index} of ${operation.key}: ${text}`);
-    // A node that a liar has told a wrong time may take a delete for long forgotten.
-    const mayForget = this.#world.plan.liars && operation.kind === 'delete';
     for (const node of acks) {
-      if (!operation.committedBy.has(node) && !this.#world.lies.has(node) && !mayForget)
+      if (!operation.committedBy.has(node) && !this.#world.lies.has(node))
         say(`acknowledged by ${shortName(node)}, whose disk has not committed it`);
     }
     if (new Set(acks).size !== acks.length) say('a node is counted twice');
     if (acks.length === 0) say('acknowledged by nobody');
     const promised = acks.filter((node) => operation.strictlyBy.has(node) && !hinted.some(({ by }) => by === node));
-    if (durable > promised.length + liars && !mayForget)
+    if (durable > promised.length + liars)
       say(`durable on ${durable} nodes, but promised by ${promised.map(shortName)}`);
     if (quorum === 'met' && acks.length < this.#needed(operation, operation.w, 'w'))
       say(`a quorum of ${acks.map(shortName)} only`);

@@ -18,6 +18,7 @@ import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import { isPromisedTwice } from '../world/operation-log.ts';
+import { isReaped } from '../world/oracle.ts';
 import type { World } from '../world/world.ts';
 
 export class DropsChecker implements Observer {
@@ -53,7 +54,11 @@ export class DropsChecker implements Observer {
       // The node says by which of its rules it gives up a key, and is judged by that rule.
       const old = ready.notices.some((notice) => notice.kind === 'mark' && notice.name === 'hint-expired');
       if (old && write.entry && write.entry.hintFor.length >= quorumOf(host)) continue;
-      if (write.entry === undefined) this.#forgotten(host, write.key, before, before.hintFor);
+      // A replacement with a date of weeks ago takes its versions straight into the reaped set ([REAP-1]).
+      const live = before.live.filter(
+        ({ dot }) => !isReaped(ready.writes?.reaped, write.key, dot) && !host.disk.hasReaped(write.key, dot),
+      );
+      if (write.entry === undefined) this.#forgotten(host, write.key, { ...before, live }, before.hintFor);
       else if (write.entry.hintFor.length > 0) {
         const stays = new Set(write.entry.hintFor);
         this.#forgotten(

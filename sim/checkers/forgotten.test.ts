@@ -1,56 +1,94 @@
 import { expect, test } from 'vitest';
-import { Cluster, type Setup } from '../scenarios/cluster.ts';
+import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
+import type { WriteBatch } from '../../src/core/storage.ts';
+import { Cluster } from '../scenarios/cluster.ts';
+import type { Host } from '../world/host.ts';
 import { batch, found, ready, versionOf, written } from './fixture.ts';
 import { ForgottenChecker } from './forgotten.ts';
 
-/** A value is replaced, and a disk forgets that after so many ms. */
-function forgets(
-  also:
-    | 'nobody has it'
-    | 'a member has it'
-    | 'another disk knows'
-    | 'the disk is wiped'
-    | 'the key is given up first'
-    | 'the disk has refused to give it up',
-  after: number,
-  setup: Setup = { times: { reapMemory: 20_000, day: 5000 } },
-) {
-  const cluster = new Cluster(5, setup);
-  const { first, second } = cluster.roles('k');
+const drop = { kind: 'key', key: 'k', entry: undefined, values: [], drop: [] } as const;
+
+/** A value was replaced, and the disk of `first` knows that. Entries remember it for 15 s at least. */
+function replaced() {
+  const cluster = new Cluster(5, { times: { reapMemory: 20_000, day: 5000 } });
+  const { first, second, third } = cluster.roles('k');
   const { world } = cluster;
   const old = written(world, 'ok');
-  const before = versionOf(world, old, ['zzzzzzzzzz', 1]);
-  const next = versionOf(world, written(world, 'ok', { seen: [old] }), ['zzzzzzzzzz', 2]);
-  const commit = (host: typeof first, write: ReturnType<typeof batch>) => {
+  const before = versionOf(world, old, ['yyyyyyyyyy', 1]);
+  const next = versionOf(world, written(world, 'ok', { seen: [old] }), ['zzzzzzzzzz', 1]);
+  const commit = (host: Host, write: WriteBatch): void => {
     host.disk.write(write, () => undefined);
     world.pass(100);
   };
   const checker = new ForgottenChecker(world);
   world.observe(checker);
-  commit(first, batch(1_000_000, [next], [], [before.dot]));
-  if (also === 'a member has it') commit(second, batch(1_000_000, [before]));
-  if (also === 'another disk knows') commit(second, batch(1_000_000, [next], [], [before.dot]));
-  world.pass(after);
-  if (also === 'the disk is wiped') world.damage(first, 'wiped');
-  else {
-    const again = batch(1_000_001, [next]);
-    const drop = { kind: 'key', key: 'k', entry: undefined, values: [], drop: [] } as const;
-    const refused = ready({ writes: { ...again, writes: [drop] } });
-    if (also === 'the disk has refused to give it up') checker.stepped(first, { type: 'wake' }, refused);
-    commit(first, also === 'the key is given up first' ? { ...again, writes: [drop, ...again.writes] } : again);
-  }
-  return { mayReturn: old.mayReturn, found: found(world) };
+  const knowing = batch(1_000_000, [next], [], [before.dot]);
+  commit(first, knowing);
+  const fingerprint = fingerprintOf('k', 'yyyyyyyyyy');
+  const reaped = [{ shard: Number.parseInt(fingerprint.charAt(0), 16), records: [[fingerprint, 0, [1, 1]]] }] as const;
+  const forgetting = batch(1_000_001, [next]);
+  const stale = batch(1_000_000, [before]);
+  return { cluster, world, checker, first, second, third, old, commit, knowing, stale, forgetting, reaped };
 }
 
-test('[DEL-2] a disk that forgets a replaced write too soon is found', () => {
-  expect(forgets('nobody has it', 1000).found).toEqual(['DEL-2']);
-  expect(forgets('nobody has it', 16_000).found).toEqual([]);
-  expect(forgets('the key is given up first', 1000).found).toEqual([]);
-  expect(forgets('the disk has refused to give it up', 1000).found).toEqual([]);
+test.each([
+  [1000, ['DEL-2']],
+  [16_000, []],
+])('[DEL-2] a disk that forgets a replaced write after %i ms is reported as %j', (after, expected) => {
+  const { world, first, commit, forgetting, reaped } = replaced();
+  world.pass(after);
+  commit(first, { ...forgetting, reaped });
+  expect(found(world)).toEqual(expected);
 });
 
-test('[S4] a replaced write may come back only if a disk still has it and none knows of the replacement', () => {
-  expect(forgets('a member has it', 16_000).mayReturn).toBe(true);
-  expect(forgets('nobody has it', 16_000).mayReturn).toBe(false);
-  expect(forgets('another disk knows', 16_000).mayReturn).toBe(false);
+test('[DEL-2] neither a change of the settings nor the alarm late-return excuses that', () => {
+  const { cluster, world, first, second, commit, forgetting, reaped } = replaced();
+  world.mark('configured');
+  second.sleep();
+  second.wake(60_000);
+  cluster.until(() => cluster.view(second).alarms.some(({ code }) => code === 'late-return'), 'the alarm');
+  commit(first, { ...forgetting, reaped });
+  expect(found(world)).toEqual(['DEL-2']);
+});
+
+test('[REAP-1] a disk that forgets a write without a record in its reaped set is found', () => {
+  const { world, first, commit, forgetting } = replaced();
+  world.pass(16_000);
+  commit(first, forgetting);
+  expect(found(world)).toEqual(['REAP-1']);
+});
+
+test('[DEL-2] a key that is given up is not forgotten, even if the disk refuses that', () => {
+  const once = replaced();
+  once.commit(once.first, { ...once.forgetting, writes: [drop, ...once.forgetting.writes] });
+  const { world, checker, first, commit, forgetting } = replaced();
+  checker.stepped(first, { type: 'wake' }, ready({ writes: { ...forgetting, writes: [drop] } }));
+  commit(first, forgetting);
+  expect([found(once.world), found(world)]).toEqual([[], []]);
+});
+
+test('[S4] a replaced write may not come back because it was forgotten, but if the last record of it is lost', () => {
+  const { world, first, second, old, commit, stale, forgetting, reaped } = replaced();
+  commit(second, stale);
+  world.pass(16_000);
+  commit(first, { ...forgetting, reaped });
+  expect(old.mayReturn).toBe(false);
+  world.damage(first, 'wiped');
+  expect(old.mayReturn).toBe(true);
+});
+
+test('[S4] it may not come back while another disk knows of the replacement, or if no disk has it', () => {
+  const known = replaced();
+  known.commit(known.second, known.stale);
+  known.commit(known.third, known.knowing);
+  const nowhere = replaced();
+  for (const { world, first } of [known, nowhere]) world.damage(first, 'wiped');
+  expect([known.old.mayReturn, nowhere.old.mayReturn]).toEqual([false, false]);
+});
+
+test('[S4] it may not come back because a leaver has taken the last record with it', () => {
+  const { world, first, second, old, commit, stale } = replaced();
+  commit(second, stale);
+  world.destroy(first, 'handed-over');
+  expect(old.mayReturn).toBe(false);
 });

@@ -1,31 +1,36 @@
 /**
- * [DEL-2] Disks remember for long enough what was replaced or deleted, unless a key has too many writers ([VER-5]).
+ * [DEL-2] Entries remember for long enough what was replaced or deleted, and [REAP-1] forget only what the reaped set on the same
+ * disk has. The exception is a key with too many writers ([VER-5]).
  *
- * This also finds the writes that may come back. If a disk still has a replaced write, and no disk knows any more that
- * it was replaced, [S4] does not count it. This happens if a node was away for too long, or if the disks that knew were
- * destroyed.
+ * This also finds the writes that may come back, which [S4] does not count: those whose last proof of replacement was on a disk
+ * that lost data. writers.ts finds those of keys with too many writers. No absence, however long, lets a write come back.
  */
-import { dotName } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
-import type { Observer } from '../world/observer.ts';
+import type { Loss, Observer } from '../world/observer.ts';
 import { isSeen, type WriteOperation } from '../world/operation-log.ts';
 import { covers, has } from '../world/oracle.ts';
 import type { World } from '../world/world.ts';
 
 /**
- * Whether a write was replaced or deleted so long ago that nodes may have forgotten that ([DEL-2]). A node with the new version may
- * then get the old one from a node that was away, and keeps both until another node tells it of the replacement.
+ * Whether a write was replaced or deleted so long ago that entries may have forgotten that ([DEL-2]). A node with the new version may
+ * then get the old one from a node that was away, and keeps both until it has the reaped set.
  */
-export function mayBeForgotten({ now, plan }: World, { kind, invokedAt, replacedAt }: WriteOperation): boolean {
+export function mayBeForgotten({ now, plan }: World, write: WriteOperation): boolean {
   const { reapMemory, day } = plan.node.times;
-  const since = kind === 'delete' ? invokedAt : replacedAt;
+  const since = obsoleteSince(write);
   // Clocks differ: a node may be a little ahead.
-  return since !== undefined && now - since >= reapMemory - day;
+  return since !== undefined && (write.isWeeksOld || now - since >= reapMemory - day);
 }
+
+const obsoleteSince = ({ kind, invokedAt, replacedAt }: WriteOperation): number | undefined =>
+  kind === 'delete' ? invokedAt : replacedAt;
+
+/** Why an entry has changed: by a write, since its node gave the key up, or since its disk lost data. */
+type Cause = 'written' | 'given-up' | 'lost';
 
 export class ForgottenChecker implements Observer {
   readonly #world: World;
@@ -33,30 +38,63 @@ export class ForgottenChecker implements Observer {
   readonly #states = new Map<string, Map<Host, KeyState>>();
   /** The keys that nodes have given up since their last commit. The disk may have refused that, and taken the next write. */
   readonly #dropped = new Set<string>();
+  /** Writes of whose replacement some disk has lost its proof. Other nodes may have relied on that disk. */
+  readonly #weakened = new Set<WriteOperation>();
+  /** The writes in the reaped set of a disk that is about to lose data. */
+  #reapedBefore: readonly WriteOperation[] = [];
+  /** How many ms the room has run at least, since weeks have passed at once. */
+  #agedTo = 0;
 
   constructor(world: World) {
     this.#world = world;
   }
 
-  stepped(host: Host, _input: Input, { writes }: Ready): void {
+  aged(uptime: number): void {
+    this.#agedTo = Math.max(this.#agedTo, uptime);
+    for (const write of this.#world.log.writes.values()) write.isWeeksOld ||= obsoleteSince(write) !== undefined;
+  }
+
+  stepped(host: Host, _input: Input, { writes, notices }: Ready): void {
     for (const write of writes?.writes ?? [])
       if (write.kind === 'key' && !write.entry) this.#dropped.add(`${host.id} ${write.key}`);
+    if (host.disk.uptime >= this.#agedTo) return;
+    for (const notice of notices) if (notice.kind === 'named') this.#datedEarly(notice.key, notice.time);
+  }
+
+  /** A coordinator that has not heard of the weeks yet gives its write an earlier date (docs/LIMITS.md). */
+  #datedEarly(key: string, time: number): void {
+    const writes = this.#world.log.writesOf(key);
+    const named = writes.find((write) => write.time === time);
+    for (const write of writes)
+      write.isWeeksOld ||= write === named ? write.kind === 'delete' : named?.token.past.has(write.index) === true;
   }
 
   committed(host: Host, { writes }: WriteBatch): void {
     // A key that is given up may come back in the same batch, as a hint.
     const givenUp = new Set(writes.flatMap((write) => (write.kind === 'key' && !write.entry ? [write.key] : [])));
-    for (const write of writes)
-      if (write.kind === 'key')
-        this.#becomes(host, write.key, this.#dropped.delete(`${host.id} ${write.key}`) || givenUp.has(write.key));
+    for (const write of writes) {
+      if (write.kind !== 'key') continue;
+      const isGivenUp = this.#dropped.delete(`${host.id} ${write.key}`) || givenUp.has(write.key);
+      this.#becomes(host, write.key, isGivenUp ? 'given-up' : 'written');
+    }
   }
 
-  losing(host: Host, before: boolean): void {
-    if (before) return;
-    for (const key of new Set([...host.disk.keys(), ...this.#states.keys()])) this.#becomes(host, key, true);
+  losing(host: Host, before: boolean, loss: Loss): void {
+    const isReaped = ({ key, dot }: WriteOperation): boolean => dot !== undefined && host.disk.hasReaped(key, dot);
+    if (before) {
+      this.#reapedBefore = [...this.#world.log.writes.values()].filter(isReaped);
+      return;
+    }
+    const cause = loss === 'handed-over' ? 'given-up' : 'lost';
+    for (const key of new Set([...host.disk.keys(), ...this.#states.keys()])) this.#becomes(host, key, cause);
+    for (const write of this.#reapedBefore) {
+      if (isReaped(write)) continue;
+      if (cause === 'lost') this.#weakened.add(write);
+      this.#proofGone(write);
+    }
   }
 
-  #becomes(host: Host, key: string, isLost: boolean): void {
+  #becomes(host: Host, key: string, cause: Cause): void {
     const ofKey = this.#states.get(key) ?? new Map<Host, KeyState>();
     this.#states.set(key, ofKey);
     const before = ofKey.get(host) ?? nothing;
@@ -66,45 +104,41 @@ export class ForgottenChecker implements Observer {
     const { seen } = after ?? nothing;
     const kept = new Set(seen);
     const changed = before.seen.filter((sighting) => !kept.has(sighting));
-    let somewhere: ReadonlySet<string> | undefined;
+    // A liar can invent so many writers that the key forgets even the newest true ones (docs/SECURITY.md).
+    const { liars, node } = this.#world.plan;
+    const isFlooded = liars !== undefined && cause === 'written' && seen.length >= node.limits.writersMax;
     for (const write of this.#world.log.seenIn(key, changed)) {
-      if (isSeen(seen, write)) continue;
+      if (write.dot === undefined || isSeen(seen, write) || write.outnumbered === 'replacement') continue;
+      write.mayReturn ||= isFlooded;
       // A value that the disk has lost is not forgotten, nor is a key that is given up.
-      const wasThere = write.dot !== undefined && has(before.live, write.dot);
-      if (after && !isLost && !wasThere) this.#forgets(host, write, after);
-      somewhere ??= new Set([...ofKey.values()].flatMap(({ live }) => live.map(({ dot }) => dotName(dot))));
-      const isSomewhere = write.dot !== undefined && somewhere.has(dotName(write.dot));
-      if (isSomewhere && !this.#isProven(write, before)) write.mayReturn = true;
+      const isForgotten = cause !== 'lost' && !has(before.live, write.dot) && !isFlooded;
+      if (host.disk.hasReaped(key, write.dot)) {
+        if (isForgotten) this.#reaps(host, write);
+        continue;
+      }
+      if (isForgotten && cause === 'written') this.#report('REAP-1', host, write, 'without a record in its reaped set');
+      if (cause === 'lost') this.#weakened.add(write);
+      this.#proofGone(write);
     }
   }
 
-  #forgets(host: Host, write: WriteOperation, { seen }: KeyState): void {
-    const { now, plan, marks } = this.#world;
-    // A node whose clock was set forward believes that it was away, and says so. Its notes are old for all nodes that
-    // hear of them.
-    const isLate = ({ core }: Host): boolean => core?.view().alarms.some(({ code }) => code === 'late-return') === true;
-    if (this.#world.hosts.some(isLate)) return;
-    // A liar that lies about the time of the room makes other nodes forget.
-    if (plan.liars || marks.has('configured') || seen.length >= plan.node.limits.writersMax) return;
-    const since = write.kind === 'delete' ? write.invokedAt : write.replacedAt;
+  #reaps(host: Host, write: WriteOperation): void {
+    const since = obsoleteSince(write);
     if (since === undefined || mayBeForgotten(this.#world, write)) return;
-    const ago = Math.round((now - since) / 1000);
-    this.#world.report(
-      'DEL-2',
-      `${shortName(host.id)} forgets write ${write.index} of ${write.key}, replaced ${ago} s ago`,
-    );
+    this.#report('DEL-2', host, write, `replaced ${Math.round((this.#world.now - since) / 1000)} s ago`);
   }
 
-  /**
-   * Whether a disk knows of the replacement, and noted it later than the disk that forgets. Otherwise it is about to
-   * forget it, too.
-   */
-  #isProven({ key, dot }: WriteOperation, forgotten: KeyState): boolean {
-    if (dot === undefined) return false;
-    const notedAt = ({ seen }: KeyState): number => seen.find(([actor]) => actor === dot[0])?.[1] ?? 0;
+  #report(rule: string, host: Host, { index, key }: WriteOperation, how: string): void {
+    this.#world.report(rule, `${shortName(host.id)} forgets write ${index} of ${key}, ${how}`);
+  }
+
+  /** A disk no longer knows of the write. */
+  #proofGone(write: WriteOperation): void {
+    const { key, dot } = write;
+    if (dot === undefined || write.mayReturn || !this.#weakened.has(write)) return;
     const states = [...(this.#states.get(key)?.values() ?? [])];
-    return states.some(
-      (state) => notedAt(state) > notedAt(forgotten) && covers(state.seen, dot) && !has(state.live, dot),
-    );
+    if (!states.some(({ live }) => has(live, dot))) return;
+    const proves = ({ seen, live }: KeyState): boolean => covers(seen, dot) && !has(live, dot);
+    write.mayReturn = !states.some(proves) && !this.#world.hosts.some(({ disk }) => disk.hasReaped(key, dot));
   }
 }

@@ -15,6 +15,7 @@ import type { EndFault, Kind } from './kind.ts';
 import { members } from './members.ts';
 import { processes } from './processes.ts';
 import { traffic } from './traffic.ts';
+import { weeks } from './weeks.ts';
 
 export const faults: Readonly<Record<FaultKind, Kind>> = {
   ...cuts,
@@ -24,6 +25,7 @@ export const faults: Readonly<Record<FaultKind, Kind>> = {
   ...disks,
   ...members,
   ...introductions,
+  ...weeks,
 };
 
 /** Begins faults of the plan's kinds at random moments, and ends each after its time, or all at once. */

@@ -5,6 +5,7 @@ import type { Mutant } from './mutant.ts';
 import { peers } from './peers.ts';
 import { puts } from './puts.ts';
 import { reads } from './reads.ts';
+import { reaped } from './reaped.ts';
 import { repair } from './repair.ts';
 import { ring } from './ring.ts';
 import { storage } from './storage.ts';
@@ -14,6 +15,7 @@ import { writers } from './writers.ts';
 export const mutants: readonly Mutant[] = [
   ...versions,
   ...forgetting,
+  ...reaped,
   ...puts,
   ...reads,
   ...storage,

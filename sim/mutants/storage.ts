@@ -18,8 +18,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a strict ack for a state that was committed relaxed',
     file: 'replica/replica.ts',
-    find: 'const write = this.committing(key, strict);',
-    replace: 'const write = this.uncommitted(key);',
+    find: 'const write = reaping ?? this.committing(key, strict);',
+    replace: 'const write = reaping ?? this.uncommitted(key);',
     test: 'sim/scenarios/durability.test.ts',
   },
   {

@@ -71,8 +71,8 @@ export const versions: readonly Mutant[] = [
   {
     name: 'a writer has one name for all its lives',
     file: 'coordinator/writer.ts',
-    find: 'const bytes = md5Of(',
-    replace: "const bytes = md5Of(this.#store.split(' ')[0] ?? '') ?? (",
+    find: 'this.actor = actorOf(',
+    replace: "this.actor = actorOf(this.#store.split(' ')[0] ?? '') ?? (",
   },
   {
     name: 'a writer that counts too many keys goes on under its name',

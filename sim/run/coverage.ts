@@ -44,6 +44,7 @@ export const sometimes: readonly string[] = [
   'watcher told',
   'copy imported',
   // Results of faults
+  'away for weeks',
   'away longer than the tombstone time',
   'cut of 6 s',
   'cut of 60 s',
@@ -70,6 +71,7 @@ export const sometimes: readonly string[] = [
   'hint-stored',
   'read-from-disk',
   'read-repair',
+  'reaped-version',
   'rot-found',
   'scrubbed',
   'session-widened',

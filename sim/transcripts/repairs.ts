@@ -87,7 +87,7 @@ memory (tea), c writes it again. If it is in neither (cart), c gives the key up,
     rules: '[DEL-1] [DEL-2]',
     about: `After a delete, the owners still know which writes of the key they have seen. So a node that comes back with an old
 copy learns that the key is deleted. The owners forget this after the room has run for 7 more days (20 s in this
-story).`,
+story). Then all members keep a fingerprint of the writes in their reaped sets.`,
     setup: { times: { reapMemory: 20_000, day: 10_000, alive: 1000 } },
     tell({ cluster, cast: { a, b, c, d }, say }) {
       const apple = cluster.put(a, 'cart', 'apple', { w: 3 });

@@ -9,9 +9,18 @@
  */
 import { type Dot, dotName } from '../../src/core/ids.ts';
 import type { MembershipHistory } from '../../src/core/ring/history.ts';
-import type { Alive, Entry, Found, Opened, Read, StoredEntries, WriteBatch } from '../../src/core/storage.ts';
+import type {
+  Alive,
+  Entry,
+  Found,
+  Opened,
+  Read,
+  ReapedShard,
+  StoredEntries,
+  WriteBatch,
+} from '../../src/core/storage.ts';
 import type { VersionMetadata } from '../../src/core/version/state.ts';
-import { covers, has } from './oracle.ts';
+import { covers, has, isReaped } from './oracle.ts';
 import type { SeededRandom } from './random.ts';
 
 interface StoredKey {
@@ -27,6 +36,7 @@ export interface DiskImage {
   opening: number;
   history: MembershipHistory;
   alive?: Alive;
+  reaped?: readonly ReapedShard[];
   readonly keys: Map<string, StoredKey>;
 }
 
@@ -35,6 +45,8 @@ export type Backup = DiskImage;
 const emptyImage = (storeId: string): DiskImage => ({ storeId, epoch: 0, opening: 0, history: [], keys: new Map() });
 
 function apply(image: DiskImage, batch: WriteBatch): void {
+  for (const written of batch.reaped ?? [])
+    image.reaped = [...(image.reaped ?? []).filter(({ shard }) => shard !== written.shard), written];
   for (const write of batch.writes) {
     if (write.kind === 'epoch') image.epoch = write.epoch;
     else if (write.kind === 'history') image.history = write.history;
@@ -176,6 +188,15 @@ export class Disk {
     this.#unsynced = [];
   }
 
+  /** The note of the room's time becomes that of a node that has run for so many ms more. */
+  age(ms: number): void {
+    this.#sync();
+    const { alive } = this.#completed;
+    if (alive === undefined) return;
+    this.#completed.alive = { ...alive, uptime: alive.uptime + ms, at: alive.at + ms };
+    this.#synced.alive = this.#completed.alive;
+  }
+
   backup(): Backup {
     return { ...this.#completed, keys: new Map(this.#completed.keys) };
   }
@@ -216,13 +237,19 @@ export class Disk {
   /** Whether the disk has the write, or knows that it was replaced. */
   knows(key: string, dot: Dot): boolean {
     const entry = this.entry(key);
-    return entry !== undefined && covers(entry.seen, dot) && !has(this.#unreadable(key), dot);
+    if (entry !== undefined && covers(entry.seen, dot)) return !has(this.#unreadable(key), dot);
+    return this.hasReaped(key, dot);
   }
 
   /** Whether the disk knows that the write was replaced. */
   hasReplaced(key: string, dot: Dot): boolean {
     const entry = this.entry(key);
     return entry !== undefined && covers(entry.seen, dot) && !has(entry.live, dot);
+  }
+
+  /** Whether the disk's reaped set has the write ([REAP-1]). */
+  hasReaped(key: string, dot: Dot): boolean {
+    return isReaped(this.#completed.reaped, key, dot);
   }
 
   #unreadable(key: string): readonly VersionMetadata[] {

@@ -135,6 +135,13 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
   },
   want: { type: 'want', id: longest, keys: all(32, () => [key, dots] as const) },
   synced: { type: 'synced', partitions },
+  reaped: {
+    type: 'reaped',
+    id: longest,
+    digests: all(16, () => digest),
+    records: all(limits.reapedMax / 16, (at): Sighting => [at.toString(16).padStart(16, '0'), longest, [1, longest]]),
+  },
+  'reaped-ack': { type: 'reaped-ack', id: longest, differ: all(16, (at) => at) },
 };
 
 test.each(Object.entries(longestOf))('[NET-3] a node accepts the longest %s', (_, message: Message) => {

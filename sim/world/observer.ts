@@ -17,6 +17,8 @@ export interface Observer {
   committed?(host: Host, batch: WriteBatch): void;
   /** Called before (true) and after the disk loses some or all of its committed data. */
   losing?(host: Host, before: boolean, loss: Loss): void;
+  /** Weeks have passed at once (faults/weeks.ts). The room has now run for `uptime` ms. */
+  aged?(uptime: number): void;
   /** The client has the answer to its operation. */
   answered?(operation: ReadOperation | WriteOperation, reply: ClientReply): void;
   /** All faults have ended, and the world should be at rest. */

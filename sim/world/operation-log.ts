@@ -58,6 +58,8 @@ export interface WriteOperation extends Operation {
   mayReturn: boolean;
   /** So many writers have followed the write, or even its replacement, that its key may have forgotten it (see checkers/writers.ts). */
   outnumbered?: 'write' | 'replacement';
+  /** By the time of the room, weeks have passed since the write was replaced, or since it deleted (see faults/weeks.ts). */
+  isWeeksOld: boolean;
   /** The node that gave up the write has handed it to only one other, as W = 1 of a leaver or N = 1 allow. */
   leftToOne: boolean;
 }
@@ -118,6 +120,7 @@ export class OperationLog {
       receipt: undefined,
       excused: false,
       mayReturn: false,
+      isWeeksOld: false,
       leftToOne: false,
     };
     this.writes.set(index, write);

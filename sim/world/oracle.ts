@@ -3,6 +3,8 @@
  * rules must not blind those who look for it.
  */
 import type { Dot } from '../../src/core/ids.ts';
+import { fingerprintOf } from '../../src/core/replica/reaped-set.ts';
+import type { ReapedShard } from '../../src/core/storage.ts';
 import type { Seen } from '../../src/core/version/seen.ts';
 
 export function covers(seen: Seen, [actor, seq]: Dot): boolean {
@@ -13,6 +15,13 @@ export function covers(seen: Seen, [actor, seq]: Dot): boolean {
       if ((spans[at] ?? 0) <= seq && seq <= (spans[at + 1] ?? 0)) return true;
   }
   return false;
+}
+
+/** Whether these shards of a reaped set have the write. */
+export function isReaped(shards: readonly ReapedShard[] | undefined, key: string, [writer, seq]: Dot): boolean {
+  if (shards === undefined) return false;
+  const fingerprint = fingerprintOf(key, writer);
+  return shards.some(({ records }) => covers(records, [fingerprint, seq]));
 }
 
 export const same = (a: Dot, b: Dot): boolean => a[0] === b[0] && a[1] === b[1];

@@ -64,6 +64,7 @@ export const faultKinds = [
   'signaling-lying',
   'visit',
   'heir',
+  'weeks-away',
 ] as const;
 
 /** The name of a kind of fault. */
@@ -205,6 +206,9 @@ const memoryOf = (reapMemory: number): Pick<Times, 'reapMemory' | 'day' | 'alive
   alive: Math.min(defaultTimes.alive, reapMemory / 20),
 });
 
+/** In one ring of three, nodes return after weeks. */
+const hasWeeksAway = (seed: number): boolean => new SeededRandom(seed + 2_100_000_011).chance(1 / 3);
+
 /** In one ring of three, disks are read in parts. */
 function keysAtOnceOf(seed: number): number {
   const random = new SeededRandom(seed + 1_700_000_009);
@@ -241,7 +245,9 @@ export function drawnNodes(seed: number): number {
 export function makePlan(seed: number, nodes: number, events: number, without: readonly string[] = []): Plan {
   const random = new SeededRandom(seed);
   const pick = <T>(...choices: [T, ...T[]]): T => random.pick(choices) ?? choices[0];
-  const faults = faultKinds.filter((kind) => !ofChurn.has(kind) && random.chance(0.5) && !without.includes(kind));
+  const isDrawn = (kind: FaultKind): boolean =>
+    kind === 'weeks-away' ? hasWeeksAway(seed) : !ofChurn.has(kind) && random.chance(0.5);
+  const faults = faultKinds.filter((kind) => isDrawn(kind) && !without.includes(kind));
   const times: Times = {
     ...defaultTimes,
     syncInterval: pick(3000, 10_000),

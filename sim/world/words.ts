@@ -255,6 +255,12 @@ export class Words {
         return `please send ${message.keys.map(([key]) => key).join(' ')}`;
       case 'synced':
         return 'now you lack nothing';
+      case 'reaped':
+        return message.records.length === 0
+          ? 'the digests of my reaped set'
+          : `${message.records.length} of my reaped records`;
+      case 'reaped-ack':
+        return message.differ.length === 0 ? 'my reaped set is the same' : 'my reaped set differs';
       default:
         return message satisfies never;
     }

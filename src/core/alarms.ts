@@ -53,7 +53,7 @@ export interface Condition {
   readonly isLeaving: boolean;
   /** The absent members without which it cannot leave ([XFER-1]). */
   readonly leaveWaitsFor: readonly NodeId[];
-  /** Whether this node was away for longer than deletions are remembered ([DEL-2]). */
+  /** Whether this node had no contact with other members for longer than entries remember deletions ([DEL-7]). */
   readonly isLate: boolean;
   /** A history that fills up because it cannot be folded, and the members whose history differs ([RING-2]). */
   readonly unfolded:
@@ -131,7 +131,8 @@ function ofRing({ isAlone, isLeaving, leaveWaitsFor, isLate, stranded, unfolded 
   }
   if (isLate) {
     const message =
-      'This tab was away for longer than deletions are remembered: if something deleted is back, delete it again.';
+      'This tab had no contact with other members for a very long time. Its changes are kept, and old deletions hold ' +
+      'unless the room has lost its record of them. If a deleted value is back, delete it again.';
     found.push({ code: 'late-return', message });
   }
   return found;

@@ -25,6 +25,7 @@ import { Backoff } from './repair/backoff.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
 import { Hints } from './repair/hints.ts';
+import { ReapedSync } from './repair/reaped-sync.ts';
 import { Scrub } from './repair/scrub.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
@@ -43,7 +44,7 @@ export function compose(options: NodeOptions) {
   const sources = {} as Sources;
   const env = new Environment(options, sources);
   const peers = composePeers(env);
-  const replica = new Replica(env.out, env.limits);
+  const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
   Object.assign(sources, { ...peers, uptime, replica } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const backoff = new Backoff(env);
@@ -57,14 +58,14 @@ export function compose(options: NodeOptions) {
   const loads = new Loads(env, budget);
   const seenHere = (key: string) => replica.state(key).seen;
   const puts = new Puts(env, writer, budget, seenHere);
-  const gets = new Gets(env, writer, loads, budget, seenHere);
+  const gets = new Gets(env, writer, loads, budget, replica);
   const inspections = new Inspections(env, loads);
   const listings = new Listings(env, loader);
-  const forgetting = new Forgetting(env, replica);
+  const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
   const hints = new Hints(env, replica, sender, backoff);
   const sync = new Sync(env, replica, sender, handOff, backoff, forgetting);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting);
-  const watches = new Watches(env, loads);
+  const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     put: puts,
     get: gets,
@@ -95,6 +96,7 @@ export function compose(options: NodeOptions) {
     watches,
     topics: new Topics(env, watches, replica),
     forgetting,
+    reapedSync: new ReapedSync(env, replica, forgetting),
     hints,
     sync,
     syncAnswers,

@@ -16,6 +16,8 @@ export const limits = {
   concurrentBytes: 20_971_520,
   /** [VER-5] How many writers of one key are remembered. Above it, those that have not written for longest are forgotten. */
   writersMax: 500,
+  /** [REAP-4] Records of the reaped set, one for each forgotten writer of a key. Above it, the oldest ones go. */
+  reapedMax: 64_000,
   /** [VER-9] A peer that most likely knows the other writers is told only so many of them, the last ones. */
   writersTold: 8,
   /**

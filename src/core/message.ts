@@ -113,6 +113,8 @@ type Direct =
       /** The absent owners this copy is for; empty for a plain copy. */
       readonly hintFor: readonly NodeId[];
       readonly reason: StoreReason;
+      /** Set if a client puts a copy of an earlier write, as an import does ([REAP-5]). */
+      readonly copy?: true;
       /** Whether the commit must be strict. */
       readonly strict: boolean;
     }
@@ -276,7 +278,12 @@ type Direct =
       readonly keys: readonly (readonly [key: string, dots: readonly Dot[]])[];
     }
   /** The sender has found that the receiver lacks nothing of these partitions. */
-  | { readonly type: 'synced'; readonly partitions: readonly Partition[] };
+  | { readonly type: 'synced'; readonly partitions: readonly Partition[] }
+  // The reaped set [REAP-3]
+  /** The digest of each of the sender's shards, and the records of some shards. */
+  | { readonly type: 'reaped'; readonly id: number; readonly digests: readonly string[]; readonly records: Seen }
+  /** Sent when the records are on disk. `differ`: the shards that have another digest here. */
+  | { readonly type: 'reaped-ack'; readonly id: number; readonly differ: readonly number[] };
 
 /** The names of the messages. */
 export type MessageType = Message['type'];

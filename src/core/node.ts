@@ -77,6 +77,7 @@ export class RingNode {
         return this.#parts.env.found(input.id, input.found);
       case 'peer-up':
         detector.up(input.peer);
+        this.#parts.reapedSync.peerUp(input.peer, input.protocol);
         return this.#reactions.peerUsable(input.peer);
       case 'peer-down':
         return this.#reactions.peerDown(input.peer, input.saidGoodbye === true);
@@ -170,6 +171,9 @@ export class RingNode {
         return (env.calls.purpose(message.id) === 'list' ? listings : sync).receive(from, message);
       case 'leaves':
         return sync.receive(from, message);
+      case 'reaped':
+      case 'reaped-ack':
+        return this.#parts.reapedSync.receive(from, message);
       default:
         return this.#askedOfMembers(from, message);
     }

@@ -7,10 +7,11 @@ import type { ClientReply } from './client-requests.ts';
 import type { NodeId } from './ids.ts';
 import type { Message } from './message.ts';
 import type { Notice, Ready, Send } from './ready.ts';
-import type { Read, Write } from './storage.ts';
+import type { Read, ReapedShard, Write } from './storage.ts';
 
 const noEffects = () => ({
   writes: [] as Write[],
+  reaped: [] as readonly ReapedShard[],
   strict: false,
   reads: [] as Read[],
   sends: [] as Send[],
@@ -34,6 +35,13 @@ export class Outbox {
   /** Adds to this step's batch and returns the batch's id. */
   write(write: Write, strict: boolean): number {
     this.#effects.writes.push(write);
+    this.#effects.strict ||= strict;
+    return this.#writeId;
+  }
+
+  /** Sets the shards of the reaped set in this step's batch, and returns the batch's id. */
+  writeReaped(shards: readonly ReapedShard[], strict: boolean): number {
+    this.#effects.reaped = shards;
     this.#effects.strict ||= strict;
     return this.#writeId;
   }
@@ -76,9 +84,10 @@ export class Outbox {
   }
 
   take(wakeAt: number): Ready {
-    const { writes: all, strict, reads, sends, replies, notices, dial, links } = this.#effects;
+    const { writes: all, reaped, strict, reads, sends, replies, notices, dial, links } = this.#effects;
     this.#effects = noEffects();
-    const writes = all.length > 0 ? { id: this.#writeId++, writes: all, strict } : undefined;
+    const shards = reaped.length > 0 ? { reaped } : undefined;
+    const writes = all.length > 0 || shards ? { id: this.#writeId++, writes: all, strict, ...shards } : undefined;
     return { writes, reads, sends, replies, notices, dial, links, wakeAt };
   }
 }

@@ -61,6 +61,7 @@ export class Reactions {
     membership.open(opened.history);
     lifecycle.opened(opened.history);
     replica.open(opened.epoch, env.ring.partitions);
+    replica.reaped.open(opened.reaped ?? []);
     writer.open(opened);
     loader.begin(opened, more);
     for (const part of [env.slices, sync, scrub, handOff, forgetting]) part.clear();
@@ -114,6 +115,7 @@ export class Reactions {
     env.out.notice({ kind: 'membership' });
     if (env.crowd.isGuest(peer)) return;
     this.#linksMayHaveChanged();
+    this.#parts.reapedSync.offer();
     hints.deliver(peer);
     sync.due(peer);
     watches.renew();
@@ -123,6 +125,7 @@ export class Reactions {
   peerDown(peer: NodeId, saidGoodbye: boolean): void {
     const { detector, membership, crowd, topics, outVoting } = this.#parts;
     detector.down(peer);
+    this.#parts.reapedSync.peerDown(peer);
     for (const part of [membership, crowd, topics]) part.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);
     this.#peerSuspected(peer);
@@ -187,6 +190,7 @@ export class Reactions {
     forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, Math.floor(jump / 1000));
     // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
     forgetting.catchUp();
+    this.#parts.reapedSync.offer();
     this.noteAlive();
   }
 
@@ -227,6 +231,7 @@ export class Reactions {
     watches.remind();
     membership.tick();
     forgetting.catchUp();
+    this.#parts.reapedSync.offer();
     sync.tick();
     membership.announce();
     this.#tryLeave();
@@ -342,8 +347,8 @@ export class Reactions {
     const isLast = members.size === 0 && !isAwaited && isAlone && membership.agreesWithAll;
     // If this node was a visitor, peers need not know that it has left.
     const isTold = !known.has(env.self) || membership.isTold;
-    // Remembered deletions are handed over as well ([DEL-2]).
-    if (!isLast && !(isTold && handOff.hasHandedOverAll)) return;
+    // Remembered deletions are handed over as well ([DEL-2]), and so are forgotten ones ([REAP-3]).
+    if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedSync.isHandedOver)) return;
     for (const request of this.#leaving.splice(0)) env.out.reply(request, { kind: 'done' });
   }
 }

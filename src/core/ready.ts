@@ -28,7 +28,8 @@ export type Input =
   /** `isClosed`: the database is closed, and is being opened again. */
   | { readonly type: 'write-failed'; readonly id: number; readonly isClosed?: boolean }
   | { readonly type: 'read'; readonly id: number; readonly found: Found }
-  | { readonly type: 'peer-up'; readonly peer: NodeId }
+  /** `protocol`: the peer's, if it is older than this node's ([NET-5]). */
+  | { readonly type: 'peer-up'; readonly peer: NodeId; readonly protocol?: number }
   /** `saidGoodbye`: the peer's page was closed, which ended the link. */
   | { readonly type: 'peer-down'; readonly peer: NodeId; readonly saidGoodbye?: boolean }
   /** The nodes that the introducer lists in the room, and that no link reaches ([PUT-4]). */

@@ -14,6 +14,7 @@ import { OutVoting } from './membership/out-voting.ts';
 import type { Message, MessageType } from './message.ts';
 import { RingNode } from './node.ts';
 import { Hints } from './repair/hints.ts';
+import { ReapedSync } from './repair/reaped-sync.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
@@ -48,6 +49,8 @@ const receivers: {
   list: [{ type: 'list', id: 1, partition: 0, leaves: [], after: '', strict: false }, 'SyncAnswers'],
   want: [{ type: 'want', id: 1, keys: [] }, 'SyncAnswers'],
   synced: [{ type: 'synced', partitions: [] }, 'SyncAnswers'],
+  reaped: [{ type: 'reaped', id: 1, digests: [], records: [] }, 'ReapedSync'],
+  'reaped-ack': [{ type: 'reaped-ack', id: 1, differ: [] }, 'ReapedSync'],
   compared: [{ type: 'compared', id: 1, differ: [], foreign: [] }, 'Sync'],
   leaves: [{ type: 'leaves', id: 1, partition: 0, leaves: [] }, 'Sync'],
   listed: [{ type: 'listed', id: 1, partition: 0, entries: [], more: false }, 'Sync'],
@@ -70,7 +73,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   hint: Hints,
   sync: Sync,
 };
-const messageParts = [ReplicaAnswers, Watches, Membership, Detector, OutVoting, SyncAnswers, Sync];
+const messageParts = [ReplicaAnswers, Watches, Membership, Detector, OutVoting, SyncAnswers, Sync, ReapedSync];
 
 /** The names of the parts that were offered a message since the last check. */
 let taken: string[];

@@ -4,6 +4,7 @@
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { MembershipHistory } from './ring/history.ts';
+import type { Seen } from './version/seen.ts';
 import type { KeyState } from './version/state.ts';
 
 /**
@@ -33,10 +34,22 @@ export type Write =
   | { readonly kind: 'alive'; readonly alive: Alive }
   | { readonly kind: 'history'; readonly history: MembershipHistory };
 
+/** The reaped set is stored and sent in so many shards. The first hex digit of a fingerprint names its shard. */
+export const REAPED_SHARDS = 16;
+
+/** A part of the reaped set: fingerprints of writes that were replaced or deleted long ago ([REAP-1]). */
+export interface ReapedShard {
+  /** From 0 to 15. */
+  readonly shard: number;
+  readonly records: Seen;
+}
+
 /** Changes that are one transaction. */
 export interface WriteBatch {
   readonly id: number;
   readonly writes: readonly Write[];
+  /** Each replaces the stored shard of its number. A storage may ignore them: its node then gets them from peers at each start. */
+  readonly reaped?: readonly ReapedShard[];
   /** Whether the commit must reach the disk itself, or may rest in the system's buffers. */
   readonly strict: boolean;
 }
@@ -79,5 +92,7 @@ export interface Opened {
   readonly history: MembershipHistory;
   /** Undefined if the node has never run for a minute. */
   readonly alive?: Alive;
+  /** Left out if no shard was written. */
+  readonly reaped?: readonly ReapedShard[];
   readonly entries: StoredEntries;
 }

@@ -1,7 +1,7 @@
 /**
  * StoragePort over SQLite ([STO-1], [STO-2]), one file for each node.
  *
- *   meta     name      → store id, epoch, history, alive; notes of the host
+ *   meta     name      → store id, epoch, history, alive, shards of the reaped set; notes of the host
  *   entries  key       → Entry, in JSON
  *   bytes    key, dot  → values
  *
@@ -14,7 +14,8 @@ import { dirname } from 'node:path';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { databaseVersion } from '../browser/indexeddb/version.ts';
 import { dotName } from '../core/ids.ts';
-import type { Found, Read, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
+import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
+import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import type { OpenSqlite, Sqlite, Statement } from './sqlite.ts';
 
@@ -59,7 +60,7 @@ export class SqliteStorage implements StoragePort {
     this.#onLost = onLost;
     return this.#try((connection) => {
       const epoch = Number(this.note('epoch') ?? 0) + 1;
-      this.#write(connection, [{ kind: 'epoch', epoch }], false);
+      this.#write(connection, [{ kind: 'epoch', epoch }], [], false);
       const rest = this.#readPages(connection);
       const { value = [], done } = rest.next();
       const known = ['history', 'alive'].flatMap((name) => {
@@ -71,6 +72,7 @@ export class SqliteStorage implements StoragePort {
         epoch,
         history: [],
         ...Object.fromEntries(known),
+        ...readShards(connection),
         entries: value,
         ...(!done && value.length === keysAtOnce && { rest: later(rest) }),
       };
@@ -157,6 +159,7 @@ export class SqliteStorage implements StoragePort {
         this.#write(
           connection,
           writes,
+          lastShards(batches),
           batches.some(({ strict }) => strict),
         ),
       );
@@ -166,9 +169,10 @@ export class SqliteStorage implements StoragePort {
     }
   }
 
-  #write(connection: Connection, writes: readonly Write[], isStrict: boolean): void {
+  #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
     this.#transact(connection, isStrict, () => {
       for (const write of writes) apply(connection, write);
+      for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
     });
   }
 
@@ -286,6 +290,12 @@ function prepared({ sqlite, statements }: Connection, sql: string): Statement {
 
 const put = (connection: Connection, name: string, value: string): void =>
   void prepared(connection, 'insert or replace into meta values (?, ?)').run(name, value);
+
+/** A damaged shard is left out: every member has a copy. */
+function readShards(connection: Connection): Pick<Stored, 'reaped'> {
+  const rows = prepared(connection, "select value from meta where name like 'reaped %' and json_valid(value)").all();
+  return rows.length > 0 ? { reaped: rows.map((row) => JSON.parse(Object(row).value)) } : {};
+}
 
 function apply(connection: Connection, write: Write): void {
   if (write.kind === 'epoch') put(connection, write.kind, String(write.epoch));

@@ -1,8 +1,8 @@
 /** The contents of a database without damaged records ([STO-4]). */
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
-import type { Entry, Found, Read, StoredEntries } from '../core/storage.ts';
-import { isKey, soundAlive, soundEntry, soundValue } from '../wire/stored.ts';
+import type { Entry, Found, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
+import { isKey, soundAlive, soundEntry, soundShard, soundValue } from '../wire/stored.ts';
 import { soundHistory } from '../wire/valid-history.ts';
 
 /** Called with the number of records that are left out, each time that there are any. */
@@ -13,15 +13,27 @@ const atOnce = 500;
 
 /** `unsound`: events of the history that were left out. */
 export async function soundStored(
-  { storeId, epoch, history, alive, entries, rest }: Stored,
+  { storeId, epoch, history, alive, reaped, entries, rest }: Stored,
   lost: Lost,
 ): Promise<{ readonly stored: Stored; readonly unsound: number }> {
   const { events, unsound } = soundHistory(history);
   const soundlyAlive = soundAlive(alive);
   const known = { storeId, epoch, history: events, ...(soundlyAlive && { alive: soundlyAlive }) };
   const more = rest && { rest: soundParts(rest, lost) };
-  const stored = { ...known, entries: await soundEntries(entries, lost), ...more };
+  const shards = Array.isArray(reaped) ? { reaped: await soundShards(reaped) } : undefined;
+  const stored = { ...known, ...shards, entries: await soundEntries(entries, lost), ...more };
   return { stored, unsound };
+}
+
+/** One shard in a task ([OVR-1]). A damaged shard raises no alarm: it has no data of the user, and every member has a copy. */
+async function soundShards(shards: readonly unknown[]): Promise<ReapedShard[]> {
+  const sound: ReapedShard[] = [];
+  for (const stored of shards) {
+    const shard = soundShard(stored);
+    if (shard) sound.push(shard);
+    if (shard && shard.records.length > atOnce) await nextTask();
+  }
+  return sound;
 }
 
 async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): AsyncGenerator<StoredEntries, void> {

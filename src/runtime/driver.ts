@@ -100,7 +100,7 @@ export class Driver {
     });
     this.#greetings = new Greetings(protocols, this.deadlines, this.#alarms, {
       send: (peer, greeting) => this.#transport.send(peer, greeting, 'control'),
-      up: (peer) => this.#inputs.feed({ type: 'peer-up', peer }),
+      up: (peer) => this.#inputs.feed({ type: 'peer-up', peer, ...this.#greetings.olderProtocol(peer) }),
       down: (peer, saidGoodbye) => this.#inputs.feed({ type: 'peer-down', peer, saidGoodbye }),
     });
   }

@@ -93,6 +93,13 @@ export class Greetings {
     return known?.kind === 'talks' && known.protocols.protocol > this.#own.protocol;
   }
 
+  /** The peer's protocol, if it is older than this build's: the peer does not know all messages. */
+  olderProtocol(peer: NodeId): { readonly protocol: number } | undefined {
+    const known = this.#peers.get(peer);
+    if (known?.kind !== 'talks' || known.protocols.protocol >= this.#own.protocol) return undefined;
+    return { protocol: known.protocols.protocol };
+  }
+
   /** Resolves when each linked peer has greeted, or stays silent. */
   settled(): Promise<void> {
     return new Promise((resolve) => {

@@ -9,7 +9,7 @@ import { bindMethods } from '../api/bind-methods.ts';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { dotName } from '../core/ids.ts';
 import type { MembershipHistory } from '../core/ring/history.ts';
-import type { Alive, Entry, Found, Read, Write, WriteBatch } from '../core/storage.ts';
+import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../core/storage.ts';
 import { randomId } from '../runtime/random-id.ts';
 
 interface StoredKey {
@@ -23,6 +23,7 @@ export class MemoryDisk {
   #epoch = 0;
   #history: MembershipHistory = [];
   #alive: Alive | undefined;
+  readonly #reaped = new Map<number, ReapedShard>();
   /** The stored keys. */
   readonly keys = new Map<string, StoredKey>();
   /** Whether writes fail, after `fill`. */
@@ -59,6 +60,7 @@ export class MemoryDisk {
     this.#epoch = 0;
     this.#history = [];
     this.#alive = undefined;
+    this.#reaped.clear();
     this.keys.clear();
     this.lose();
   }
@@ -74,12 +76,25 @@ export class MemoryDisk {
     this.#epoch++;
     const entries = [...this.keys].map(([key, { entry }]) => [key, entry] as const);
     const alive = this.#alive ? { alive: this.#alive } : {};
-    return structuredClone({ storeId: this.#storeId, epoch: this.#epoch, history: this.#history, ...alive, entries });
+    const reaped = this.#reaped.size > 0 ? { reaped: [...this.#reaped.values()] } : {};
+    return structuredClone({
+      storeId: this.#storeId,
+      epoch: this.#epoch,
+      history: this.#history,
+      ...alive,
+      ...reaped,
+      entries,
+    });
   }
 
   /** Closes the disk. */
   detach(): void {
     this.#onLost = undefined;
+  }
+
+  /** Stores a shard of the reaped set. */
+  applyShard(shard: ReapedShard): void {
+    this.#reaped.set(shard.shard, shard);
   }
 
   /** Stores one write. */
@@ -136,6 +151,7 @@ export class MemoryStorage implements StoragePort {
     await this.#turnEnd();
     if (this.#disk.isFull) throw new StorageFailure('full', 'the disk is full');
     for (const write of batch.writes) this.#disk.apply(write);
+    for (const shard of batch.reaped ?? []) this.#disk.applyShard(shard);
   }
 
   async read(read: Read): Promise<Found> {

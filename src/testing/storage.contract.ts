@@ -79,6 +79,17 @@ export function storageContract(name: string, create: () => DiskUnderTest): void
       expect(await read(storage, 'ключ', 2)).toEqual([bytes(2)]);
     });
 
+    test('[REAP-1] the last record of each shard of the reaped set is there after opening again', async () => {
+      const shard = (shard: number, at: number) => ({ shard, records: [[`${shard}`.repeat(16), at, [1, 2]] as const] });
+      await Promise.all([
+        storage.write({ ...batch(write('k', 1)), reaped: [shard(1, 10), shard(2, 10)] }),
+        storage.write({ ...batch(), reaped: [shard(1, 20)] }),
+      ]);
+      const again = await reopen();
+      expect(again.reaped?.toSorted((a, b) => a.shard - b.shard)).toEqual([shard(1, 20), shard(2, 10)]);
+      expect(again.entries).toEqual([['k', entry(1)]]);
+    });
+
     test('all of very many keys come back', async () => {
       const keys = Array.from({ length: 2500 }, (_, i) => `key ${i}`);
       await storage.write(batch(...keys.map((key, i) => write(key, i + 1))));

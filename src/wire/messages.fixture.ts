@@ -35,6 +35,8 @@ const seen: fc.Arbitrary<Seen> = fc
   .array(fc.tuple(dots, at), { maxLength: 3 })
   .map((times) => times.reduce<Seen>((all, [dots, at]) => joinSeen(all, seenOf(dots, at)), []));
 
+const fingerprint = fc.stringMatching(/^[0-9a-f]{16}$/);
+
 const keyArbitrary = fc
   .string({ unit: 'grapheme', minLength: 1, maxLength: 60 })
   .filter((key) => new TextEncoder().encode(key).length <= 1024);
@@ -312,6 +314,15 @@ const direct: { [T in Exclude<MessageType, 'relay'>]: fc.Arbitrary<MessageOf<T>>
   ),
   want: fc.record({ type: type('want'), id: counter, keys: fc.array(fc.tuple(keyArbitrary, dots), { maxLength: 5 }) }),
   synced: fc.record({ type: type('synced'), partitions }),
+  reaped: fc.record({
+    type: type('reaped'),
+    id: counter,
+    digests: fc.array(fingerprint, { maxLength: 16 }),
+    records: fc
+      .tuple(fc.array(fc.tuple(fingerprint, fc.integer({ min: 1, max: 9 })), { maxLength: 5 }), at)
+      .map(([dots, at]) => seenOf(dots, at)),
+  }),
+  'reaped-ack': fc.record({ type: type('reaped-ack'), id: counter, differ: fc.array(fc.nat(15), { maxLength: 16 }) }),
 };
 
 export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {

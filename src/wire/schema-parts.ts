@@ -7,6 +7,7 @@ import { boundsOf, isRingTime, type RingTimes } from '../core/config.ts';
 import { limits } from '../core/limits.ts';
 import { DEPARTURES_REMEMBERED } from '../core/ring/dropped-events.ts';
 import { compareStamps } from '../core/ring/history.ts';
+import { REAPED_SHARDS } from '../core/storage.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';
@@ -111,6 +112,17 @@ export const seen = v.pipe(
   v.array(v.strictTuple([actor, seenAt, spans])),
   v.maxLength(listMax),
   v.check((seen) => ascending(seen, (a, b) => a[0] < b[0])),
+);
+
+/** The number of a shard of the reaped set ([REAP-1]). */
+export const shard = below(REAPED_SHARDS);
+
+const fingerprint = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
+
+export const reapedRecords = v.pipe(
+  v.array(v.strictTuple([fingerprint, seenAt, spans])),
+  v.maxLength(listMax),
+  v.check((records) => ascending(records, (a, b) => a[0] < b[0])),
 );
 
 export const metadataEntries = { dot, size: below(limits.valueBytes + 1), time: wallTime };

@@ -5,6 +5,7 @@
 
 import { limits } from '../core/limits.ts';
 import { type MessageType, relayedTypes } from '../core/message.ts';
+import { REAPED_SHARDS } from '../core/storage.ts';
 import * as v from '../schema/valibot.ts';
 import {
   branch,
@@ -23,7 +24,9 @@ import {
   nodeIds,
   partition,
   partitions,
+  reapedRecords,
   seen,
+  shard,
   siblings,
   told,
   uptime,
@@ -53,6 +56,7 @@ const direct = {
       hintFor: nodeIds,
       strict: v.boolean(),
       reason: v.picklist(['put', 'repair', 'hint', 'sync']),
+      copy: v.exactOptional(v.literal(true)),
       all: v.exactOptional(digest),
     }),
     v.check((told) => isSound(told)),
@@ -167,6 +171,8 @@ const direct = {
   // Of 64 keys at most, see WINDOW in comparison.ts.
   want: message('want', { id, keys: listOf(v.strictTuple([key, dots])) }),
   synced: message('synced', { partitions }),
+  reaped: message('reaped', { id, digests: listOf(digest, REAPED_SHARDS), records: reapedRecords }),
+  'reaped-ack': message('reaped-ack', { id, differ: listOf(shard, REAPED_SHARDS) }),
 };
 
 const schemas = {

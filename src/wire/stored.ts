@@ -5,7 +5,7 @@
  */
 
 import { bytesOf } from '../core/bytes.ts';
-import type { Alive, Entry } from '../core/storage.ts';
+import type { Alive, Entry, ReapedShard } from '../core/storage.ts';
 import * as v from '../schema/valibot.ts';
 import {
   counter,
@@ -14,7 +14,9 @@ import {
   key,
   nodeIds,
   partition,
+  reapedRecords,
   seen,
+  shard,
   uptime,
   versions,
   wallTime,
@@ -33,6 +35,10 @@ export const storedSchemas = {
       missed: v.exactOptional(uptime),
       partial: v.exactOptional(v.array(partition)),
     }),
+    reaped: v.pipe(
+      v.object({ shard, records: reapedRecords }),
+      v.check(({ shard, records }) => records.every(([fingerprint]) => fingerprint.startsWith(shard.toString(16)))),
+    ),
   },
   entry: v.pipe(
     v.object({ seen, live: versions, hintFor: nodeIds }),
@@ -52,4 +58,5 @@ function soundOr<S extends v.GenericSchema>(schema: S, stored: unknown): v.Infer
 export const soundEntry = (stored: unknown): Entry | undefined => soundOr(entry, stored) ?? earlierEntry(stored);
 export const soundValue = (stored: unknown): Uint8Array | undefined => soundOr(value, bytesOf(stored));
 export const isKey = (stored: unknown): stored is string => v.is(key, stored);
+export const soundShard = (stored: unknown): ReapedShard | undefined => soundOr(meta.reaped, stored);
 export const soundAlive = (stored: unknown): Alive | undefined => soundOr(meta.alive, stored);

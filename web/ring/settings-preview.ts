@@ -163,7 +163,7 @@ function reapMemory({ view, names, now, next, changes }: Asked): Effect[] {
   const [before, after] = [now.reapMemoryMs, next.reapMemoryMs];
   const found = [
     says(msg(str`A deletion is remembered for ${duration(after)}, not ${duration(before)}.`)),
-    (after < before ? warns : says)(msg('A tab that was away for longer may bring back what was deleted meanwhile.')),
+    (after < before ? warns : says)(msg('A tab that was away for longer may briefly show what was deleted meanwhile.')),
   ];
   const late = awayLonger(view, names, after);
   if (late.length > 0) found.push(warns(msg(str`Already away for longer: ${listed(late)}.`)));

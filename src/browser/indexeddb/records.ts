@@ -6,13 +6,14 @@ import { type DBSchema, type IDBPDatabase, unwrap } from 'idb';
 import type { Stored } from '../../api/ports.ts';
 import { dotName, isStoreId } from '../../core/ids.ts';
 import type { MembershipHistory } from '../../core/ring/history.ts';
-import type { Alive, Entry, Found, Read, Write, WriteBatch } from '../../core/storage.ts';
+import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
+import { lastShards } from '../../runtime/last-shards.ts';
 import { randomId } from '../../runtime/random-id.ts';
 
 export interface Schema extends DBSchema {
   meta: {
-    key: 'storeId' | 'epoch' | 'history' | 'alive';
-    value: string | number | MembershipHistory | Alive;
+    key: 'storeId' | 'epoch' | 'history' | 'alive' | `reaped ${string}`;
+    value: string | number | MembershipHistory | Alive | ReapedShard;
   };
   entries: { key: string; value: KeyRecord };
   values: { key: [key: string, dot: string]; value: Uint8Array };
@@ -46,6 +47,7 @@ export async function commit(transaction: IDBTransaction, batches: readonly Writ
     let isReading = false;
     for (const [key, change] of changesOf(writes)) isReading = put(transaction, key, change) || isReading;
     for (const write of writes) if (write.kind !== 'key') putMeta(transaction, write);
+    for (const shard of lastShards(batches)) transaction.objectStore('meta').put(shard, `reaped ${shard.shard}`);
     // Otherwise it ends by itself.
     if (!isReading) transaction.commit();
   } catch (error) {
@@ -62,14 +64,24 @@ export async function readAll(database: Database): Promise<Stored> {
   const identity = takeEpoch(database);
   // It is awaited when there is something to read, which may fail sooner.
   identity.catch(() => undefined);
+  const reaped = readShards(database);
   const pages = readPages(database);
   const entries: Entries = [];
   while (entries.length < keysAtOnce) {
     const { value, done } = await pages.next();
-    if (done) return { ...(await identity), entries };
+    if (done) return { ...(await identity), ...(await reaped), entries };
     entries.push(...value);
   }
-  return { ...(await identity), entries, rest: pages };
+  return { ...(await identity), ...(await reaped), entries, rest: pages };
+}
+
+/** Shards that cannot be read do not keep the database from opening: every member has a copy. */
+async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
+  const records: unknown[] = await database.getAll('meta', IDBKeyRange.bound('reaped ', 'reaped ~')).catch(() => []);
+  const reaped = records.filter(
+    (record): record is ReapedShard => typeof record === 'object' && record !== null && 'shard' in record,
+  );
+  return reaped.length > 0 ? { reaped } : {};
 }
 
 /** A power cut may take the epoch back, so a writer is not named by it alone ([VER-1]). */

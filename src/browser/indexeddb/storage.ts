@@ -1,7 +1,7 @@
 /**
  * StoragePort over IndexedDB ([STO-1], [STO-2]), one database for each node.
  *
- *   meta     name           → store id, epoch, history, alive
+ *   meta     name           → store id, epoch, history, alive, shards of the reaped set
  *   entries  key            → Entry, and its small values
  *   values   [key, dotName] → bytes of the others
  *

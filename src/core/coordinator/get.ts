@@ -13,6 +13,7 @@ import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest, GetOutcome } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import type { Replica } from '../replica/replica.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
 import { contextOf, partOf, sizeOf, wholeOf } from '../version/state.ts';
 import { Answers, countsTowardsR } from './answers.ts';
@@ -54,16 +55,16 @@ export class Gets implements CallOwner {
   readonly #loads: Loads;
   readonly #budget: HedgeBudget;
   readonly #latencies: PeerLatencies;
-  readonly #seenHere: (key: string) => Seen;
+  readonly #replica: Replica;
   readonly #gets = new Map<number, Get>();
 
-  constructor(env: Environment, writer: Writer, loads: Loads, budget: HedgeBudget, seenHere: (key: string) => Seen) {
+  constructor(env: Environment, writer: Writer, loads: Loads, budget: HedgeBudget, replica: Replica) {
     this.#env = env;
     this.#writer = writer;
     this.#loads = loads;
     this.#budget = budget;
     this.#latencies = new PeerLatencies(env);
-    this.#seenHere = seenHere;
+    this.#replica = replica;
   }
 
   request(client: number, { key, r, session }: Extract<ClientRequest, { kind: 'get' }>): void {
@@ -76,7 +77,7 @@ export class Gets implements CallOwner {
       id: env.calls.begin('get'),
       client,
       key,
-      known: joinSeen(this.#seenHere(key), session.seen),
+      known: joinSeen(this.#replica.state(key).seen, session.seen),
       fanout,
       askedAt: new Map(),
       answers: new Answers(session),
@@ -116,7 +117,8 @@ export class Gets implements CallOwner {
     const target = get.fanout.answered(from);
     if (target === undefined) return;
     const { now, out } = this.#env;
-    const finding = { ...answer, ...state };
+    // The peer may have been away for weeks, and not have the reaped set yet ([REAP-2]).
+    const finding = { ...answer, ...this.#replica.withoutReaped(get.key, state) };
     get.answers.add(from, finding);
     this.#writer.hears(get.key, state.seen);
     this.#latencies.answered(from, now - (get.askedAt.get(from) ?? now));

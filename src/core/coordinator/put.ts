@@ -131,7 +131,7 @@ export class Puts implements CallOwner {
       const isNews = !tellsAll && node !== self && hintFor.length === 0;
       if (isNews) toldNews.add(node);
       const told = `${strict} ${hintFor.join()} ${isNews}`;
-      const about = { hintFor, reason, strict };
+      const about = { hintFor, reason, strict, ...(reason === 'repair' && { copy: true as const }) };
       const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
       messages.set(told, message);
       calls.asked(id, node);

@@ -13,6 +13,7 @@ import type { ClientReply } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
+import type { Replica } from '../replica/replica.ts';
 import { nameOf } from '../replica/replica-answers.ts';
 import { contextOf, type KeyState, nothing, type Version, wholeOf } from '../version/state.ts';
 import { Answers, type Finding } from './answers.ts';
@@ -55,12 +56,14 @@ interface Watch {
 export class Watches {
   readonly #env: Environment;
   readonly #loads: Loads;
+  readonly #replica: Replica;
   readonly #watches = new Map<string, Watch>();
   #ticking = false;
 
-  constructor(env: Environment, loads: Loads) {
+  constructor(env: Environment, loads: Loads, replica: Replica) {
     this.#env = env;
     this.#loads = loads;
+    this.#replica = replica;
   }
 
   watch(client: number, key: string): void {
@@ -169,7 +172,8 @@ export class Watches {
   /** Merges the states of the replicas, loads the long values, and replies to the clients. */
   #show(key: string, watch: Watch): void {
     const answers = new Answers(nothing, watch.values);
-    for (const [node, said] of watch.told) answers.add(node, said);
+    // A replica may have been away for weeks, and not have the reaped set yet ([REAP-2]).
+    for (const [node, said] of watch.told) answers.add(node, { ...said, ...this.#replica.withoutReaped(key, said) });
     if (answers.missing.length === 0) return this.#tell(key, watch, answers);
     if (watch.loading) {
       watch.loading.isBehind = true;

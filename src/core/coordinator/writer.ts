@@ -6,11 +6,9 @@
 import type { Actor, Dot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Opened } from '../storage.ts';
-import { digest, md5Of } from '../utf8.ts';
+import { digest } from '../utf8.ts';
 import { type Seen, spansOf } from '../version/seen.ts';
-
-const letters = 'abcdefghijklmnopqrstuvwxyz234567';
-const nameLength = 10;
+import { actorOf } from '../version/writer-name.ts';
 
 /** A long key is counted under its digest, which bounds the memory. Two keys with one count would still never repeat a dot. */
 const counterOf = (key: string): string => (key.length > 32 ? digest(key) : key);
@@ -34,8 +32,7 @@ export class Writer {
 
   /** The store's name is unique, and the rest cannot be guessed. */
   #rename(): void {
-    const bytes = md5Of(`${this.#store} ${this.#random.name()} ${this.#random.name()}`);
-    this.actor = Array.from(bytes.subarray(0, nameLength), (byte) => letters.charAt(byte & 31)).join('');
+    this.actor = actorOf(`${this.#store} ${this.#random.name()} ${this.#random.name()}`);
     this.#counts.clear();
   }
 

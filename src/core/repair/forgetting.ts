@@ -1,17 +1,21 @@
 /**
- * The one rule of forgetting ([DEL-2]): replaced and deleted versions are remembered until the room has run for `reapMemory` since, in
- * whole days. The invariant: a node compares only after it has forgotten what has had its time, and takes none of that back from others.
+ * The one rule of forgetting ([DEL-2]): an entry remembers replaced and deleted versions until the room has run for `reapMemory` since,
+ * in whole days. Then only the reaped set has them ([REAP-1]).
+ *
+ * The invariant: a node compares only after it has forgotten what has had its time, and takes none of that back from others.
  * Scenarios: sim/scenarios/forgetting.test.ts.
  */
 import type { Environment } from '../environment.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
+import type { Sighting } from '../version/seen.ts';
 
 const noJump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
 export class Forgetting {
   readonly #env: Environment;
   readonly #replica: Replica;
+  readonly #changed: (key: string) => void;
   /** The second before which this node has forgotten, or is about to. It moves each day, and with `reapMemory` ([CFG-1]). */
   #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
@@ -19,9 +23,11 @@ export class Forgetting {
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
-  constructor(env: Environment, replica: Replica) {
+  /** `changed`: tells the watchers of a key that it has lost a version. */
+  constructor(env: Environment, replica: Replica, changed: (key: string) => void) {
     this.#env = env;
     this.#replica = replica;
+    this.#changed = changed;
   }
 
   /** Storage was opened, or takes writes again after it may have refused to forget or to date something. */
@@ -51,6 +57,22 @@ export class Forgetting {
     return !slices.isUnderWay('forget');
   }
 
+  /** The reaped set has grown: removes the versions that it names ([REAP-2]). While entries are loading, `catchUp` does that later. */
+  purge(): void {
+    if (this.#replica.isOpen) this.#env.slices.begin('purge', this.#purgeAll());
+  }
+
+  *#purgeAll(): SlicedWork {
+    for (const key of this.#replica.names()) {
+      this.#purge(key);
+      yield;
+    }
+  }
+
+  #purge(key: string): void {
+    if (this.#replica.purge(key)) this.#changed(key);
+  }
+
   *#forget(oldest: number): SlicedWork {
     const jump = this.#jump;
     if (jump.from < Number.POSITIVE_INFINITY || jump.by * 1000 > this.#env.times.day) {
@@ -63,8 +85,26 @@ export class Forgetting {
       if (this.#jump === jump) this.#jump = noJump;
     }
     this.#replica.oldest = oldest;
-    for (const [key] of this.#replica.keys()) {
-      this.#replica.forget(key);
+    yield* this.#reap(oldest);
+  }
+
+  /** The reaped set takes the records of all keys at once: otherwise each slice would write its shards again. */
+  *#reap(oldest: number): SlicedWork {
+    const replica = this.#replica;
+    const due: string[] = [];
+    const records: Sighting[] = [];
+    for (const key of replica.names()) {
+      this.#purge(key);
+      const expired = replica.expired(replica.state(key));
+      records.push(...replica.reaped.lacking(key, expired, Math.floor(oldest)));
+      if (expired.length > 0) due.push(key);
+      else replica.forget(key);
+      yield;
+    }
+    replica.reaped.add(records);
+    replica.reaped.save(false);
+    for (const key of due) {
+      replica.forget(key);
       yield;
     }
   }

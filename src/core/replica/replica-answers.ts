@@ -89,7 +89,8 @@ export class ReplicaAnswers {
       return;
     }
     const confirm = reason === 'hint' || reason === 'sync';
-    const write = this.#replica.store(key, state, isMine ? [] : hintFor, strict, confirm);
+    const arriving = message.copy ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
+    const write = this.#replica.store(key, arriving, isMine ? [] : hintFor, strict, confirm);
     if (isHint) out.mark('hint-stored');
     out.send(from, { type: 'stored', id, strict }, write);
     if (write !== undefined) this.#await(write, from, id);

@@ -3,19 +3,22 @@
  * a node has one state of a key, and never claims to have seen a write that it has not.
  */
 import { type Dot, type NodeId, type Partition, sameDot } from '../ids.ts';
-import { limits } from '../limits.ts';
+import { type Limits, limits } from '../limits.ts';
+import type { Outbox } from '../outbox.ts';
 import type { Entry } from '../storage.ts';
 import { includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
 import { type KeyState, metadataOf, nothing, type Version, type VersionMetadata, versionAt } from '../version/state.ts';
 import { mergeDated, remembered } from '../version/writer-limit.ts';
 import { KeyIndex } from './key-index.ts';
 import { Losses } from './losses.ts';
+import { ReapedSet } from './reaped-set.ts';
 
 /** In ms. Longer than a holder pauses before it sends a refused state again. */
 const refusalMs = 60_000;
 
 export class Replica extends KeyIndex {
   readonly losses = new Losses();
+  readonly reaped: ReapedSet;
   /** Whether the disk has refused the last write. */
   isRefusing = false;
   /** The last write that the disk has taken. */
@@ -24,9 +27,17 @@ export class Replica extends KeyIndex {
   readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
   /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
+  readonly #second: () => number;
   #open = false;
   /** Counts the openings of the storage. */
   epoch = 0;
+
+  /** `second`: how long the room has run, in seconds. */
+  constructor(out: Outbox, limits: Limits, second: () => number = () => 0) {
+    super(out, limits);
+    this.#second = second;
+    this.reaped = new ReapedSet(out, limits.reapedMax);
+  }
 
   /** Storage was opened: writes on their way to the old one are void. The entries of the new one follow, see entry-loader.ts. */
   open(epoch: number, partitions: number): void {
@@ -72,17 +83,43 @@ export class Replica extends KeyIndex {
     confirm = false,
   ): number | undefined {
     const before = this.entryOf(key);
-    const held = this.state(key);
-    const merged = this.#bounded(before, mergeDated<VersionMetadata>(held, { seen, live }, this.limits.writersMax));
+    const united = mergeDated<VersionMetadata>(this.state(key), { seen, live }, this.limits.writersMax);
+    const whole = this.withoutReaped(key, united, live);
+    const merged = this.#bounded(before, whole);
+    // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
+    const reaping = this.#reap(key, whole, strict);
     const kept = hintForAfter(before, hintFor);
-    if (merged.seen.length === 0) return before && this.apply(key, undefined, [], strict);
+    if (merged.seen.length === 0) return before ? this.apply(key, undefined, [], strict) : reaping;
     if (before && merged === before && kept === before.hintFor) {
-      const write = this.committing(key, strict);
+      const write = reaping ?? this.committing(key, strict);
       return confirm && write === undefined ? this.apply(key, before, [], strict) : write;
     }
     const isSame = before?.live === merged.live;
     const own = isSame ? before.live : merged.live.map((version) => ownOf(before, version));
     return this.apply(key, { seen: merged.seen, live: own, hintFor: kept }, live, strict);
+  }
+
+  /** Removes the `suspects` that were replaced or deleted so long ago that only the reaped set knows it ([REAP-2]). */
+  withoutReaped<T extends VersionMetadata>(key: string, state: KeyState<T>, suspects = state.live): KeyState<T> {
+    const rest = this.reaped.applyTo(key, state, suspects, Math.floor(this.#second()));
+    if (rest !== state) this.out.mark('reaped-version');
+    return rest;
+  }
+
+  /** The sightings of a state that have had their time ([DEL-2]). */
+  expired({ seen, live }: KeyState): Seen {
+    return seen.filter(([writer, at]) => at < this.oldest && !live.some(({ dot }) => dot[0] === writer));
+  }
+
+  /**
+   * Moves the expired sightings of a state into the reaped set, in the same transaction that takes them from the entry ([REAP-1]).
+   * Returns the write after which the disk has them; undefined if it has.
+   */
+  #reap(key: string, state: KeyState, strict: boolean): number | undefined {
+    const expired = this.expired(state);
+    if (expired.length === 0) return undefined;
+    this.reaped.add(this.reaped.lacking(key, expired, Math.floor(this.oldest)));
+    return this.reaped.save(strict) ?? (strict ? this.flush() : undefined);
   }
 
   /**
@@ -121,11 +158,21 @@ export class Replica extends KeyIndex {
     if (before) this.apply(key, { ...before, hintFor }, [], true);
   }
 
+  /** Removes the versions of the key that are in the reaped set ([REAP-2]). Returns whether there were any. */
+  purge(key: string): boolean {
+    const before = this.entryOf(key);
+    const after = before && this.withoutReaped(key, before);
+    if (!before || !after || after === before) return false;
+    this.apply(key, { ...before, ...after }, [], false);
+    return true;
+  }
+
   /** Forgets the dots of the key that have had their time ([DEL-2]), and the key with the last of them. */
   forget(key: string): void {
     const before = this.entryOf(key);
     const seen = before && remembered(before.seen, before.live, this.oldest, this.limits.writersMax);
     if (before === undefined || (seen?.length && seen === before.seen)) return;
+    this.#reap(key, before, false);
     this.apply(key, seen?.length ? { ...before, seen } : undefined, [], false);
     this.out.mark('forgotten');
   }
@@ -161,6 +208,8 @@ export class Replica extends KeyIndex {
     this.rewrite(key, seen.length > 0 ? { ...before, seen, live } : undefined, siblings);
     this.losses.add(key, this.place(key).partition);
     this.out.mark('value-lost');
+    // The version may have been all that kept its writer from expiring. The other owners would not take that writer back.
+    this.forget(key);
   }
 
   /** Storage has lost some of this key, and memory has all of it: writes it again, whole. */
@@ -171,6 +220,7 @@ export class Replica extends KeyIndex {
   /** A write is on disk, or the disk has refused it. */
   ended(write: number, complete: boolean, now: number): void {
     this.isRefusing = !complete;
+    this.reaped.ended(write, complete);
     if (complete) this.lastWritten = write;
     if (complete) this.written(write);
     else for (const [key, believed] of this.failed(write)) this.#refused(key, believed, now);

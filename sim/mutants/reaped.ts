@@ -1,0 +1,78 @@
+/** Bugs of the reaped set, by which a node that returns after weeks undoes a delete or loses a write ([REAP-1] to [REAP-5]). */
+import type { Mutant, Needs } from './mutant.ts';
+
+const weeksAway: Needs = { faults: ['weeks-away'], plan: { workloads: ['registers', 'deleters'], faultEvery: 400 } };
+const scenarios = 'sim/scenarios/late-returns.test.ts';
+
+export const reaped: readonly Mutant[] = [
+  {
+    name: 'an entry forgets a write without a record in the reaped set',
+    file: 'replica/reaped-set.ts',
+    find: 'return !includes(this.records, [record]) && !this.#isTooOld(record);',
+    replace: 'return false;',
+    needs: weeksAway,
+  },
+  {
+    name: 'the reaped set is never stored',
+    file: 'outbox.ts',
+    find: 'this.#effects.reaped = shards;',
+    replace: 'this.#effects.reaped = shards.map(({ shard }) => ({ shard, records: [] }));',
+    needs: weeksAway,
+  },
+  {
+    name: 'a version that is in the reaped set stays',
+    file: 'replica/reaped-set.ts',
+    find: 'if (this.isEmpty) return state;',
+    replace: 'if (!this.isEmpty) return state;',
+    needs: weeksAway,
+  },
+  {
+    name: 'a record of the reaped set removes later writes of its writer',
+    file: 'replica/reaped-set.ts',
+    find: 'const spans = spansOf(this.recordsOf(shardOf(fingerprint)), fingerprint);',
+    replace: 'const spans = [1, 1_000_000];',
+    needs: weeksAway,
+  },
+  {
+    name: 'a record of the reaped set counts for all keys of its writer',
+    file: 'replica/reaped-set.ts',
+    find: 'writer: Actor): string => digest(',
+    replace: 'writer: Actor): string => digest(writer) ?? (',
+    needs: weeksAway,
+  },
+  {
+    name: 'a shard counts as stored although the disk has refused it',
+    file: 'replica/reaped-set.ts',
+    find: 'if (!complete) return;',
+    replace: '',
+    test: scenarios,
+  },
+  {
+    name: 'a member keeps its versions when it learns that they were reaped',
+    file: 'repair/reaped-sync.ts',
+    find: 'if (isNews) this.#forgetting.purge();',
+    replace: '',
+    test: scenarios,
+  },
+  {
+    name: 'a leaver takes its reaped set with it',
+    file: 'repair/reaped-sync.ts',
+    find: 'return receivers.length === 0 ||',
+    replace: 'return receivers.length >= 0 ||',
+    test: scenarios,
+  },
+  {
+    name: 'the reaped set has no bound',
+    file: 'replica/reaped-set.ts',
+    find: 'joined.length < this.#most ? undefined',
+    replace: 'joined.length >= 0 ? undefined',
+    test: scenarios,
+  },
+  {
+    name: 'an imported copy of a reaped write is acknowledged and dropped',
+    file: 'replica/replica-answers.ts',
+    find: 'const arriving = message.copy ?',
+    replace: 'const arriving = false ?',
+    test: 'src/store/late-return.test.ts',
+  },
+];

@@ -1,0 +1,180 @@
+/**
+ * The reaped set ([REAP-1]): fingerprints of the replaced and deleted writes that the entries have forgotten. A node that returns
+ * after weeks may still hold such a write, or may be the only one that knows of its replacement.
+ *
+ * The invariant: the set has only writes that were replaced or deleted. So a version is dropped on proof alone, and never because
+ * other nodes lack it. The set covers the whole room, whoever owns the keys, and two sets join by union (repair/reaped-sync.ts).
+ * Scenarios: sim/scenarios/late-returns.test.ts.
+ */
+import type { Actor, Dot } from '../ids.ts';
+import type { Outbox } from '../outbox.ts';
+import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
+import { digest } from '../utf8.ts';
+import { covers, digestOf, includes, joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../version/seen.ts';
+import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';
+import { actorOf } from '../version/writer-name.ts';
+
+/** 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. */
+export const fingerprintOf = (key: string, writer: Actor): string => digest(`${writer} ${key}`);
+
+const shardOf = (fingerprint: string): number => Number.parseInt(fingerprint.charAt(0), 16);
+
+const byFingerprint = (a: Sighting, b: Sighting): number => (a[0] < b[0] ? -1 : 1);
+
+/** Records leave a full shard in this order. It is the same at all nodes, so that they keep the same records. */
+const byAge = (a: Sighting, b: Sighting): number => a[1] - b[1] || byFingerprint(a, b);
+
+class Shard {
+  /** Sightings with a fingerprint in place of the writer. Their time is the second up to which the node forgot on that day. */
+  records: Seen = [];
+  /** The records that the disk has. */
+  stored: Seen = this.records;
+  /** Set if the shard is full: the record that leaves next. */
+  #oldest: Sighting | undefined;
+  #digest: string | undefined;
+  readonly #most: number;
+
+  constructor(most: number) {
+    this.#most = most;
+  }
+
+  get digest(): string {
+    this.#digest ??= digestOf(this.records);
+    return this.#digest;
+  }
+
+  /** Whether the shard lacks some writes of the record, and has room for it. */
+  wants(record: Sighting): boolean {
+    return !includes(this.records, [record]) && !this.#isTooOld(record);
+  }
+
+  #isTooOld(record: Sighting): boolean {
+    return this.#oldest !== undefined && byAge(record, this.#oldest) < 0;
+  }
+
+  /** Returns whether there was news. */
+  join(records: Seen): boolean {
+    const fitting = records.filter((record) => !this.#isTooOld(record));
+    const joined = joinSeen(this.records, fitting);
+    if (joined === this.records) return false;
+    this.#oldest = joined.length < this.#most ? undefined : joined.toSorted(byAge).at(-this.#most);
+    this.records = joined.filter((record) => !this.#isTooOld(record));
+    this.#digest = undefined;
+    return true;
+  }
+}
+
+export class ReapedSet {
+  readonly #out: Outbox;
+  readonly #shards: readonly Shard[];
+  /** The shards that each write under way carries. */
+  readonly #writes = new Map<number, readonly ReapedShard[]>();
+
+  /** `most`: the number of records above which the oldest ones go. */
+  constructor(out: Outbox, most: number) {
+    this.#out = out;
+    this.#shards = Array.from({ length: REAPED_SHARDS }, () => new Shard(Math.ceil(most / REAPED_SHARDS)));
+  }
+
+  /** Storage was opened. If it is opened again, the records in memory remain true, and are written where the disk lacks them. */
+  open(found: readonly ReapedShard[]): void {
+    this.#writes.clear();
+    for (const [index, shard] of this.#shards.entries()) {
+      const records = found.find((stored) => stored.shard === index)?.records ?? [];
+      shard.join(records);
+      shard.stored = joinSeen(records, shard.records) === records ? shard.records : records;
+    }
+  }
+
+  get isEmpty(): boolean {
+    return this.#shards.every(({ records }) => records.length === 0);
+  }
+
+  /** By shard. Equal digests mean equal records. */
+  digests(): string[] {
+    return this.#shards.map((shard) => shard.digest);
+  }
+
+  recordsOf(shard: number): Seen {
+    return this.#shards[shard]?.records ?? [];
+  }
+
+  /** The records that the set lacks of these sightings of a key, dated `at`. */
+  lacking(key: string, forgotten: Seen, at: number): Sighting[] {
+    return forgotten
+      .map(([writer, , spans]): Sighting => [fingerprintOf(key, writer), at, spans])
+      .filter((record) => this.#shards[shardOf(record[0])]?.wants(record));
+  }
+
+  /** Adds records, in any order, to the set in memory. Returns whether there was news. */
+  add(records: readonly Sighting[]): boolean {
+    const unique = new Map(records.map((record) => [record[0], record]));
+    const sorted = [...unique.values()].sort(byFingerprint);
+    const changed = this.#shards.filter((shard, index) =>
+      shard.join(sorted.filter((record) => shardOf(record[0]) === index)),
+    );
+    return changed.length > 0;
+  }
+
+  /**
+   * The state without those of the `suspects` that are in the set. Their writers are in `seen` again, dated `now`. So the state
+   * also removes these versions at nodes that do not have the set. Returns the state itself if no suspect is in the set.
+   */
+  applyTo<T extends Dotted>(key: string, state: KeyState<T>, suspects: readonly Dotted[], now: number): KeyState<T> {
+    if (this.isEmpty) return state;
+    let result = state;
+    for (const { dot } of suspects) {
+      if (!this.#has(key, dot)) continue;
+      const fingerprint = fingerprintOf(key, dot[0]);
+      const spans = spansOf(this.recordsOf(shardOf(fingerprint)), fingerprint);
+      result = merge(result, { seen: [[dot[0], now, spans]], live: [] });
+    }
+    return result;
+  }
+
+  #has(key: string, [writer, seq]: Dot): boolean {
+    const fingerprint = fingerprintOf(key, writer);
+    return covers(this.recordsOf(shardOf(fingerprint)), [fingerprint, seq]);
+  }
+
+  /**
+   * A client's copy of a write that only this set knows becomes a new write ([REAP-5]). The client could not read that the write
+   * was deleted, so its receipt would be for a value that vanishes. All owners derive the same name. `held`: the key's entry.
+   */
+  renamed<T extends Dotted>(key: string, copy: KeyState<T>, held: KeyState): KeyState<T> {
+    const [version] = copy.live;
+    if (version === undefined || !this.#has(key, version.dot) || covers(held.seen, version.dot)) return copy;
+    const isObsolete = (dot: Dot): boolean =>
+      this.#has(key, dot) || (covers(held.seen, dot) && versionAt(held.live, dot) === undefined);
+    // An earlier import of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
+    let { dot } = version;
+    while (isObsolete(dot)) dot = [actorOf(`copy of ${dot[0]}`), dot[1]];
+    const at = copy.seen.reduce((latest, [, second]) => Math.max(latest, second), 0);
+    return { seen: joinSeen(copy.seen, seenOf([dot], at)), live: [{ ...version, dot }] };
+  }
+
+  /**
+   * Adds the shards that the disk may lack to this step's batch, even if an earlier write under way has them: the disk may refuse
+   * that one. Returns the write; undefined if the disk has the whole set.
+   */
+  save(strict: boolean): number | undefined {
+    const unsaved = this.#shards.flatMap(({ records, stored }, shard) =>
+      records === stored ? [] : [{ shard, records }],
+    );
+    if (unsaved.length === 0) return undefined;
+    const write = this.#out.writeReaped(unsaved, strict);
+    this.#writes.set(write, unsaved);
+    return write;
+  }
+
+  /** A write is on disk, or the disk has refused it. */
+  ended(write: number, complete: boolean): void {
+    const carried = this.#writes.get(write) ?? [];
+    this.#writes.delete(write);
+    if (!complete) return;
+    for (const { shard: index, records } of carried) {
+      const shard = this.#shards[index];
+      if (shard) shard.stored = records;
+    }
+  }
+}
