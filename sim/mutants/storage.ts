@@ -52,10 +52,10 @@ export const storage: readonly Mutant[] = [
     needs: { faults: ['write-error', 'full-disk'] },
   },
   {
-    name: 'a value that is being dropped is taken to be on disk',
+    name: 'a write depends on an earlier one that the disk may refuse',
     file: 'replica/key-index.ts',
-    find: 'states.every(',
-    replace: 'states.slice(0, 1).every(',
+    find: '[...states.slice(1).flatMap((state) => state.changed), ...changed]',
+    replace: 'changed',
     test: 'src/core/replica/replica.test.ts',
   },
   {

@@ -37,6 +37,8 @@ interface OversizedKeys {
 interface State {
   readonly write: number;
   readonly entry: Entry | undefined;
+  /** The versions that the write adds, removes or exchanges. */
+  readonly changed: readonly Dot[];
 }
 
 export class KeyIndex {
@@ -184,33 +186,36 @@ export class KeyIndex {
   /** Sets the entry of the key to `after`. `incoming` has the new values. Returns the write. */
   protected apply(key: string, after: Entry | undefined, incoming: readonly Version[], strict: boolean): number {
     const before = this.entryOf(key);
-    const states = this.#pending.get(key) ?? [{ write: 0, entry: before }];
+    const states = this.#pending.get(key) ?? [{ write: 0, entry: before, changed: [] }];
     const live = after?.live ?? [];
+    const changed = changedDots(states.at(-1)?.entry?.live ?? [], live);
+    // Only the versions that a write under way has changed can differ from the disk. A key may have a thousand others.
+    const unsure = [...states.slice(1).flatMap((state) => state.changed), ...changed];
     const values: [Dot, Uint8Array][] = [];
-    for (const version of live) {
-      const { dot, size } = version;
-      if (size === 0 || states.every(({ entry }) => isCopy(entry && versionAt(entry.live, dot), version))) continue;
-      const came = versionAt(incoming, dot);
-      const value = isCopy(came, version) ? came?.value : this.#values.get(key, dot);
-      assert(value !== undefined, 'a value that is not on disk is in memory');
-      values.push([dot, value]);
+    const drop: Dot[] = [];
+    for (const dot of new Map(unsure.map((one) => [dotName(one), one])).values()) {
+      const version = versionAt(live, dot);
+      if (version === undefined) drop.push(dot);
+      else if (version.size > 0) values.push([dot, this.#valueToWrite(key, version, incoming)]);
     }
-    const gone = new Map<string, Dot>();
-    for (const { entry } of states) {
-      for (const { dot } of entry?.live ?? []) if (!versionAt(live, dot)) gone.set(dotName(dot), dot);
-    }
-    const drop = [...gone.values()];
     const write = this.out.write({ kind: 'key', key, entry: after, values, drop }, strict);
     if (strict) this.strictly(write);
     // If a power cut undoes a removal, that does no harm.
     else if (after !== undefined) this.#relaxed.set(this.place(key).partition, write);
     for (const [dot, value] of values) this.#values.set(key, dot, value, write);
     for (const dot of drop) this.#values.delete(key, dot);
-    this.#pending.set(key, [...states, { write, entry: after }]);
+    this.#pending.set(key, [...states, { write, entry: after, changed }]);
     this.#set(key, after);
     this.#writes.set(write, (this.#writes.get(write) ?? new Set<string>()).add(key));
     if (after !== before) this.out.notice({ kind: 'changed', key });
     return write;
+  }
+
+  #valueToWrite(key: string, version: VersionMetadata, incoming: readonly Version[]): Uint8Array {
+    const came = versionAt(incoming, version.dot);
+    const value = isCopy(came, version) ? came?.value : this.#values.get(key, version.dot);
+    assert(value !== undefined, 'a value that is not on disk is in memory');
+    return value;
   }
 
   /** Writes the entry again, with the values at hand. The disk is taken to have the other values. */
@@ -219,10 +224,10 @@ export class KeyIndex {
     if (before === undefined || this.#pending.has(key)) return;
     // The values at hand count as not on disk. If the disk refuses the write, the key keeps its entry.
     const live = before.live.filter(({ dot }) => !versionAt(siblings, dot));
-    this.#pending.set(
-      key,
-      [before, { ...before, live }].map((entry) => ({ write: 0, entry })),
-    );
+    this.#pending.set(key, [
+      { write: 0, entry: before, changed: [] },
+      { write: 0, entry: { ...before, live }, changed: changedDots(before.live, live) },
+    ]);
     this.apply(key, after, siblings, true);
   }
 
@@ -282,6 +287,14 @@ export class KeyIndex {
 /** Whether both are the same write. A faulty member can give one dot to two writes ([VER-8]). */
 const isCopy = (a: VersionMetadata | undefined, b: VersionMetadata): boolean =>
   a !== undefined && a.size === b.size && a.time === b.time;
+
+/** The dots of the versions that only one of the lists has. */
+function changedDots(before: readonly VersionMetadata[], after: readonly VersionMetadata[]): Dot[] {
+  if (before === after) return [];
+  const removed = before.filter((version) => !isCopy(versionAt(after, version.dot), version));
+  const added = after.filter((version) => !isCopy(versionAt(before, version.dot), version));
+  return [...removed, ...added].map(({ dot }) => dot);
+}
 
 function count(counts: Map<string, number>, key: string, value: number, is: boolean): void {
   if (is) counts.set(key, value);
