@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { type CartItems, ring, within } from '../store/store.fixture.ts';
+import { exportRoom } from './export-room.ts';
 import { type ImportOptions, importRoom } from './import-room.ts';
 import type { FileSource } from './lines.ts';
-import { exportRoom } from './room-file.ts';
 
 type Room = Store<CartItems>;
 

@@ -5,8 +5,8 @@ import { dotName } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { type KeyContext, type KeyState, merge, nothing } from '../core/version/state.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
+import { exportRoom } from './export-room.ts';
 import { importRoom } from './import-room.ts';
-import { exportRoom } from './room-file.ts';
 
 type Held = KeyState<{ dot: readonly [string, number]; value: Uint8Array }>;
 

@@ -34,7 +34,10 @@ export function exportRoom<T>(
   { prefix = '', signal }: Omit<KeysOptions, 'deleted'> = {},
 ): RoomExport {
   const keys = store.keys({ prefix, deleted: true, ...(signal && { signal }) });
-  let [count, failed, longest] = [0, 0, 0];
+  let count = 0;
+  let failed = 0;
+  /** The length of the longest value of late. It bounds how many keys are read at once. */
+  let longest = 0;
 
   async function lineFor(key: string): Promise<string | undefined> {
     try {
@@ -52,7 +55,8 @@ export function exportRoom<T>(
   }
 
   async function* lines(): AsyncGenerator<string, undefined> {
-    [count, failed] = [0, 0];
+    count = 0;
+    failed = 0;
     const underWay: Promise<string | undefined>[] = [];
     const next = async () => {
       const line = await underWay.shift();
