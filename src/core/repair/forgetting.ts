@@ -12,6 +12,9 @@ import type { Sighting } from '../version/seen.ts';
 
 const noJump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
+/** The most records that one step adds to the reaped set ([OVR-1]). Each addition goes through the whole set. */
+const RECORDS_AT_ONCE = 2000;
+
 export class Forgetting {
   readonly #env: Environment;
   readonly #replica: Replica;
@@ -88,7 +91,7 @@ export class Forgetting {
     yield* this.#reap(oldest);
   }
 
-  /** The reaped set takes the records of all keys at once: otherwise each slice would write its shards again. */
+  /** The reaped set takes the records of all keys before any key forgets: otherwise each slice would write its shards again. */
   *#reap(oldest: number): SlicedWork {
     const replica = this.#replica;
     const due: string[] = [];
@@ -97,6 +100,7 @@ export class Forgetting {
       this.#purge(key);
       const expired = replica.expired(replica.state(key));
       records.push(...replica.reaped.lacking(key, expired, Math.floor(oldest)));
+      if (records.length >= RECORDS_AT_ONCE) replica.reaped.add(records.splice(0));
       if (expired.length > 0) due.push(key);
       else replica.forget(key);
       yield;

@@ -163,7 +163,7 @@ export class Replica extends KeyIndex {
     const before = this.entryOf(key);
     const after = before && this.withoutReaped(key, before);
     if (!before || !after || after === before) return false;
-    this.apply(key, { ...before, ...after }, [], false);
+    this.apply(key, this.#withinWriterLimit({ ...before, ...after }), [], false);
     return true;
   }
 
@@ -187,7 +187,12 @@ export class Replica extends KeyIndex {
     ];
     const seen = before?.seen.map(dated);
     if (!before || !seen?.some(([, at], place) => at !== before.seen[place]?.[1])) return undefined;
-    return this.apply(key, { ...before, seen }, [], false);
+    return this.apply(key, this.#withinWriterLimit({ ...before, seen }), [], false);
+  }
+
+  /** Later dates of some writers may leave others outnumbered ([VER-5]). */
+  #withinWriterLimit(entry: Entry): Entry {
+    return { ...entry, seen: remembered(entry.seen, entry.live, Number.NEGATIVE_INFINITY, this.limits.writersMax) };
   }
 
   /** The versions of the key whose values are in memory. */
