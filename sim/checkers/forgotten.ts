@@ -23,7 +23,7 @@ export function mayBeForgotten({ now, plan }: World, write: WriteOperation): boo
   const { reapMemory, day } = plan.node.times;
   const since = obsoleteSince(write);
   // Clocks differ: a node may be a little ahead.
-  return since !== undefined && (write.isWeeksOld || now - since >= reapMemory - day);
+  return since !== undefined && (write.isDatedEarly || now - since >= reapMemory - day);
 }
 
 const obsoleteSince = ({ kind, invokedAt, replacedAt }: WriteOperation): number | undefined =>
@@ -42,31 +42,14 @@ export class ForgottenChecker implements Observer {
   readonly #weakened = new Set<WriteOperation>();
   /** The writes in the reaped set of a disk that is about to lose data. */
   #reapedBefore: readonly WriteOperation[] = [];
-  /** How many ms the room has run at least, since weeks have passed at once. */
-  #agedTo = 0;
 
   constructor(world: World) {
     this.#world = world;
   }
 
-  aged(uptime: number): void {
-    this.#agedTo = Math.max(this.#agedTo, uptime);
-    for (const write of this.#world.log.writes.values()) write.isWeeksOld ||= obsoleteSince(write) !== undefined;
-  }
-
-  stepped(host: Host, _input: Input, { writes, notices }: Ready): void {
+  stepped(host: Host, _input: Input, { writes }: Ready): void {
     for (const write of writes?.writes ?? [])
       if (write.kind === 'key' && !write.entry) this.#dropped.add(`${host.id} ${write.key}`);
-    if (host.disk.uptime >= this.#agedTo) return;
-    for (const notice of notices) if (notice.kind === 'named') this.#datedEarly(notice.key, notice.time);
-  }
-
-  /** A coordinator that has not heard of the weeks yet gives its write an earlier date (docs/LIMITS.md). */
-  #datedEarly(key: string, time: number): void {
-    const writes = this.#world.log.writesOf(key);
-    const named = writes.find((write) => write.time === time);
-    for (const write of writes)
-      write.isWeeksOld ||= write === named ? write.kind === 'delete' : named?.token.past.has(write.index) === true;
   }
 
   committed(host: Host, { writes }: WriteBatch): void {

@@ -1,6 +1,7 @@
 /**
  * Tabs export keys, go on writing them, and import the old copies ([COPY-1]). A copy has no write of its own, so the checkers expect
- * the same of these keys as without imports: nothing is lost, and nothing that was replaced comes back.
+ * the same of these keys as without imports: nothing is lost, and nothing that was replaced comes back. Only the copy of a write
+ * that entries have forgotten becomes a new write ([REAP-5]).
  */
 import type { ClientReply, GetOutcome } from '../../src/core/client-requests.ts';
 import { copiedWrites } from '../../src/core/version/copy.ts';
@@ -28,7 +29,7 @@ export function copies(world: World, clients: Clients, meanMs: number): Workload
       const write = world.log.identify(key, version);
       if (write === undefined) continue;
       write.isCopied = true;
-      // A file is like a node that was away: if no disk remembers that its version was replaced, the version is back ([DEL-2]).
+      // If all disks have lost the record that the version was replaced, the version is back.
       const isRemembered = world.hosts.some(({ disk }) => disk.knows(key, version.dot));
       if (write.replacedAt !== undefined && !isRemembered) write.mayReturn = true;
     }

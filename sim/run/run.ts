@@ -9,6 +9,7 @@ import { AvailableChecker } from '../checkers/available.ts';
 import { BoundsChecker } from '../checkers/bounds.ts';
 import { DeletedChecker } from '../checkers/deleted.ts';
 import { DropsChecker } from '../checkers/drops.ts';
+import { EarlyDates } from '../checkers/early-dates.ts';
 import { FinalQuorumChecker } from '../checkers/final-quorum.ts';
 import { FlapsChecker } from '../checkers/flaps.ts';
 import { ForgottenChecker } from '../checkers/forgotten.ts';
@@ -83,6 +84,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   const lost = new LostChecker(world);
   const finalQuorum = new FinalQuorumChecker(world);
   // This one comes first: it tells the other checkers which writes a key may have forgotten.
+  world.observe(new EarlyDates(world));
   if (!plan.liars) world.observe(new WritersChecker(world));
   // These checkers judge a step by what its node was told. If a member lies, they would blame the nodes that believe
   // it.

@@ -7,9 +7,10 @@ import { type Actor, type Dot, dotName, type NodeId } from '../../src/core/ids.t
 import type { PutOutcome } from '../../src/core/message.ts';
 import type { Seen, Sighting } from '../../src/core/version/seen.ts';
 import type { KeyContext, VersionMetadata } from '../../src/core/version/state.ts';
+import { renamedDot } from '../../src/core/version/writer-name.ts';
 import { type Past, Runs } from './causal-past.ts';
 import { isForged } from './lies.ts';
-import { covers } from './oracle.ts';
+import { covers, same } from './oracle.ts';
 
 /** The context that a client keeps from a get or a receipt, with the writes (by index) that it truly stands for. */
 export interface TrackedContext {
@@ -58,8 +59,8 @@ export interface WriteOperation extends Operation {
   mayReturn: boolean;
   /** So many writers have followed the write, or even its replacement, that its key may have forgotten it (see checkers/writers.ts). */
   outnumbered?: 'write' | 'replacement';
-  /** By the time of the room, weeks have passed since the write was replaced, or since it deleted (see faults/weeks.ts). */
-  isWeeksOld: boolean;
+  /** The write was replaced longer ago by the time of the room than by that of the world (see checkers/early-dates.ts). */
+  isDatedEarly: boolean;
   /** The node that gave up the write has handed it to only one other, as W = 1 of a leaver or N = 1 allow. */
   leftToOne: boolean;
 }
@@ -120,7 +121,7 @@ export class OperationLog {
       receipt: undefined,
       excused: false,
       mayReturn: false,
-      isWeeksOld: false,
+      isDatedEarly: false,
       leftToOne: false,
     };
     this.writes.set(index, write);
@@ -178,10 +179,8 @@ export class OperationLog {
     const known = this.#identified.get(version);
     if (known?.key === key) return known;
     const [actor, seq] = version.dot;
-    const write = this.#ofWriters
-      .get(key)
-      ?.get(actor)
-      ?.find(({ dot }) => dot?.[1] === seq);
+    const ofWriter = this.#ofWriters.get(key)?.get(actor);
+    const write = ofWriter?.find(({ dot }) => dot?.[1] === seq) ?? this.#renamedCopy(key, version);
     const hasItsTime = write?.time === version.time || (write?.isCopied && version.time === 0);
     if (write === undefined || write.kind === 'delete' || !hasItsTime) {
       this.#report('S2', `${dotName(version.dot)} of ${key} is a version that nobody wrote`);
@@ -189,6 +188,24 @@ export class OperationLog {
     }
     this.#identified.set(version, write);
     return write;
+  }
+
+  /** An owner stores the copy of a reaped write as a new write ([REAP-5]). No client has a receipt with its name. */
+  #renamedCopy(key: string, { dot, time }: VersionMetadata): WriteOperation | undefined {
+    if (time !== 0) return undefined;
+    const original = this.writesOf(key).find(
+      (write) => write.isCopied && write.replacedAt !== undefined && write.dot && same(renamedDot(write.dot), dot),
+    );
+    const ofKey = this.#ofWriters.get(key);
+    if (original === undefined || ofKey === undefined) return undefined;
+    const { node, session, invokedAt, w, value } = original;
+    const about = { kind: 'put', key, node, session, invokedAt, w, token: nothingTracked } as const;
+    const copy = this.beginWrite(about, () => value, original.time);
+    copy.status = 'unknown';
+    copy.dot = dot;
+    copy.isCopied = true;
+    ofKey.set(dot[0], [...(ofKey.get(dot[0]) ?? []), copy]);
+    return copy;
   }
 
   /**

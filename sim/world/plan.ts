@@ -207,7 +207,7 @@ const memoryOf = (reapMemory: number): Pick<Times, 'reapMemory' | 'day' | 'alive
 });
 
 /** In one ring of three, nodes return after weeks. */
-const hasWeeksAway = (seed: number): boolean => new SeededRandom(seed + 2_100_000_011).chance(1 / 3);
+const hasWeeksAway = (seed: number): boolean => new SeededRandom(seed + 2_300_000_017).chance(1 / 3);
 
 /** In one ring of three, disks are read in parts. */
 function keysAtOnceOf(seed: number): number {

@@ -12,7 +12,7 @@ import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
 import { digest } from '../utf8.ts';
 import { covers, digestOf, includes, joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';
-import { actorOf } from '../version/writer-name.ts';
+import { renamedDot } from '../version/writer-name.ts';
 
 /** 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. */
 export const fingerprintOf = (key: string, writer: Actor): string => digest(`${writer} ${key}`);
@@ -148,7 +148,7 @@ export class ReapedSet {
       this.#has(key, dot) || (covers(held.seen, dot) && versionAt(held.live, dot) === undefined);
     // An earlier import of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
     let { dot } = version;
-    while (isObsolete(dot)) dot = [actorOf(`copy of ${dot[0]}`), dot[1]];
+    while (isObsolete(dot)) dot = renamedDot(dot);
     const at = copy.seen.reduce((latest, [, second]) => Math.max(latest, second), 0);
     return { seen: joinSeen(copy.seen, seenOf([dot], at)), live: [{ ...version, dot }] };
   }

@@ -216,7 +216,17 @@ describe('a replaced or deleted write', () => {
 
   test('[DEL-2] [VER-13] is forgotten if the disk loses the only version of its writer', () => {
     const state = versions(version('a', 2), version('b', 1));
-    replica.ended(store({ ...state, seen: [['a', 10, [1, 2]], ['b', 10, [1, 1]]] }), true, 0);
+    replica.ended(
+      store({
+        ...state,
+        seen: [
+          ['a', 10, [1, 2]],
+          ['b', 10, [1, 1]],
+        ],
+      }),
+      true,
+      0,
+    );
     replica.oldest = 15;
     replica.lost('cart', [['a', 2]]);
     expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
@@ -225,7 +235,12 @@ describe('a replaced or deleted write', () => {
   test('[VER-5] is forgotten if corrected dates put too many writers after it', () => {
     const few = new Replica(out, { ...limits, writersMax: 2 });
     open(few, opened());
-    for (const [writer, at] of [['a', 10], ['b', 30], ['c', 30]] as const) few.store('cart', deleted(writer, at), [], true);
+    for (const [writer, at] of [
+      ['a', 10],
+      ['b', 30],
+      ['c', 30],
+    ] as const)
+      few.store('cart', deleted(writer, at), [], true);
     few.date('cart', 1000, { from: 20, by: 0 });
     expect(few.state('cart').seen.map(([actor]) => actor)).toEqual(['b', 'c']);
   });
