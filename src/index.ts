@@ -31,6 +31,7 @@ export {
   SignalingError,
   StorageError,
   UnknownOutcomeError,
+  UnreachableError,
   UnsupportedError,
   ValueTooLargeError,
 } from './api/errors.ts';

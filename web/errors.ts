@@ -14,6 +14,7 @@ const nextSteps = (): Readonly<Record<string, string>> => ({
     'Free some space on this device, check that this page may store data, or reload the page. Then try again.',
   ),
   UnknownOutcomeError: msg('Check whether the change is there. If not, try again.'),
+  UnreachableError: msg('Try again when the other tabs are within reach.'),
   SignalingError: msg('Fix the cause, then reload this page.'),
   ClosedError: msg('Reload this page to join again.'),
   KeyError: msg('Use another name.'),

@@ -138,6 +138,7 @@ export const german: readonly Translation[] = [
     str`A key has at most ${0} bytes, and this one has ${1}: shorten it.`,
     str`Ein Schlüssel darf höchstens ${0} Byte haben, und dieser hat ${1}: Kürze ihn.`,
   ],
+  ['Try again when the other tabs are within reach.', 'Versuch es noch einmal, wenn die anderen Tabs erreichbar sind.'],
   ['Wait a moment, and try again.', 'Warte einen Moment und versuch es noch einmal.'],
   [
     'Your change may still reach the other tabs. Open more tabs of this room, or end the split, and try again.',
@@ -1356,6 +1357,7 @@ export const errors: Readonly<Record<string, TemplateLike>> = {
   QuorumError: 'Zu wenige Tabs haben es rechtzeitig gespeichert.',
   StorageError: 'Dieser Browser konnte es nicht speichern.',
   UnknownOutcomeError: 'Noch kein Tab hat bestätigt, dass es gespeichert ist.',
+  UnreachableError: 'Nichts wurde gelöscht: Die Tabs, die es haben könnten, sind nicht erreichbar.',
   SignalingError: str`Der Server lässt diesen Tab nicht herein. Die Meldung auf Englisch: „${0}“`,
   ClosedError: 'Dieser Tab ist nicht mehr im Ring.',
   KeyError: 'Das geht nicht als Schlüssel.',

@@ -185,3 +185,46 @@ test('[GET-7] a new owner trusts a miss as soon as a cut ends in which the word 
   cluster.wait(5000);
   expect(many.filter((key) => cluster.get(owner, key).quorum === 'under')).toEqual([]);
 });
+
+test('[GET-13] an owner that lacks the keys of absent nodes does not make its successor complete', () => {
+  const cluster = new Cluster(3, { replication: one, times: { outAfter: 20_000 } });
+  const gone = cluster.host(0);
+  const keys = many.filter((key) => cluster.owners(key)[0] === gone);
+  for (const key of keys) cluster.put(gone, key, 'apple');
+  cluster.crash(gone);
+  cluster.until(() => cluster.status(cluster.host(1), gone) === 'out', 'the owner to be out');
+  for (const key of many) cluster.put(cluster.host(1), `new ${key}`, 'pear');
+  for (let joins = 0; joins < 3; joins++) cluster.join();
+  cluster.wait(20_000);
+  expect(keys.filter((key) => cluster.get(cluster.host(1), key).quorum === 'met')).toEqual([]);
+});
+
+test('[GET-13] a node that joins after the only owner of a key went out does not count a miss', () => {
+  const cluster = new Cluster(3, { replication: one, times: { outAfter: 20_000 } });
+  const gone = cluster.host(0);
+  const keys = many.filter((key) => cluster.owners(key)[0] === gone);
+  for (const key of keys) cluster.put(gone, key, 'apple');
+  cluster.crash(gone);
+  cluster.until(() => cluster.status(cluster.host(1), gone) === 'out', 'the owner to be out');
+  for (let joins = 0; joins < 3; joins++) cluster.join();
+  cluster.wait(20_000);
+  expect(keys.filter((key) => cluster.get(cluster.host(1), key).quorum === 'met')).toEqual([]);
+});
+
+test('[GET-14] a node that has founded a ring apart does not count a miss in the ring that it meets', () => {
+  const cluster = new Cluster(3, { replication: one, times: { outAfter: 0 } });
+  const gone = cluster.host(0);
+  const keys = many.filter((key) => cluster.owners(key)[0] === gone);
+  for (const key of keys) cluster.put(gone, key, 'apple');
+  cluster.crash(gone);
+  const founder = cluster.world.addHost();
+  cluster.isolate(founder, 'wall');
+  cluster.world.start(founder);
+  cluster.until(() => founder.joined, 'it to found a ring');
+  cluster.heal();
+  cluster.until(() => cluster.agreed(), 'the rings to unite');
+  cluster.wait(15_000);
+  const moved = keys.filter((key) => cluster.owners(key)[0] === founder);
+  expect(moved.length).toBeGreaterThan(0);
+  for (const key of moved) expect(cluster.get(founder, key)).toMatchObject(missed);
+});

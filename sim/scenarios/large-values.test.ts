@@ -282,8 +282,8 @@ describe('on slow links', () => {
     const cluster = new Cluster(7);
     const { first, second, third, spare, outsider } = cluster.roles('cart');
     const owners = [first, second, third];
-    const watching = cluster.ask(outsider, { kind: 'watch', key: 'cart' });
     cluster.put(first, 'cart', long('old', 1_000_000), { w: 3 });
+    const watching = cluster.ask(outsider, { kind: 'watch', key: 'cart' });
     cluster.settle();
     cluster.wait(12_000);
     const seen = cluster.get(first, 'cart');

@@ -113,7 +113,10 @@ export interface Versions<T> {
   dots: string[];
   /** Names the versions that this get has seen. Pass it to `put` to replace them. */
   context: Context;
-  /** Whether the key has a value. 'never': no node that answered remembers a write of the key, or a deletion ([DEL-2]). */
+  /**
+   * Whether the key has a value. 'never': no node that answered remembers a write of the key, or a deletion ([DEL-2]).
+   * With `quorum: 'under'`, nodes that are out of reach may have a value.
+   */
   found: 'value' | 'deleted' | 'never';
   /** The nodes that answered, fastest first. */
   replicas: NodeId[];
@@ -205,6 +208,8 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   /**
    * Deletes the versions that the `context` has seen. Without a context it reads the key first. Versions written at the same time
    * elsewhere survive ([DEL-1]).
+   *
+   * Rejects like `put`, and with an UnreachableError if that read finds nothing and is `under`, as when the tab is offline ([DEL-9]).
    */
   delete(key: string, options?: RequestOptions & { context?: Context; w?: number }): Promise<Receipt>;
   /**
@@ -216,7 +221,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   update(key: string, change: (siblings: T[]) => T, options?: RequestOptions & { w?: number }): Promise<Receipt>;
   /**
    * Yields the present versions of a key, then each new state. A slow reader skips to the latest ([WATCH-1]). The loop ends with the
-   * signal or the store.
+   * signal or the store. `quorum` is that of the moment. A key without a value is yielded again when `under` becomes `met` ([WATCH-6]).
    *
    * Throws like `get`. With 1,000 watchers open, the next one throws an OverloadedError.
    */

@@ -85,6 +85,15 @@ export class UnknownOutcomeError extends TabringError {
   readonly mayHaveApplied = true;
 }
 
+/**
+ * A delete without a context has found no version of its key, and nodes that may have one are out of reach ([DEL-9]). Nothing was
+ * written. Delete the key again later, or pass the context of an earlier get.
+ */
+export class UnreachableError extends TabringError {
+  override readonly name = 'UnreachableError';
+  readonly code = 'unreachable';
+}
+
 /** Too many requests wait ([OVR-1]), or the key has too many unmerged versions ([VER-6]). Nothing was written. */
 export class OverloadedError extends TabringError {
   override readonly name = 'OverloadedError';

@@ -63,6 +63,7 @@ export interface TransportPort {
   sendPayload?(peer: NodeId, payload: Uint8Array): void;
   /** Every peer ever dialled or met, with the state of its link. */
   links(): readonly KnownLink[];
+  /** 'open' once the introducer has said who is in the room. Until that first happens, a node alone meets no quorum ([PUT-15]). */
   signaling(): 'open' | 'connecting' | 'closed';
   /** Those of whom the introducer says that they are in the room, and to whom there is no link ([PUT-4]). */
   unlinked?(): readonly NodeId[];

@@ -57,6 +57,8 @@ export class Environment {
   now = 0;
   /** The nodes in the room that no link reaches, as the introducer lists them. */
   unlinked: readonly NodeId[] = [];
+  /** Whether the introducer has said who is in the room, at any time since this node's start ([PUT-15]). */
+  isIntroduced = true;
   /** Whether this node is leaving: then it does not wait for dead peers to take over its data ([XFER-1]). */
   leaves = false;
   /** Whether the disk has refused a write since it was closed, and is not open again yet ([STO-2]). */
@@ -132,8 +134,13 @@ export class Environment {
    */
   get copies(): number {
     const { members, n } = this.ring;
-    if (members.size >= n) return n;
+    if (members.size >= n || this.mayBeApart) return n;
     return Math.max(1, Math.min(n, new Set([...members.keys(), ...this.unlinked]).size));
+  }
+
+  /** Whether this small ring may be only a part of the room: without the introducer, a node cannot tell that it is alone ([PUT-15]). */
+  get mayBeApart(): boolean {
+    return !this.isIntroduced && this.ring.members.size < this.ring.n;
   }
 
   /**

@@ -220,7 +220,7 @@ type Direct =
       readonly roots: readonly (readonly [Partition, string])[];
       /** Whether the sender may drop its copies. Then the answer waits until all that is equal is durable. */
       readonly strict: boolean;
-      /** The partitions that the sender owns, and of which it may lack something. */
+      /** The partitions of which the sender may lack something. */
       readonly partial?: readonly Partition[];
     }
   | {

@@ -83,6 +83,7 @@ export class RingNode {
         return this.#reactions.peerDown(input.peer, input.saidGoodbye === true);
       case 'unlinked':
         this.#parts.env.unlinked = input.peers;
+        this.#parts.env.isIntroduced = input.isUnknown !== true;
         return;
       case 'crowd':
         return this.#reactions.announced(input.isCrowd);

@@ -6,6 +6,7 @@
 import type { Subsystems } from './compose.ts';
 import type { NodeId } from './ids.ts';
 import type { MessageOf } from './message.ts';
+import { foundedAt } from './ring/history.ts';
 import type { SlicedWork } from './slices.ts';
 import type { Opened, StoredEntries } from './storage.ts';
 
@@ -26,6 +27,8 @@ export class Reactions {
   #metAt: number | undefined;
   /** The digest of the history to which all parts have adapted. */
   #digest: string;
+  /** When the ring of that history was founded, and how many nodes it knew. */
+  #ring: { readonly foundedAt: number | undefined; readonly nodes: number } = { foundedAt: undefined, nodes: 0 };
 
   constructor(parts: Subsystems) {
     this.#parts = parts;
@@ -207,6 +210,7 @@ export class Reactions {
     if (membership.digest === this.#digest) return;
     this.#digest = membership.digest;
     replica.repartition(env.ring.partitions);
+    this.#ringsMayHaveUnited();
     handOff.ringChanged();
     this.#linksMayHaveChanged();
     hints.reassign();
@@ -220,6 +224,15 @@ export class Reactions {
     watches.renew();
     // If the node stops after this, its next run must know which partitions were new here.
     this.noteAlive();
+  }
+
+  /** A node that has founded a ring apart had all data of that ring. It has little of the larger ring that it has now met ([GET-14]). */
+  #ringsMayHaveUnited(): void {
+    const { env, membership, handOff } = this.#parts;
+    const before = this.#ring;
+    this.#ring = { foundedAt: foundedAt(membership.history), nodes: env.ring.known.size };
+    const hasUnited = before.foundedAt !== undefined && before.foundedAt !== this.#ring.foundedAt;
+    if (hasUnited && this.#ring.nodes >= 2 * before.nodes) handOff.clear();
   }
 
   /** Twice a second: pings, verdicts, and work that waits for a better moment. */

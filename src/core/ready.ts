@@ -32,8 +32,11 @@ export type Input =
   | { readonly type: 'peer-up'; readonly peer: NodeId; readonly protocol?: number }
   /** `saidGoodbye`: the peer's page was closed, which ended the link. */
   | { readonly type: 'peer-down'; readonly peer: NodeId; readonly saidGoodbye?: boolean }
-  /** The nodes that the introducer lists in the room, and that no link reaches ([PUT-4]). */
-  | { readonly type: 'unlinked'; readonly peers: readonly NodeId[] }
+  /**
+   * The nodes that the introducer lists in the room, and that no link reaches ([PUT-4]).
+   * `isUnknown`: the introducer has not answered since this node's start, so there may be any ([PUT-15]).
+   */
+  | { readonly type: 'unlinked'; readonly peers: readonly NodeId[]; readonly isUnknown?: boolean }
   /** The introducer has said whether the room is a crowd ([SIG-13]). */
   | { readonly type: 'crowd'; readonly isCrowd: boolean }
   /** The page was hidden, or was shown ([MEM-4]). */

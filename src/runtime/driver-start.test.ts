@@ -14,7 +14,8 @@ test('a new node meets peers while its storage opens, and hears them after the o
   storage.opened();
   await start;
   await turn();
-  expect(inputs.map(({ type }) => type)).toEqual(['opened', 'peer-up', 'message']);
+  // The last input says that the introducer has not answered ([PUT-15]).
+  expect(inputs.map(({ type }) => type)).toEqual(['opened', 'peer-up', 'message', 'unlinked']);
 });
 
 test('a node that may be an owner meets no peer until it can answer', async () => {

@@ -67,6 +67,8 @@ export class Driver {
   #node: Pick<RingNode, 'step'> | undefined;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
+  /** Whether the core takes the introducer to have answered since the start ([PUT-15]). */
+  #isIntroduced = true;
   #isCrowd = false;
   /** When the node began to meet its peers. */
   #startedAt = 0;
@@ -122,6 +124,10 @@ export class Driver {
     this.#inputs.begin();
     this.#stake();
     if (this.#newNode === undefined) this.#meet(self);
+    if (this.#transport.signaling() !== 'open') {
+      this.#isIntroduced = false;
+      this.#inputs.feed({ type: 'unlinked', peers: this.#unlinked, isUnknown: true });
+    }
     const { history, entries } = stored;
     return { node, stored: history.length > 0 ? 'history' : entries.length > 0 ? 'data' : 'nothing' };
   }
@@ -174,6 +180,8 @@ export class Driver {
    * `atTurn`: returns the request as it must be when its turn has come ([OVR-1]).
    */
   request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request): Promise<ClientReply> {
+    // A transport need not call `changed` when its introducer answers for the first time.
+    if (!this.#isIntroduced) this.#tellUnlinked();
     const send = (id: number): void => this.#inputs.feed({ type: 'request', id, request: atTurn() });
     return this.requests.ask(request, send, signal);
   }
@@ -246,10 +254,18 @@ export class Driver {
     const isCrowd = this.#transport.isCrowd?.() ?? false;
     if (isCrowd !== this.#isCrowd) this.#inputs.feed({ type: 'crowd', isCrowd });
     this.#isCrowd = isCrowd;
-    const unlinked = this.#transport.unlinked?.() ?? [];
-    if (unlinked.join() !== this.#unlinked.join()) this.#inputs.feed({ type: 'unlinked', peers: unlinked });
-    this.#unlinked = unlinked;
+    this.#tellUnlinked();
     this.#events.linksChanged();
+  }
+
+  /** Tells the core what has changed in the introducer's list of the room. */
+  #tellUnlinked(): void {
+    const peers = this.#transport.unlinked?.() ?? [];
+    const isIntroduced = this.#isIntroduced || this.#transport.signaling() === 'open';
+    if (isIntroduced === this.#isIntroduced && peers.join() === this.#unlinked.join()) return;
+    this.#unlinked = peers;
+    this.#isIntroduced = isIntroduced;
+    this.#inputs.feed({ type: 'unlinked', peers, isUnknown: !isIntroduced });
   }
 
   /** Returns false if the message was malformed, which counts against the link. */

@@ -5,7 +5,7 @@
 import type { Codec, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
-import { ClosedError } from '../api/errors.ts';
+import { ClosedError, UnreachableError } from '../api/errors.ts';
 import type { FaultInjection } from '../api/faults.ts';
 import type { ReplicaState } from '../api/replica-state.ts';
 import type {
@@ -59,6 +59,9 @@ import { type CallOptions, checkKey, encodedBy, type Given, givenOptions, isObje
 import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
+
+/** How long an opening waits for the introducer, in ms, if its node was the only member. */
+const aloneWaitMs = 1000;
 
 /** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
 const updateAttempts = 20;
@@ -133,6 +136,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     // From here on, other nodes may know this one as a member.
     this.#end.leavesNothing = false;
     await joined(this.#driver);
+    // A node that was alone needs no links, but its answers are `under` until the introducer has confirmed that ([PUT-16]).
+    if (stored === 'history' && this.#opened().env.ring.members.size === 1)
+      await this.#driver.introducedWithin(aloneWaitMs);
     this.closed.throwIfAborted();
     this.#news.alarms();
     return true;
@@ -195,9 +201,26 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const given = this.#given(options);
     checkKey(key);
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    const seen = this.#session.seen(key);
-    const { context = contextOf(key, await this.#read(key, 0, given.signal), seen) } = given;
+    const { context = await this.#contextToDelete(key, given.signal) } = given;
     return this.#write(key, new Uint8Array(), true, { ...given, context });
+  }
+
+  /** Reads the key. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-9]). */
+  async #contextToDelete(key: string, signal: AbortSignal | undefined): Promise<Context> {
+    // The session also knows versions that only absent nodes have.
+    const seen = this.#session.seen(key);
+    const isBlind = ({ quorum, context, unread = context }: GetOutcome): boolean =>
+      quorum === 'under' && unread.seen.length === 0 && seen.seen.length === 0;
+    let outcome = await this.#read(key, 0, signal);
+    if (isBlind(outcome)) {
+      await this.#firstLinks(signal);
+      outcome = await this.#read(key, 0, signal);
+    }
+    if (isBlind(outcome))
+      throw new UnreachableError(
+        `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
+      );
+    return contextOf(key, { ...outcome, context: outcome.unread ?? outcome.context }, seen);
   }
 
   putMany(
@@ -280,7 +303,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       this.#session.saw(key, outcome.context);
       return versionsOf(key, outcome, codec);
     };
-    return { [Symbol.asyncIterator]: () => watchValues({ driver: this.#driver, read, versions }, key, signals) };
+    const source = { driver: this.#driver, read, versions, session: () => this.#session.seen(key) };
+    return { [Symbol.asyncIterator]: () => watchValues(source, key, signals) };
   }
 
   view(): NodeView {

@@ -56,6 +56,20 @@ test('[WATCH-1] a state on which all holders of the key agree replaces what was 
   expect(told).toEqual(['a2', 'a1']);
 });
 
+test('[WATCH-5] a state that lacks what the session has seen is under', () => {
+  const tell = vi.fn();
+  const progress = new Progress(tell, () => outcome([one]).context);
+  progress.heard(outcome([]), true);
+  expect(tell).toHaveBeenLastCalledWith({ ...outcome([]), quorum: 'under' });
+});
+
+test('[WATCH-7] a first read that lacks values does not end the watch', () => {
+  const { told, progress } = watching();
+  progress.read({ ...outcome([one, other]), siblings: outcome([one]).siblings, quorum: 'under', isPart: true });
+  progress.heard(outcome([one, other]), false);
+  expect(told).toEqual(['a1 b1']);
+});
+
 test('[VER-6] a partial answer is handed on as it is, with the context of all', () => {
   const { tell, progress } = watching();
   const part = { ...outcome([one, other]), isPart: true } as const;

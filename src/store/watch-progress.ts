@@ -2,44 +2,73 @@
  * Merges the two sources of a watcher, as replicas merge ([VER-2]): the read with which a watch begins, and what the watch itself
  * hears. The invariant: the watcher sees no older state again ([GET-4]), except one on which all holders of the key agree ([WATCH-1]).
  */
-
 import type { GetOutcome } from '../core/client-requests.ts';
 import { dotName } from '../core/ids.ts';
-import { contextOf, type KeyState, merge, nothing, type Version } from '../core/version/state.ts';
+import { covers } from '../core/version/seen.ts';
+import { contextOf, type KeyContext, type KeyState, merge, nothing, type Version } from '../core/version/state.ts';
 
 export class Progress {
   readonly #tell: (outcome: GetOutcome) => void;
+  readonly #session: () => KeyContext;
   #state: KeyState<Version> = nothing;
-  /** The versions that were told last; undefined before the first. */
-  #told: string | undefined;
+  #hasRead = false;
+  /** The last outcome that the watch has heard, if it was held back for the first read. */
+  #heldBack: GetOutcome | undefined;
+  /** What the watcher was told last; undefined before the first time. */
+  #told: GetOutcome | undefined;
 
-  constructor(tell: (outcome: GetOutcome) => void) {
+  /** `session`: what this store has seen of the key. */
+  constructor(tell: (outcome: GetOutcome) => void, session: () => KeyContext = () => nothing) {
     this.#tell = tell;
+    this.#session = session;
   }
 
   /** The result of the first read. The watch may have heard more since, and will hear what it has not. */
   read(outcome: GetOutcome): void {
-    this.#show(outcome, merge(this.#state, stateOf(outcome)));
+    this.#hasRead = true;
+    // A read that lacks values is not shown. The watch loads them again, or says that they are too large ([WATCH-7]).
+    if (outcome.isPart) {
+      if (this.#heldBack) this.#show(this.#heldBack);
+      return;
+    }
+    this.#state = merge(this.#state, stateOf(outcome));
+    this.#show(outcome);
   }
 
-  /**
-   * `isSettled`: a version that is missing here is gone, whatever was seen before. Until then, a node that
-   * knows nothing of the key tells nothing: others may know it, and the first read asks enough of them.
-   */
+  /** `isSettled`: a version that is missing here is gone, whatever was seen before. */
   heard(outcome: GetOutcome, isSettled: boolean): void {
-    const state = isSettled ? stateOf(outcome) : merge(this.#state, stateOf(outcome));
-    if (isSettled || state.seen.length > 0) this.#show(outcome, state);
+    // The siblings are too large to be shown. The watcher is told so, with the context that replaces them.
+    if (outcome.isPart) return this.#tell(outcome);
+    this.#state = isSettled ? stateOf(outcome) : merge(this.#state, stateOf(outcome));
+    // The first replica to answer is too little to go by. The first read asks enough of them.
+    const isEnough = isSettled || (outcome.quorum === 'met' && this.#state.seen.length > 0);
+    if (this.#hasRead || isEnough) this.#show(outcome);
+    else this.#heldBack = outcome;
   }
 
-  #show(outcome: GetOutcome, state: KeyState<Version>): void {
-    // If not all siblings can be shown, the watcher is told so, with the context that replaces them.
-    if (outcome.isPart) return this.#tell(outcome);
-    this.#state = state;
-    const versions = state.live.map(({ dot }) => dotName(dot)).join(' ');
-    if (versions === this.#told) return;
-    this.#told = versions;
-    this.#tell({ ...outcome, siblings: state.live, context: contextOf(state) });
+  #show({ replicas, quorum }: GetOutcome): void {
+    const state = this.#state;
+    const coversSession = this.#session().live.every(({ dot }) => covers(state.seen, dot));
+    const next: GetOutcome = {
+      siblings: state.live,
+      context: contextOf(state),
+      replicas,
+      quorum: coversSession ? quorum : 'under',
+    };
+    if (this.#told && !isNews(this.#told, next)) return;
+    this.#told = next;
+    this.#tell(next);
   }
 }
+
+/** Other versions are news. If a key has no value, it is news too that it was deleted, or that enough owners confirm it ([WATCH-6]). */
+function isNews(told: GetOutcome, next: GetOutcome): boolean {
+  if (dotsOf(told) !== dotsOf(next)) return true;
+  if (next.siblings.length > 0) return false;
+  const isDeletedSince = told.context.seen.length === 0 && next.context.seen.length > 0;
+  return isDeletedSince || (told.quorum === 'under' && next.quorum === 'met');
+}
+
+const dotsOf = ({ siblings }: GetOutcome): string => siblings.map(({ dot }) => dotName(dot)).join(' ');
 
 const stateOf = ({ context, siblings }: GetOutcome): KeyState<Version> => ({ seen: context.seen, live: siblings });

@@ -4,6 +4,7 @@
  */
 import type { Versions } from '../api/api.ts';
 import type { ClientReply, GetOutcome } from '../core/client-requests.ts';
+import type { KeyContext } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { expectReply } from './answers.ts';
 import { Latest, type Signals } from './latest.ts';
@@ -14,6 +15,8 @@ export interface WatchSource<T> {
   /** The first state. A watch only hears of versions: that there are none yet is the answer of a get. */
   read(signal: AbortSignal): Promise<GetOutcome>;
   versions(outcome: GetOutcome): Versions<T>;
+  /** What the store has seen of the key ([GET-4]). */
+  session(): KeyContext;
 }
 
 export function watchValues<T>(source: WatchSource<T>, key: string, signals: Signals): AsyncIterator<Versions<T>> {
@@ -24,7 +27,7 @@ export function watchValues<T>(source: WatchSource<T>, key: string, signals: Sig
     unwatch();
     reading.abort();
   });
-  const progress = new Progress((outcome) => latest.push(source.versions(outcome)));
+  const progress = new Progress((outcome) => latest.push(source.versions(outcome)), source.session);
   const fail = (error: unknown): void => latest.end({ error });
   const reply = (answer: ClientReply): void => {
     try {

@@ -15,7 +15,7 @@ type Store = tabring.Store<unknown>;
 /** JSON, so that the value that was given can be compared with the one that is read. */
 const codec = tabring.json<unknown>();
 const { ClosedError, ContextError, DecodeError, KeyError, MemberError } = tabring;
-const { OverloadedError, QuorumError, StorageError, ValueTooLargeError } = tabring;
+const { OverloadedError, QuorumError, StorageError, UnreachableError, ValueTooLargeError } = tabring;
 const named = [
   ClosedError,
   ContextError,
@@ -25,6 +25,7 @@ const named = [
   OverloadedError,
   QuorumError,
   StorageError,
+  UnreachableError,
   ValueTooLargeError,
 ];
 

@@ -61,6 +61,11 @@ export class Answers {
     for (const { dot, value } of part.live) this.#values.set(dotName(dot), value);
   }
 
+  /** Whether no answer knows anything of the key. */
+  get isMiss(): boolean {
+    return this.state.seen.length === 0;
+  }
+
   /** Whether the answers have each version that the session has seen, or its replacement ([GET-4]). */
   get coversSession(): boolean {
     return this.#session.live.every(({ dot }) => covers(this.state.seen, dot));

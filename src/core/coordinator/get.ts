@@ -184,7 +184,8 @@ export class Gets implements CallOwner {
     }
     const { coversSession } = get.answers;
     const isMet = get.counted >= get.needed && !this.#awaitsOwners(get) && coversSession;
-    if (isMet) return this.#conclude(get, 'met');
+    // If this ring may be only a part of the room, the rest of the room may have the key ([PUT-15]).
+    if (isMet) return this.#conclude(get, get.answers.isMiss && this.#env.mayBeApart ? 'under' : 'met');
     if (isWaiting) return;
     // All nodes that were asked have answered or failed, and that is not enough.
     if (this.#askSpares(get)) return;
@@ -195,8 +196,7 @@ export class Gets implements CallOwner {
   /** Whether the get must wait though R answers count, since the key may be on its way to new owners ([GET-9]). */
   #awaitsOwners({ answers, isUnsettled, fanout }: Get): boolean {
     if (isUnsettled) return fanout.waiting.some(({ isFormer, primary }) => isFormer || primary);
-    const isMiss = answers.state.seen.length === 0;
-    return isMiss && fanout.waiting.some(({ isFormer }) => isFormer);
+    return answers.isMiss && fanout.waiting.some(({ isFormer }) => isFormer);
   }
 
   /** Asks the rest of the first N nodes. Returns false if none is left. */
@@ -289,5 +289,5 @@ function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
   if (siblings.length === shown.live.length) return { siblings, context: contextOf(shown), replicas, quorum };
   if (siblings.length > 0) return { siblings, context: contextOf(shown), replicas, quorum: 'under', isPart: true };
   // No node could send a value. The context leaves these versions out, so that a put with it does not replace them unread.
-  return { siblings, context: contextOf(partOf(shown, [])), replicas, quorum: 'under' };
+  return { siblings, context: contextOf(partOf(shown, [])), replicas, quorum: 'under', unread: contextOf(shown) };
 }

@@ -92,7 +92,7 @@ export class Listings implements CallOwner {
     // If all nodes have answered, it does not matter which of them has a key. A visitor in a crowd cannot ask former members.
     const coverage = unreached.length === 0 && !env.crowd.isVisitor ? 1 : this.#coverage(listed);
     // If keys may be missing and no absent node is known, the node names itself: an empty list means complete.
-    if (unreached.length === 0 && coverage < 1) unreached.push(env.self);
+    if (unreached.length === 0 && (coverage < 1 || env.mayBeApart)) unreached.push(env.self);
     env.out.reply(client, { kind: 'keys', listed, unreached, coverage });
   }
 

@@ -15,16 +15,25 @@ import { dotName, type NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import type { Replica } from '../replica/replica.ts';
 import { nameOf } from '../replica/replica-answers.ts';
-import { contextOf, type KeyState, nothing, type Version, wholeOf } from '../version/state.ts';
+import { contextOf, type KeyState, nothing, sizeOf, type Version, wholeOf } from '../version/state.ts';
 import { Answers, type Finding } from './answers.ts';
 import { readersOf } from './fanout.ts';
 import type { Loads } from './loads.ts';
+import { haveAllAgreed, quorumOf } from './watch-quorum.ts';
 
 /** The merged state of a watched key, with the values that could be loaded. */
 export interface WatchedState {
   readonly state: KeyState<Told>;
   readonly siblings: readonly Version[];
   readonly isSettled: boolean;
+}
+
+/** The loading of the long values of one state. */
+interface Loading {
+  /** The number of replies when it began. If there are more at its end, a newer state was shown meanwhile. */
+  readonly shows: number;
+  /** Whether further states have come since it began. */
+  isBehind: boolean;
 }
 
 interface Watch {
@@ -47,8 +56,7 @@ interface Watch {
   shown: string | undefined;
   /** Whether no replica has sent a state since the last renewal. */
   isQuiet: boolean;
-  /** Set while long values are loaded. `shows`: its value when the loading began. `isBehind`: newer states have come since. */
-  loading: { readonly shows: number; isBehind: boolean } | undefined;
+  loading: Loading | undefined;
   /** Counts the replies. */
   shows: number;
 }
@@ -69,7 +77,11 @@ export class Watches {
   watch(client: number, key: string): void {
     const watch = this.#begin(key);
     watch.clients.add(client);
-    if (watch.reply) this.#env.out.reply(client, watch.reply);
+    if (watch.reply === undefined) return;
+    // Nodes may have gone since the last reply.
+    if (quorumOf(this.#env, key, watch) === 'under')
+      watch.reply = { kind: 'watch', outcome: { ...watch.reply.outcome, quorum: 'under' }, isSettled: false };
+    this.#env.out.reply(client, watch.reply);
   }
 
   unwatch(client: number): void {
@@ -181,42 +193,42 @@ export class Watches {
     }
     const loading = { shows: watch.shows, isBehind: false };
     watch.loading = loading;
-    this.#loads.complete(key, answers, () => {
-      watch.loading = undefined;
-      if (this.#watches.get(key) !== watch) return;
-      // Something newer may have been shown meanwhile.
-      if (watch.shows === loading.shows) this.#tell(key, watch, answers);
-      if (loading.isBehind) this.#show(key, watch);
-    });
+    this.#loads.complete(key, answers, () => this.#loaded(key, watch, answers, loading));
+  }
+
+  /** A state of which a value has not come is not shown. The next state, or the next renewal, tries again ([WATCH-7]). */
+  #loaded(key: string, watch: Watch, answers: Answers, loading: Loading): void {
+    watch.loading = undefined;
+    if (this.#watches.get(key) !== watch) return;
+    const isTooLarge = sizeOf(answers.shown.live) > this.#env.limits.readBytes;
+    const lacking = isTooLarge ? [] : answers.missing;
+    const isOutdated = watch.shows !== loading.shows;
+    if (lacking.length === 0 && !isOutdated) this.#tell(key, watch, answers);
+    // The state of a holder that has gone would hold up all later states. The holder sends it again when it is back.
+    const gone = lacking.flatMap((version) => answers.holdersOf(version)).filter((node) => !this.#env.isReadable(node));
+    for (const node of gone) watch.told.delete(node);
+    if (gone.length > 0) watch.isQuiet = false;
+    if (loading.isBehind) this.#show(key, watch);
   }
 
   #tell(key: string, watch: Watch, answers: Answers): void {
     const { shown } = answers;
     const siblings = answers.withValues(shown.live);
     const isPart = siblings.length < shown.live.length;
-    const isSettled = watch.isQuiet && this.#isSettled(key, watch);
+    const isSettled = watch.isQuiet && haveAllAgreed(this.#env, key, watch);
+    const quorum = quorumOf(this.#env, key, watch);
     const name = `${nameOf(shown)} ${siblings.length}`;
-    if (name === watch.shown && (!isSettled || watch.reply?.isSettled)) return;
+    const isNews = name !== watch.shown || (isSettled && !watch.reply?.isSettled);
+    if (!isNews && quorum === watch.reply?.outcome.quorum) return;
     watch.shown = name;
     watch.shows += 1;
     watch.values = new Map(siblings.map(({ dot, value }) => [dotName(dot), value]));
-    const outcome = { siblings, context: contextOf(shown), replicas: watch.leases, quorum: 'met' } as const;
+    const outcome = { siblings, context: contextOf(shown), replicas: watch.leases, quorum };
     watch.reply = { kind: 'watch', outcome: { ...outcome, ...(isPart && { isPart }) }, isSettled };
     watch.last = { state: shown, siblings, isSettled };
     for (const client of watch.clients) this.#env.out.reply(client, watch.reply);
-    watch.passOn?.(watch.last);
-  }
-
-  /** Whether all replicas of the key have told their state, and lack nothing. */
-  #isSettled(key: string, { leases, told, home }: Watch): boolean {
-    const { primaries } = this.#env.preferenceOf(key);
-    return (
-      leases.length > 0 &&
-      leases.every((node) => {
-        const said = told.get(node);
-        return said !== undefined && (said.settled || (!primaries.includes(node) && node !== home?.node));
-      })
-    );
+    // Visitors judge the quorum by themselves.
+    if (isNews) watch.passOn?.(watch.last);
   }
 
   #lease(key: string, watch: Watch): void {
@@ -238,6 +250,9 @@ export class Watches {
     }
     for (const node of gone) watch.told.delete(node);
     if (gone.length > 0) watch.isQuiet = false;
+    // An absent owner may take writes. Its miss counts again when it has confirmed it.
+    for (const [node, said] of watch.told)
+      if (said.settled && !watch.leases.includes(node)) watch.told.set(node, { ...said, settled: false });
     for (const node of direct) {
       const said = watch.told.get(node);
       const told = said && { of: nameOf(said), settled: said.settled };

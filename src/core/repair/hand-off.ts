@@ -32,6 +32,10 @@ export class HandOff {
    * Partitions that were not complete when this node's last run ended, or at another owner. A node with the rest may have been away since.
    */
   #partial = new Set<Partition>();
+  /** By peer, the partitions that it was complete in when it began its last comparison with this node. */
+  readonly #wholeAt = new Map<NodeId, ReadonlySet<Partition>>();
+  /** Partitions that this node no longer owns, and that were complete until then. */
+  readonly #wereWhole = new Set<Partition>();
   /** Partitions that were complete when this node's last run ended, and the nodes that were out by then. */
   #had = new Set<Partition>();
   #wereOut: ReadonlySet<NodeId> = new Set();
@@ -50,10 +54,11 @@ export class HandOff {
     this.#backoff = backoff;
   }
 
-  /** Storage was opened: this node may have missed anything. */
+  /** Storage was opened, or this node's ring has become part of a larger one: this node may have missed anything. */
   clear(): void {
     this.#covered.clear();
-    for (const known of [this.#learnt, this.#whole, this.#had]) known.clear();
+    this.#wholeAt.clear();
+    for (const known of [this.#learnt, this.#whole, this.#wereWhole, this.#had]) known.clear();
     this.mayLack(this.#env.linked());
     this.#dropping = undefined;
   }
@@ -76,6 +81,7 @@ export class HandOff {
   /** A peer that has gone may come back without its data. */
   forget(peer: NodeId): void {
     this.#covered.delete(peer);
+    this.#wholeAt.delete(peer);
     this.#unaware.delete(peer);
     this.#dropping = undefined;
   }
@@ -86,6 +92,9 @@ export class HandOff {
    */
   ringChanged(): void {
     const { partitions } = this.#env.ring;
+    for (const partition of this.#whole) this.#wereWhole.add(partition);
+    for (const partition of this.#wereWhole)
+      if (partitions !== this.#partitions || this.#env.owns(partition)) this.#wereWhole.delete(partition);
     for (const known of [this.#learnt, this.#whole, this.#had]) {
       if (partitions !== this.#partitions) known.clear();
       for (const partition of known.keys()) if (!this.#env.owns(partition)) known.delete(partition);
@@ -112,6 +121,18 @@ export class HandOff {
     this.isWhole(partition);
   }
 
+  /** A peer begins a comparison, and says that it has all of these partitions. */
+  comparing(peer: NodeId, whole: readonly Partition[]): void {
+    this.#wholeAt.set(peer, new Set(whole));
+  }
+
+  /** That comparison has ended: this node lacks nothing that the peer had of these partitions. */
+  synced(peer: NodeId, partitions: readonly Partition[]): void {
+    const whole = this.#wholeAt.get(peer);
+    this.#wholeAt.delete(peer);
+    for (const partition of partitions) this.learnt(partition, peer, whole?.has(partition) ?? false);
+  }
+
   /** Another owner may lack something of these. So may this node, which may know of fewer former holders. */
   doubts(partitions: readonly Partition[]): void {
     for (const partition of partitions) if (!this.#whole.has(partition)) this.#partial.add(partition);
@@ -126,15 +147,21 @@ export class HandOff {
 
   /** Whether there may be acknowledged writes of the partition that only absent nodes have. */
   #isMissed(partition: Partition): boolean {
+    // A new owner may not know who had the partition before it came: any node may have, unless it has said otherwise.
+    if (!this.#had.has(partition)) return this.#env.missing(partition, true).length > 0;
     const missing = this.#env.missing(partition, this.#partial.has(partition));
-    if (!this.#had.has(partition)) return missing.length > 0;
     // Writes that were made while this node was away are at W others, and at no node that was out before.
     return missing.filter((node) => !this.#wereOut.has(node)).length >= this.#env.ring.w;
   }
 
-  /** The partitions, of these or of all, that this node owns and may lack something of: as messages and the disk have it. */
+  /**
+   * The partitions, of these or of all that this node owns, of which it may lack something. A node that hands a partition over
+   * says so too, so that the new owner does not take a part for the whole ([GET-13]).
+   */
   partial(partitions = partitionsOf(this.#env.ring, this.#env.self)): { readonly partial?: readonly Partition[] } {
-    const partial = partitions.filter((partition) => this.#env.owns(partition) && !this.isWhole(partition));
+    const partial = partitions.filter((partition) =>
+      this.#env.owns(partition) ? !this.isWhole(partition) : !this.#wereWhole.has(partition),
+    );
     return partial.length > 0 ? { partial } : {};
   }
 

@@ -1,5 +1,5 @@
 /**
- * The side of anti-entropy that is asked ([AE-1]). It answers with what it holds, and remembers nothing of the
+ * The side of anti-entropy that is asked ([AE-1]). It answers with what it holds, and does not follow the steps of the
  * comparison. The invariant: hashes cover what is on disk. Keys are listed even while a write is on its way there.
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
@@ -44,9 +44,7 @@ export class SyncAnswers {
       case 'want':
         return this.#want(from, message);
       case 'synced':
-        // This node lacks nothing that the peer has. The next comparison says whether the peer had all.
-        for (const partition of message.partitions) this.#handOff.learnt(partition, from, false);
-        return;
+        return this.#handOff.synced(from, message.partitions);
       default:
         message satisfies never;
     }
@@ -67,9 +65,10 @@ export class SyncAnswers {
       else if (root === forest.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
       else differ.push({ partition, branches: forest.branches(partition) });
     }
+    this.#handOff.comparing(from, differ.flatMap(({ partition }) => (partial.includes(partition) ? [] : [partition])));
     const isRelaxed = roots.some(([partition]) => this.#env.owns(partition) && !this.#replica.isDurable(partition));
     const write = strict && isRelaxed ? this.#replica.flush() : undefined;
-    const partialHere = this.#handOff.partial(roots.map(([partition]) => partition));
+    const partialHere = this.#handOff.partial(roots.map(([partition]) => partition).filter((each) => env.owns(each)));
     this.#env.out.send(from, { type: 'compared', id, differ, foreign, ...partialHere }, write);
   }
 

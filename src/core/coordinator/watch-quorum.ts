@@ -1,0 +1,50 @@
+/**
+ * How far the state of a watch can be trusted ([WATCH-5]). A watch has no moment at which answers are counted, as a get has. It
+ * counts the nodes that have sent a state and still have a lease: each of them would send any change.
+ */
+import type { GetOutcome } from '../client-requests.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import { countsTowardsR, type Finding } from './answers.ts';
+import { readersOf } from './fanout.ts';
+
+/** The nodes from which a watch hears. */
+export interface WatchSources {
+  /** The nodes that send this node each change of the key. */
+  readonly leases: readonly NodeId[];
+  /** The last state that each replica has sent. */
+  readonly told: ReadonlyMap<NodeId, Finding>;
+  /** The gateway that watches for a visitor in a crowd. */
+  readonly home: { readonly node: NodeId } | undefined;
+}
+
+/** `met` if a get with these answers would be. */
+export function quorumOf(env: Environment, key: string, sources: WatchSources): GetOutcome['quorum'] {
+  const isMiss = [...sources.told.values()].every(({ seen }) => seen.length === 0);
+  if (isMiss) return haveAllAgreed(env, key, sources) ? 'met' : 'under';
+  return countOf(env, key, sources) >= neededBy(env) ? 'met' : 'under';
+}
+
+/** Whether all nodes with a lease have sent their state, and R of them are owners that lack nothing. Then no other version exists. */
+export function haveAllAgreed(env: Environment, key: string, { leases, told, home }: WatchSources): boolean {
+  const { primaries } = env.preferenceOf(key);
+  const lacksNothing = (node: NodeId): boolean => {
+    const finding = told.get(node);
+    const mustBeSettled = primaries.includes(node) || node === home?.node;
+    return finding !== undefined && (finding.settled || !mustBeSettled);
+  };
+  // The home stands for the owners that it reaches.
+  const owners = primaries.filter((node) => (home ? env.isUsable(node) : leases.includes(node)));
+  return !env.mayBeApart && owners.length >= neededBy(env) && leases.every(lacksNothing);
+}
+
+function countOf(env: Environment, key: string, { leases, told, home }: WatchSources): number {
+  const { targets } = readersOf(env, key);
+  if (home) return told.has(home.node) ? targets.filter(({ primary }) => primary).length : 0;
+  return targets.filter((target) => {
+    const finding = told.get(target.node);
+    return finding !== undefined && leases.includes(target.node) && countsTowardsR(target, finding);
+  }).length;
+}
+
+const neededBy = (env: Environment): number => Math.min(env.ring.r, env.copies);
