@@ -267,7 +267,7 @@ type Direct =
       readonly entries: readonly Listed[];
       /** Whether there are further keys to ask for. */
       readonly more: boolean;
-      /** If a `prefix` was asked for: the number of further keys, and the partitions that the sender owns without having their data. */
+      /** If a `prefix` was asked for: the number of further keys, and the partitions whose data the sender does not have. */
       readonly left?: number;
       readonly partial?: readonly Partition[];
     }

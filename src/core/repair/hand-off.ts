@@ -166,12 +166,11 @@ export class HandOff {
   }
 
   /**
-   * The partitions that this node owns and has never had completely, or has lost some of ([KEY-7]). Unlike `partial`, it leaves out
-   * those that lack at most the writes of the time in which this node was closed.
+   * Whether this node owns the partition and has its data ([KEY-7]). Unlike a whole partition, it may lack the writes of the time in
+   * which this node was closed.
    */
-  unfilled(): Partition[] {
-    const { partial = [] } = this.partial();
-    return partial.filter((partition) => !this.#isAsStored(partition));
+  isFilled(partition: Partition): boolean {
+    return this.#env.owns(partition) && (this.isWhole(partition) || this.#isAsStored(partition));
   }
 
   /**
@@ -179,7 +178,8 @@ export class HandOff {
    * run can judge the others as this run does. So a node that restarts twice while all others are away still knows what it had.
    */
   toStore(): { readonly partial?: readonly Partition[] } {
-    const partial = this.#env.ring === this.#ringAtOpening ? this.unfilled() : (this.partial().partial ?? []);
+    const isAsOpened = this.#env.ring === this.#ringAtOpening;
+    const partial = (this.partial().partial ?? []).filter((partition) => !(isAsOpened && this.#isAsStored(partition)));
     this.#storedAsPartial = partial;
     return partial.length > 0 ? { partial } : {};
   }

@@ -97,8 +97,13 @@ export class SyncAnswers {
       entries.push({ key, seen, live, stored });
     }
     const left = all.length - entries.length;
-    const ofAll = prefix === undefined ? {} : { left, partial: this.#handOff.unfilled() };
+    const ofAll = prefix === undefined ? {} : { left, partial: this.#unfilled() };
     this.#env.out.send(from, { type: 'listed', id, partition, entries, more: left > 0, ...ofAll });
+  }
+
+  /** The partitions whose data this node does not have. Those of other owners are among them: the asker's ring may be another one. */
+  #unfilled(): Partition[] {
+    return [...this.#env.ring.owners.keys()].filter((partition) => !this.#handOff.isFilled(partition));
   }
 
   /** If a key was dropped meanwhile, an empty state is sent, so that the peer does not wait for it. */
