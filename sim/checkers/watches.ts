@@ -1,5 +1,6 @@
 /**
  * [WATCH-1] A watcher hears of the final state of its key in the end, and never of a write that no disk has committed.
+ * [WATCH-7] It is never shown a state without all its values, which would end its loop.
  */
 
 import type { Version } from '../../src/core/version/state.ts';
@@ -58,6 +59,9 @@ export class WatchesChecker implements Observer {
     this.#world.ask(host, { kind: 'watch', key }, (reply) => {
       if (reply.kind !== 'watch') return;
       watch.last = reply.outcome.siblings;
+      // Only a liar can name values that are too large to be read together.
+      if (reply.outcome.isPart && !this.#world.plan.liars)
+        this.#world.report('WATCH-7', `${shortName(host.id)} is shown only a part of ${key}`);
       for (const write of this.#world.log.writesOf(key)) {
         const isTold = write.dot !== undefined && has(reply.outcome.siblings, write.dot);
         // A liar may have used the dot of this write for another value.

@@ -5,7 +5,7 @@ import { shortName } from '../world/names.ts';
 import type { Barrier } from '../world/network.ts';
 import { isLarge } from '../world/plan.ts';
 import type { World } from '../world/world.ts';
-import { anyUp, type EndFault, type Fault, type Kind, nothingToUndo, part } from './kind.ts';
+import { anyUp, type EndFault, type Fault, type Kind, nothingToUndo, part, up } from './kind.ts';
 
 /** Cuts all directions for which `between` holds, and heals them at the end. */
 export function cut(world: World, kind: Cut, between: Barrier['between']): EndFault {
@@ -55,6 +55,12 @@ const ring: Fault = (world) => {
 
 const isolate: Fault = (world) => {
   const host = anyUp(world);
+  return host && cut(world, wallOrFilter(world), (from, to) => from === host.id || to === host.id);
+};
+
+/** A visitor loses its network, and its clients go on. If there is no visitor, a member does. */
+const offlineVisitor: Fault = (world) => {
+  const host = world.random.pick(up(world).filter(({ isMember }) => !isMember)) ?? anyUp(world);
   return host && cut(world, wallOrFilter(world), (from, to) => from === host.id || to === host.id);
 };
 
@@ -128,6 +134,7 @@ export const cuts = {
   bridge: { begin: bridge, lasts: 8000 },
   ring: { begin: ring, lasts: 8000 },
   isolate: { begin: isolate, lasts: 8000 },
+  'offline-visitor': { begin: offlineVisitor, lasts: 12_000 },
   pair: { begin: pair, lasts: 2000 },
   filter: { begin: filter, lasts: 5000 },
   flap: { begin: flap, lasts: 8000 },

@@ -1,4 +1,5 @@
 /** All planted bugs. */
+import { claims } from './claims.ts';
 import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
 import type { Mutant } from './mutant.ts';
@@ -18,6 +19,7 @@ export const mutants: readonly Mutant[] = [
   ...reaped,
   ...puts,
   ...reads,
+  ...claims,
   ...storage,
   ...repair,
   ...ring,

@@ -42,6 +42,9 @@ export const sometimes: readonly string[] = [
   'opened again',
   'power cut lost something',
   'watcher told',
+  'list complete',
+  'list incomplete',
+  'anchor out of reach',
   'copy imported',
   // Results of faults
   'away for weeks',

@@ -7,6 +7,7 @@ import { AcksChecker } from '../checkers/acks.ts';
 import { AdmissionChecker } from '../checkers/admission.ts';
 import { AvailableChecker } from '../checkers/available.ts';
 import { BoundsChecker } from '../checkers/bounds.ts';
+import { ClaimsChecker } from '../checkers/claims.ts';
 import { DeletedChecker } from '../checkers/deleted.ts';
 import { DropsChecker } from '../checkers/drops.ts';
 import { EarlyDates } from '../checkers/early-dates.ts';
@@ -77,10 +78,10 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   const clients = new Clients(world);
   const workloads = compose(world, clients);
   const faults = new Faults(world);
-  const watches = new WatchesChecker(
-    world,
-    [...workloads.values()].flatMap(({ keys }) => keys),
-  );
+  const keys = [...workloads.values()].flatMap((workload) => workload.keys);
+  const watches = new WatchesChecker(world, keys);
+  // A liar may claim anything.
+  const claims = plan.liars ? undefined : new ClaimsChecker(world, clients, keys);
   const lost = new LostChecker(world);
   const finalQuorum = new FinalQuorumChecker(world);
   // This one comes first: it tells the other checkers which writes a key may have forgotten.
@@ -100,6 +101,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   world.observe(...believing(new DeletedChecker(world)), new AdmissionChecker(world));
   world.observe(...believing(new BoundsChecker(world)), new AvailableChecker(world, clients));
   world.observe(new ValuesChecker(world), ...believing(new OutVotingChecker(world)));
+  if (claims) world.observe(claims);
   if (plan.liars) world.observe(new LiesChecker(world));
 
   if (isLarge(plan.nodes)) openLarge(world);
@@ -109,6 +111,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   for (const workload of workloads.values()) workload.setup?.();
   const begunAt = world.steps - countedSteps;
   for (const workload of workloads.values()) workload.start();
+  claims?.start();
   faults.begin();
   if (plan.liars) beginLies(world, plan.liars);
   world.run(() => world.steps - begunAt >= plan.events, world.now + bounds.chaos);
@@ -117,6 +120,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   if (plan.liars) world.attempt(() => endLies(world));
   world.attempt(() => faults.heal(dead));
   for (const workload of workloads.values()) workload.stop();
+  claims?.stop();
   halfLink(world, [...workloads.values()]);
   const reasons = () => [...unsettled(world, clients), ...watches.behind().map((text) => ({ checker: 'watch', text }))];
   if (dead !== undefined) {

@@ -21,6 +21,7 @@ const forgetful: CreateCore = (options) => {
   const node = new RingNode(options);
   let again = false;
   return {
+    env: node.env,
     view: () => node.view(),
     explain: (key) => node.explain(key),
     held: () => node.held(),

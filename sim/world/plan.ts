@@ -63,6 +63,7 @@ export const faultKinds = [
   'signaling-grey',
   'signaling-lying',
   'visit',
+  'offline-visitor',
   'heir',
   'weeks-away',
 ] as const;
@@ -71,7 +72,7 @@ export const faultKinds = [
 export type FaultKind = (typeof faultKinds)[number];
 
 /** Faults of runs in which tabs come and go (`withChurn`). */
-const ofChurn: ReadonlySet<FaultKind> = new Set<FaultKind>(['visit', 'heir']);
+const ofChurn: ReadonlySet<FaultKind> = new Set<FaultKind>(['visit', 'offline-visitor', 'heir']);
 
 /** The kinds of clients, by name: sim/load has a workload for each. */
 export const workloadKinds = ['registers', 'carts', 'blind', 'interleaved', 'deleters', 'sessions', 'sets'] as const;
@@ -276,6 +277,8 @@ export function makePlan(seed: number, nodes: number, events: number, without: r
         historyLength: pick(4, 12, 256),
         writersTold: 1 + (seed % 3),
         ...smallLimits(seed),
+        // In one ring of five, all values count as long: gets and watches load them ([VER-14]).
+        ...(seed % 5 === 2 && { answerBytes: 5 }),
       },
     },
     zones: pick(1, 2, nodes),
@@ -330,7 +333,11 @@ export function withCrowd(plan: Plan): Plan {
   const random = new SeededRandom(plan.seed + 1_300_000_021);
   const { node } = plan;
   const limits = { ...node.limits, crowdAbove: 7, visitorsEach: random.int(1, 3), membersMax: random.int(4, 6) };
-  return { ...plan, node: { ...node, join: 'auto', limits } };
+  return {
+    ...plan,
+    node: { ...node, join: 'auto', limits },
+    faults: [...new Set<FaultKind>([...plan.faults, 'offline-visitor'])],
+  };
 }
 
 /** The nodes of a crowd at its start. */

@@ -65,7 +65,10 @@ export class SyncAnswers {
       else if (root === forest.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
       else differ.push({ partition, branches: forest.branches(partition) });
     }
-    this.#handOff.comparing(from, differ.flatMap(({ partition }) => (partial.includes(partition) ? [] : [partition])));
+    this.#handOff.comparing(
+      from,
+      differ.flatMap(({ partition }) => (partial.includes(partition) ? [] : [partition])),
+    );
     const isRelaxed = roots.some(([partition]) => this.#env.owns(partition) && !this.#replica.isDurable(partition));
     const write = strict && isRelaxed ? this.#replica.flush() : undefined;
     const partialHere = this.#handOff.partial(roots.map(([partition]) => partition).filter((each) => env.owns(each)));
