@@ -78,6 +78,19 @@ describe('offline deletes and replacements hold after a long absence', () => {
     expectEdited(cluster);
   });
 
+  test('[REAP-2] of a visitor that has forgotten its hints, as soon as an owner has its reaped set', () => {
+    const { cluster, kept } = roomOf(1, { join: 'visit' });
+    const visitor = cluster.join();
+    cluster.isolate(visitor, 'wall');
+    cluster.wait(3000);
+    cluster.put(visitor, 'note', undefined, cluster.get(kept, 'note'));
+    cluster.until(() => !remembers(visitor, 'note'), 'it to forget', long);
+    cluster.heal();
+    cluster.until(() => recordsOn(kept) > 0, 'the owner to have the set');
+    cluster.wait(50);
+    expect(cluster.onDisk(kept, 'note')).toEqual([]);
+  });
+
   test('[REAP-1] [MEM-21] of a member that is out', () => {
     const { cluster, kept, laptop } = roomOf(3, { times: { outAfter: 5000 } });
     editOffline(cluster, laptop);
