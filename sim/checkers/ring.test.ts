@@ -49,7 +49,7 @@ test('[RING-3] primaries that share a zone, although there are more zones, are f
   const cluster = new Cluster(3);
   const checker = new RingsChecker(cluster.world);
   // Of three nodes, the first two are primaries and share a zone. The third is in another one.
-  const crowded = lying(cluster, (core) => {
+  const overfull = lying(cluster, (core) => {
     const { ring, members } = core.view();
     const [, , apart] = ring.owners.length > 0 ? [...new Set(ring.owners)] : [];
     const zones = members.map((member) => ({ ...member, zone: member.id === apart ? 'there' : 'here' }));
@@ -64,6 +64,6 @@ test('[RING-3] primaries that share a zone, although there are more zones, are f
       },
     };
   });
-  checker.stepped(crowded, { type: 'wake' }, ready({ writes: history }));
+  checker.stepped(overfull, { type: 'wake' }, ready({ writes: history }));
   expect(found(cluster.world)).toEqual(['S9']);
 });

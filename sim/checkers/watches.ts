@@ -60,7 +60,7 @@ export class WatchesChecker implements Observer {
       if (reply.kind !== 'watch') return;
       watch.last = reply.outcome.siblings;
       // Only a liar can name values that are too large to be read together.
-      if (reply.outcome.isPart && !this.#world.plan.liars)
+      if (reply.outcome.lacksSiblings && !this.#world.plan.liars)
         this.#world.report('WATCH-7', `${shortName(host.id)} is shown only a part of ${key}`);
       for (const write of this.#world.log.writesOf(key)) {
         const isTold = write.dot !== undefined && has(reply.outcome.siblings, write.dot);

@@ -59,7 +59,7 @@ export class ClientSession {
     this.#world.ask(this.host, { kind: 'get', key, r, session: seen.context }, (reply) => {
       this.#pending.delete(read);
       read.status = reply.kind === 'get' ? 'ok' : 'unknown';
-      if (reply.kind === 'get' && reply.outcome.isPart) {
+      if (reply.kind === 'get' && reply.outcome.lacksSiblings) {
         // The public store throws an error with the values. No client here reads them.
         read.status = 'unknown';
         this.#world.mark('read in part');

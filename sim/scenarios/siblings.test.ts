@@ -119,8 +119,8 @@ describe('a state that is longer than a message', () => {
     const { cluster, owner, stranger } = inParts();
     expect(cluster.dots(owner, 'hot')).toHaveLength(60);
     for (const host of [owner, stranger]) {
-      const { siblings, quorum, isPart } = cluster.get(host, 'hot');
-      expect([siblings.length, quorum, isPart]).toEqual([60, 'met', undefined]);
+      const { siblings, quorum, lacksSiblings } = cluster.get(host, 'hot');
+      expect([siblings.length, quorum, lacksSiblings]).toEqual([60, 'met', undefined]);
     }
     const sizes = cluster.sent.map(({ message }) => {
       if (message.type !== 'store' && message.type !== 'loaded') return 0;
@@ -170,7 +170,7 @@ describe('a state that is longer than a message', () => {
     cluster.crash(cluster.of(must(cluster.arrivals('loaded', begun)[0], 'a part').from));
     cluster.until(() => asked.replies.length > 0, 'the answer');
     expect(asked.replies).toMatchObject([{ outcome: { siblings: { length: 60 } } }]);
-    expect(asked.replies).not.toMatchObject([{ outcome: { isPart: true } }]);
+    expect(asked.replies).not.toMatchObject([{ outcome: { lacksSiblings: true } }]);
   });
 
   test('[VER-6] is shown in part to a reader that is cut off, with a context by which a put replaces all of it', () => {
@@ -182,7 +182,7 @@ describe('a state that is longer than a message', () => {
     cluster.until(() => asked.replies.length > 0, 'the answer');
     const [reply] = asked.replies;
     if (reply?.kind !== 'get') throw new Error('no answer to a get');
-    expect(reply.outcome).toMatchObject({ isPart: true, quorum: 'under' });
+    expect(reply.outcome).toMatchObject({ lacksSiblings: true, quorum: 'under' });
     expect(reply.outcome.siblings.length).toBeGreaterThan(0);
     cluster.heal();
     expectCure(cluster, stranger, reply.outcome);
@@ -192,13 +192,13 @@ describe('a state that is longer than a message', () => {
     const { cluster, owner, stranger } = inParts(3000);
     const watching = cluster.ask(stranger, { kind: 'watch', key: 'hot' });
     for (const host of [owner, stranger]) {
-      const { siblings, isPart } = cluster.get(host, 'hot');
-      expect(isPart).toBe(true);
+      const { siblings, lacksSiblings } = cluster.get(host, 'hot');
+      expect(lacksSiblings).toBe(true);
       expect(siblings.length).toBeGreaterThan(0);
       expect(siblings.length).toBeLessThan(60);
     }
     cluster.until(() => watching.replies.length > 0, 'the watcher to be told');
-    expect(watching.replies[0]).toMatchObject({ kind: 'watch', outcome: { isPart: true } });
+    expect(watching.replies[0]).toMatchObject({ kind: 'watch', outcome: { lacksSiblings: true } });
     expectCure(cluster, stranger, cluster.get(stranger, 'hot'));
     expect(watching.replies.at(-1)).toMatchObject({ outcome: { siblings: [{}] } });
   });

@@ -37,14 +37,14 @@ describe('if the node that has named a long value closes before it has sent it',
     expect(latestOf(asked)).toBe('old');
     cluster.restart(first);
     cluster.until(() => latestOf(asked) === 'new', 'the new value', 2000);
-    expect(watchReplies(asked).filter(({ outcome }) => outcome.isPart)).toEqual([]);
+    expect(watchReplies(asked).filter(({ outcome }) => outcome.lacksSiblings)).toEqual([]);
   });
 
   test('[WATCH-7] the watcher gets later writes of other nodes', () => {
     const { cluster, second, asked } = closedWhileLoading();
     cluster.put(second, 'cart', long('later'), cluster.get(second, 'cart'));
     cluster.until(() => latestOf(asked) === 'later', 'the later value', 2000);
-    expect(watchReplies(asked).filter(({ outcome }) => outcome.isPart)).toEqual([]);
+    expect(watchReplies(asked).filter(({ outcome }) => outcome.lacksSiblings)).toEqual([]);
   });
 });
 

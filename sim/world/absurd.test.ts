@@ -127,7 +127,7 @@ test('[VER-4] a value of 100 KiB can be read while other nodes write it ten time
     if (reply?.kind === 'put' && reply.outcome.ok) context = reply.outcome.context;
     const [got] = asked.replies;
     if (got?.kind !== 'get') continue;
-    found.push(`${got.outcome.quorum} ${got.outcome.isPart ?? 'whole'} ${got.outcome.siblings.length}`);
+    found.push(`${got.outcome.quorum} ${got.outcome.lacksSiblings ?? 'whole'} ${got.outcome.siblings.length}`);
     asked = cluster.beginGet(outsider, 'doc');
   }
   expect(found.length).toBeGreaterThan(20);

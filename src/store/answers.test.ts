@@ -105,7 +105,7 @@ test('[VER-18] a partial answer is an error with the context that replaces all s
   const context = { seen: [[writer, 3, [1, 9]]], live: [{ dot: [writer, 9] }] } as const;
   const caught = (): unknown => {
     try {
-      return versionsOf('k', { ...outcome(version(1, 5)), context, isPart: true }, raw);
+      return versionsOf('k', { ...outcome(version(1, 5)), context, lacksSiblings: true }, raw);
     } catch (error) {
       return error;
     }

@@ -24,10 +24,10 @@ export const contextOf = (key: string, { context }: GetOutcome, seen: KeyContext
   encodeToken(key, merge(context, seen));
 
 export function versionsOf<T>(key: string, outcome: GetOutcome, codec: Codec<T>): Versions<T> {
-  const { siblings, context, replicas, quorum, isPart } = outcome;
+  const { siblings, context, replicas, quorum, lacksSiblings } = outcome;
   const token = contextOf(key, outcome);
   const values = decoded(key, siblings, codec, token);
-  if (isPart) {
+  if (lacksSiblings) {
     const message = `${JSON.stringify(key)} has more siblings than could be read: put with the context of this error to replace them`;
     throw new SiblingsTooLargeError(message, token, values);
   }

@@ -65,14 +65,14 @@ test('[WATCH-5] a state that lacks what the session has seen is under', () => {
 
 test('[WATCH-7] a first read that lacks values does not end the watch', () => {
   const { told, progress } = watching();
-  progress.read({ ...outcome([one, other]), siblings: outcome([one]).siblings, quorum: 'under', isPart: true });
+  progress.read({ ...outcome([one, other]), siblings: outcome([one]).siblings, quorum: 'under', lacksSiblings: true });
   progress.heard(outcome([one, other]), false);
   expect(told).toEqual(['a1 b1']);
 });
 
 test('[VER-6] a partial answer is handed on as it is, with the context of all', () => {
   const { tell, progress } = watching();
-  const part = { ...outcome([one, other]), isPart: true } as const;
+  const part = { ...outcome([one, other]), lacksSiblings: true } as const;
   const cut = { ...part, siblings: part.siblings.slice(1) };
   progress.heard(cut, false);
   expect(tell).toHaveBeenLastCalledWith(cut);

@@ -27,7 +27,7 @@ export class Progress {
   read(outcome: GetOutcome): void {
     this.#hasRead = true;
     // A read that lacks values is not shown. The watch loads them again, or says that they are too large ([WATCH-7]).
-    if (outcome.isPart) {
+    if (outcome.lacksSiblings) {
       if (this.#heldBack) this.#show(this.#heldBack);
       return;
     }
@@ -38,7 +38,7 @@ export class Progress {
   /** `isSettled`: a version that is missing here is gone, whatever was seen before. */
   heard(outcome: GetOutcome, isSettled: boolean): void {
     // The siblings are too large to be shown. The watcher is told so, with the context that replaces them.
-    if (outcome.isPart) return this.#tell(outcome);
+    if (outcome.lacksSiblings) return this.#tell(outcome);
     this.#state = isSettled ? stateOf(outcome) : merge(this.#state, stateOf(outcome));
     // The first replica to answer is too little to go by. The first read asks enough of them.
     const isEnough = isSettled || (outcome.quorum === 'met' && this.#state.seen.length > 0);

@@ -287,7 +287,8 @@ function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
   const siblings = answers.withValues(shown.live);
   const replicas = [...answers.found.keys()];
   if (siblings.length === shown.live.length) return { siblings, context: contextOf(shown), replicas, quorum };
-  if (siblings.length > 0) return { siblings, context: contextOf(shown), replicas, quorum: 'under', isPart: true };
+  if (siblings.length > 0)
+    return { siblings, context: contextOf(shown), replicas, quorum: 'under', lacksSiblings: true };
   // No node could send a value. The context leaves these versions out, so that a put with it does not replace them unread.
   return { siblings, context: contextOf(partOf(shown, [])), replicas, quorum: 'under', unread: contextOf(shown) };
 }

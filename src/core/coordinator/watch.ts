@@ -214,7 +214,7 @@ export class Watches {
   #tell(key: string, watch: Watch, answers: Answers): void {
     const { shown } = answers;
     const siblings = answers.withValues(shown.live);
-    const isPart = siblings.length < shown.live.length;
+    const lacksSiblings = siblings.length < shown.live.length;
     const isSettled = watch.isQuiet && haveAllAgreed(this.#env, key, watch);
     const quorum = quorumOf(this.#env, key, watch);
     const name = `${nameOf(shown)} ${siblings.length}`;
@@ -224,7 +224,7 @@ export class Watches {
     watch.shows += 1;
     watch.values = new Map(siblings.map(({ dot, value }) => [dotName(dot), value]));
     const outcome = { siblings, context: contextOf(shown), replicas: watch.leases, quorum };
-    watch.reply = { kind: 'watch', outcome: { ...outcome, ...(isPart && { isPart }) }, isSettled };
+    watch.reply = { kind: 'watch', outcome: { ...outcome, ...(lacksSiblings && { lacksSiblings }) }, isSettled };
     watch.last = { state: shown, siblings, isSettled };
     for (const client of watch.clients) this.#env.out.reply(client, watch.reply);
     // Visitors judge the quorum by themselves.
