@@ -25,7 +25,8 @@ test('[HOST-2] a page that is reloaded without its server is the same node with 
   await page.reload();
   await expect(page.getByTestId('line-loaf')).toBeVisible();
   await add(page, 'Sourdough');
-  await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
+  // Without the server, the tab cannot know that it is still alone in its room ([PUT-15]).
+  await expect(page.getByTestId('receipt')).toContainText('Saved here only');
   figure(
     `without its server the page was loaded, and had saved a change, after ${Math.round(performance.now() - from)} ms`,
   );
