@@ -191,6 +191,7 @@ export const walls = {
       'src/invitations',
       'src/api',
       'src/runtime',
+      'src/signaling/ice-url.ts',
       'src/browser/rooms.ts',
       'src/browser/webrtc/connection.ts',
       'src/store/open-store.ts',
@@ -436,7 +437,7 @@ export const walls = {
   'cli/check': {
     is: 'the command `tabring check`',
     imports: [
-      'cli',
+      'cli/arguments.ts',
       'signaling-server/loopback.ts',
       'signaling-server/stun/message.ts',
       'src/api/ice-servers.ts',

@@ -7,8 +7,9 @@ import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
 import { onEnd } from './on-end.ts';
 import { messageOf, printable } from './output.ts';
+import { usablePorts } from './udp-ports.ts';
 
-export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--app NAME] [--signaling URL]
+export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--udp-port PORT] [--app NAME] [--signaling URL]
 
 Keeps a node in the room of each invitation link, with a copy of its data. Tabs may all close.
 Other users of this machine may see the arguments of a process. So a link can also come from
@@ -16,20 +17,25 @@ the variable TABRING_LINK, or from standard input.
 
   --data DIR        where the data goes: TABRING_DATA, or ${dataFolder()}
   --weight N        its share of the data, from 0.1 to 100; a tab has 1
+  --udp-port PORT   the UDP port of all its links, which the firewall must pass; or a range such as
+                    50000-50200, of which each link takes one. Default: any
   --app NAME        the option "app" of your application's openStore, if it has one
   --signaling URL   the signaling server, if it is not where the page is
 
-TABRING_ICE_SERVERS has STUN and TURN servers, in JSON as "iceServers" of openStore takes them.`;
+The node uses the STUN and TURN servers that the signaling server names. TABRING_ICE_SERVERS has
+others, in JSON as "iceServers" of openStore takes them.`;
 
 const options = {
   data: { type: 'string' },
   weight: { type: 'string' },
+  'udp-port': { type: 'string' },
   app: { type: 'string' },
   signaling: { type: 'string' },
 } as const;
 
 export async function run(args: readonly string[]): Promise<void> {
   const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
+  const udpPorts = values['udp-port'] === undefined ? undefined : await usablePorts(values['udp-port']);
   const links = await givenLinks(positionals);
   // If another user lists the processes, this title is shown in place of the links.
   process.title = 'tabring keep';
@@ -38,6 +44,7 @@ export async function run(args: readonly string[]): Promise<void> {
     folder: dataFolder(values.data),
     signal: ending.signal,
     ...(values.weight !== undefined && { weight: Number(values.weight) }),
+    ...(udpPorts !== undefined && { udpPorts }),
     ...(values.app !== undefined && { app: values.app }),
     ...(values.signaling !== undefined && { signaling: values.signaling }),
     ...iceServersOfEnvironment(),

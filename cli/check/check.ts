@@ -1,6 +1,6 @@
 /** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
 import { isIP } from 'node:net';
-import { readArguments } from '../arguments.ts';
+import { readArguments, UsageError } from '../arguments.ts';
 import { type Finding, lineOf } from './finding.ts';
 import { checkIce } from './ice.ts';
 import { checkPage } from './page.ts';
@@ -19,9 +19,9 @@ export async function run(args: readonly string[]): Promise<void> {
   const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
   const [address, ...others] = positionals;
   if (address === undefined || others.length > 0)
-    throw new Error('give one address, as in "tabring check https://shop.example"');
+    throw new UsageError('give one address, as in "tabring check https://shop.example"');
   if (/^\s*wss?:/i.test(address))
-    throw new Error('give the address of the page, and name its signaling server with --signaling URL');
+    throw new UsageError('give the address of the page, and name its signaling server with --signaling URL');
   const signaling = values.signaling === undefined ? undefined : readAddress(values.signaling);
   for await (const finding of check(readAddress(address), signaling)) {
     console.log(lineOf(finding));

@@ -82,9 +82,11 @@ function explain(error: unknown, { transport, port }: IceUrl, isNameKnown: boole
 const request = (type: number, attributes: readonly Attribute[] = []): Buffer =>
   serialize({ type, transactionId: randomBytes(12), attributes });
 
+const privateRanges = ['private', 'uniqueLocal', 'carrierGradeNat', 'linkLocal', 'loopback'];
+const isPrivate = (address: string): boolean => privateRanges.includes(ipaddr.process(address).range());
+
 /** Whether a server on the internet has named an address that is valid only within its own network. */
-const isHidden = (named: string, server: string): boolean =>
-  ipaddr.process(server).range() === 'unicast' && ipaddr.process(named).range() !== 'unicast';
+const isHidden = (named: string, server: string): boolean => isPrivate(named) && !isPrivate(server);
 
 async function bind(client: StunClient): Promise<Result> {
   const response = await client.ask(request(messageTypes.bindingRequest));

@@ -30,12 +30,11 @@ test('[NET-1] a network of 20 kB a second', ({ cluster }) => {
   });
 });
 
-test('[NET-2] [HINT-1] a tab without a network for 6 s keeps its links and misses nothing', ({ cluster }) => {
+test('[NET-2] [HINT-1] a tab without a network for 6 s misses nothing', ({ cluster }) => {
   const networks = new Networks();
   return survive(cluster, { prepare: networks.enable }, async ({ tabs, carts }) => {
     const victim = nth(tabs, 0);
     const others = tabs.slice(1);
-    const made = await victim.page.evaluate(() => links.connections.length);
     const from = performance.now();
     await networks.become(victim.page, { offline: true });
     await seen(cluster, others, [victim], ['unreachable']);
@@ -43,6 +42,5 @@ test('[NET-2] [HINT-1] a tab without a network for 6 s keeps its links and misse
     await expect.poll(() => performance.now() - from).toBeGreaterThan(6000);
     await networks.become(victim.page, {});
     await cluster.agreed();
-    expect(await victim.page.evaluate(() => links.connections.length)).toBe(made);
   });
 });

@@ -24,7 +24,7 @@ test('[NET-6] [PUT-4] two tabs that cannot be linked say so, and that a write is
   for (const tab of tabs) {
     await cluster.until(async () => {
       const alarm = (await tab.view()).alarms.find(({ code }) => code === 'no-links');
-      expect(alarm?.message).toMatch(/Another tab is in this room.*NAT.*turn:/);
+      expect(alarm?.message).toMatch(/^This browser offers no address.*Another tab is in this room.*TURN/);
     });
     await expect(tab.page.getByTestId('health')).not.toHaveAttribute('data-level', 'good');
   }

@@ -18,10 +18,6 @@ export function iceRefusal(iceServers: RTCIceServer[]): string | undefined {
   }
 }
 
-/** Whether there is a relay among them. */
-export const hasRelay = (servers: readonly RTCIceServer[]): boolean =>
-  servers.some(({ urls }) => [urls].flat().some((url) => url.startsWith('turn')));
-
 function isIceServer(server: unknown): boolean {
   if (typeof server !== 'object' || server === null) return false;
   const { urls, username, credential }: { urls?: unknown; username?: unknown; credential?: unknown } = server;

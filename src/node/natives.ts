@@ -4,12 +4,23 @@
  */
 import { WebSocket } from 'ws';
 import type { Natives } from '../browser/webrtc/connection.ts';
+import { nodeIceConfig, type PortRange } from './ice-config.ts';
 
 const library = 'node-datachannel';
 
 const missing = `a node outside of a browser reaches tabs by the package ${library}: run "npm install ${library}" where Tabring is installed`;
 
-export async function nativesOf(page: URL): Promise<Natives> {
+/** The addresses that this process has warned of. Each connection meets them again. */
+const warned = new Set<string>();
+
+function warnOnce(url: string, reason: string): void {
+  if (warned.has(url)) return;
+  warned.add(url);
+  // The address may come from the signaling server, so it is quoted.
+  console.warn(`tabring: the ICE server ${JSON.stringify(url)} is left out: ${reason}.`);
+}
+
+export async function nativesOf(page: URL, udpPorts?: PortRange): Promise<Natives> {
   const { RTCPeerConnection, RTCSessionDescription, RTCIceCandidate } = await import('node-datachannel/polyfill').catch(
     (error: unknown) => {
       const { code, message }: { code?: unknown; message?: unknown } = Object(error);
@@ -21,7 +32,7 @@ export async function nativesOf(page: URL): Promise<Natives> {
   /** simple-peer writes into descriptions, and passes on candidates as browsers write them. */
   class Connection extends RTCPeerConnection {
     constructor(config: RTCConfiguration = {}) {
-      super({ ...config, iceServers: config.iceServers?.map(escaped) ?? [] });
+      super(nodeIceConfig(config, udpPorts, warnOnce));
     }
 
     override async createOffer(): Promise<RTCSessionDescriptionInit> {
@@ -52,12 +63,6 @@ export async function nativesOf(page: URL): Promise<Natives> {
   const natives = { WebSocket: Socket, RTCPeerConnection: Connection, RTCSessionDescription, RTCIceCandidate };
   return natives as unknown as Natives;
 }
-
-/** The library puts name and password into the address of the server, as they are. */
-const escaped = ({ urls, username, credential }: RTCIceServer): RTCIceServer =>
-  username === undefined || credential === undefined
-    ? { urls }
-    : { urls, username: encodeURIComponent(username), credential: encodeURIComponent(credential) };
 
 const plain = ({ type, sdp }: RTCSessionDescriptionInit): RTCSessionDescriptionInit => ({ type, sdp: sdp ?? '' });
 

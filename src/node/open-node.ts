@@ -9,12 +9,15 @@ import { roomsOf } from '../browser/rooms.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
+import type { PortRange } from './ice-config.ts';
 import { readInvitation } from './invitation.ts';
 import { nativesOf } from './natives.ts';
 
 /** Room, secret and signaling server are those of the link, unless they are given. */
 export interface OpenNodeOptions<T> extends Partial<Omit<StoreOptions<T>, 'room' | 'ports'>> {
   storage?: StoragePort;
+  /** The UDP ports of its links, for a firewall. By default, the system chooses a port for each link. */
+  udpPorts?: PortRange;
   /**
    * By this, the signaling server recognizes the node ([SIG-4]): a node that comes back
    * without its token is refused for ten minutes. Called when the storage is open.
@@ -30,9 +33,10 @@ export async function openNode<T = Uint8Array>(link: string, options: OpenNodeOp
     token = madeUp(),
     secret = invited.secret,
     signaling = serverOf(page),
+    udpPorts,
     ...rest
   } = options;
-  const natives = await nativesOf(page);
+  const natives = await nativesOf(page, udpPorts);
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // The store takes no secret beside a transport, which has it.

@@ -68,6 +68,7 @@ const harnessOfPage = {
   introduced: () => started().transport.introduced(),
   dial: (peers: string[]) => started().transport.dial(peers),
   events: () => [...started().events],
+  troubles: () => started().transport.troubles?.(),
   links: () => started().transport.links(),
   open: () =>
     started()

@@ -14,7 +14,7 @@ import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { onForbidden } from './content-security-policy.ts';
 import { Heartbeat } from './heartbeat.ts';
 import { stepsMax } from './negotiation-steps.ts';
-import { type Failure, refusalOf } from './refusal.ts';
+import { blockedByBrowser, type Failure, refusalOf } from './refusal.ts';
 
 export interface SignalingEvents {
   /** `iceServers`: whatever the server has sent. `isSample`: the room has more peers than the server names ([SIG-13]). */
@@ -79,7 +79,7 @@ export class SignalingClient {
   #welcomedAt = 0;
   /** When a link was lost. */
   #linkLostAt = Number.NEGATIVE_INFINITY;
-  /** Why the introducer refuses this tab; undefined while it does not, or is away. */
+  /** Why the introducer refuses this tab, or the browser blocks it. Undefined while it is merely away. */
   #trouble: SignalingError | undefined;
   #refusals = { count: 0, since: 0 };
   #isAway = false;
@@ -297,10 +297,11 @@ export class SignalingClient {
     // A policy lasts as long as its page, and each socket that it forbids fails in some other way as well.
     if (this.#isForbidden) return;
     const refusal = await refusalOf(failure, this.#url);
+    const trouble = refusal ?? (failure.kind === 'unopened' ? await blockedByBrowser(this.#url) : undefined);
     if (this.#state !== 'connecting') return;
     // The first failures prove nothing: a restarting server answers HTTP before it accepts sockets.
     if (refusal !== undefined && failure.kind === 'unopened' && failures < 2) return;
-    this.#trouble = refusal;
+    this.#trouble = trouble;
     this.#isAway = refusal === undefined;
     this.#isForbidden = failure.kind === 'policy';
     if (refusal === undefined) this.#refusals.count = 0;

@@ -5,6 +5,7 @@
 import { SignalingError } from '../../api/errors.ts';
 import { closeCodes } from '../../signaling/protocol.ts';
 import { originOf } from './content-security-policy.ts';
+import { lacksLocalNetworkAccess } from './local-network.ts';
 
 /** The end of one attempt to be welcomed. */
 export type Failure =
@@ -35,6 +36,19 @@ export async function refusalOf(failure: Failure, url: URL): Promise<SignalingEr
   if (failure.code === closeCodes.busy) return refusal('full', full);
   if (passing.has(failure.code)) return undefined;
   return refusal('refused', `refuses this tab (${failure.code} ${failure.text}): ${otherVersion}`);
+}
+
+/**
+ * For an introducer that seems to be away: whether the browser itself may be the reason ([SIG-17]). That is no refusal,
+ * since the server may really be away, so the tab goes on without it.
+ */
+export async function blockedByBrowser(url: URL): Promise<SignalingError | undefined> {
+  if (!(await lacksLocalNetworkAccess(url))) return undefined;
+  return new SignalingError(
+    'refused',
+    `this browser most likely keeps the page from the introducer at ${url.host}, which is in a private network: allow ` +
+      "Local Network Access in the site's settings, which needs https, or give the introducer a public address",
+  );
 }
 
 const otherVersion = 'reload the page, its server may be of another version';

@@ -25,6 +25,8 @@ export interface ConnectionEvents {
   /** An offer, an answer or a candidate, for `signal` at the other end. */
   signal(step: unknown): void;
   open(): void;
+  /** Packets have stopped passing for some seconds, or pass again. The browser gives the connection up only much later. */
+  interrupted(isInterrupted: boolean): void;
   /** Returns false if the bytes are no message. */
   message(bytes: Uint8Array): boolean;
   /** A link-level payload; returns false if it is not valid. */
@@ -111,6 +113,9 @@ class WebRtcConnection implements Connection {
       if (this.#state !== 'closed') this.#events.signal(step);
     });
     peer.on('connect', () => this.#connected());
+    peer.on('iceStateChange', (state) => {
+      if (this.#state === 'open') this.#events.interrupted(state === 'disconnected');
+    });
     peer.on('data', (data) => this.#receive(data));
     // An error is always followed by a close, but a destroyed peer must never lack a listener.
     peer.on('error', () => this.#fail('failed'));

@@ -17,26 +17,50 @@ async function alarmAfter(
   connectivity.ice().catch(() => undefined);
   await vi.advanceTimersByTimeAsync(0);
   connectivity.update(present, 0);
-  if (isAwake) connectivity.heard();
+  connectivity.sent('candidate:1 1 udp 1 a.local 9 typ host');
+  if (isAwake) connectivity.heard('');
   vi.advanceTimersByTime(ms);
   return connectivity.alarm;
 }
 
 describe('[NET-11] if others are there and no link opens, an alarm names the likely cause', () => {
   test.each([
-    ['the network', {}, /NAT, firewall, VPN.*turn: server/],
+    ['no STUN', {}, /^No STUN server is named.*TABRING_STUN_PORT/],
     [
       'no relay, though only relays may be used',
       { iceTransportPolicy: 'relay' as const },
       /iceTransportPolicy is 'relay'/,
     ],
-    ['a relay that does not answer', { iceServers: turn }, /TURN server.*credentials have expired/],
+    ['a relay that does not answer', { iceServers: turn }, /^UDP seems to be blocked.*TCP or TLS/],
     ['a function that throws', { iceServers: () => Promise.reject(new Error('no token')) }, /iceServers\(\).*no token/],
     ['a function that never answers', { iceServers: () => new Promise<never>(() => undefined) }, /has not answered/],
     ['a function that gives nonsense', { iceServers: () => JSON.parse('[{"urls":7}]') }, /iceServers\(\).*must return/],
   ])('%s', async (_, options, words) => {
     expect(await alarmAfter(9_000, options)).toBeUndefined();
     expect(await alarmAfter(10_000, options)).toMatch(words);
+  });
+
+  const stun = [{ urls: 'stun:example.org' }];
+  const overTls = [{ urls: 'turns:example.org', username: 'u', credential: 'c' }];
+
+  test.each([
+    [stun, 'host srflx', 'host srflx', /^These networks need a relay.*tabring keep.*TURN/],
+    [stun, 'host', 'host srflx', /^UDP seems to be blocked in this tab's network.*TCP or TLS/],
+    [stun, 'host srflx', 'host', /^UDP seems to be blocked in the other tabs' network/],
+    [stun, 'host', 'host', /^UDP seems to be blocked: the STUN server answers none.*tabring check/],
+    [stun, '', 'host', /^This browser offers no address/],
+    [turn, 'host srflx', 'host', /^The TURN server is out of reach, or refuses its credentials/],
+    [overTls, 'host', 'host', /^The TURN server is out of reach/],
+    [turn, 'host relay', 'host relay', /^The TURN server gives this tab a relay.*external-ip/],
+  ])('with %j, own candidates "%s" and those of the peers "%s": %s', async (iceServers, own, peers, words) => {
+    const dataOf = (types: string) => types.replaceAll(/\w+/g, 'candidate:1 1 udp 1 192.0.2.1 9 typ $& generation 0');
+    const connectivity = new Connectivity({ iceServers }, () => undefined);
+    await connectivity.ice();
+    connectivity.update(1, 0);
+    connectivity.sent(dataOf(own));
+    connectivity.heard(dataOf(peers));
+    vi.advanceTimersByTime(10_000);
+    expect(connectivity.alarm).toMatch(words);
   });
 
   test('a page without ICE servers uses the introducer’s, and ignores an invalid list', async () => {
@@ -52,7 +76,7 @@ describe('[NET-11] if others are there and no link opens, an alarm names the lik
   });
 
   test('peers that never answer prove nothing about the network', async () => {
-    expect(await alarmAfter(10_000, {}, 1, false)).toMatch(/put those tabs to sleep/);
+    expect(await alarmAfter(10_000, {}, 1, false)).toMatch(/put it to sleep/);
     expect(await alarmAfter(10_000, {}, 1, false)).not.toMatch(/NAT/);
   });
 
@@ -72,8 +96,8 @@ describe('[NET-11] if others are there and no link opens, an alarm names the lik
   });
 
   test('the alarm says how many others there are', async () => {
-    expect(await alarmAfter(10_000, {})).toMatch(/^Another tab is in this room/);
-    expect(await alarmAfter(10_000, {}, 3)).toMatch(/^3 other tabs are in this room/);
+    expect(await alarmAfter(10_000, {})).toMatch(/Another tab is in this room/);
+    expect(await alarmAfter(10_000, {}, 3)).toMatch(/3 other tabs are in this room/);
   });
 });
 

@@ -4,7 +4,8 @@
  */
 
 import type { StoreOptions } from '../../api/api.ts';
-import { hasRelay, iceRefusal, iceServersRule, isIceServers } from '../../api/ice-servers.ts';
+import { iceRefusal, iceServersRule, isIceServers } from '../../api/ice-servers.ts';
+import { candidateTypesIn, type Diagnosis, diagnose } from './diagnosis.ts';
 
 export type IceOptions = Pick<StoreOptions<unknown>, 'iceServers' | 'iceTransportPolicy'>;
 
@@ -21,7 +22,10 @@ export class Connectivity {
   #isRaised = false;
   /** The problem with the page's own servers when they were last asked for. */
   #trouble: string | undefined;
-  #hasRelay = false;
+  /** The configuration of the last attempt. */
+  #config: RTCConfiguration = {};
+  /** The types of the candidates that were exchanged since this tab is alone. */
+  readonly #candidates = { own: new Set<string>(), peers: new Set<string>() };
   /** The introducer's servers, for a page that names none. */
   #offered: RTCIceServer[] = [];
   /** Whether any peer in the room has said something since this tab is alone. */
@@ -49,8 +53,8 @@ export class Connectivity {
       const refusal = typeof iceServers === 'function' ? iceRefusal(servers) : undefined;
       if (refusal !== undefined) throw new TypeError(refusal);
       this.#trouble = undefined;
-      this.#hasRelay = hasRelay(servers);
-      return { iceServers: [...servers], iceTransportPolicy };
+      this.#config = { iceServers: [...servers], iceTransportPolicy };
+      return this.#config;
     } catch (error) {
       this.#trouble = error instanceof Error ? error.message : String(error);
       throw error;
@@ -69,13 +73,21 @@ export class Connectivity {
     }, patienceMs);
   }
 
-  /** A peer in the room is awake, and can be reached through the introducer. */
-  heard(): void {
+  /** This node sends a signal with this data. */
+  sent(data: string): void {
+    for (const type of candidateTypesIn(data)) this.#candidates.own.add(type);
+  }
+
+  /** A signal with this data has come: a peer in the room is awake, and can be reached through the introducer. */
+  heard(data: string): void {
     this.#hasHeard = true;
+    for (const type of candidateTypesIn(data)) this.#candidates.peers.add(type);
   }
 
   stop(): void {
     this.#hasHeard = false;
+    this.#candidates.own.clear();
+    this.#candidates.peers.clear();
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#isRaised = false;
@@ -85,18 +97,21 @@ export class Connectivity {
   get alarm(): string | undefined {
     if (!this.#isRaised) return undefined;
     const tabs = this.#present === 1 ? 'Another tab is' : `${this.#present} other tabs are`;
-    return `${tabs} in this room, and no connection could be made: your writes stay here. ${this.#cause()}`;
+    const { cause, fix } = this.#diagnosis();
+    return `${cause}. ${tabs} in this room, and no connection could be made: your writes stay here. ${fix}.`;
   }
 
-  #cause(): string {
+  #diagnosis(): Diagnosis {
     if (this.#trouble !== undefined)
-      return `iceServers() has failed (${this.#trouble}): correct the function that returns the servers.`;
+      return {
+        cause: `iceServers() has failed (${this.#trouble})`,
+        fix: 'Correct the function that returns the servers',
+      };
     if (!this.#hasHeard)
-      return 'None of them answers: the browser may have put those tabs to sleep, so look at one of them.';
-    if (this.#hasRelay) return 'The TURN server may be out of reach, or its credentials have expired: check both.';
-    if (this.#options.iceTransportPolicy === 'relay') {
-      return "iceTransportPolicy is 'relay', and iceServers has no turn: server: give one.";
-    }
-    return 'The networks between may let no direct connection through (NAT, firewall, VPN): give iceServers a turn: server.';
+      return {
+        cause: 'No other tab answers: its browser may have put it to sleep',
+        fix: 'Bring one of those tabs to the front',
+      };
+    return diagnose({ config: this.#config, ...this.#candidates });
   }
 }

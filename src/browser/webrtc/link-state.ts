@@ -36,6 +36,8 @@ export interface LinkHost {
   /** The link has opened. `afterFailures`: earlier attempts had failed. */
   up(peer: NodeId, afterFailures: boolean): void;
   down(peer: NodeId, saidGoodbye: boolean): void;
+  /** No packets pass on an open link. */
+  interrupted(): void;
   /** A message for the core. Returns false if it is malformed. */
   message(peer: NodeId, bytes: Uint8Array): boolean;
   /** A payload between the two ends of the link (link-payloads.ts). Returns false if it is malformed. */

@@ -84,6 +84,7 @@ export class Side {
         this.again.push(again);
       },
       down: (_, saidGoodbye) => this.log.push(saidGoodbye ? 'goodbye' : 'down'),
+      interrupted: () => this.log.push('interrupted'),
       message: () => true,
       payload: () => true,
       unanswered: () => {},

@@ -336,3 +336,41 @@ test('[NET-3] a peer that sent malformed data is dialled again only after the lo
   await exchange(a, b);
   expect(a.links).toHaveLength(2);
 });
+
+describe('[NET-13] a connection on which no packets pass', () => {
+  test.each([0, 1])('is replaced as soon as the peer hears end %i', async (end) => {
+    const sides = await open();
+    const [a, b] = sides;
+    sides[end]?.last.events.interrupted(true);
+    await exchange(a, b);
+    expect([a.links.length, b.links.length, a.link.status, b.link.status]).toEqual([2, 2, 'open', 'open']);
+    a.link.retryNow();
+    expect(a.take()).toEqual([]);
+  });
+
+  test('is replaced once if both ends notice it at the same time', async () => {
+    const [a, b] = await open();
+    for (const { last } of [a, b]) last.events.interrupted(true);
+    await exchange(a, b);
+    expect([a.links.length, b.links.length, a.link.status, b.link.status]).toEqual([2, 2, 'open', 'open']);
+  });
+
+  test('stays while signals do not pass either, and asks again when the peer is introduced again', async () => {
+    const [a, b] = await open();
+    a.last.events.interrupted(true);
+    expect(a.take()).toHaveLength(1);
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(a.log).toEqual(['up', 'interrupted']);
+    a.link.introduced(large.instance);
+    await exchange(a, b);
+    expect(a.log).toEqual(['up', 'interrupted', 'down', 'up']);
+  });
+
+  test('asks no more once it has recovered', async () => {
+    const [a] = await open();
+    for (const isInterrupted of [true, false]) a.last.events.interrupted(isInterrupted);
+    a.take();
+    a.link.introduced(large.instance);
+    expect([a.take(), a.links.length]).toEqual([[], 1]);
+  });
+});

@@ -48,6 +48,8 @@ export class PeerLink {
   /** The backoff while idle; the timeout while asking or connecting. */
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isWanted = false;
+  /** Whether no packets pass on the connection that was opened last. */
+  #isInterrupted = false;
   /** Whether one end has hung up. The peer's mere presence is then no reason for a link ([NET-12]). */
   isHungUp = false;
   /** The direction in which an injected fault drops messages. */
@@ -85,6 +87,7 @@ export class PeerLink {
   /** Skips the backoff, because something has changed. An ask or attempt under way goes on, unless it is unlikely to succeed. */
   retryNow(): void {
     this.#backoff.reset();
+    if (this.isOpen && this.#isInterrupted) return this.#askToReplace();
     const isStalled = this.#state.kind === 'connecting' && this.#backoff.isStalled;
     const asksThroughRelays = this.#state.kind === 'asking' && !this.#paths.some(isDirect);
     if (isStalled || asksThroughRelays) this.#close();
@@ -215,6 +218,9 @@ export class PeerLink {
       open: () => {
         if (isCurrent()) this.#opened(connection);
       },
+      interrupted: (isInterrupted) => {
+        if (isCurrent()) this.#interrupted(isInterrupted);
+      },
       message: (bytes) => {
         if (!isCurrent()) return false;
         this.#probe.reset();
@@ -258,6 +264,7 @@ export class PeerLink {
   #opened(connection: Connection): void {
     const afterFailures = this.#backoff.isRetry;
     this.#backoff.succeeded();
+    this.#isInterrupted = false;
     this.#enter({ kind: 'open', connection });
     connection.cut(this.#cut);
     this.#host.up(this.peer, afterFailures);
@@ -271,6 +278,24 @@ export class PeerLink {
 
   sendPayload(payload: Uint8Array): void {
     if (this.#state.kind === 'open') this.#state.connection.sendPayload(payload);
+  }
+
+  #interrupted(isInterrupted: boolean): void {
+    // The browser repeats the state whenever its gathering changes.
+    if (isInterrupted === this.#isInterrupted) return;
+    this.#isInterrupted = isInterrupted;
+    if (!isInterrupted) return;
+    this.#host.interrupted();
+    this.#askToReplace();
+  }
+
+  /**
+   * One end may have a new address, which this connection never learns ([NET-13]). If the peer gets this ask, it begins a
+   * new attempt. Until then the connection stays, since it may recover, and no other can be made without signals.
+   */
+  #askToReplace(): void {
+    const ask = { toInstance: this.instance, attempt: String(this.#attempt), data: '' };
+    this.#host.post(this.peer, ask, this.#host.paths(this.peer, this.failures));
   }
 
   /** Injects a fault: drops messages in this direction. The link is kept, or made, so that a heal reaches the other end. */

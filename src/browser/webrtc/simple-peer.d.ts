@@ -13,6 +13,7 @@ declare module 'simple-peer' {
   interface PeerEvents {
     signal: (signal: unknown) => void;
     connect: () => void;
+    iceStateChange: (state: RTCIceConnectionState) => void;
     /** Text comes as text. */
     data: (data: Uint8Array | string) => void;
     close: () => void;

@@ -263,11 +263,15 @@ export class WebRtcTransport implements SecretTransport {
       self: gate.self,
       makeConnection: webRtcConnections(() => this.#connectivity.ice(), gate, this.#options.natives),
       paths: (to, failures) => router.paths(to, failures),
-      post: (to, signal, paths) => router.post(to, gate.seal(to, signal), paths),
+      post: (to, signal, paths) => {
+        this.#connectivity.sent(signal.data);
+        router.post(to, gate.seal(to, signal), paths);
+      },
       mayStart: (link) => mayStart([...this.#links.values()], link),
       isMember: (peer) => this.#dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
       down: (peer, saidGoodbye) => this.#linkDown(peer, saidGoodbye, handlers),
+      interrupted: () => this.#linkInterrupted(),
       // No server reports a tab of this browser that has crashed: its silence is the only sign.
       unanswered: (peer) => this.#peerLeft(peer, 'browser'),
       message: (peer, bytes) => handlers.message(peer, bytes),
@@ -301,8 +305,10 @@ export class WebRtcTransport implements SecretTransport {
     if (this.#signaling === undefined) return;
     const signals = this.#running?.gate.open(from, sealed);
     if (signals === undefined) return this.#reject('signal');
-    this.#connectivity.heard();
-    for (const signal of signals) this.#linkTo(from.id)?.receive(from, signal, path);
+    for (const signal of signals) {
+      this.#connectivity.heard(signal.data);
+      this.#linkTo(from.id)?.receive(from, signal, path);
+    }
   }
 
   // 5. Links open and close.
@@ -325,6 +331,15 @@ export class WebRtcTransport implements SecretTransport {
     if (saidGoodbye) this.#peerLeft(peer, 'browser');
     else if (!this.#links.get(peer)?.isHungUp) this.#signaling?.hurry();
     if (!this.#stopped.signal.aborted) handlers.down(peer, saidGoodbye);
+  }
+
+  /**
+   * If this node's address has changed, its socket to the introducer is dead too, and the heartbeat would need seconds to
+   * find that out. A new socket costs little, and its welcome makes the interrupted links ask again ([NET-13]).
+   */
+  #linkInterrupted(): void {
+    this.#signaling?.hurry();
+    this.#signaling?.renew();
   }
 
   #linkChanged(): void {
