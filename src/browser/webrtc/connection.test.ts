@@ -49,6 +49,7 @@ function end(gate: Gate, peer: Gate, isStarter: boolean) {
     {
       signal: () => undefined,
       open: () => {
+      interrupted: () => undefined,
         log.push('open');
         link.send(encoder.encode(`from ${gate.self.id}`), 'control');
       },
