@@ -267,9 +267,10 @@ export const walls = {
   },
   web: {
     is: 'shared by the whole page: router, words, languages, animals',
-    imports: ['src/index.ts', 'src/invitations', 'lit', '@lit/localize'],
-    tests: ['sim/lessons', 'web/fixtures', 'web/learn', 'node:fs', 'node:path', 'vite'],
+    imports: ['src/index.ts', 'src/invitations', 'web/locales', 'lit', '@lit/localize'],
+    tests: ['node:fs'],
   },
+  'web/locales': { is: 'translations, and the modules generated from them', imports: ['lit', '@lit/localize'] },
   'web/{app,main,extras}.ts': {
     is: 'the page',
     imports: [
@@ -287,6 +288,7 @@ export const walls = {
       'web/helpers',
       'web/classroom',
       'web/replay',
+      'web/locales',
       'lit',
       '@lit/localize',
     ],

@@ -5,6 +5,7 @@
  */
 import { msg, str } from '@lit/localize';
 import type { NodeId } from '../src/index.ts';
+import { translate } from './language.ts';
 
 export interface NodeName {
   readonly id: NodeId;
@@ -133,7 +134,7 @@ function nameOf(id: NodeId): { code: string; name: string } {
   const hash = hashOf(id);
   const animal = hash % animals.length;
   const number = numbers.from + (Math.floor(hash / animals.length) % numbers.count);
-  return { code: `${codes[animal] ?? ''}${number}`, name: `${msg(animals[animal] ?? '')} ${number}` };
+  return { code: `${codes[animal] ?? ''}${number}`, name: `${translate(animals[animal] ?? '')} ${number}` };
 }
 
 /** FNV-1a, and a last mix, because the ids of tests are not random. */

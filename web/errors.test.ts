@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import * as api from '../src/index.ts';
 import { explained } from './errors.ts';
+import { showLanguage } from './language.ts';
+// Before the document is stubbed: Lit would take the stub for a whole one.
+import './locales/de.ts';
 
 test('an error says what happened, and what to do next', () => {
   expect(explained(new api.ClosedError('the store was closed'))).toBe(
@@ -16,4 +19,19 @@ test('each error of the store has a next step of its own', () => {
   for (const [name] of errors) {
     expect(explained(Object.assign(new Error('no'), { name })), name).not.toContain('if it stays so');
   }
+});
+
+test('in German, each error of the store has a summary of its own', async () => {
+  vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('document', { documentElement: {} });
+  await showLanguage('de');
+  onTestFinished(async () => {
+    await showLanguage('en');
+    vi.unstubAllGlobals();
+  });
+
+  const fallback = 'Das hat nicht geklappt. Die Meldung auf Englisch: „Odd.“';
+  expect(explained(new Error('odd'))).toContain(fallback);
+  const names = Object.keys(api).filter((name) => name.endsWith('Error') && name !== 'ContextError');
+  for (const name of names) expect(explained(Object.assign(new Error('odd'), { name })), name).not.toContain(fallback);
 });

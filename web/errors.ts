@@ -1,9 +1,10 @@
 /**
- * Errors in words: what happened, and what to do next. The first part is the store's English message; german.ts has it by the
- * error's name.
+ * Errors in words: what happened, and what to do next. In English the first part is the store's own message.
+ * Other languages have a summary for each name of an error.
  */
 import { msg, str } from '@lit/localize';
 import { UnsupportedError } from '../src/index.ts';
+import { shownLanguage } from './language.ts';
 
 const nextSteps = (): Readonly<Record<string, string>> => ({
   OverloadedError: msg('Wait a moment, and try again.'),
@@ -26,10 +27,37 @@ const nextSteps = (): Readonly<Record<string, string>> => ({
   MemberError: msg('That tab may have left already: check the list of tabs.'),
 });
 
+/** The sources of the translations. `sentence` is the store's English message. */
+const summaries = (sentence: string): Readonly<Record<string, string>> => ({
+  OtherFileError: msg('This is not the file of a room.'),
+  OverloadedError: msg('Too much is being asked at once.'),
+  QuorumError: msg('Too few tabs have saved it in time.'),
+  StorageError: msg('This browser could not save it.'),
+  UnreachableError: msg('Nothing was deleted: the tabs that may have it cannot be reached.'),
+  SignalingError: msg(str`The server does not let this tab in. The message in English: “${sentence}”`),
+  ClosedError: msg('This tab is no longer in the ring.'),
+  KeyError: msg('That cannot be a key.'),
+  ValueTooLargeError: msg('That is too large.'),
+  DecodeError: msg('What is stored there cannot be read.'),
+  SiblingsTooLargeError: msg('There are too many versions to read them at once.'),
+  UnsupportedError: msg('This browser lacks a feature.'),
+  MemberError: msg('This tab is no member of the ring.'),
+});
+
+/** The store's own message in English; in another language, the summary for the error's name. */
+function whatHappened(name: string, message: string): string {
+  if (message === '') return msg('That did not work, and the page does not know why.');
+  const sentence = sentenceOf(message);
+  if (shownLanguage() === 'en') return sentence;
+  const known = summaries(sentence);
+  const summary = Object.hasOwn(known, name) ? known[name] : undefined;
+  return summary ?? msg(str`That did not work. The message in English: “${sentence}”`);
+}
+
 /** Texts that replace messages for programmers. */
 function inPlainWords(error: unknown, name: string): string | undefined {
   if (error instanceof UnsupportedError) return lacking(error.missing);
-  return name === 'UnknownOutcomeError' ? msg('No tab has confirmed yet that it is saved.', { id: name }) : undefined;
+  return name === 'UnknownOutcomeError' ? msg('No tab has confirmed yet that it is saved.') : undefined;
 }
 
 function lacking(missing: string): string {
@@ -48,15 +76,10 @@ function lacking(missing: string): string {
 
 /** The error's message as a sentence, and the next step after it. */
 export function explained(error: unknown): string {
-  const [said, name] = error instanceof Error ? [error.message, error.name] : [String(error), ''];
-  const text = said.trim();
+  const [message, name] = error instanceof Error ? [error.message, error.name] : [String(error), ''];
   const steps = nextSteps();
   const isKnown = Object.hasOwn(steps, name);
-  const own =
-    text === ''
-      ? msg('That did not work, and the page does not know why.')
-      : msg(str`${sentenceOf(text)}`, { id: isKnown ? name : 'Error' });
-  const happened = inPlainWords(error, name) ?? own;
+  const happened = inPlainWords(error, name) ?? whatHappened(name, message.trim());
   return `${happened} ${isKnown ? steps[name] : msg('Try again. If it fails again, reload this page.')}`;
 }
 

@@ -2,9 +2,8 @@
  * The language of the page: the visitor's choice, else one that the browser prefers, else English. The code has the English texts,
  * within `msg()`; others are loaded when they are needed, or after the page. Invariant: `<html>` names the language that is shown.
  */
-import { configureLocalization, type TemplateMap } from '@lit/localize';
+import { configureLocalization, msg } from '@lit/localize';
 import { mirrored } from './mirrored.ts';
-import { type Translation, templatesOf } from './templates.ts';
 
 export type Language = 'en' | 'de';
 
@@ -13,23 +12,21 @@ export const languages: Readonly<Record<Language, string>> = { en: 'English', de
 
 const entry = 'tabring-language';
 
-/** `msg()` looks into this very object, so it also finds texts that are added later. */
-const inGerman: TemplateMap = {};
-
 const { getLocale, setLocale } = configureLocalization({
   sourceLocale: 'en',
   targetLocales: ['de', 'mirrored'],
   loadLocale: async (locale) => {
-    const { alarms, errors, german } = await import('./german.ts');
-    if (locale === 'de') return { templates: Object.assign(inGerman, templatesOf(german), alarms, errors) };
-    return { templates: templatesOf(mirrored(german)) };
+    if (locale === 'de') return import('./locales/de.ts');
+    const english = await import('./locales/en.ts');
+    return { templates: mirrored(english.templates) };
   },
 });
 
-/** A part of the page that is loaded later adds its own German texts, before it renders. */
-export function addGerman(translations: readonly Translation[]): void {
-  Object.assign(inGerman, templatesOf(translations));
-}
+/**
+ * Translates a text that is data, such as the title of a lesson: `msg()` accepts only literals. The text must be listed
+ * in scripts/localize/data-texts.ts.
+ */
+export const translate: (english: string) => string = msg;
 
 const isLanguage = (text: string | null): text is Language => text !== null && Object.hasOwn(languages, text);
 

@@ -58,7 +58,7 @@ const rest = (isShop ? Promise.race([isOpen.then(() => after(calm)), after(lates
       import('./learn/learn.ts'),
       import('./story/story.ts'),
       import('./extras.ts'),
-      import('./german.ts'),
+      import('./locales/de.ts'),
     ]),
   )
   .then(

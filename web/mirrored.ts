@@ -2,8 +2,7 @@
  * A made-up language: the English texts with accents, longer, and from right to left. A text that is not altered, or stands on the
  * wrong side, would be wrong in a real language, too.
  */
-import type { TemplateLike } from '@lit/localize';
-import type { Translation } from './templates.ts';
+import type { TemplateLike, TemplateMap } from '@lit/localize';
 
 const letters: Readonly<Record<string, string>> = {
   a: 'á',
@@ -25,8 +24,8 @@ const letters: Readonly<Record<string, string>> = {
 /** Leaves tags as they are. */
 const altered = (text: string): string => text.replace(/<[^>]*>|[a-z]/gi, (part) => letters[part] ?? part);
 
-export const mirrored = (translations: readonly Translation[]): readonly Translation[] =>
-  translations.map(([english]) => [english, mirror(english)]);
+export const mirrored = (english: TemplateMap): TemplateMap =>
+  Object.fromEntries(Object.entries(english).map(([id, text]) => [id, mirror(text)]));
 
 function mirror(text: TemplateLike): TemplateLike {
   if (typeof text === 'string') return altered(text);

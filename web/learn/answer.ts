@@ -1,6 +1,7 @@
 /** Judges the answer to the question of a lesson. Invariant: the verdict says what is wrong, and does not name what is missing. */
 import { msg, str } from '@lit/localize';
 import type { Question } from '../../sim/lessons/question.ts';
+import { translate } from '../language.ts';
 import { listed } from '../words.ts';
 import { told } from './story.ts';
 
@@ -17,7 +18,7 @@ export function judge(
   const no = (text: string): Verdict => ({ isRight: false, text });
   const mistake = [...picked].find((choice) => !answer.includes(choice));
   if (picked.size === 0) return no(msg('Choose first, then check.'));
-  if (mistake !== undefined) return no(`${msg(str`Not ${told(mistake)}.`)} ${msg(wrong)}`);
-  if (picked.size < answer.length) return no(`${msg('Right so far, but not all.')} ${msg(missing)}`);
-  return { isRight: true, text: `${msg(str`Yes: ${listed(answer.map(told))}.`)} ${msg(right)}` };
+  if (mistake !== undefined) return no(`${msg(str`Not ${told(mistake)}.`)} ${translate(wrong)}`);
+  if (picked.size < answer.length) return no(`${msg('Right so far, but not all.')} ${translate(missing)}`);
+  return { isRight: true, text: `${msg(str`Yes: ${listed(answer.map(told))}.`)} ${translate(right)}` };
 }

@@ -5,7 +5,7 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { lessons } from '../../sim/lessons/lessons.ts';
-import { addGerman } from '../language.ts';
+import { translate } from '../language.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, type Route } from '../router.ts';
 import { isPresent } from '../state/reach.ts';
@@ -14,10 +14,7 @@ import { base, controls } from '../theme/shared.ts';
 import { GoalWatch } from './goal-watch.ts';
 import { type Goal, goals } from './goals.ts';
 import './lesson.ts';
-import { lessonsGerman } from './lessons-german.ts';
 import { goalCard, goalStrip, ownTabsStyles } from './own-tabs.ts';
-
-addGerman(lessonsGerman);
 
 export class Learn extends LitElement {
   static override properties = {
@@ -126,11 +123,11 @@ export class Learn extends LitElement {
     const lesson = lessons[at];
     if (!lesson) return this.#list();
     return html`<header>
-        <h1>${msg(lesson.title)}</h1>
+        <h1>${translate(lesson.title)}</h1>
         <nav aria-label=${msg('Lessons')}>
           ${lessons.map(
             ({ name, title }, other) =>
-              html`<a href=${formatRoute({ page: 'learn', lesson: name })} aria-current=${other === at ? 'page' : 'false'} aria-label=${msg(str`Lesson ${other + 1}: ${msg(title)}`)} title=${msg(title)}>${other + 1}</a>`,
+              html`<a href=${formatRoute({ page: 'learn', lesson: name })} aria-current=${other === at ? 'page' : 'false'} aria-label=${msg(str`Lesson ${other + 1}: ${translate(title)}`)} title=${translate(title)}>${other + 1}</a>`,
           )}
         </nav>
       </header>
@@ -146,7 +143,7 @@ export class Learn extends LitElement {
       </div>
       <ol class="list">${lessons.map(
         ({ name, title, about }, at) =>
-          html`<li><a class="card" href=${formatRoute({ page: 'learn', lesson: name })}><span class="soft small">${msg(str`Lesson ${at + 1}`)}</span><h2>${msg(title)}</h2><p>${msg(about)}</p></a></li>`,
+          html`<li><a class="card" href=${formatRoute({ page: 'learn', lesson: name })}><span class="soft small">${msg(str`Lesson ${at + 1}`)}</span><h2>${translate(title)}</h2><p>${translate(about)}</p></a></li>`,
       )}</ol>`;
   }
 }

@@ -6,6 +6,7 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { cast, type Lesson, type LessonStep, type Recording, record } from '../../sim/lessons/recording.ts';
+import { translate } from '../language.ts';
 import { type Turn, turnOf } from '../picture/picture-steps.ts';
 import { formatRoute } from '../router.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
@@ -141,7 +142,7 @@ export class LessonPage extends LitElement {
         ${
           isAsked
             ? html`<tb-question .question=${lesson.question} .recording=${recording} .picked=${this.picked} @pick=${this.#pick} @solved=${this.#solve}>${this.#onward()}</tb-question>`
-            : html`<p class="sentence" aria-live="polite" data-testid="sentence">${marked(msg(step.text))}</p>`
+            : html`<p class="sentence" aria-live="polite" data-testid="sentence">${marked(translate(step.text))}</p>`
         }
         ${this.#controls(lastOf(recording))}
         ${isAsked ? html`<slot></slot>` : nothing}

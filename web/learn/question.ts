@@ -3,6 +3,7 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
 import type { Question } from '../../sim/lessons/question.ts';
 import { cast, type Recording } from '../../sim/lessons/recording.ts';
+import { translate } from '../language.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import { judge, type Verdict } from './answer.ts';
 import { told } from './story.ts';
@@ -64,7 +65,7 @@ export class QuestionForm extends LitElement {
     if (!question || !recording) return html``;
     return html`<form @submit=${this.#check}>
       <fieldset>
-        <legend>${msg(question.text)}</legend>
+        <legend>${translate(question.text)}</legend>
         ${question.key === undefined ? nothing : html`<p class="soft">${wayTo(recording)}</p>`}
         <div class="choices">${(question.choices ?? cast).map((choice) => this.#choice(choice))}</div>
       </fieldset>

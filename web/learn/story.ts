@@ -1,10 +1,11 @@
 /** The nodes and values of the lessons, which have English names, in the language of the page. */
-import { msg } from '@lit/localize';
+
 import { cast } from '../../sim/lessons/recording.ts';
+import { translate } from '../language.ts';
 
 export const storyWords: readonly string[] = [...cast, 'cart', 'honey', 'apple', 'pear', 'plum'];
 
 const inTexts = new RegExp(`(?<!\\w)(${storyWords.join('|')})(?!\\w)`, 'g');
 
 /** The text with these words in the language of the page. */
-export const told = (text: string): string => text.replace(inTexts, (word) => msg(word));
+export const told = (text: string): string => text.replace(inTexts, (word) => translate(word));

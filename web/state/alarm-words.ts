@@ -38,10 +38,86 @@ const titles = (): Readonly<Record<Alarm['code'], string>> => ({
 
 export const alarmTitle = ({ code }: Pick<Alarm, 'code'>): string => titles()[code];
 
+/**
+ * The sources of the translations. The English page shows the store's own message instead, which has more details.
+ * `about` is the key or the nodes that the alarm names.
+ */
+const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
+  siblings: msg(
+    str`The key ${about} has many versions that nobody has merged: open it under Ring, and choose what stays.`,
+  ),
+  'clock-size': msg(
+    str`Very many tabs have changed the key ${about} within a few days, and the oldest changes are being forgotten: a tab that was away for long can bring back what they replaced. Spread the changes over several keys.`,
+  ),
+  contradiction: msg(
+    str`Versions of the key ${about} claim to have replaced each other, which only a faulty tab can write. Open the key under Ring, choose one version, and then reload all tabs.`,
+  ),
+  'history-long': msg(
+    str`The list of joins and departures is nearly full, and cannot be shortened while these tabs are away: ${about}. Open them, or remove those that are gone for good. When the list is full, no new tab can store data.`,
+  ),
+  'hints-old': msg(
+    str`This tab keeps changes for tabs that have been away for long (${about}), and too few other owners can be reached to take them over. Open these tabs, or remove those that are gone for good.`,
+  ),
+  'leave-waits': msg(
+    str`This tab leaves the ring as soon as enough others have its data, but some are away: ${about}. Open them, or remove those that are gone for good.`,
+  ),
+  'reaping-waits': msg(
+    str`Deleted keys are no longer cleaned up, because tabs that may have older values have been away for long: ${about}. Open them, or remove those that are gone for good.`,
+  ),
+  isolated: msg(
+    'This tab reaches no other tab. Your changes stay here, and go to the other tabs as soon as it reaches them again.',
+  ),
+  'late-return': msg(
+    'This tab had no contact with the others for very long. Its changes are kept. If something deleted is back, delete it again.',
+  ),
+  'storage-full': msg('The storage is full: this tab saves nothing new until you free some space.'),
+  'storage-nearfull': msg(
+    'This page has little space left for data: free some space on this device, or leave rooms that you no longer need.',
+  ),
+  'storage-evictable': msg(
+    'The browser has not promised to keep the data of this page, and may delete all of it when space runs low. Bookmark or install the page, and ask it again. Keep the room open in another browser, too.',
+  ),
+  'storage-cleared': msg(
+    'The data of this tab was deleted in this browser. The tab goes on with an empty database, and gets back what other tabs have. Check whether something is missing that only this browser had.',
+  ),
+  'storage-failed': msg('The database of this tab does not work. Reload the page.'),
+  'storage-lost': msg('The database of this tab is gone. The tab accepts no changes, and keeps trying to open it.'),
+  'records-lost': msg(
+    'Some data of this tab is damaged, and is skipped. It comes back from other tabs that have copies.',
+  ),
+  'history-mended': msg(
+    'The list of tabs had invalid entries, which this tab has skipped. Check the tabs and the settings under Ring, and correct what is wrong.',
+  ),
+  'other-version': msg(
+    'Some tabs have an older version of this page. Reload them. Until then the versions work apart, and what each tab saves is kept.',
+  ),
+  'history-unsound': msg(str`These tabs report invalid members: ${about}. Reload them.`),
+  'message-unsent': msg(
+    'This tab has made messages that others do not accept. That is a bug in Tabring: reload this tab, and report it.',
+  ),
+  signaling: msg(
+    'The server answers but does not let this tab in, so new tabs do not find it. Reload the page; if that does not help, restart the server. An iPhone gets in only when it trusts the certificate of the server.',
+  ),
+  'no-links': msg(
+    'Other tabs are there, but this tab cannot connect to them directly. The cause is often a firewall or a VPN. Try another network, or set up a TURN server.',
+  ),
+  'no-web-locks': msg(
+    'This page came by plain http: everybody in this network can read and change it. Serve it by https; the server of Tabring does that with “npm start -- --https”.',
+  ),
+  slow: msg(
+    'More than one of 100 requests takes longer than 300 ms. Close other tabs and programs, or ask for less at once.',
+  ),
+  paused: msg(
+    'Somebody in this room is trying out what the other tabs do without this one. It resumes shortly; your changes wait until then.',
+  ),
+  taken: msg('Another tab of this browser has taken the place of this tab. Reload the page to join again.'),
+  crashed: msg('This tab has stopped after an error. Reload the page.'),
+});
+
 /** The store's own English message; in another language the page's text for this alarm, with the same nodes or the same key. */
 export function alarmText({ code, message }: Alarm, { members }: NodeView): string {
   if (shownLanguage() === 'en') return sentenceOf(message);
   const nodes = members.map(({ id }) => id).filter((id) => message.includes(id));
   const about = /(?<=\bkey )"(?:[^"\\]|\\.)*"/i.exec(message)?.[0] ?? nodes.join(', ');
-  return msg(str`${about}`, { id: code });
+  return summaries(about)[code];
 }
