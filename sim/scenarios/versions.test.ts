@@ -41,6 +41,8 @@ test('[VER-1] a node whose database was wiped, or replaced by an older copy, hid
   cluster.world.start(host);
   cluster.until(() => host.joined, 'it to be back');
   cluster.put(host, 'cart', 'plum', { w: 1 });
+  // Until then, the wipe would destroy the only copy.
+  cluster.until(() => cluster.dots(cluster.host(1), 'cart').length === 3, 'another replica to have it');
   cluster.wipe(host);
   cluster.put(host, 'cart', 'fig');
   cluster.settle();
