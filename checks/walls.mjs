@@ -271,7 +271,7 @@ export const walls = {
     tests: ['node:fs'],
   },
   'web/locales': { is: 'translations, and the modules generated from them', imports: ['lit', '@lit/localize'] },
-  'web/{app,main,extras}.ts': {
+  'web/{app,main,optional-parts}.ts': {
     is: 'the page',
     imports: [
       'src/index.ts',
@@ -353,7 +353,7 @@ export const walls = {
       'web/shell',
       'web/shop',
       'web/picture',
-      'web/ring/{scene,untold}.ts',
+      'web/ring/{scene,announce-failure}.ts',
       'lit',
       '@lit/localize',
     ],

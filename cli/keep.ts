@@ -5,7 +5,7 @@ import { fileOf } from '../src/node/keep-room.ts';
 import { iceServersOfEnvironment, readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
-import { onEnd } from './on-end.ts';
+import { onShutdown } from './shutdown.ts';
 import { messageOf, printable } from './output.ts';
 import { usablePorts } from './udp-ports.ts';
 
@@ -56,7 +56,7 @@ export async function run(args: readonly string[]): Promise<void> {
     ending.abort();
     return Promise.allSettled(kept);
   };
-  onEnd(end, { outlivesScript: true });
+  onShutdown(end, { outlivesScript: true });
   try {
     await Promise.all(kept);
   } catch (error) {

@@ -2,7 +2,7 @@
 import { serve } from '../signaling-server/command.ts';
 import { readArguments } from './arguments.ts';
 import { builtPage } from './built-page.ts';
-import { onEnd } from './on-end.ts';
+import { onShutdown } from './shutdown.ts';
 
 export const help = `Usage: tabring serve [OPTIONS]
 
@@ -58,7 +58,7 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
     ? [`Tabring introduces tabs at ${sockets}`, ...(environment.TABRING_ORIGINS.trim() ? [] : [originNote])]
     : [`Tabring is at ${server.url}`];
   console.log([...lines, ...notes].join('\n'));
-  onEnd(() => server.close());
+  onShutdown(() => server.close());
 }
 
 const originNote = 'Pages of other origins cannot use it yet: allow them, as in --origin http://localhost:5173.';

@@ -23,7 +23,7 @@ const waits: Readonly<Record<WaitsFor, string>> = {
   ring: 'the other nodes of the room',
 };
 
-/** Also a link that is damaged. The name of a file may have a `#` too, as in `backup#2.jsonl`. */
+/** A damaged link counts, too. The name of a file may have a `#` too, as in `backup#2.jsonl`. */
 const looksLikeLink = (argument: string): boolean => /:\/\/|(#|%(25)*23)(\s|%20)*(\/|%(25)*2F|r\/)/i.test(argument);
 
 /** The link is the argument that looks like one, else that of TABRING_LINK, else the first argument. */

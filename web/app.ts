@@ -23,7 +23,7 @@ import { keepCart, lastCart } from './last-cart.ts';
 import { cartKey } from './shop/cart-session.ts';
 import { type Health, health } from './state/health.ts';
 import { outageSeconds } from './state/outages.ts';
-import { hasLeft } from './state/reach.ts';
+import { hasLeft } from './state/reachability.ts';
 import { type OpenClassroom, type OpenSession, type OpenStore, RoomController } from './state/room-controller.ts';
 import { hasRoom } from './stored-rooms.ts';
 import { icon } from './theme/icons.ts';
@@ -45,7 +45,7 @@ const slow = {
     <p>${msg('This tab is waiting for the list of tabs in this room, and for its own storage.')}</p>`,
 } as const;
 
-const openClassroom: OpenClassroom = async (...all) => (await import('./extras.ts')).openClassroom(...all);
+const openClassroom: OpenClassroom = async (...all) => (await import('./optional-parts.ts')).openClassroom(...all);
 
 export class App extends LitElement {
   static override styles = [base, controls, nodes, appStyles];
@@ -223,7 +223,7 @@ export class App extends LitElement {
 
   readonly #follow = (): void => {
     const session = this.#stores?.session;
-    if (session?.state === 'open') session.trail.follow();
+    if (session?.state === 'open') session.eventLog.follow();
   };
 
   /** `readdress`: the same view with more in its address; Back does not lead to the address before. */
@@ -251,7 +251,7 @@ export class App extends LitElement {
   readonly #addHelpers = async (): Promise<void> => {
     this.helpersError = undefined;
     try {
-      await this.#stores?.help((await import('./extras.ts')).openHelpers);
+      await this.#stores?.help((await import('./optional-parts.ts')).openHelpers);
     } catch (error) {
       this.helpersError = error;
     }
@@ -277,7 +277,7 @@ export class App extends LitElement {
       <tb-announcer></tb-announcer>`;
   }
 
-  /** Not a link, because the hash is the page's address. */
+  /** This is not a link, because the hash is the page's address. */
   readonly #skip = (): void => {
     this.renderRoot.querySelector<HTMLElement>('main')?.focus();
   };
@@ -445,7 +445,7 @@ const forTeachers = () =>
   }</p>`;
 
 async function openTeachersRoom(): Promise<void> {
-  location.hash = await (await import('./extras.ts')).newTeachersRoom();
+  location.hash = await (await import('./optional-parts.ts')).newTeachersRoom();
   scrollTo(0, 0);
 }
 

@@ -1,5 +1,5 @@
 /**
- * Teachers' rooms. The name of such a room is the fingerprint of its teacher's public key, so no link leads into it without the rule.
+ * Teachers' rooms. The name of such a room is the fingerprint of its teacher's public key, so a tab can check the teacher's commands whatever link it came by.
  * The teacher's link also has the key itself:
  *
  *   #/r/~class-mfkqzbtwhxpdlcvn-rjsa/cart/main?s=…        for pupils

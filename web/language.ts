@@ -3,7 +3,7 @@
  * within `msg()`; others are loaded when they are needed, or after the page. Invariant: `<html>` names the language that is shown.
  */
 import { configureLocalization, msg } from '@lit/localize';
-import { mirrored } from './mirrored.ts';
+import { mirrored } from './pseudo-locale.ts';
 
 export type Language = 'en' | 'de';
 

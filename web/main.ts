@@ -57,7 +57,7 @@ const rest = (isShop ? Promise.race([isOpen.then(() => after(calm)), after(lates
       import('./ring/ring.ts'),
       import('./learn/learn.ts'),
       import('./story/story.ts'),
-      import('./extras.ts'),
+      import('./optional-parts.ts'),
       import('./locales/de.ts'),
     ]),
   )

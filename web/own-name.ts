@@ -6,7 +6,7 @@ const entry = 'tabring/own-name';
 /** In characters: a name has to fit below a node of the ring. */
 export const longestName = 16;
 
-/** Also for names from other tabs: one line, without characters that hide or reorder the text around them. */
+/** Makes a name one line without characters that hide or reorder the text around them. Names from other tabs pass here, too. */
 export const asName = (text: string): string =>
   [...tidied(text.slice(0, 8 * longestName))].slice(0, longestName).join('').trim();
 

@@ -18,7 +18,7 @@ export type Route =
   | RingRoute
   /** A lesson at one of its steps, from 1; without a lesson, the list of all. */
   | { page: 'learn'; lesson?: string; step?: number }
-  /** A recorded split, which the address itself has. */
+  /** A network partition whose recording is in the address itself. */
   | { page: 'replay'; packed: string }
   /** The offline gallery; without a fixture, the list of all. `mirrored`: in the made-up language. */
   | { page: 'states'; fixture?: string; mirrored?: true }

@@ -6,7 +6,7 @@ import { lessons } from '../../sim/lessons/lessons.ts';
 import { type Lesson, record } from '../../sim/lessons/recording.ts';
 import { animals } from '../../web/animals.ts';
 import { fixtures } from '../../web/fixtures/fixtures.ts';
-import { storyWords } from '../../web/learn/story.ts';
+import { storyWords } from '../../web/learn/story-words.ts';
 
 function textsOf(lesson: Lesson): string[] {
   const { title, about, question } = lesson;

@@ -1,4 +1,4 @@
-/** Bugs of who is thought to be there, who is out, and who visits ([MEM-3] to [MEM-7]). */
+/** Bugs of failure detection, of members that go out, and of visitors ([MEM-3] to [MEM-7]). */
 import type { Mutant } from './mutant.ts';
 
 export const peers: readonly Mutant[] = [

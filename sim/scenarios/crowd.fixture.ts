@@ -18,7 +18,7 @@ export class SmallCrowd extends Cluster {
     this.arrive(visitors);
   }
 
-  /** So many tabs open, one after the other, and find their gateways. */
+  /** Opens this many tabs one after the other, and lets them find their gateways. */
   arrive(tabs: number): void {
     for (let i = 0; i < tabs; i++) {
       this.world.start(this.world.addHost());

@@ -1,4 +1,4 @@
-/** Stories of nodes that come, go, die and return, and of a ring that is split. */
+/** Stories of nodes that come, go, die and return, and of a network partition. */
 import type { Host } from '../world/host.ts';
 import type { TranscriptStory } from './stage.ts';
 

@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import * as tabring from '../../src/index.ts';
-import { Booby, junk, make, type Recipe } from './junk.ts';
+import { JunkError, junk, make, type Recipe } from './junk.ts';
 import { type Target, targetOf } from './property.ts';
 import { Ring, type Settled } from './ring.ts';
 
@@ -181,13 +181,13 @@ function stateOf(store: Store) {
 const isNamed = (error: unknown): boolean => named.some((each) => error instanceof each);
 
 function mustBeNamed(method: string, error: unknown): void {
-  if (isNamed(error) || error instanceof TypeError || error instanceof Booby) return;
+  if (isNamed(error) || error instanceof TypeError || error instanceof JunkError) return;
   if (['configure', 'faults.pause'].includes(method) && error instanceof RangeError) return;
   if (method === 'ask' && error instanceof DOMException && error.name === 'TimeoutError') return;
   throw new Error(`${method} was refused by an error that the API does not name`, { cause: error });
 }
 
-class Fuzzed {
+class StoresUnderTest {
   readonly #ring = new Ring<unknown>(codec);
   #stores: readonly [Store, Store] | undefined;
 
@@ -238,7 +238,7 @@ class Fuzzed {
     const { length } = (this.#stores ?? never())[0].view().members;
     const outcome = await this.#ring.settle(tabring.openStore<unknown>(options as typeof sound));
     if (!outcome.ok) {
-      if (outcome.error instanceof Booby) return;
+      if (outcome.error instanceof JunkError) return;
       mustBeNamed('openStore', outcome.error);
       if ((this.#stores ?? never())[0].view().members.length !== length)
         throw new Error('an opening was refused, but its node joined');
@@ -272,4 +272,4 @@ class Fuzzed {
   }
 }
 
-export const api: Target = targetOf('api', call, async () => new Fuzzed().start());
+export const api: Target = targetOf('api', call, async () => new StoresUnderTest().start());

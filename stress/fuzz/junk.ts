@@ -5,12 +5,12 @@
 import fc from 'fast-check';
 
 /** Junk throws this error when a call reads it. The error belongs to the caller, so any call may pass it on. */
-export class Booby extends Error {
-  override readonly name = 'Booby';
+export class JunkError extends Error {
+  override readonly name = 'JunkError';
 }
 
 const boom = (): never => {
-  throw new Booby('it was looked at');
+  throw new JunkError('it was looked at');
 };
 
 /** A proxy that throws at every operation. */
@@ -53,7 +53,7 @@ const asked = [
   'tombstoneMs',
 ];
 
-class Liar extends Uint8Array {
+class BytesWithFalseLength extends Uint8Array {
   override get length(): number {
     return 1;
   }
@@ -102,12 +102,12 @@ const makers: Readonly<Record<string, () => unknown>> = {
   }),
   'a detached buffer': () => detached(8),
   'bytes over the bound': () => new Uint8Array(1_048_577),
-  'bytes that lie': () => new Liar(1_048_577),
+  'bytes that lie': () => new BytesWithFalseLength(1_048_577),
   'other bytes': () => new Uint16Array([1, 2, 3]),
   'shared bytes': () => new Uint8Array(new SharedArrayBuffer(4)),
   'a promise': () => Promise.resolve('k1'),
   'a promise that fails': () => {
-    const failed = Promise.reject(new Booby('nobody waits for it'));
+    const failed = Promise.reject(new JunkError('nobody waits for it'));
     failed.catch(() => undefined);
     return failed;
   },
@@ -119,7 +119,7 @@ const makers: Readonly<Record<string, () => unknown>> = {
   'an iterator that is none': () => ({ [Symbol.iterator]: () => 7 }),
   'an iterator of nonsense': () => ({ [Symbol.asyncIterator]: () => ({ next: () => 7 }) }),
   'no signal': () => ({ signal: { aborted: false, addEventListener: boom, throwIfAborted: () => undefined } }),
-  'an aborted signal': () => ({ signal: AbortSignal.abort(new Booby('aborted')) }),
+  'an aborted signal': () => ({ signal: AbortSignal.abort(new JunkError('aborted')) }),
 };
 
 export type Recipe = { readonly junk: string } | { readonly value: unknown };

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 export interface Target {
   readonly name: string;
   /**
-   * Backoff this many inputs, which the seed determines. Returns undefined if all pass, else the smallest input found and
+   * Tries this many inputs, which the seed determines. Returns undefined if all pass, else the smallest input found and
    * its error.
    */
   run(count: number, seed: number): Promise<string | undefined>;

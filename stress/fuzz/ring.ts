@@ -6,7 +6,7 @@ import type { ClockPort, Codec, Store } from '../../src/index.ts';
 import { openStore } from '../../src/index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 
-class Time {
+class FakeClock {
   now = 0;
   readonly #alarms = new Map<object, { readonly time: number; readonly call: () => void }>();
 
@@ -43,7 +43,7 @@ const patience = 1000;
 export class Ring<T> {
   readonly hub = new MemoryHub();
   readonly stores: Store<T>[] = [];
-  readonly #time = new Time();
+  readonly #time = new FakeClock();
   readonly #codec: Codec<T>;
   #seed = 1;
 

@@ -1,5 +1,5 @@
 /**
- * Backoff signaling messages with the server, with its clients, and with peers that relay them. None of them throws, and
+ * Fuzzes signaling messages with the server, with its clients, and with peers that relay them. None of them throws, and
  * other clients get only messages that they accept ([SIG-1], [SIG-2]). A stranger who repeats or changes the messages
  * of members does not get into a room with a secret ([SEC-1]).
  */

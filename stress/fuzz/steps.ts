@@ -54,7 +54,7 @@ const steps: fc.Arbitrary<readonly Step[]> = fc.array(
 );
 
 /** A node with two peers, some clients, and a disk that has no values. */
-class Tried {
+class NodeUnderTest {
   readonly #node = new RingNode({ ...defaultOptions, self, seed: 1 });
   readonly #answered = new Set<number>();
   #now = 0;
@@ -115,8 +115,8 @@ function aimed(message: unknown, about: object): unknown {
 
 export const nodeSteps: Target = targetOf('steps', steps, async () => ({
   check(all) {
-    const tried = new Tried();
-    for (const step of all) tried.take(step);
-    tried.end();
+    const node = new NodeUnderTest();
+    for (const step of all) node.take(step);
+    node.end();
   },
 }));

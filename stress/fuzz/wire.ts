@@ -1,5 +1,5 @@
 /**
- * Backoff the decoders of messages and stored data. They never throw. If a node accepts a message, it can send that
+ * Fuzzes the decoders of messages and stored data. They never throw. If a node accepts a message, it can send that
  * message on, and any peer accepts it unchanged ([NET-3], [RING-2], [STO-4]).
  */
 import { isDeepStrictEqual } from 'node:util';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { json, openStore } from '../../src/index.ts';
 import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { isClassRoom } from '../class-rooms.ts';
-import { commandKey } from '../state/halves.ts';
+import { commandKey } from '../state/network-partition.ts';
 import { outageKey } from '../state/outages.ts';
 import { Classroom } from './classroom.ts';
 import { newClass } from './signatures.ts';

@@ -5,7 +5,7 @@
  * The store itself lets any node change N, R and W. So the teacher signs them, and the teacher's tab undoes all other changes.
  */
 import type { RingConfig, Store } from '../../src/index.ts';
-import { commandKey, isCutCommand } from '../state/halves.ts';
+import { commandKey, isCutCommand } from '../state/network-partition.ts';
 import { isOutageCommand, outageKey } from '../state/outages.ts';
 import { type Authority, type Command, RoomCommands } from '../state/room-commands.ts';
 import {

@@ -2,7 +2,7 @@
 import { msg, str } from '@lit/localize';
 import type { RingConfig } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
-import type { CutCommand } from '../state/halves.ts';
+import type { CutCommand } from '../state/network-partition.ts';
 import type { OutageCommand } from '../state/outages.ts';
 import { type Command, commandKeys, giverOf } from '../state/room-commands.ts';
 import { listed } from '../words.ts';

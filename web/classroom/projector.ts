@@ -5,13 +5,13 @@ import { KeyController } from '../../src/bindings/lit.ts';
 import { addWinsMap } from '../../src/index.ts';
 import '../picture/picture.ts';
 import { sceneLinks, sceneNodes } from '../ring/scene.ts';
-import { untold } from '../ring/untold.ts';
+import { announceFailure } from '../ring/announce-failure.ts';
 import { keyProblem } from '../router.ts';
 import { isLoopback, qrCode, qrStyles } from '../shell/qr-code.ts';
 import { picture, pictureStyles } from '../shop/pictures.ts';
 import { productOf } from '../shop/products.ts';
 import { health } from '../state/health.ts';
-import { reachableOthers } from '../state/reach.ts';
+import { reachableOthers } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
@@ -59,9 +59,9 @@ export class Projector extends LitElement {
     updateWhenLocaleChanges(this);
   }
 
-  /** Without a limit: the class needs time to shop in both halves. */
+  /** The split has no time limit: the class needs time to shop in both halves. */
   readonly #split = async (): Promise<void> => {
-    this.failed = await untold(this, this.session?.cutControl.split(undefined));
+    this.failed = await announceFailure(this, this.session?.cutControl.split(undefined));
   };
 
   protected override render() {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { json, openStore, type Store } from '../../src/index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { CutControl } from '../state/cut-control.ts';
-import { commandKey } from '../state/halves.ts';
+import { commandKey } from '../state/network-partition.ts';
 import { Outages } from '../state/outages.ts';
 import { openHelpers } from './helpers.ts';
 

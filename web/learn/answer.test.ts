@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { judge } from './answer.ts';
 
 const hints = { wrong: 'It is closed.', missing: 'One more is away.', right: 'They are next.' };
-const told = (...picked: string[]) => judge(new Set(picked), ['Dog', 'Elk'], hints);
+const verdictOn = (...picked: string[]) => judge(new Set(picked), ['Dog', 'Elk'], hints);
 
 test('an answer is right if it names what the ring says, in any order', () => {
-  expect(told('Elk', 'Dog')).toEqual({ isRight: true, text: 'Yes: Dog and Elk. They are next.' });
+  expect(verdictOn('Elk', 'Dog')).toEqual({ isRight: true, text: 'Yes: Dog and Elk. They are next.' });
 });
 
 test.each([
@@ -14,5 +14,5 @@ test.each([
   [['Dog', 'Elk', 'Ant'], 'Not Ant. It is closed.'],
   [['Dog'], 'Right so far, but not all. One more is away.'],
 ])('%j is wrong, and the hint does not name what is missing', (picked, text) => {
-  expect(told(...picked)).toEqual({ isRight: false, text });
+  expect(verdictOn(...picked)).toEqual({ isRight: false, text });
 });

@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import type { Question } from '../../sim/lessons/question.ts';
 import { translate } from '../language.ts';
 import { listed } from '../words.ts';
-import { told } from './story.ts';
+import { translateNames } from './story-words.ts';
 
 export interface Verdict {
   readonly isRight: boolean;
@@ -18,7 +18,7 @@ export function judge(
   const no = (text: string): Verdict => ({ isRight: false, text });
   const mistake = [...picked].find((choice) => !answer.includes(choice));
   if (picked.size === 0) return no(msg('Choose first, then check.'));
-  if (mistake !== undefined) return no(`${msg(str`Not ${told(mistake)}.`)} ${translate(wrong)}`);
+  if (mistake !== undefined) return no(`${msg(str`Not ${translateNames(mistake)}.`)} ${translate(wrong)}`);
   if (picked.size < answer.length) return no(`${msg('Right so far, but not all.')} ${translate(missing)}`);
-  return { isRight: true, text: `${msg(str`Yes: ${listed(answer.map(told))}.`)} ${translate(right)}` };
+  return { isRight: true, text: `${msg(str`Yes: ${listed(answer.map(translateNames))}.`)} ${translate(right)}` };
 }

@@ -6,7 +6,7 @@ import { msg, str } from '@lit/localize';
 import { css, html, nothing } from 'lit';
 import type { Copy, LessonMoment, NodeMoment } from '../../sim/lessons/moment.ts';
 import { listed } from '../words.ts';
-import { told } from './story.ts';
+import { translateNames } from './story-words.ts';
 import { slotOf } from './view.ts';
 
 export const diskStyles = css`
@@ -50,17 +50,17 @@ function rootOf(name: string, roots: ReadonlyMap<string, string>) {
 
 function disk({ name, isOpen, copies, keptFor, remembers }: NodeMoment, isNews: boolean, root: unknown) {
   return html`<li class="disk" data-slot=${slotOf(name)} data-testid="disk-${name}" ?data-closed=${!isOpen} ?data-news=${isNews}>
-    <h3>${told(name)}${isOpen ? nothing : html`<span class="soft">${msg('closed')}</span>`}</h3>
+    <h3>${translateNames(name)}${isOpen ? nothing : html`<span class="soft">${msg('closed')}</span>`}</h3>
     ${copies.map(copy)}
     ${copies.length === 0 ? html`<p class="clock">${remembers ? msg('deleted') : msg('nothing')}</p>` : nothing}
-    ${keptFor.length > 0 ? html`<p class="kept">${msg(str`for ${listed(keptFor.map(told))}`)}</p>` : nothing}
-    ${remembers ? html`<p class="clock">${msg(str`remembers ${told(remembers)}`)}</p>` : nothing}
+    ${keptFor.length > 0 ? html`<p class="kept">${msg(str`for ${listed(keptFor.map(translateNames))}`)}</p>` : nothing}
+    ${remembers ? html`<p class="clock">${msg(str`remembers ${translateNames(remembers)}`)}</p>` : nothing}
     ${root}
   </li>`;
 }
 
 const copy = ({ dot, value }: Copy) =>
   html`<div class="copy">
-    <span class="value">${told(value)}</span>
-    <span class="clock">${told(dot)}</span>
+    <span class="value">${translateNames(value)}</span>
+    <span class="clock">${translateNames(dot)}</span>
   </div>`;

@@ -7,7 +7,7 @@ import type { ReplicaState, Store, Versions } from '../../src/index.ts';
 import type { Route } from '../router.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import type { Goal } from './goals.ts';
-import { type Sight, sightOf } from './sight.ts';
+import { type Observation, observationOf } from './observation.ts';
 
 const leastGapMs = 1000;
 
@@ -23,7 +23,7 @@ interface Pursuit {
   readonly store: Store<unknown>;
   readonly key: string;
   readonly end: AbortController;
-  readonly sights: Sight[];
+  readonly observations: Observation[];
   read?: Versions<unknown>;
   replicas: readonly ReplicaState[];
   askedAt: number;
@@ -59,16 +59,16 @@ export class GoalWatch implements ReactiveController {
     const pursuit = this.#pursuitOf(room.store, keyName);
     if (!pursuit.read) return;
     if (performance.now() - pursuit.askedAt > leastGapMs) void this.#inspect(pursuit);
-    const sight = sightOf(room, { key: keyName, ...pursuit.read, replicas: pursuit.replicas }, route);
-    if (JSON.stringify(sight) !== JSON.stringify(pursuit.sights.at(-1))) pursuit.sights.push(sight);
-    if (goal.isReached(pursuit.sights)) this.reached.add(goal);
+    const observation = observationOf(room, { key: keyName, ...pursuit.read, replicas: pursuit.replicas }, route);
+    if (JSON.stringify(observation) !== JSON.stringify(pursuit.observations.at(-1))) pursuit.observations.push(observation);
+    if (goal.isReached(pursuit.observations)) this.reached.add(goal);
   }
 
   #pursuitOf(store: Store<unknown>, key: string): Pursuit {
     if (this.#pursuit?.store === store && this.#pursuit.key === key) return this.#pursuit;
     this.#stop();
     const end = new AbortController();
-    this.#pursuit = { store, key, end, sights: [], replicas: [], askedAt: -leastGapMs };
+    this.#pursuit = { store, key, end, observations: [], replicas: [], askedAt: -leastGapMs };
     void this.#watch(this.#pursuit);
     return this.#pursuit;
   }

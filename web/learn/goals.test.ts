@@ -10,9 +10,9 @@ import {
   unitesVersions,
   writesUnderQuorum,
 } from './goals.ts';
-import type { Sight } from './sight.ts';
+import type { Observation } from './observation.ts';
 
-const calm: Sight = {
+const calm: Observation = {
   isApart: false,
   versions: ['a:1'],
   items: ['honey'],
@@ -23,22 +23,22 @@ const calm: Sight = {
   isOwnerChosen: false,
   isSkipShown: false,
 };
-const sight = (change: Partial<Sight> = {}): Sight => ({ ...calm, ...change });
-const cut = sight({ isApart: true, copies: 1 });
-const written = sight({ isApart: true, copies: 1, versions: ['a:2'], items: ['honey', 'pear'] });
+const observation = (change: Partial<Observation> = {}): Observation => ({ ...calm, ...change });
+const cut = observation({ isApart: true, copies: 1 });
+const written = observation({ isApart: true, copies: 1, versions: ['a:2'], items: ['honey', 'pear'] });
 
 test('each lesson has a goal', () => {
   expect(Object.keys(goals)).toEqual(lessons.map(({ name }) => name));
 });
 
 describe('the owner of a key is found', () => {
-  test('if it is chosen', () => expect(findsOwner([calm, sight({ isOwnerChosen: true })])).toBe(true));
+  test('if it is chosen', () => expect(findsOwner([calm, observation({ isOwnerChosen: true })])).toBe(true));
   test('not if another node is chosen', () => expect(findsOwner([calm])).toBe(false));
 });
 
 test('a skipped tab is found if the ring shows a walk that skips one', () => {
   expect(findsSkipped([calm])).toBe(false);
-  expect(findsSkipped([calm, sight({ isSkipShown: true })])).toBe(true);
+  expect(findsSkipped([calm, observation({ isSkipShown: true })])).toBe(true);
 });
 
 describe('a write is under quorum', () => {
@@ -56,8 +56,8 @@ describe('a stand-in is found', () => {
 });
 
 describe('versions are united', () => {
-  const two = sight({ versions: ['a:2', 'b:1'] });
-  const one = sight({ versions: ['a:3'], isCartShown: true });
+  const two = observation({ versions: ['a:2', 'b:1'] });
+  const one = observation({ versions: ['a:3'], isCartShown: true });
   test('if there were two, and the cart shows the one that is left', () =>
     expect(unitesVersions([calm, two, one])).toBe(true));
   test('not before the cart is looked at', () =>
@@ -74,7 +74,7 @@ describe('what was removed stays gone', () => {
   test('not before that', () => expect(keepsRemoved([calm, cut, removed])).toBe(false));
   test('not if it is back', () => expect(keepsRemoved([calm, cut, removed, calm])).toBe(false));
   test('not if no tab was away', () =>
-    expect(keepsRemoved([calm, sight({ versions: ['a:2'], items: [] })])).toBe(false));
+    expect(keepsRemoved([calm, observation({ versions: ['a:2'], items: [] })])).toBe(false));
 });
 
 describe('a tab catches up', () => {
@@ -83,5 +83,5 @@ describe('a tab catches up', () => {
     expect(catchesUp([calm, cut, written, healed, { ...healed, copies: 3 }])).toBe(true));
   test('not before it has the change', () => expect(catchesUp([calm, cut, written, healed])).toBe(false));
   test('not if nothing was written', () => expect(catchesUp([calm, cut, calm])).toBe(false));
-  test('not by another write', () => expect(catchesUp([calm, cut, written, sight({ versions: ['a:3'] })])).toBe(false));
+  test('not by another write', () => expect(catchesUp([calm, cut, written, observation({ versions: ['a:3'] })])).toBe(false));
 });

@@ -3,59 +3,59 @@
  * only by what this tab has seen since the reader took it up, so no press of a button alone reaches it.
  */
 import { msg } from '@lit/localize';
-import type { Sight } from './sight.ts';
+import type { Observation } from './observation.ts';
 
 export interface Goal {
   readonly title: () => string;
   readonly steps: () => readonly string[];
   /** How many tabs the goal needs. */
   readonly tabs: number;
-  /** All sights since the reader took up the goal, without repetitions. */
-  isReached(sights: readonly Sight[]): boolean;
+  /** All observations since the reader took up the goal, without repetitions. */
+  isReached(observations: readonly Observation[]): boolean;
 }
 
-const last = (sights: readonly Sight[]): Sight | undefined => sights.at(-1);
-const isSame = (one: Sight, other: Sight | undefined): boolean => String(one.versions) === String(other?.versions);
+const last = (observations: readonly Observation[]): Observation | undefined => observations.at(-1);
+const isSame = (one: Observation, other: Observation | undefined): boolean => String(one.versions) === String(other?.versions);
 
-/** Each two sights in a row during which a tab was out of reach. */
-const apart = (sights: readonly Sight[]): readonly (readonly [before: Sight, after: Sight])[] =>
-  sights.flatMap((before, at) => {
-    const after = sights[at + 1];
+/** Each two observations in a row during which a tab was out of reach. */
+const apart = (observations: readonly Observation[]): readonly (readonly [before: Observation, after: Observation])[] =>
+  observations.flatMap((before, at) => {
+    const after = observations[at + 1];
     return before.isApart && after?.isApart ? [[before, after] as const] : [];
   });
 
-/** The sights of the last version that was written while a tab was out of reach. */
-function writtenApart(sights: readonly Sight[]): readonly Sight[] {
-  const written = apart(sights).findLast(([before, after]) => !isSame(before, after))?.[1];
-  return written ? sights.slice(sights.indexOf(written)).filter((sight) => isSame(sight, written)) : [];
+/** The observations of the last version that was written while a tab was out of reach. */
+function writtenApart(observations: readonly Observation[]): readonly Observation[] {
+  const written = apart(observations).findLast(([before, after]) => !isSame(before, after))?.[1];
+  return written ? observations.slice(observations.indexOf(written)).filter((observation) => isSame(observation, written)) : [];
 }
 
-export const findsOwner = (sights: readonly Sight[]): boolean => last(sights)?.isOwnerChosen ?? false;
+export const findsOwner = (observations: readonly Observation[]): boolean => last(observations)?.isOwnerChosen ?? false;
 
-export const findsSkipped = (sights: readonly Sight[]): boolean => last(sights)?.isSkipShown ?? false;
+export const findsSkipped = (observations: readonly Observation[]): boolean => last(observations)?.isSkipShown ?? false;
 
-export const writesUnderQuorum = (sights: readonly Sight[]): boolean =>
-  writtenApart(sights).some(({ isApart, copies, needed }) => isApart && copies > 0 && copies < needed);
+export const writesUnderQuorum = (observations: readonly Observation[]): boolean =>
+  writtenApart(observations).some(({ isApart, copies, needed }) => isApart && copies > 0 && copies < needed);
 
-export const findsStandIn = (sights: readonly Sight[]): boolean =>
-  writtenApart(sights).some(({ hasStandIn }) => hasStandIn);
+export const findsStandIn = (observations: readonly Observation[]): boolean =>
+  writtenApart(observations).some(({ hasStandIn }) => hasStandIn);
 
-export function unitesVersions(sights: readonly Sight[]): boolean {
-  const now = last(sights);
-  return sights.some(({ versions }) => versions.length > 1) && now?.versions.length === 1 && now.isCartShown;
+export function unitesVersions(observations: readonly Observation[]): boolean {
+  const now = last(observations);
+  return observations.some(({ versions }) => versions.length > 1) && now?.versions.length === 1 && now.isCartShown;
 }
 
-export function keepsRemoved(sights: readonly Sight[]): boolean {
-  const now = last(sights);
-  const removed = apart(sights).flatMap(([before, after]) =>
+export function keepsRemoved(observations: readonly Observation[]): boolean {
+  const now = last(observations);
+  const removed = apart(observations).flatMap(([before, after]) =>
     before.items.filter((item) => !after.items.includes(item)),
   );
   return now?.isApart === false && now.copies > 1 && removed.some((item) => !now.items.includes(item));
 }
 
 /** Whether the version that was written apart has reached more nodes since, and was not replaced. */
-export function catchesUp(sights: readonly Sight[]): boolean {
-  const seen = writtenApart(sights);
+export function catchesUp(observations: readonly Observation[]): boolean {
+  const seen = writtenApart(observations);
   const now = last(seen);
   // The writer has a copy, also before any node has answered.
   const before = Math.max(1, ...seen.filter(({ isApart }) => isApart).map(({ copies }) => copies));

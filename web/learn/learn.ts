@@ -1,5 +1,5 @@
 /**
- * The list of lessons, and the lesson that the address names. The goal that a reader takes up stays in sight on the pages of the
+ * The list of lessons, and the lesson that the address names. The goal that a reader takes up stays visible on the pages of the
  * room.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
@@ -8,7 +8,7 @@ import { lessons } from '../../sim/lessons/lessons.ts';
 import { translate } from '../language.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, type Route } from '../router.ts';
-import { isPresent } from '../state/reach.ts';
+import { isPresent } from '../state/reachability.ts';
 import type { OpenSession, RoomSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { GoalWatch } from './goal-watch.ts';

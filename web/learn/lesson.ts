@@ -13,7 +13,7 @@ import { base, controls, nodes } from '../theme/shared.ts';
 import { diskStyles, disks } from './disks.ts';
 import { lessonStyles } from './lesson-styles.ts';
 import { Player } from './player.ts';
-import { told } from './story.ts';
+import { translateNames } from './story-words.ts';
 import { changedIn, flightsOf, linksOf, marked, momentAt, nodesOf } from './view.ts';
 import '../picture/picture.ts';
 import './question.ts';
@@ -159,7 +159,7 @@ export class LessonPage extends LitElement {
     const moment = momentAt(step, now);
     const isSought = isOpen && question.key !== undefined;
     const place = isSought && recording.outcome.key ? { ...recording.outcome.key, walk: [] } : step.key;
-    const key = place && { ...place, key: told(place.key) };
+    const key = place && { ...place, key: translateNames(place.key) };
     const browsers = [...recording.browsers].map(([node, number]) => [node, msg(str`browser ${number}`)]);
     const picked = isOpen ? [...this.picked].map((node) => [node, msg('picked')]) : [];
     const notes = Object.fromEntries([...browsers, ...picked]);
@@ -204,7 +204,7 @@ export class LessonPage extends LitElement {
     if (row.kind !== 'done') return html`<li class="soft">… ${row.text}</li>`;
     const { at, who, text } = row;
     return html`<li ?data-to-come=${at > this.#player.now} ?data-answer=${who.endsWith('→ client')}>
-      <span class="time">${(at / 1000).toFixed(3)}</span> <span>${marked(told(who))}</span> <span>${told(text)}</span></li>`;
+      <span class="time">${(at / 1000).toFixed(3)}</span> <span>${marked(translateNames(who))}</span> <span>${translateNames(text)}</span></li>`;
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { LessonStep } from '../../sim/lessons/recording.ts';
-import { busySpans, timeAt, watchMs } from './replay.ts';
+import { busySpans, timeAt, watchMs } from './pace.ts';
 
 /** Real ms for reading a sentence: at least, and for each letter. */
 const reading = { least: 1500, letter: 45 };

@@ -6,7 +6,7 @@ import { cast, type Recording } from '../../sim/lessons/recording.ts';
 import { translate } from '../language.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import { judge, type Verdict } from './answer.ts';
-import { told } from './story.ts';
+import { translateNames } from './story-words.ts';
 import { slotOf } from './view.ts';
 
 export class QuestionForm extends LitElement {
@@ -78,7 +78,7 @@ export class QuestionForm extends LitElement {
     const isNode = cast.some((node) => node === choice);
     return html`<label data-slot=${isNode ? slotOf(choice) : nothing}>
       <input type="checkbox" name="choice" value=${choice} .checked=${this.picked.has(choice)} @change=${() => this.#pick(choice)} />
-      ${isNode ? html`<span class="swatch" aria-hidden="true"></span>` : nothing}${told(choice)}</label>`;
+      ${isNode ? html`<span class="swatch" aria-hidden="true"></span>` : nothing}${translateNames(choice)}</label>`;
   }
 }
 
@@ -86,7 +86,7 @@ export class QuestionForm extends LitElement {
 function wayTo({ owners, outcome }: Recording): string {
   const partition = outcome.key?.partition ?? 0;
   const following = owners.map((_, at) => owners[(partition + at) % owners.length]);
-  const way = told(following.slice(0, cast.length + 1).join(', '));
+  const way = translateNames(following.slice(0, cast.length + 1).join(', '));
   return msg(
     str`Its place is in partition ${partition}. Clockwise from there the partitions belong to ${way}, and so on.`,
   );

@@ -4,8 +4,8 @@ import { html, type TemplateResult } from 'lit';
 import type { LessonMoment } from '../../sim/lessons/moment.ts';
 import { cast, type LessonMessage, type LessonStep } from '../../sim/lessons/recording.ts';
 import type { Flight, SceneLink, SceneNode } from '../picture/scene.ts';
-import { lostAfter } from './replay.ts';
-import { told } from './story.ts';
+import { lostAfter } from './pace.ts';
+import { translateNames } from './story-words.ts';
 
 /** Colours of the palette that are easy to tell apart for all eyes. */
 const slots: Readonly<Record<string, number>> = { Ant: 0, Bee: 1, Cat: 3, Dog: 6, Elk: 4 };
@@ -15,7 +15,7 @@ export const slotOf = (name: string): number => slots[name] ?? 0;
 export const nodesOf = ({ nodes }: LessonMoment, notes: Readonly<Record<string, string>> = {}): readonly SceneNode[] =>
   nodes.map(({ name, isOpen }) => ({
     id: name,
-    name: told(name),
+    name: translateNames(name),
     code: name.slice(0, 1),
     slot: slotOf(name),
     state: isOpen ? 'up' : 'unreachable',
@@ -44,7 +44,7 @@ export const momentAt = ({ moments }: LessonStep, now: number): LessonMoment => 
 
 /** A text in the language of the page, in which each node is marked with its colour. */
 export function marked(text: string): readonly (string | TemplateResult)[] {
-  const nodes = new Map(cast.map((node) => [told(node), node]));
+  const nodes = new Map(cast.map((node) => [translateNames(node), node]));
   return text
     .split(new RegExp(`(?<!\\w)(${[...nodes.keys()].join('|')})(?!\\w)`))
     .map((part, at) =>

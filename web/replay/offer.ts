@@ -1,10 +1,10 @@
-/** Records while the room is split, and afterwards offers the link that replays it. */
+/** Records during a network partition, and afterwards offers the link that replays it. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { formatRoute } from '../router.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
-import { pack } from './packed.ts';
+import { pack } from './link-format.ts';
 import { SplitRecorder } from './recorder.ts';
 
 export class ReplayOffer extends LitElement {

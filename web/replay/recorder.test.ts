@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { addWinsMap, createEditor, json, openStore } from '../../src/index.ts';
 import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { nameMembers } from '../animals.ts';
-import { pack, unpack } from './packed.ts';
+import { pack, unpack } from './link-format.ts';
 import { SplitRecorder } from './recorder.ts';
 
 const { add, addWins, isAddWinsMap } = addWinsMap;

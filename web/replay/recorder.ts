@@ -1,11 +1,11 @@
 /**
- * Records the last split of this tab, from the store's trace and the versions of the cart. Invariant: it has only what this tab has
+ * Records the last network partition of this tab, from the store's trace and the versions of the cart. Invariant: it has only what this tab has
  * seen. It listens to the store itself, because the page takes no views while the user shops in another tab.
  */
 import { type AddWinsMap, addWinsMap, type NodeId, type Store } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
 import { editorsOf } from '../shop/merge-view.ts';
-import { isPresent } from '../state/reach.ts';
+import { isPresent } from '../state/reachability.ts';
 import { most, type RecordedStep, type SplitRecording } from './recording.ts';
 
 const { addWins, emptyMap, entries, isAddWinsMap, merge } = addWinsMap;
@@ -93,10 +93,10 @@ export class SplitRecorder {
     this.#messages.clear();
     this.#note('together');
     this.#note('cut');
-    void this.#overhear(this.#split.over.signal);
+    void this.#trace(this.#split.over.signal);
   }
 
-  async #overhear(signal: AbortSignal): Promise<void> {
+  async #trace(signal: AbortSignal): Promise<void> {
     for await (const { key, name, from, to } of this.#store.trace({ signal })) {
       if (key !== this.#key || !carriesCart.has(name) || from === to) continue;
       this.#messages.set(`${from} ${to}`, [from, to]);
@@ -135,7 +135,7 @@ export class SplitRecorder {
     this.#note('merged', this.#split.theirs);
   }
 
-  /** Of a long split, the last change stands for all that do not fit. */
+  /** If a split has too many changes, the last one stands for all that do not fit. */
   #note(kind: Step['kind'], theirs?: AddWinsMap): void {
     if (!this.#split || this.#split.over.signal.aborted) return;
     const { steps, since } = this.#split;
@@ -157,7 +157,7 @@ const linesOf = (cart: AddWinsMap): Step['lines'] =>
     .slice(0, most.lines)
     .map(({ item, quantity }) => ({ item: item.slice(0, most.letters), quantity }));
 
-/** This tab's side first. Of a large room, as many of each side as fit. */
+/** Lists this tab's side first. In a large room, it lists as many tabs of each side as fit. */
 function shown({ tabs, far }: Split): NodeId[] {
   const [here, there] = [tabs.filter((node) => !far.has(node)), tabs.filter((node) => far.has(node))];
   return [...here.slice(0, Math.max(most.tabs / 2, most.tabs - there.length)), ...there].slice(0, most.tabs);

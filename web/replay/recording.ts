@@ -1,4 +1,4 @@
-/** A split and its merge, as one tab saw them. The schema checks recordings that come in links, and bounds each of their parts. */
+/** A network partition and the merge after it, as one tab saw them. The schema checks recordings that come in links, and bounds each of their parts. */
 import * as v from '../../src/schema/valibot.ts';
 import { slotCount } from '../animals.ts';
 

@@ -1,4 +1,4 @@
-/** Replays the split that a link has, step by step. It opens no room: everything that it shows is in the link. */
+/** Replays the network partition that is recorded in a link, step by step. It opens no room: everything that it shows is in the link. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -9,10 +9,10 @@ import { picture, pictureStyles } from '../shop/pictures.ts';
 import { productOf } from '../shop/products.ts';
 import { base, controls } from '../theme/shared.ts';
 import './offer.ts';
-import { type Unpacked, unpack } from './packed.ts';
+import { type Unpacked, unpack } from './link-format.ts';
 import type { RecordedStep, SplitRecording } from './recording.ts';
 import { replayStyles } from './replay-styles.ts';
-import { shownAt } from './shown.ts';
+import { viewOfStep } from './step-view.ts';
 
 const problems = {
   cut: () => msg('The link was cut short: its end is missing. Ask for it again, and copy all of it.'),
@@ -66,7 +66,7 @@ export class ReplayPage extends LitElement {
   #replay(recording: SplitRecording) {
     const { at } = this;
     const last = recording.steps.length - 1;
-    const { scene, sentence, time, sides } = shownAt(recording, at);
+    const { scene, sentence, time, sides } = viewOfStep(recording, at);
     return html`<section class="card" aria-labelledby="heading" data-testid="replay">
       <h1 id="heading">${msg('A split and its merge')}</h1>
       <div class="scene">

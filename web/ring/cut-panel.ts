@@ -1,15 +1,15 @@
-/** Cuts: this tab from single tabs, also one way, or from all; and the whole room in two halves, or as chosen here. */
+/** Lets the user make network partitions: cut this tab off from some or all tabs, also one way, or split the whole room in two. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { announce } from '../shell/announce.ts';
-import { isPresent } from '../state/reach.ts';
+import { isPresent } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import './outage-buttons.ts';
-import { untold } from './untold.ts';
+import { announceFailure } from './announce-failure.ts';
 
 /** In seconds; 0: until a tab ends the split. */
 const durations = [10, 30, 60, 0];
@@ -57,7 +57,7 @@ export class CutPanel extends LitElement {
 
   /** Splits the room in two halves, or in the way in which this tab is cut off now. */
   async #split(apart?: readonly string[]): Promise<void> {
-    this.failed = await untold(this, this.session?.cutControl.split(this.seconds || undefined, apart));
+    this.failed = await announceFailure(this, this.session?.cutControl.split(this.seconds || undefined, apart));
     if (this.failed === undefined) announce(this, msg('The room splits in two halves.'));
   }
 

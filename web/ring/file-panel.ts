@@ -11,7 +11,7 @@ import { fileNameOf } from './file-name.ts';
 import { doneInWords, readFile } from './file-reading.ts';
 import './restore-question.ts';
 
-class Work {
+class FileJob {
   readonly stop = new AbortController();
   /** From 0 to 1. */
   done = 0;
@@ -22,7 +22,7 @@ class Work {
 }
 
 /** The last work of each store. */
-const works = new WeakMap<OpenSession['store'], Work>();
+const jobs = new WeakMap<OpenSession['store'], FileJob>();
 
 export class FilePanel extends LitElement {
   static override properties = { session: { attribute: false } };
@@ -49,36 +49,36 @@ export class FilePanel extends LitElement {
     updateWhenLocaleChanges(this);
   }
 
-  async #do(run: (session: OpenSession, work: Work) => Promise<() => string>): Promise<void> {
+  async #do(run: (session: OpenSession, job: FileJob) => Promise<() => string>): Promise<void> {
     const { session } = this;
     if (!session) return;
-    const work = new Work();
-    works.set(session.store, work);
+    const job = new FileJob();
+    jobs.set(session.store, job);
     this.#toRestore = undefined;
     this.requestUpdate();
     try {
-      work.end = await run(session, work);
+      job.end = await run(session, job);
     } catch (error) {
-      work.end = work.stop.signal.aborted
-        ? () => msg(str`Stopped after ${count(work.keys, 'key')}.`)
-        : () => `${msg(str`It failed after ${count(work.keys, 'key')}.`)} ${explained(error)}`;
+      job.end = job.stop.signal.aborted
+        ? () => msg(str`Stopped after ${count(job.keys, 'key')}.`)
+        : () => `${msg(str`It failed after ${count(job.keys, 'key')}.`)} ${explained(error)}`;
     }
-    announce(this, work.end());
-    work.changed();
+    announce(this, job.end());
+    job.changed();
   }
 
   readonly #save = () =>
-    this.#do(async ({ store, room, names }, work) => {
-      const lines = exportRoom(store, { signal: work.stop.signal });
+    this.#do(async ({ store, room, names }, job) => {
+      const lines = exportRoom(store, { signal: job.stop.signal });
       const parts: Blob[] = [];
       const texts: string[] = [];
       for await (const line of lines) {
         texts.push(line);
-        work.keys = lines.keys;
-        work.done = lines.keys / Math.max(1, lines.total);
+        job.keys = lines.keys;
+        job.done = lines.keys / Math.max(1, lines.total);
         // A browser may keep blobs on disk.
         if (texts.length === 1000) parts.push(new Blob(texts.splice(0)));
-        work.changed();
+        job.changed();
       }
       const link = document.createElement('a');
       link.href = URL.createObjectURL(new Blob([...parts, ...texts], { type: 'application/jsonl' }));
@@ -117,11 +117,11 @@ export class FilePanel extends LitElement {
   };
 
   #import(file: File, options: ImportOptions): Promise<void> {
-    return this.#do(async ({ store }, work) => {
-      const reading = await readFile(store, file, { ...options, signal: work.stop.signal }, (done, keys) => {
-        work.done = done;
-        work.keys = keys;
-        work.changed();
+    return this.#do(async ({ store }, job) => {
+      const reading = await readFile(store, file, { ...options, signal: job.stop.signal }, (done, keys) => {
+        job.done = done;
+        job.keys = keys;
+        job.changed();
       });
       return () => doneInWords(reading).join(' ');
     });
@@ -144,9 +144,9 @@ export class FilePanel extends LitElement {
   }
 
   protected override render() {
-    const work = this.session && works.get(this.session.store);
-    const isBusy = work !== undefined && work.end === undefined;
-    if (work) work.changed = () => this.requestUpdate();
+    const job = this.session && jobs.get(this.session.store);
+    const isBusy = job !== undefined && job.end === undefined;
+    if (job) job.changed = () => this.requestUpdate();
     return html`<div class="panel" data-testid="room-file">
       <p class="soft small">${msg('The file has a line for each key. What you read from it is merged into the room: newer changes stay.')}</p>
       <div class="row">
@@ -155,13 +155,13 @@ export class FilePanel extends LitElement {
         <button class="compact restore" ?disabled=${isBusy} @click=${() => this.#choose('restoring')}>${msg('Restore a file')}</button>
         <input type="file" hidden aria-label=${msg('Read a file')} @change=${this.#chosen} />
       </div>
-      ${isBusy ? this.#progress(work) : nothing}
+      ${isBusy ? this.#progress(job) : nothing}
       ${this.session && this.#toRestore ? this.#question(this.session.store, this.#toRestore) : nothing}
-      ${work?.end && !this.#toRestore ? html`<p class="small" data-testid="room-file-end">${work.end()}</p>` : nothing}
+      ${job?.end && !this.#toRestore ? html`<p class="small" data-testid="room-file-end">${job.end()}</p>` : nothing}
     </div>`;
   }
 
-  #progress({ done, keys, stop }: Work) {
+  #progress({ done, keys, stop }: FileJob) {
     return html`<progress aria-label=${msg('Progress')} max="1" .value=${done}></progress>
       <div class="row small"><span>${count(keys, 'key')} · ${share(Math.round(done * 100) / 100)}</span>
         <button class="compact" @click=${() => stop.abort()}>${msg('Cancel')}</button></div>`;

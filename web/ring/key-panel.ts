@@ -6,7 +6,7 @@ import type { Names } from '../animals.ts';
 import { lengthOf } from '../picture/band.ts';
 import { keyProblem } from '../router.ts';
 import { announce } from '../shell/announce.ts';
-import { those } from '../state/reach.ts';
+import { those } from '../state/reachability.ts';
 import { commandKeys } from '../state/room-commands.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { nodeLabel } from '../theme/node-label.ts';

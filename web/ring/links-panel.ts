@@ -6,7 +6,7 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { isPresent, ownFirst } from '../state/reach.ts';
+import { isPresent, ownFirst } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
 import { ago, listed, milliseconds } from '../words.ts';

@@ -74,14 +74,14 @@ export class Log extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     const before = changed.get('session');
     if (before && before.store !== this.session?.store) this.paused = undefined;
-    const events = this.session?.trail.events ?? [];
+    const events = this.session?.eventLog.events ?? [];
     if (events === this.#timed) return;
     this.#timed = events;
     this.#requests = requestsIn(events);
   }
 
   get #events(): readonly TraceEvent[] {
-    return this.paused ?? this.session?.trail.events ?? [];
+    return this.paused ?? this.session?.eventLog.events ?? [];
   }
 
   readonly #pause = (): void => {

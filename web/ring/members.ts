@@ -5,7 +5,7 @@ import type { NodeView } from '../../src/index.ts';
 import { duration } from '../durations.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import { crowdSize, isPresent, ownFirst } from '../state/reach.ts';
+import { crowdSize, isPresent, ownFirst } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
@@ -16,7 +16,7 @@ import './own-node.ts';
 import './plan-question.ts';
 import { shares } from './shares.ts';
 import { linkWord, type Status, statusOf } from './status.ts';
-import { untold } from './untold.ts';
+import { announceFailure } from './announce-failure.ts';
 
 /** Long enough for the others to find the tab out of reach, and to save without it. */
 const cutOffSeconds = 30;
@@ -88,12 +88,12 @@ export class Members extends LitElement {
 
   /** Tells all tabs of the room to cut this one off. */
   async #cutOff(id: string): Promise<void> {
-    this.failed = await untold(this, this.session?.cutControl.split(cutOffSeconds, [id]));
+    this.failed = await announceFailure(this, this.session?.cutControl.split(cutOffSeconds, [id]));
   }
 
   /** Makes visitors members at once, also later ones: a class does not wait for ten minutes. */
   async #letAllIn(): Promise<void> {
-    this.failed = await untold(this, this.session?.authority.configure({ probationMs: 0 }));
+    this.failed = await announceFailure(this, this.session?.authority.configure({ probationMs: 0 }));
     if (this.failed === undefined) announce(this, msg('All tabs will store data in a moment.'));
   }
 

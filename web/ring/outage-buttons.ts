@@ -7,7 +7,7 @@ import { type OutageKind, outageSeconds } from '../state/outages.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import './plan-question.ts';
-import { untold } from './untold.ts';
+import { announceFailure } from './announce-failure.ts';
 
 export class OutageButtons extends LitElement {
   static override properties = {
@@ -58,7 +58,7 @@ export class OutageButtons extends LitElement {
     await this.#answer();
     const { self, members, visitors, crowd } = session.view;
     const others = [...members.map(({ id }) => id), ...visitors].filter((id) => id !== self.id);
-    this.failed = await untold(this, session.outages.begin(type, node ? [node] : others, !node && crowd !== undefined));
+    this.failed = await announceFailure(this, session.outages.begin(type, node ? [node] : others, !node && crowd !== undefined));
     if (this.failed === undefined)
       announce(this, type === 'pause' ? msg('The tabs pause in a moment.') : msg('The tabs are killed in a moment.'));
   }

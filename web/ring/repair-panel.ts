@@ -1,6 +1,6 @@
 /**
  * How this tab and another one found a missing copy: two trees of hashes side by side, whose differences lead to the keys that were
- * sent. Invariant: it shows overheard messages, and sends none.
+ * sent. Invariant: it shows traced messages, and sends none.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, svg } from 'lit';
@@ -48,7 +48,7 @@ export class RepairPanel extends LitElement {
   protected override render() {
     const { session } = this;
     if (!session) return nothing;
-    const { comparisons } = session.trail;
+    const { comparisons } = session.eventLog;
     const [found, last] = [comparisons.findLast(({ differing }) => differing.length > 0), comparisons.at(-1)];
     return html`<h2>${msg('How tabs find missing copies')}</h2>
       <p class="soft small" data-testid="compared">${

@@ -1,4 +1,4 @@
-/** The gets and puts in a trail of events, and how long they took. */
+/** The gets and puts in a list of events, and how long they took. */
 import type { TraceEvent } from '../../src/index.ts';
 
 export interface TimedRequest {

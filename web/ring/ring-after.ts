@@ -7,7 +7,7 @@ import { foldHistory } from '../../src/core/ring/fold.ts';
 import type { Checkpoint } from '../../src/core/ring/history.ts';
 import { primariesOf } from '../../src/core/ring/preference.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
-import { isPresent } from '../state/reach.ts';
+import { isPresent } from '../state/reachability.ts';
 
 /** `node` leaves, is removed, or gets this weight. */
 export type PlannedRing =

@@ -10,17 +10,17 @@ import type { Picture } from '../picture/picture.ts';
 import '../picture/picture.ts';
 import { isThere, type SceneNode } from '../picture/scene.ts';
 import { type Beside, formatRoute, type RingRoute } from '../router.ts';
-import { nodesOf, reachableOthers } from '../state/reach.ts';
+import { nodesOf, reachableOthers } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count, milliseconds, share } from '../words.ts';
 import './disk-panel.ts';
 import './file-panel.ts';
 import './key-panel.ts';
-import { type Life, lastLife } from './life.ts';
-import './life-player.ts';
-import type { LifePlayer, ShownLife } from './life-player.ts';
-import './life-steps.ts';
+import { type Timeline, lastTimeline } from './timeline.ts';
+import './timeline-player.ts';
+import type { TimelinePlayer, TimelineMoment } from './timeline-player.ts';
+import './timeline-steps.ts';
 import './links-panel.ts';
 import './log.ts';
 import './members.ts';
@@ -61,7 +61,7 @@ export class RingPage extends LitElement {
   /** The step of the change that is shown. */
   declare step: number;
   readonly #digests = new RoomDigests(this);
-  #life: Life | undefined;
+  #timeline: Timeline | undefined;
   /** On a large screen the title covers a part of the picture's box. */
   readonly #title = new ResizeObserver(([entry]) => {
     const picture = this.renderRoot.querySelector<Picture>('tb-picture');
@@ -98,19 +98,19 @@ export class RingPage extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { session } = this;
-    session?.trail.follow();
-    this.#life = session && this.#lifeOf(session);
+    session?.eventLog.follow();
+    this.#timeline = session && this.#timelineOf(session);
     if (changed.has('session') && performance.now() - this.#listedAt > relistMs) {
       this.#listedAt = performance.now();
       void this.#list();
     }
   }
 
-  #lifeOf({ trail, names }: OpenSession): Life | undefined {
+  #timelineOf({ eventLog, names }: OpenSession): Timeline | undefined {
     const { key, own } = this.route;
     // Requests exist only for what this tab did itself.
-    const events = own ? trail.events.filter(({ request }) => request !== undefined) : trail.events;
-    return key ? lastLife(events, key, names, this.#digests.commits) : undefined;
+    const events = own ? eventLog.events.filter(({ request }) => request !== undefined) : eventLog.events;
+    return key ? lastTimeline(events, key, names, this.#digests.commits) : undefined;
   }
 
   protected override firstUpdated(): void {
@@ -144,7 +144,7 @@ export class RingPage extends LitElement {
   }
 
   /** Sets the picture's properties directly, so that a frame renders nothing else. */
-  readonly #move = ({ detail }: CustomEvent<ShownLife>): void => {
+  readonly #move = ({ detail }: CustomEvent<TimelineMoment>): void => {
     const { flights, now, step } = detail;
     Object.assign(this.renderRoot.querySelector('tb-picture') ?? {}, { flights, now });
     this.step = step;
@@ -183,7 +183,7 @@ export class RingPage extends LitElement {
   readonly #chooseLink = ({ detail }: CustomEvent<string>): void =>
     this.#go(this.#address({ node: detail, show: 'links' }));
 
-  readonly #hold = (): void => this.renderRoot.querySelector<LifePlayer>('tb-life')?.hold();
+  readonly #hold = (): void => this.renderRoot.querySelector<TimelinePlayer>('tb-life')?.hold();
 
   readonly #choosePartition = ({ detail }: CustomEvent<number>): void => {
     const node = this.session?.view.ring.owners[detail];
@@ -244,7 +244,7 @@ export class RingPage extends LitElement {
         @choose-node=${this.#chooseNode} @choose-partition=${this.#choosePartition} @choose-link=${this.#chooseLink} @choose-message=${this.#hold}>${this.#middle(session, placement)}</tb-picture>
       <tb-walk .placement=${placement} .nodes=${nodes} .names=${names} .met=${this.route.stop} .probationMs=${view.ring.config.probationMs}
         @meet=${({ detail }: CustomEvent<number>) => this.#look({ stop: detail })}></tb-walk>
-      <tb-life .life=${this.#life} @moment=${this.#move}></tb-life>
+      <tb-life .timeline=${this.#timeline} @moment=${this.#move}></tb-life>
       ${this.#legend(session, nodes)}
     </section>`;
   }
@@ -285,7 +285,7 @@ export class RingPage extends LitElement {
           @choose-key=${this.#chooseKey}></tb-key>
           ${
             placement
-              ? html`<tb-life-steps .session=${session} .keyName=${this.route.key} .life=${this.#life} .step=${this.step}
+              ? html`<tb-life-steps .session=${session} .keyName=${this.route.key} .timeline=${this.#timeline} .step=${this.step}
             .ofAny=${this.route.own ? this.#address({ own: false }) : undefined}></tb-life-steps>`
               : nothing
           }`;

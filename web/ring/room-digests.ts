@@ -5,7 +5,7 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { isRelayed, those } from '../state/reach.ts';
+import { isRelayed, those } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 const everyMs = 2000;
@@ -73,8 +73,8 @@ export class RoomDigests implements ReactiveController {
     }
   };
 
-  #heard({ node, at, actor, commits }: NodeDigest, { view, trail }: OpenSession): void {
-    if (actor) trail.writers.set(actor, node);
+  #heard({ node, at, actor, commits }: NodeDigest, { view, eventLog }: OpenSession): void {
+    if (actor) eventLog.writers.set(actor, node);
     const { rttMs = 0 } = view.members.find(({ id }) => id === node) ?? {};
     const isKnown = (key: string, dots: readonly string[]) =>
       this.commits.some((known) => known.node === node && known.key === key && String(known.dots) === String(dots));

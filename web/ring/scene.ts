@@ -4,7 +4,7 @@ import type { NodeView } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
 import type { NodeState, SceneLink, SceneNode } from '../picture/scene.ts';
 import type { CutState } from '../state/cut-control.ts';
-import { linkOf, ownFirst, type Reach, reachOf } from '../state/reach.ts';
+import { linkOf, ownFirst, type Reach, reachOf } from '../state/reachability.ts';
 
 const states: Readonly<Record<Reach, NodeState>> = {
   reached: 'up',

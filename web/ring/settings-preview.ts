@@ -7,7 +7,7 @@ import { msg, str } from '@lit/localize';
 import type { NodeView, RingConfig } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
 import { duration } from '../durations.ts';
-import { isPresent } from '../state/reach.ts';
+import { isPresent } from '../state/reachability.ts';
 import { count, listed, milliseconds, share } from '../words.ts';
 import { type Effect, says, warns } from './effects.ts';
 import type { Group } from './settings-fields.ts';

@@ -2,7 +2,7 @@
 import { msg } from '@lit/localize';
 import type { NodeView } from '../../src/index.ts';
 import type { CutState } from '../state/cut-control.ts';
-import { isRelayed, linkOf, type Reach, reachOf } from '../state/reach.ts';
+import { isRelayed, linkOf, type Reach, reachOf } from '../state/reachability.ts';
 import type { IconName } from '../theme/icons.ts';
 
 export interface Status {

@@ -12,7 +12,7 @@ test('a writer has the name of its node if that is known, with a number if the n
   const session = {
     view: { self: { id: 'self', actor: own } },
     names: (id: string) => ({ name: `node ${id}` }),
-    trail: {
+    eventLog: {
       writers: new Map([
         [before, 'self'],
         [heard, 'other'],

@@ -1,6 +1,6 @@
 /**
  * The names of the versions' writers. A node is a new actor after each opening. This tab knows the actors of itself, of nodes that
- * have reported theirs, and of nodes whose puts it has overheard; others are numbered.
+ * have reported theirs, and of nodes whose puts it has traced; others are numbered.
  */
 import { msg, str } from '@lit/localize';
 import type { OpenSession } from '../state/room-controller.ts';
@@ -10,10 +10,10 @@ export type ActorNames = (actor: string) => string;
 
 export function nameActors(
   versions: readonly HeldVersion[],
-  { view, names, trail }: Pick<OpenSession, 'view' | 'names' | 'trail'>,
+  { view, names, eventLog }: Pick<OpenSession, 'view' | 'names' | 'eventLog'>,
 ): ActorNames {
   const actors = [...new Set(versions.map(({ actor }) => actor))];
-  const nodeOf = (actor: string) => (actor === view.self.actor ? view.self.id : trail.writers.get(actor));
+  const nodeOf = (actor: string) => (actor === view.self.actor ? view.self.id : eventLog.writers.get(actor));
   return (actor) => {
     const node = nodeOf(actor);
     const same = actors.filter((other) => nodeOf(other) === node);

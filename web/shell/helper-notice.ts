@@ -1,7 +1,7 @@
 /** The button that adds the helper tabs, and the notice that says what they are. */
 import { msg } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
-import { isAlone } from '../state/reach.ts';
+import { isAlone } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 /** The helpers keep all data of the room in memory, three times. */

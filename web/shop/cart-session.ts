@@ -20,8 +20,8 @@ import {
   type ReplicaState,
   type Store,
 } from '../../src/index.ts';
-import { crowdSize } from '../state/reach.ts';
-import { addersOf } from './adders.ts';
+import { crowdSize } from '../state/reachability.ts';
+import { addersOf } from './added-by.ts';
 import { type MergeView, mergeView } from './merge-view.ts';
 import { type AskedReplica, everywhere, type Saved } from './receipt-chips.ts';
 

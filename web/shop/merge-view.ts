@@ -4,7 +4,7 @@
  * took it away.
  */
 import { type AddWinsMap, addWinsMap, type NodeId } from '../../src/index.ts';
-import { nodeOfEditor } from './adders.ts';
+import { nodeOfEditor } from './added-by.ts';
 
 const { emptyMap, entries, merge } = addWinsMap;
 

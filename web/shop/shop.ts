@@ -5,7 +5,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { KeyController } from '../../src/bindings/lit.ts';
 import { announce } from '../shell/announce.ts';
 import { isStopped } from '../state/health.ts';
-import { hasLeft, isPresent, reachableOthers } from '../state/reach.ts';
+import { hasLeft, isPresent, reachableOthers } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';

@@ -34,7 +34,7 @@ const most = 100;
 /** A tab that joins gets thousands of copies at once. */
 const sentMost = 100;
 
-/** Of comparisons without a difference, only the last of each two nodes is kept. */
+/** For each pair of nodes, only the last comparison that found no difference is kept. */
 export function withEvent(all: readonly SeenComparison[], event: TraceEvent): readonly SeenComparison[] {
   const { name, from, to, at, tree, reason } = event;
   if (name === 'compare' && tree) {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
 import { CutControl } from './cut-control.ts';
-import { commandKey } from './halves.ts';
+import { commandKey } from './network-partition.ts';
 
 const up = { status: 'up' } as const;
 const [a, b, c, d] = ['fixtureaaaaa', 'fixturebbbbb', 'fixtureccccc', 'fixtureddddd'];

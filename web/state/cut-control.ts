@@ -16,7 +16,7 @@ import {
   secondsLeft,
   sideOf,
   untilHealedS,
-} from './halves.ts';
+} from './network-partition.ts';
 import { type Authority, leadMs, RoomCommands } from './room-commands.ts';
 
 export interface CutState {
@@ -152,7 +152,7 @@ export class CutControl {
     const left = secondsLeft(command, Date.now());
     if (left <= (wasThere ? 0 : -staleS)) return;
     clearTimeout(this.#lead);
-    // A tab that joins later may have missed the heal command. It waits a moment for it, and for such a tab each split has an end.
+    // A tab that joins later may have missed the heal command. It waits a moment for that command, and limits the time of the split.
     // It has one for a pupil's tab, too, since the teacher may be gone.
     const seconds = wasThere ? left : (command.seconds ?? (this.#mayCommand ? undefined : untilHealedS));
     this.#lead = setTimeout(() => this.#begin(command, seconds), leadMs);

@@ -4,7 +4,7 @@ import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
 import { alarmTitle } from './alarm-words.ts';
 import type { CutState } from './cut-control.ts';
 import { health } from './health.ts';
-import { linkOf, reachOf } from './reach.ts';
+import { linkOf, reachOf } from './reachability.ts';
 
 const talksToAll: CutState = { cut: new Set(), endsAt: undefined, splitting: false, isLate: false };
 

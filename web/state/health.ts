@@ -8,7 +8,7 @@ import { type Names, nameMembers } from '../animals.ts';
 import { count, listed } from '../words.ts';
 import { alarmTitle } from './alarm-words.ts';
 import type { CutState } from './cut-control.ts';
-import { crowdSize, hasLeft, isPresent, nodesOf, type Reach, reachableOthers, those } from './reach.ts';
+import { crowdSize, hasLeft, isPresent, nodesOf, type Reach, reachableOthers, those } from './reachability.ts';
 
 export interface Health {
   readonly level: 'good' | 'degraded' | 'bad';

@@ -4,7 +4,7 @@
  */
 import type { NodeId, NodeView, Store } from '../../src/index.ts';
 import { asName, keepName, ownName } from '../own-name.ts';
-import { isPresent } from './reach.ts';
+import { isPresent } from './reachability.ts';
 import { commandKeys } from './room-commands.ts';
 
 export const peopleKey = `${commandKeys}people`;

@@ -96,7 +96,7 @@ export class RoomCommands<C extends Command> {
   }
 }
 
-/** Of several commands that were given apart, all pages choose the same one. */
+/** If several commands are concurrent, all pages choose the same one. */
 export const newestOf = <C extends Command>(
   values: readonly unknown[],
   isCommand: (value: unknown) => value is C,

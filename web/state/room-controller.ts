@@ -19,9 +19,9 @@ import { isClassRoom } from '../class-rooms.ts';
 import { CutControl, type CutState } from './cut-control.ts';
 import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
-import { nodesOf } from './reach.ts';
+import { nodesOf } from './reachability.ts';
 import type { Authority } from './room-commands.ts';
-import { Trail } from './trail.ts';
+import { EventLog } from './event-log.ts';
 
 export type OpenStore = (
   room: string,
@@ -68,7 +68,7 @@ export interface OpenSession {
   readonly cutControl: CutControl;
   readonly outages: Outages;
   readonly cuts: CutState;
-  readonly trail: Trail;
+  readonly eventLog: EventLog;
 }
 
 /** The parts of a session that last as long as the room is open. */
@@ -208,15 +208,15 @@ export class RoomController implements ReactiveController {
     const outages = new Outages(store, this.#followed, () => void this.#die(room, real), teacher);
     store.addEventListener('membership', this.#refresh);
     store.addEventListener('alarm', this.#refresh);
-    const trail = new Trail(store, this.#refresh);
-    this.#take({ room, real, people, classroom, helpers, store, authority, cutControl, outages, trail });
+    const eventLog = new EventLog(store, this.#refresh);
+    this.#take({ room, real, people, classroom, helpers, store, authority, cutControl, outages, eventLog });
   }
 
   #detach(): void {
     if (this.session.state !== 'open') return;
     this.session.cutControl.dispose();
     this.session.outages.dispose();
-    this.session.trail.dispose();
+    this.session.eventLog.dispose();
   }
 
   /** Takes the view again as soon as the least gap allows. */

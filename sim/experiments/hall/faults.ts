@@ -7,7 +7,7 @@ type HallFault = (hall: Hall) => () => void;
 
 const idsOf = (hosts: readonly Host[]): ReadonlySet<string> => new Set(hosts.map(({ id }) => id));
 
-/** So many of these tabs, drawn at random. */
+/** Draws this many of the tabs at random. */
 const some = ({ world }: Hall, hosts: readonly Host[], count: number): Host[] =>
   world.random.shuffle(hosts).slice(0, count);
 

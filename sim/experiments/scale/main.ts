@@ -20,7 +20,7 @@ const rings: readonly Omit<Size, 'partitions'>[] = [
   { nodes: 10, visits: 10_000 },
   ...[30, 100, 300, 1000].map((nodes) => ({ nodes })),
 ];
-/** The seconds for which a cut separates the halves of a ring. */
+/** The seconds for which a network partition separates the halves of a ring. */
 const split = 10;
 const page = new URL('../../../docs/SCALE.md', import.meta.url);
 const chart = new URL('../../../docs/scale.svg', import.meta.url);

@@ -14,7 +14,7 @@ export interface Figures extends Size {
 
 export interface Split {
   readonly seconds: number;
-  /** From the end of the split: ms until all nodes know all members again, and until all replicas are equal. */
+  /** From the end of the network partition: ms until all nodes know all members again, and until all replicas are equal. */
   readonly ringMs: number;
   readonly dataMs: number;
 }
@@ -70,7 +70,7 @@ function joinTimes(ring: ScaleRing, idleBytes: number): Figures['join'] {
   return all.reduce((slowest, each) => (each.allMs > slowest.allMs ? each : slowest));
 }
 
-/** During the split a node joins on either side, and keys are written on both. */
+/** During the network partition a node joins on either side, and keys are written on both. */
 function splitTimes(ring: ScaleRing, seconds: number): Split {
   const writer = (index: number) => ring.hosts[index % ring.hosts.length];
   keys.forEach((key, index) => {

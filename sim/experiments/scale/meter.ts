@@ -6,7 +6,7 @@
 import type { Message, MessageType } from '../../../src/core/message.ts';
 import { encode } from '../../../src/wire/codec.ts';
 
-/** Of each type, one message of this many is encoded. */
+/** The meter encodes one in this many messages of each type. */
 const sampledOneOf = 64;
 
 interface Count {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { addWinsMap } from '../../src/index.ts';
-import { addersOf } from './adders.ts';
+import { addersOf } from './added-by.ts';
 
 const { add, emptyMap, remove } = addWinsMap;
 

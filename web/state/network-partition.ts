@@ -1,6 +1,6 @@
 /**
- * The commands that split the room in two and heal it, stored under a well-known key. Invariant: every page reads the same two
- * sides from them, also for a node that joined later.
+ * The commands that begin and heal a network partition, which the page calls a split. They are stored under a well-known key.
+ * Invariant: every page reads the same two sides from them, also for a node that joined later.
  */
 import type { NodeId } from '../../src/index.ts';
 import { type Command, commandKeys } from './room-commands.ts';
@@ -22,7 +22,7 @@ export interface HealCommand extends Command {
 
 export type CutCommand = SplitCommand | HealCommand;
 
-/** Halves the keepers and all other nodes alike: a side with only visitors or closed tabs would show nothing. */
+/** Gives each side half of the keepers, and half of the other nodes: a side with only visitors or closed tabs would show nothing. */
 export function halve(keepers: readonly NodeId[], all: readonly NodeId[]): [NodeId[], NodeId[]] {
   const [first, second] = inTwo(keepers);
   const [more, fewer] = inTwo(all.filter((node) => !keepers.includes(node)));
@@ -47,10 +47,10 @@ export function sideOf([first, second]: SplitCommand['halves'], node: NodeId): 0
   return drawn % (first.length + second.length) < first.length ? 0 : 1;
 }
 
-/** How long a split without an end holds for a tab that joins later, and for a pupil's. */
+/** A split without a time limit still ends after this many seconds for a pupil's tab, and for a tab that joins later. */
 export const untilHealedS = 600;
 
-/** How much of a split is left for a tab that joins now; zero or less: none. */
+/** The seconds of a split that are left for a tab that joins now. The split is over if the result is not positive. */
 export const secondsLeft = ({ at, seconds = untilHealedS }: SplitCommand, now: number): number =>
   Math.min(seconds, seconds - (now - at) / 1000);
 

@@ -10,7 +10,7 @@ import type { Flight } from '../picture/scene.ts';
 import { count, listed, shortened } from '../words.ts';
 import type { Commit } from './room-digests.ts';
 
-export interface LifeStep {
+export interface TimelineStep {
   /** Milliseconds since the first step. */
   readonly ms: number;
   readonly text: string;
@@ -18,10 +18,10 @@ export interface LifeStep {
   readonly isOutcome: boolean;
 }
 
-export interface Life {
+export interface Timeline {
   /** The number of its first event, which no other change has. */
   readonly seq: number;
-  readonly steps: readonly LifeStep[];
+  readonly steps: readonly TimelineStep[];
   /** Their times count steps: 1.5 is half way from the second step to the third. */
   readonly flights: readonly Flight[];
 }
@@ -30,16 +30,16 @@ export interface Life {
 const answers: Readonly<Record<string, readonly string[]>> = {
   store: ['stored', 'refused'],
 };
-const told = new Set(['put', 'write', ...Object.keys(answers), ...Object.values(answers).flat()]);
+const shownEvents = new Set(['put', 'write', ...Object.keys(answers), ...Object.values(answers).flat()]);
 
 /** The last change of the key that this tab knows of, by any tab; undefined if it knows of none. */
-export function lastLife(
+export function lastTimeline(
   events: readonly TraceEvent[],
   key: string,
   names: Names,
   commits: readonly Commit[] = [],
-): Life | undefined {
-  const about = events.filter((event) => event.key === key && told.has(event.name) && !isRepair(event));
+): Timeline | undefined {
+  const about = events.filter((event) => event.key === key && shownEvents.has(event.name) && !isRepair(event));
   const first = about.findLast(isBeginning);
   if (!first) return undefined;
   const own = about.filter(({ seq, request }) => seq >= first.seq && request === first.request);
@@ -68,7 +68,7 @@ const elsewhere = 'elsewhere';
 
 /** A commit at another node lies after the message to that node and before its answer, whatever the clocks say. */
 function withCommits(events: readonly TraceEvent[], commits: readonly Commit[]): readonly TraceEvent[] {
-  const told = events.flatMap((answer): readonly TraceEvent[] => {
+  const withReported = events.flatMap((answer): readonly TraceEvent[] => {
     if (answer.kind !== 'received' || answer.name !== 'stored') return [answer];
     const sent = events.find(({ kind, name, to }) => kind === 'sent' && name === 'store' && to === answer.from);
     const commit = commits.find(
@@ -78,7 +78,7 @@ function withCommits(events: readonly TraceEvent[], commits: readonly Commit[]):
     const at = Math.min(Math.max(commit.at, sent.at), answer.at);
     return [{ ...answer, kind: 'mark', name: elsewhere, at }, answer];
   });
-  return told;
+  return withReported;
 }
 
 /** An owner that was absent has received its copy. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { busySpans, timeAt, watchMs } from './replay.ts';
+import { busySpans, timeAt, watchMs } from './pace.ts';
 
 const message = (at: number, arrivedAt: number | undefined) => ({
   from: 'Ant',

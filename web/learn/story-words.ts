@@ -8,4 +8,4 @@ export const storyWords: readonly string[] = [...cast, 'cart', 'honey', 'apple',
 const inTexts = new RegExp(`(?<!\\w)(${storyWords.join('|')})(?!\\w)`, 'g');
 
 /** The text with these words in the language of the page. */
-export const told = (text: string): string => text.replace(inTexts, (word) => translate(word));
+export const translateNames = (text: string): string => text.replace(inTexts, (word) => translate(word));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../src/index.ts';
 import { nameMembers } from '../animals.ts';
 import { traceOfPut } from '../fixtures/fixture-trace.ts';
-import { lastLife } from './life.ts';
+import { lastTimeline } from './timeline.ts';
 
 const [self, a, b, away] = ['selfselfself', 'aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'];
 const names = nameMembers([]);
@@ -10,8 +10,8 @@ const name = (id: string): string => names(id).name;
 const put = (request = 1) => traceOfPut(self, 'k', request, { acks: [self, a], hinted: [{ for: away, by: b }] });
 
 test('the steps of a put are those of its node, with the stand-in and the moment of the receipt', () => {
-  const life = lastLife(put(), 'k', names);
-  expect(life?.steps.map(({ text }) => text)).toEqual([
+  const timeline = lastTimeline(put(), 'k', names);
+  expect(timeline?.steps.map(({ text }) => text)).toEqual([
     'This tab saves k',
     `Sent to ${name(a)} and ${name(b)} (for ${name(away)})`,
     'It is on the disk of this tab',
@@ -19,12 +19,12 @@ test('the steps of a put are those of its node, with the stand-in and the moment
     'Done: it is on 2 disks',
     `${name(b)} has it on disk`,
   ]);
-  expect(life?.steps.findIndex(({ isOutcome }) => isOutcome)).toBe(4);
-  expect(life?.steps[3]?.ms).toBeCloseTo(2.1);
+  expect(timeline?.steps.findIndex(({ isOutcome }) => isOutcome)).toBe(4);
+  expect(timeline?.steps[3]?.ms).toBeCloseTo(2.1);
 });
 
 test('messages leave and answers come at their steps; arrivals lie half way between', () => {
-  const flights = lastLife(put(), 'k', names)?.flights ?? [];
+  const flights = lastTimeline(put(), 'k', names)?.flights ?? [];
   expect(flights).toContainEqual({ from: self, to: a, kind: 'store', sentAt: 1, arrivesAt: 2 });
   expect(flights).toContainEqual({ from: a, to: self, kind: 'stored', sentAt: 2, arrivesAt: 3 });
   expect(flights).toContainEqual({ from: b, to: self, kind: 'stored', sentAt: 3, arrivesAt: 5 });
@@ -35,20 +35,20 @@ test('a commit at another node is a step between the message to it and its answe
   const begun = events[0]?.at ?? 0;
   const commit = (node: string, ms: number, dot = 'x:1') => ({ node, key: 'k', dots: [dot], at: begun + ms });
   const told = (...commits: ReturnType<typeof commit>[]) =>
-    lastLife(events, 'k', names, commits)?.steps.filter(({ text }) => text === `It is on the disk of ${name(a)}`);
+    lastTimeline(events, 'k', names, commits)?.steps.filter(({ text }) => text === `It is on the disk of ${name(a)}`);
   expect(told(commit(a, 1.5))).toEqual([expect.objectContaining({ ms: expect.closeTo(1.5) })]);
   expect(told(commit(a, -7))).toEqual([expect.objectContaining({ ms: expect.closeTo(0.3) })]);
   expect(told(commit(a, 70))).toEqual([expect.objectContaining({ ms: expect.closeTo(2.1) })]);
   expect(told(commit(a, 1.5, 'x:2'), commit(away, 1.5))).toEqual([]);
-  const flights = lastLife(events, 'k', names, [commit(a, 1.5)])?.flights;
+  const flights = lastTimeline(events, 'k', names, [commit(a, 1.5)])?.flights;
   expect(flights).toContainEqual({ from: self, to: a, kind: 'store', sentAt: 1, arrivesAt: 3 });
 });
 
 test('[HINT-1] the last step is the delivery to the absent owner', () => {
   const events = put().map((event) => ({ ...event, dots: ['x:1'] }));
   const begun = events[0]?.at ?? 0;
-  const life = lastLife(events, 'k', names, [{ node: away, key: 'k', dots: ['x:1'], at: begun + 9000 }]);
-  expect(life?.steps.at(-1)).toEqual({
+  const timeline = lastTimeline(events, 'k', names, [{ node: away, key: 'k', dots: ['x:1'], at: begun + 9000 }]);
+  expect(timeline?.steps.at(-1)).toEqual({
     ms: expect.closeTo(9000),
     text: `${name(away)} is back, and has it on disk`,
     isOutcome: false,
@@ -57,14 +57,14 @@ test('[HINT-1] the last step is the delivery to the absent owner', () => {
     { key: 'k', dots: ['x:2'] },
     { key: 'of another key', dots: ['x:1'] },
   ])
-    expect(lastLife(events, 'k', names, [{ node: away, ...other, at: begun }])?.steps).toHaveLength(6);
+    expect(lastTimeline(events, 'k', names, [{ node: away, ...other, at: begun }])?.steps).toHaveLength(6);
 });
 
 test('a message without an answer has one step: it left', () => {
   const unanswered = put().filter(({ name, from }) => name !== 'stored' || from !== b);
-  const life = lastLife(unanswered, 'k', names);
-  expect(life?.flights.filter(({ to }) => to === b)).toEqual([expect.objectContaining({ isUnknown: true })]);
-  expect(life?.steps.some(({ text }) => text.startsWith(name(b)))).toBe(false);
+  const timeline = lastTimeline(unanswered, 'k', names);
+  expect(timeline?.flights.filter(({ to }) => to === b)).toEqual([expect.objectContaining({ isUnknown: true })]);
+  expect(timeline?.steps.some(({ text }) => text.startsWith(name(b)))).toBe(false);
 });
 
 test('the last write counts, of this tab or of another, and of this key alone', () => {
@@ -83,13 +83,13 @@ test('the last write counts, of this tab or of another, and of this key alone', 
     tree: undefined,
     receipt: undefined,
   };
-  expect(lastLife([...put(1), ...put(2)], 'k', names)?.seq).toBe(200);
-  expect(lastLife([...put(1), other], 'k', names)?.steps.map(({ text }) => text)).toEqual([
+  expect(lastTimeline([...put(1), ...put(2)], 'k', names)?.seq).toBe(200);
+  expect(lastTimeline([...put(1), other], 'k', names)?.steps.map(({ text }) => text)).toEqual([
     `${name(a)} sends a new version`,
   ]);
   const delivery = { ...other, reason: 'hint' as const };
-  expect(lastLife([...put(1), delivery], 'k', names)?.steps[0]?.text).toContain('held for this tab');
+  expect(lastTimeline([...put(1), delivery], 'k', names)?.steps[0]?.text).toContain('held for this tab');
   const repair = { ...other, reason: 'sync' as const };
-  expect(lastLife([...put(1), repair], 'k', names)?.seq).toBe(100);
-  expect(lastLife(put(), 'another', names)).toBeUndefined();
+  expect(lastTimeline([...put(1), repair], 'k', names)?.seq).toBe(100);
+  expect(lastTimeline(put(), 'another', names)).toBeUndefined();
 });

@@ -13,7 +13,7 @@ const sentences: Readonly<Record<RecordedStep['kind'], (own: string) => string>>
   merged: () => msg('The changes of the other side have arrived. The cart now has the changes of both.'),
 };
 
-export function shownAt({ tabs, owners, steps }: SplitRecording, at: number) {
+export function viewOfStep({ tabs, owners, steps }: SplitRecording, at: number) {
   const { kind = 'together', ms = 0, lines = [], messages = [] } = steps[at] ?? {};
   const isCut = kind === 'cut' || kind === 'changed';
   const isBehindCut = (place: number): boolean => isCut && tabs[place]?.isFar === true;

@@ -6,20 +6,20 @@ import { announce } from '../shell/announce.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { milliseconds } from '../words.ts';
-import type { Life } from './life.ts';
+import type { Timeline } from './timeline.ts';
 
-export class LifeSteps extends LitElement {
+export class TimelineSteps extends LitElement {
   static override properties = {
     session: { attribute: false },
     keyName: { attribute: false },
-    life: { attribute: false },
+    timeline: { attribute: false },
     step: { attribute: false },
     ofAny: { attribute: false },
     problem: { state: true },
   };
   declare session: OpenSession | undefined;
   declare keyName: string | undefined;
-  declare life: Life | undefined;
+  declare timeline: Timeline | undefined;
   /** The step that the picture shows. */
   declare step: number;
   /** While the last change by this tab is shown: the address of the last one by any tab. */
@@ -65,12 +65,12 @@ export class LifeSteps extends LitElement {
   };
 
   protected override render() {
-    const { life, step, ofAny } = this;
+    const { timeline, step, ofAny } = this;
     return html`<h2>${ofAny ? msg('The last change by this tab') : msg('The last change of this key')}</h2>
       ${ofAny ? html`<a class="small" href=${ofAny}>${msg('Watch the last change by any tab')}</a>` : nothing}
       ${
-        life
-          ? html`<ol data-testid="life">${life.steps.map(
+        timeline
+          ? html`<ol data-testid="life">${timeline.steps.map(
               ({ ms, text, isOutcome }, at) =>
                 html`<li class=${isOutcome ? 'outcome' : ''} aria-current=${at === step ? 'step' : nothing}><span>${milliseconds(ms)}</span>${text}</li>`,
             )}</ol>
@@ -82,4 +82,4 @@ export class LifeSteps extends LitElement {
   }
 }
 
-customElements.define('tb-life-steps', LifeSteps);
+customElements.define('tb-life-steps', TimelineSteps);

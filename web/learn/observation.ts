@@ -4,10 +4,10 @@
  */
 import { addWinsMap, type ReplicaState, type Versions } from '../../src/index.ts';
 import { keyProblem, type Route } from '../router.ts';
-import { isPresent, reachableOthers } from '../state/reach.ts';
+import { isPresent, reachableOthers } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
-export interface Sight {
+export interface Observation {
   /** Whether a member of the room is out of this tab's reach. */
   readonly isApart: boolean;
   /** The names of the cart's versions, and their items. */
@@ -31,11 +31,11 @@ interface CartAnswers extends Pick<Versions<unknown>, 'values' | 'dots'> {
   readonly replicas: readonly ReplicaState[];
 }
 
-export function sightOf(
+export function observationOf(
   { view, cuts, store }: Pick<OpenSession, 'view' | 'cuts' | 'store'>,
   { key: cart, values, dots, replicas }: CartAnswers,
   route: Route,
-): Sight {
+): Observation {
   const holders = replicas.filter(({ versions }) =>
     dots.every((dot) => versions.some((version) => version.dot === dot)),
   );

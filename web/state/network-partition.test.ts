@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { halve, isCutCommand, type SplitCommand, secondsLeft, sideOf } from './halves.ts';
+import { halve, isCutCommand, type SplitCommand, secondsLeft, sideOf } from './network-partition.ts';
 import { newestOf } from './room-commands.ts';
 
 const command = (change: Partial<SplitCommand> = {}): SplitCommand => ({

@@ -4,13 +4,13 @@ import { basename } from 'node:path';
 const lookMs = 500;
 const parent = process.ppid;
 
-interface Ending {
+interface ShutdownOptions {
   /** Whether the command goes on after an npm script that has started it with `&`, or by way of another program. */
   readonly outlivesScript?: boolean;
 }
 
 /** Calls `close`, then ends the process. A second signal ends it at once. */
-export function onEnd(close: () => Promise<unknown>, { outlivesScript = false }: Ending = {}): void {
+export function onShutdown(close: () => Promise<unknown>, { outlivesScript = false }: ShutdownOptions = {}): void {
   // The shell that npm starts for a command does not pass on its signals. So the command ends when its parent process
   // changes. On Windows, the parent stays the same for ever.
   let followsParent = belongsToNpm(outlivesScript);

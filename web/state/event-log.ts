@@ -1,5 +1,5 @@
 /**
- * The recent events of this tab about keys, for users who watch a change. Invariant: the store is overheard only while the ring is
+ * The recent events of this tab about keys, for users who watch a change. Invariant: the store is traced only while the ring is
  * shown, and for a while after each press; the number of events is limited, and background traffic is left out.
  */
 import type { NodeId, Store, TraceEvent } from '../../src/index.ts';
@@ -10,16 +10,16 @@ const eventsMax = 600;
 /** Messages by which pages can show a key: the reads and saves would be lost among them. */
 const background: ReadonlySet<string> = new Set(['inspect', 'inspected', 'watch']);
 
-export class Trail {
+export class EventLog {
   /** The oldest first. The array is replaced as a whole. */
   events: readonly TraceEvent[] = [];
   /** The oldest first. */
   comparisons: readonly SeenComparison[] = [];
   readonly #store: Pick<Store<unknown>, 'trace'>;
   readonly #changed: () => void;
-  /** The node of each actor, as far as its puts were overheard or nodes have reported it. */
+  /** The node of each actor, as far as its puts were traced or nodes have reported it. */
   readonly writers = new Map<string, NodeId>();
-  #overhearing: AbortController | undefined;
+  #tracing: AbortController | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(store: Pick<Store<unknown>, 'trace'>, changed: () => void) {
@@ -27,19 +27,19 @@ export class Trail {
     this.#changed = changed;
   }
 
-  /** Overhears the store for a while; each call extends the time. */
+  /** Traces the store for a while; each call extends the time. */
   follow(): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.dispose(), followMs);
-    if (this.#overhearing) return;
-    this.#overhearing = new AbortController();
-    void this.#take(this.#overhearing.signal);
+    if (this.#tracing) return;
+    this.#tracing = new AbortController();
+    void this.#take(this.#tracing.signal);
   }
 
   dispose(): void {
     clearTimeout(this.#timer);
-    this.#overhearing?.abort();
-    this.#overhearing = undefined;
+    this.#tracing?.abort();
+    this.#tracing = undefined;
   }
 
   async #take(signal: AbortSignal): Promise<void> {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TraceEvent } from '../../src/index.ts';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
 import { traceOfPut } from '../fixtures/fixture-trace.ts';
-import { Trail } from './trail.ts';
+import { EventLog } from './event-log.ts';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
@@ -11,21 +11,21 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a store is overheard for a while after each call of follow, and not otherwise', async () => {
+test('a store is traced for a while after each call of follow, and not otherwise', async () => {
   const store = new FixtureStore({ members: [{ status: 'up' }, { status: 'up' }] });
   const trace = vi.spyOn(store, 'trace');
-  const trail = new Trail(store, () => undefined);
+  const eventLog = new EventLog(store, () => undefined);
   const put = async (): Promise<number> => {
     await store.put('k', 1);
     await vi.advanceTimersByTimeAsync(0);
-    return trail.events.filter(({ kind }) => kind === 'asked').length;
+    return eventLog.events.filter(({ kind }) => kind === 'asked').length;
   };
   expect(await put()).toBe(0);
   expect(trace).not.toHaveBeenCalled();
-  trail.follow();
+  eventLog.follow();
   await vi.advanceTimersByTimeAsync(6000);
   expect(await put()).toBe(1);
-  trail.follow();
+  eventLog.follow();
   await vi.advanceTimersByTimeAsync(6000);
   expect(await put()).toBe(2);
   await vi.advanceTimersByTimeAsync(6000);
@@ -39,10 +39,10 @@ test('background traffic of pages is not kept', async () => {
   const trace = async function* () {
     for (const name of ['inspect', 'put', 'inspected', 'watch']) yield { ...asked, name };
   };
-  const trail = new Trail({ trace }, () => undefined);
-  trail.follow();
+  const eventLog = new EventLog({ trace }, () => undefined);
+  eventLog.follow();
   await vi.advanceTimersByTimeAsync(0);
-  expect(trail.events.map(({ name }) => name)).toEqual(['put']);
+  expect(eventLog.events.map(({ name }) => name)).toEqual(['put']);
 });
 
 test('puts say which node an actor belongs to, and repairs do not', async () => {
@@ -56,10 +56,10 @@ test('puts say which node an actor belongs to, and repairs do not', async () => 
   const trace = async function* () {
     yield* events;
   };
-  const trail = new Trail({ trace }, () => undefined);
-  trail.follow();
+  const eventLog = new EventLog({ trace }, () => undefined);
+  eventLog.follow();
   await vi.advanceTimersByTimeAsync(0);
-  expect([...trail.writers]).toEqual([
+  expect([...eventLog.writers]).toEqual([
     ['aaaaaaaaaa', 'a'],
     ['bbbbbbbbbb', 'b'],
   ]);

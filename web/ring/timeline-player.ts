@@ -10,10 +10,10 @@ import { base } from '../theme/shared.ts';
 import { milliseconds } from '../words.ts';
 import '../picture/picture-steps.ts';
 import { barStyles } from './bar-styles.ts';
-import type { Life } from './life.ts';
+import type { Timeline } from './timeline.ts';
 
 /** The state that is shown; `step` is the last one that has happened. */
-export interface ShownLife {
+export interface TimelineMoment {
   readonly flights: readonly Flight[];
   readonly now: number;
   readonly step: number;
@@ -22,14 +22,14 @@ export interface ShownLife {
 /** Milliseconds for each step. */
 const pace = { normal: 700, slow: 2400 };
 
-export class LifePlayer extends LitElement {
+export class TimelinePlayer extends LitElement {
   static override properties = {
-    life: { attribute: false },
+    timeline: { attribute: false },
     step: { state: true },
     isSlow: { state: true },
     isPlaying: { state: true },
   };
-  declare life: Life | undefined;
+  declare timeline: Timeline | undefined;
   declare step: number;
   declare isSlow: boolean;
   declare isPlaying: boolean;
@@ -54,26 +54,26 @@ export class LifePlayer extends LitElement {
 
   /** A change that was not shown yet plays by itself. */
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (!changed.has('life')) return;
-    const before = changed.get('life');
-    if (before && before.seq === this.life?.seq) {
+    if (!changed.has('timeline')) return;
+    const before = changed.get('timeline');
+    if (before && before.seq === this.timeline?.seq) {
       // Reports of other tabs may add steps: a reader at the end stays at the end.
       const more = this.#last + 1 - before.steps.length;
       if (more > 0 && !this.isPlaying && this.step === before.steps.length - 1) this.#show(this.#now + more);
       return;
     }
     this.#stop();
-    if (this.life && !matchMedia('(prefers-reduced-motion: reduce)').matches) this.#begin();
+    if (this.timeline && !matchMedia('(prefers-reduced-motion: reduce)').matches) this.#begin();
     else this.#turnTo(0);
   }
 
   get #last(): number {
-    return Math.max(0, (this.life?.steps.length ?? 0) - 1);
+    return Math.max(0, (this.timeline?.steps.length ?? 0) - 1);
   }
 
   #begin(): void {
     // A message of another node was under way before the first step here.
-    this.#now = Math.min(0, ...(this.life?.flights ?? []).map(({ sentAt }) => sentAt));
+    this.#now = Math.min(0, ...(this.timeline?.flights ?? []).map(({ sentAt }) => sentAt));
     this.#goOn();
   }
 
@@ -110,7 +110,7 @@ export class LifePlayer extends LitElement {
   #show(now: number): void {
     this.#now = now;
     this.step = Math.min(this.#last, Math.max(0, Math.floor(now)));
-    const moment: ShownLife = { flights: this.life?.flights ?? [], now, step: this.step };
+    const moment: TimelineMoment = { flights: this.timeline?.flights ?? [], now, step: this.step };
     this.dispatchEvent(new CustomEvent('moment', { detail: moment }));
   }
 
@@ -126,7 +126,7 @@ export class LifePlayer extends LitElement {
   }
 
   protected override render() {
-    const step = this.life?.steps[this.step];
+    const step = this.timeline?.steps[this.step];
     if (!step) return nothing;
     return html`<div class="bar" role="group" aria-labelledby="title">
       <h2 id="title">${msg('Change')}</h2>
@@ -137,4 +137,4 @@ export class LifePlayer extends LitElement {
   }
 }
 
-customElements.define('tb-life', LifePlayer);
+customElements.define('tb-life', TimelinePlayer);

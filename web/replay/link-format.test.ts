@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { recorded } from '../fixtures/recorded.ts';
-import { pack, unpack } from './packed.ts';
+import { pack, unpack } from './link-format.ts';
 
 const packed = await pack(recorded);
 const problemOf = async (text: string) => (await unpack(text)).problem;

@@ -1,12 +1,12 @@
-/** The message if a command to all tabs of the room could not be stored. */
+/** Tells the user if a command to all tabs of the room could not be stored. */
 import { msg } from '@lit/localize';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
 
 /** Announces and returns the reason of the failure; undefined if there was none. */
-export async function untold(host: HTMLElement, told: Promise<void> | undefined): Promise<string | undefined> {
+export async function announceFailure(host: HTMLElement, command: Promise<void> | undefined): Promise<string | undefined> {
   try {
-    await told;
+    await command;
     return undefined;
   } catch (error) {
     const failed = `${msg('The other tabs did not get the command.')} ${explained(error)}`;

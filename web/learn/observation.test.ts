@@ -1,17 +1,17 @@
-/** Sights of the gallery's made-up store. */
+/** Observations of the gallery's made-up store. */
 import { expect, test } from 'vitest';
 import { addWinsMap } from '../../src/index.ts';
 import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
 import type { Route } from '../router.ts';
-import { type Sight, sightOf } from './sight.ts';
+import { type Observation, observationOf } from './observation.ts';
 
 const key = 'cart/main';
 
-async function seen(scene: Partial<Scene>, route: Route = { page: 'home' }): Promise<Sight> {
+async function seen(scene: Partial<Scene>, route: Route = { page: 'home' }): Promise<Observation> {
   const up = { status: 'up' } as const;
   const store = new FixtureStore({ members: [up, up, up, up], ...scene });
   const cuts = { cut: new Set<string>(), endsAt: undefined, splitting: false, isLate: false };
-  return sightOf(
+  return observationOf(
     { store, view: store.view(), cuts },
     { key, ...(await store.get(key)), replicas: await store.inspect(key) },
     route,
@@ -26,8 +26,8 @@ const full = addWinsMap.add(addWinsMap.emptyMap(), 'honey', 1, 'seed.1#1');
 const stored = { values: { [key]: [full] } };
 
 test('all owners have a copy of the cart', async () => {
-  const sight = { isApart: false, items: ['honey'], copies: 3, needed: 2, hasStandIn: false };
-  expect(await seen(stored)).toMatchObject(sight);
+  const observation = { isApart: false, items: ['honey'], copies: 3, needed: 2, hasStandIn: false };
+  expect(await seen(stored)).toMatchObject(observation);
 });
 
 test('if an owner is away, a stand-in has a copy', async () => {

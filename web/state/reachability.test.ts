@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
-import { ownFirst } from './reach.ts';
+import { ownFirst } from './reachability.ts';
 
 test('the own node is the first, and the others follow as round a circle; without it they stay', () => {
   const view = new FixtureStore({ members: [{ status: 'up' }] }).view();
