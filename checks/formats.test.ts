@@ -89,7 +89,8 @@ describe('[NET-5] [STO-4] another hash comes of', () => {
   });
 
   test('a change within what messages are made of', () => {
-    const [one, other] = [v.picklist(['a', 'b']), v.picklist(['a', 'c'])];
+    const one = v.picklist(['a', 'b']);
+    const other = v.picklist(['a', 'c']);
     const list = (item: v.GenericSchema, max: number) => v.pipe(v.array(item), v.maxLength(max));
     const kinds = (kind: string) => v.variant('kind', [v.object({ kind: v.literal(kind) })]);
     const differing: [unknown, unknown][] = [

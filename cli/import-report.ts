@@ -19,7 +19,14 @@ export class ImportReport {
   readonly #self: string;
   readonly #wanted: Wanted;
   readonly #showProgress = progress();
-  readonly #effects: Record<LineEffect, number> = { added: 0, replaced: 0, sibling: 0, deleted: 0, same: 0, newer: 0 };
+  readonly #effects: Record<LineEffect, number> = {
+    added: 0,
+    replaced: 0,
+    sibling: 0,
+    deleted: 0,
+    same: 0,
+    newer: 0,
+  };
   #taken = 0;
   #underQuorum = 0;
   #failedLines = 0;

@@ -5,8 +5,8 @@ import { fileOf } from '../src/node/keep-room.ts';
 import { iceServersOfEnvironment, readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
-import { onShutdown } from './shutdown.ts';
 import { messageOf, printable } from './output.ts';
+import { onShutdown } from './shutdown.ts';
 import { usablePorts } from './udp-ports.ts';
 
 export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--udp-port PORT] [--app NAME] [--signaling URL]

@@ -41,7 +41,14 @@ export class KeptRoom {
     this.#link = link;
     this.#hasSecret = secret !== undefined;
     this.#options = options;
-    this.#status = { room: nameOfRoom(room), pid: process.pid, at: 0, state: 'opening', holds: 'opens', alarms: [] };
+    this.#status = {
+      room: nameOfRoom(room),
+      pid: process.pid,
+      at: 0,
+      state: 'opening',
+      holds: 'opens',
+      alarms: [],
+    };
   }
 
   /** Runs until the signal aborts. Rejects if the node cannot be opened at first, and waiting would not help. */

@@ -99,7 +99,8 @@ export function nameMembers(members: readonly { readonly id: NodeId }[]): Names 
 export const withTyped =
   (names: Names, typed: ReadonlyMap<NodeId, string>): Names =>
   (id) => {
-    const [animal, name] = [names(id), typed.get(id)];
+    const animal = names(id);
+    const name = typed.get(id);
     return name === undefined ? animal : { ...animal, name, label: `${animal.code} · ${name}`, isTyped: true };
   };
 
@@ -109,7 +110,8 @@ export const withHelpers =
   (id) => {
     const number = helpers.indexOf(id) + 1;
     if (number === 0) return { ...names(id === twin ? real : id), id };
-    const [code, name] = [`H${number}`, msg(str`Helper ${number}`)];
+    const code = `H${number}`;
+    const name = msg(str`Helper ${number}`);
     return { ...names(id), code, name, label: `${code} · ${name}`, note: msg('simulated') };
   };
 

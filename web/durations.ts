@@ -2,7 +2,13 @@
 import { msg } from '@lit/localize';
 import { forVisitor } from './language.ts';
 
-const sizes = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, days: 86_400_000 } as const;
+const sizes = {
+  ms: 1,
+  s: 1000,
+  min: 60_000,
+  h: 3_600_000,
+  days: 86_400_000,
+} as const;
 
 export type Unit = keyof typeof sizes;
 

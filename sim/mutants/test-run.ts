@@ -9,7 +9,14 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 /** Whether a test fails. All pass without the bug, since `npm test` runs them, too. */
 export async function failsTest(mutant: Mutant, file: string): Promise<boolean> {
   // Without the configuration of the suite: its projects would not have the plugin, nor the bug.
-  const options: CliOptions = { root, config: false, watch: false, bail: 1, testTimeout: 60_000, reporters: [{}] };
+  const options: CliOptions = {
+    root,
+    config: false,
+    watch: false,
+    bail: 1,
+    testTimeout: 60_000,
+    reporters: [{}],
+  };
   const vitest = await startVitest('test', [file], options, { plugins: [planting([mutant])] });
   const tests = vitest.state.getTestModules().flatMap((module) => [...module.children.allTests()]);
   const states = tests.map((test) => test.result().state);

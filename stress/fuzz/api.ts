@@ -175,7 +175,13 @@ const call: fc.Arbitrary<Call> = method.chain((method) => {
 /** The state that a refused call must not change. */
 function stateOf(store: Store) {
   const { ring, keys, requests } = store.view();
-  return { history: ring.history, hash: ring.hash, version: ring.config.version, keys, requests };
+  return {
+    history: ring.history,
+    hash: ring.hash,
+    version: ring.config.version,
+    keys,
+    requests,
+  };
 }
 
 const isNamed = (error: unknown): boolean => named.some((each) => error instanceof each);
@@ -192,7 +198,8 @@ class StoresUnderTest {
   #stores: readonly [Store, Store] | undefined;
 
   async start(): Promise<this> {
-    const [a, b] = [await this.#ring.open(), await this.#ring.open()];
+    const a = await this.#ring.open();
+    const b = await this.#ring.open();
     await this.#ring.open();
     this.#stores = [a, b];
     await this.#ring.until(() => new Set(this.#ring.stores.map((store) => store.view().ring.hash)).size === 1);

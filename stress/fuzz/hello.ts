@@ -30,7 +30,8 @@ function madeOf(real: readonly Uint8Array[], { of, changed, length }: Frame): Ui
 
 export const hello: Target = targetOf('hello', fc.array(frame, { minLength: 1, maxLength: 3 }), async () => ({
   check(frames) {
-    const [starter, answerer] = [new LinkProof(key, one, other, true), new LinkProof(key, other, one, false)];
+    const starter = new LinkProof(key, one, other, true);
+    const answerer = new LinkProof(key, other, one, false);
     const proof = answerer.hear(starter.hello);
     if (typeof proof === 'string') throw new Error('a real hello is refused');
     const real = [answerer.hello, proof, starter.hello, new Uint8Array()];

@@ -23,7 +23,13 @@ const peer = { id: ids[0], instance: 'i' };
 const seen = { id: ids[0], status: 'up', to: 'open', from: 'cut' };
 const samples: readonly unknown[] = [
   ...ids.map((id) => ({ type: 'join', room: 'r', id, instance: 'i' })),
-  ...ids.map((id) => ({ type: 'join', room: 'r', id, instance: 'j', token: `the token of ${id}` })),
+  ...ids.map((id) => ({
+    type: 'join',
+    room: 'r',
+    id,
+    instance: 'j',
+    token: `the token of ${id}`,
+  })),
   ...ids.map((to) => ({ type: 'signal', to, payload })),
   { type: 'welcome', peers: [peer] },
   { type: 'joined', peer },
@@ -140,7 +146,8 @@ function relay() {
 /** `at`: which character of a sealed signal, or which byte of a proof, is changed. */
 function closedRoom() {
   const keys = keysOf(createSecret(), '', 'r');
-  const [gate, member] = [gateOf('aaaaaaaaaaaa', keys), gateOf('bbbbbbbbbbbb', keys)];
+  const gate = gateOf('aaaaaaaaaaaa', keys);
+  const member = gateOf('bbbbbbbbbbbb', keys);
   const sdp = `a=fingerprint:sha-256 ${Array.from({ length: 32 }, () => '00').join(':')}`;
   const sealed = member.seal(gate.self.id, payload);
   return (text: string, bytes: Uint8Array, at: number): void => {
@@ -159,7 +166,9 @@ function closedRoom() {
 }
 
 export const signaling: Target = targetOf('signaling', inputs, async () => {
-  const [tellRoom, tellPeer, tellClosedRoom] = [room(), relay(), closedRoom()];
+  const tellRoom = room();
+  const tellPeer = relay();
+  const tellClosedRoom = closedRoom();
   return {
     check({ socket, text, bytes }) {
       typeOf(text);

@@ -17,15 +17,36 @@ import { wrong } from './mutations.ts';
 import { type Target, targetOf } from './property.ts';
 import { edges, packed, samples } from './wire.ts';
 
-const [self, peer, other] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'] as const;
+const self = 'aaaaaaaaaaaa';
+const peer = 'bbbbbbbbbbbb';
+const other = 'cccccccccccc';
 const key = 'k';
 const joinOf = (node: string, at: number) =>
-  ({ stamp: [at, self], kind: 'join', node, weight: 1, zone: node }) as const;
+  ({
+    stamp: [at, self],
+    kind: 'join',
+    node,
+    weight: 1,
+    zone: node,
+  }) as const;
 const history = [
-  { stamp: [1, self], kind: 'found', partitions: 8, n: 3, r: 2, w: 2 } as const,
+  {
+    stamp: [1, self],
+    kind: 'found',
+    partitions: 8,
+    n: 3,
+    r: 2,
+    w: 2,
+  } as const,
   ...[self, peer, other].map((node, at) => joinOf(node, at + 2)),
 ];
-const put = { kind: 'put', key, value: new Uint8Array(3), deleted: false, context: nothing } as const;
+const put = {
+  kind: 'put',
+  key,
+  value: new Uint8Array(3),
+  deleted: false,
+  context: nothing,
+} as const;
 const requests: readonly ClientRequest[] = [
   { kind: 'get', key, r: 0, session: nothing },
   { ...put, w: 0, time: 0 },

@@ -14,7 +14,8 @@ export interface Times {
 const everyMs = 50;
 const joinEvery = 4;
 const tries = 5;
-const [ann, bob] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'] as const;
+const ann = 'aaaaaaaaaaaa';
+const bob = 'bbbbbbbbbbbb';
 const newcomer = 'cccccccccccc';
 const payload = { toInstance: '', attempt: '1', data: '[]' };
 
@@ -31,7 +32,13 @@ async function join(url: string, id: string): Promise<TestClient> {
 
 async function tryToJoin(url: string, id: string): Promise<TestClient> {
   const client = await TestClient.open(url, { Origin: url, 'X-Forwarded-For': '192.0.2.1' });
-  client.say({ type: 'join', room: 'honest', id, instance: 'one', token: `the token of ${id}` });
+  client.say({
+    type: 'join',
+    room: 'honest',
+    id,
+    instance: 'one',
+    token: `the token of ${id}`,
+  });
   while ((await client.hear()).type !== 'welcome');
   return client;
 }
@@ -43,7 +50,8 @@ async function timed(call: () => Promise<unknown>): Promise<number> {
 }
 
 export async function honestRoom(url: string, forMs: number): Promise<Times> {
-  const [first, second] = [await join(url, ann), await join(url, bob)];
+  const first = await join(url, ann);
+  const second = await join(url, bob);
   const joins: number[] = [];
   const relays: number[] = [];
   let failed = 0;

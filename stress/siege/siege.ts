@@ -89,7 +89,7 @@ export async function siege(options: SiegeOptions): Promise<Figures> {
     const answer = told(besiegers, 'besieged');
     besiegers.send('besieged');
     const { idle, silent, cut, joined, tried } = await answer;
-    const [during] = [await memoryOf(server)];
+    const during = await memoryOf(server);
     await end(besiegers);
     await pause(restMs);
     const after = await memoryOf(server);

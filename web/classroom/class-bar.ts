@@ -89,7 +89,8 @@ export class ClassBar extends LitElement {
   }
 
   protected override render() {
-    const [classroom, session] = [this.#classroom, this.session];
+    const classroom = this.#classroom;
+    const session = this.session;
     if (!classroom || !session) return nothing;
     const { deed, key, problem } = classroom;
     const role = key ? msg('You are the teacher.') : msg('This is a teacher’s room.');

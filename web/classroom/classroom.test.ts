@@ -31,12 +31,14 @@ async function enter(room: string, key?: string, hub = new MemoryHub()) {
 const heal = (at: number) => ({ type: 'heal', id: `node.1.${at}`, at });
 
 test('a command counts only as its teacher has signed it, for its key, and not after a later one', async () => {
-  const [{ room, key }, other] = [await newClass(), await newClass()];
+  const { room, key } = await newClass();
+  const other = await newClass();
   expect(isClassRoom(room)).toBe(true);
   const { classroom: teacher } = await enter(room, key);
   const { classroom: stranger } = await enter(other.room, other.key);
   const { classroom: pupil } = await enter(room);
-  const [earlier, signed] = [await teacher.sign(commandKey, heal(1)), await teacher.sign(commandKey, heal(2))];
+  const earlier = await teacher.sign(commandKey, heal(1));
+  const signed = await teacher.sign(commandKey, heal(2));
   const forged = [
     heal(3),
     { ...signed, at: 3 },
@@ -51,7 +53,8 @@ test('a command counts only as its teacher has signed it, for its key, and not a
 });
 
 test('with a key that is cut, changed or of another room, a tab is a pupil’s and knows why', async () => {
-  const [{ room, key }, other] = [await newClass(), await newClass()];
+  const { room, key } = await newClass();
+  const other = await newClass();
   for (const wrong of ['', key.slice(0, 100), key.slice(0, 88) + other.key.slice(88), other.key]) {
     const { classroom } = await enter(room, wrong);
     expect([classroom.mayCommand, classroom.problem]).toEqual([false, 'key']);
@@ -61,7 +64,8 @@ test('with a key that is cut, changed or of another room, a tab is a pupil’s a
 test('the teacher’s tab undoes a pupil’s change of N, R and W, also after a reload', async () => {
   const { room, key } = await newClass();
   const hub = new MemoryHub();
-  const [teacher, pupil] = [await enter(room, key, hub), await enter(room, undefined, hub)];
+  const teacher = await enter(room, key, hub);
+  const pupil = await enter(room, undefined, hub);
   const isSet = (w: number) => vi.waitFor(() => expect(pupil.store.view().ring.w).toBe(w), 10_000);
   await teacher.classroom.configure({ w: 3 });
   await isSet(3);

@@ -23,7 +23,8 @@ async function copy(key: string, from: Store<unknown>, to: Store<unknown>): Prom
 
 export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
   const hub = new MemoryHub();
-  const [leaving, closing] = [new AbortController(), new AbortController()];
+  const leaving = new AbortController();
+  const closing = new AbortController();
   const twin = await openInMemory(hub, diskOf(real.view().self.id), closing.signal);
   /** The key of each write that is under way. */
   const writes = new Map<Promise<Receipt>, string>();

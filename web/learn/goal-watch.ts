@@ -60,7 +60,8 @@ export class GoalWatch implements ReactiveController {
     if (!pursuit.read) return;
     if (performance.now() - pursuit.askedAt > leastGapMs) void this.#inspect(pursuit);
     const observation = observationOf(room, { key: keyName, ...pursuit.read, replicas: pursuit.replicas }, route);
-    if (JSON.stringify(observation) !== JSON.stringify(pursuit.observations.at(-1))) pursuit.observations.push(observation);
+    if (JSON.stringify(observation) !== JSON.stringify(pursuit.observations.at(-1)))
+      pursuit.observations.push(observation);
     if (goal.isReached(pursuit.observations)) this.reached.add(goal);
   }
 
@@ -68,7 +69,14 @@ export class GoalWatch implements ReactiveController {
     if (this.#pursuit?.store === store && this.#pursuit.key === key) return this.#pursuit;
     this.#stop();
     const end = new AbortController();
-    this.#pursuit = { store, key, end, observations: [], replicas: [], askedAt: -leastGapMs };
+    this.#pursuit = {
+      store,
+      key,
+      end,
+      observations: [],
+      replicas: [],
+      askedAt: -leastGapMs,
+    };
     void this.#watch(this.#pursuit);
     return this.#pursuit;
   }

@@ -83,5 +83,6 @@ describe('a tab catches up', () => {
     expect(catchesUp([calm, cut, written, healed, { ...healed, copies: 3 }])).toBe(true));
   test('not before it has the change', () => expect(catchesUp([calm, cut, written, healed])).toBe(false));
   test('not if nothing was written', () => expect(catchesUp([calm, cut, calm])).toBe(false));
-  test('not by another write', () => expect(catchesUp([calm, cut, written, observation({ versions: ['a:3'] })])).toBe(false));
+  test('not by another write', () =>
+    expect(catchesUp([calm, cut, written, observation({ versions: ['a:3'] })])).toBe(false));
 });

@@ -15,7 +15,8 @@ export interface Goal {
 }
 
 const last = (observations: readonly Observation[]): Observation | undefined => observations.at(-1);
-const isSame = (one: Observation, other: Observation | undefined): boolean => String(one.versions) === String(other?.versions);
+const isSame = (one: Observation, other: Observation | undefined): boolean =>
+  String(one.versions) === String(other?.versions);
 
 /** Each two observations in a row during which a tab was out of reach. */
 const apart = (observations: readonly Observation[]): readonly (readonly [before: Observation, after: Observation])[] =>
@@ -27,7 +28,9 @@ const apart = (observations: readonly Observation[]): readonly (readonly [before
 /** The observations of the last version that was written while a tab was out of reach. */
 function writtenApart(observations: readonly Observation[]): readonly Observation[] {
   const written = apart(observations).findLast(([before, after]) => !isSame(before, after))?.[1];
-  return written ? observations.slice(observations.indexOf(written)).filter((observation) => isSame(observation, written)) : [];
+  return written
+    ? observations.slice(observations.indexOf(written)).filter((observation) => isSame(observation, written))
+    : [];
 }
 
 export const findsOwner = (observations: readonly Observation[]): boolean => last(observations)?.isOwnerChosen ?? false;

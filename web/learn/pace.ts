@@ -17,7 +17,8 @@ interface Span {
 export function busySpans({ messages, from, at: to }: Pick<LessonStep, 'messages' | 'from' | 'at'>): readonly Span[] {
   const spans: Span[] = [];
   for (const { at, arrivedAt } of messages.toSorted((a, b) => a.at - b.at)) {
-    const [start, end] = [Math.max(from, at), Math.min(to, arrivedAt ?? at + lostAfter)];
+    const start = Math.max(from, at);
+    const end = Math.min(to, arrivedAt ?? at + lostAfter);
     if (start >= end) continue;
     const last = spans.at(-1);
     if (last && start <= last.to) spans[spans.length - 1] = { from: last.from, to: Math.max(last.to, end) };

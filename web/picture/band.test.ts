@@ -94,7 +94,9 @@ test('no thread goes through the words in the middle, nor along the band', () =>
     const isStraight = more.length === 2;
     const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = isStraight ? [x0, y0, ...more] : more;
     for (const part of [0.2, 0.4, 0.5, 0.6, 0.8]) {
-      const [a, b, c] = [(1 - part) ** 2, 2 * part * (1 - part), part ** 2];
+      const a = (1 - part) ** 2;
+      const b = 2 * part * (1 - part);
+      const c = part ** 2;
       const distance = Math.hypot(a * x0 + b * x1 + c * x2, a * y0 + b * y1 + c * y2);
       const isClear = isStraight ? distance > 120 : distance > 70 && distance < 110;
       expect([away, distance, isClear]).toEqual([away, distance, true]);

@@ -140,9 +140,11 @@ export const shareOf = (position: string): number => Number.parseInt(position.sl
 
 /** An arrow along the band. */
 export function arrowPath(from: number, to: number, radius: number): string {
-  const [start, end] = [pointAt(from, radius), pointAt(to, radius)];
+  const start = pointAt(from, radius);
+  const end = pointAt(to, radius);
   const isLong = to - from > Math.PI ? 1 : 0;
-  const [a, b] = [pointAt(to - 7 / radius, radius + 5), pointAt(to - 7 / radius, radius - 5)];
+  const a = pointAt(to - 7 / radius, radius + 5);
+  const b = pointAt(to - 7 / radius, radius - 5);
   return `M${start.x} ${start.y}A${radius} ${radius} 0 ${isLong} 1 ${end.x} ${end.y}M${a.x} ${a.y}L${end.x} ${end.y} ${b.x} ${b.y}`;
 }
 
@@ -176,6 +178,7 @@ export function threadPath(
 /** A drop inside the band that points at the key's place. */
 export function pinPath(angle: number, inner: number): string {
   const tip = pointAt(angle, inner - 1);
-  const [a, b] = [pointAt(angle - 7 / inner, inner - 16), pointAt(angle + 7 / inner, inner - 16)];
+  const a = pointAt(angle - 7 / inner, inner - 16);
+  const b = pointAt(angle + 7 / inner, inner - 16);
   return `M${tip.x} ${tip.y}L${a.x} ${a.y}A7 7 0 1 0 ${b.x} ${b.y}z`;
 }

@@ -52,7 +52,8 @@ const drawnMost = 27;
 /** A member's visitors as rows of small squares, on the side away from the ring. `angle`: of the member's seat, in radians. */
 export function crowd(visitors: number, angle: number): SVGTemplateResult[] {
   return Array.from({ length: Math.min(visitors, drawnMost) }, (_, at) => {
-    const [row, place] = [Math.floor(at / 9), at % 9];
+    const row = Math.floor(at / 9);
+    const place = at % 9;
     const radius = 26 + 5 * row;
     // From the middle of the row to both sides.
     const turn = angle + ((place % 2 === 0 ? place : -place - 1) * 2.6) / radius;

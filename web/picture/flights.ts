@@ -152,11 +152,14 @@ interface Path {
 
 /** The way leads through the ring, also between neighbours, and bends to the left, so that the two directions are apart. */
 function pathOf({ from, to }: Flight, { seats, disc }: Seating): Path | undefined {
-  const [start, end] = [seats.get(from), seats.get(to)];
+  const start = seats.get(from);
+  const end = seats.get(to);
   if (!start || !end || start === end) return undefined;
-  const [across, down] = [end.x - start.x, end.y - start.y];
+  const across = end.x - start.x;
+  const down = end.y - start.y;
   const length = Math.hypot(across, down) || 1;
-  const [aside, up] = [(down / length) * bow, (-across / length) * bow];
+  const aside = (down / length) * bow;
+  const up = (-across / length) * bow;
   const inward = 1 - disc / Math.hypot(start.x, start.y);
   return {
     from: { x: start.x * inward, y: start.y * inward },
@@ -167,6 +170,8 @@ function pathOf({ from, to }: Flight, { seats, disc }: Seating): Path | undefine
 
 function along({ from, to, bend }: Path, part: number): Point {
   const rest = 1 - part;
-  const [a, b, c] = [rest * rest, 2 * rest * part, part * part];
+  const a = rest * rest;
+  const b = 2 * rest * part;
+  const c = part * part;
   return { x: a * from.x + b * bend.x + c * to.x, y: a * from.y + b * bend.y + c * to.y };
 }

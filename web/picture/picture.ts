@@ -129,7 +129,8 @@ export class Picture extends LitElement {
     if (!canvas || !context) return;
     const { width, height } = this.size;
     const sharpness = globalThis.devicePixelRatio || 1;
-    const [across, down] = [Math.round(width * sharpness), Math.round(height * sharpness)];
+    const across = Math.round(width * sharpness);
+    const down = Math.round(height * sharpness);
     if (canvas.width !== across || canvas.height !== down) Object.assign(canvas, { width: across, height: down });
     context.setTransform(1, 0, 0, 1, 0, 0);
     context.clearRect(0, 0, across, down);
@@ -137,9 +138,21 @@ export class Picture extends LitElement {
     context.setTransform(sharpness, 0, 0, sharpness, across / 2, this.#seating.centre * sharpness);
     // The browser resolves `light-dark()` only for `color`.
     const ink = (name: string): string => getComputedStyle(canvas.querySelector(`.${name}`) ?? canvas).color;
-    const inks = { ink: ink('ink'), paper: ink('paper'), accent: ink('accent'), soft: ink('soft'), bad: ink('bad') };
+    const inks = {
+      ink: ink('ink'),
+      paper: ink('paper'),
+      accent: ink('accent'),
+      soft: ink('soft'),
+      bad: ink('bad'),
+    };
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    drawFlights(context, { flights: this.flights, now: this.now, seating: this.#seating, inks, still });
+    drawFlights(context, {
+      flights: this.flights,
+      now: this.now,
+      seating: this.#seating,
+      inks,
+      still,
+    });
   }
 
   #choose(node: string): void {
@@ -246,7 +259,8 @@ export class Picture extends LitElement {
   #links(kind: 'link' | 'grip') {
     const { seats } = this.#seating;
     return this.links.map(({ from, to, state }) => {
-      const [a, b] = [seats.get(from), seats.get(to)];
+      const a = seats.get(from);
+      const b = seats.get(to);
       const press = () => this.dispatchEvent(new CustomEvent('choose-link', { detail: to }));
       return a && b
         ? svg`<line class=${kind} data-state=${state} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y} @click=${press}/>`
@@ -311,7 +325,8 @@ export class Picture extends LitElement {
 
   #name({ name, state }: SceneNode, note: string, { name: box }: Seat) {
     if (!box) return nothing;
-    const [left, top] = [this.size.width / 2 + box.x - box.width / 2, this.#seating.centre + box.y - box.height / 2];
+    const left = this.size.width / 2 + box.x - box.width / 2;
+    const top = this.#seating.centre + box.y - box.height / 2;
     const place = placed(left, top, box.width);
     return html`<span class="name" aria-hidden="true" data-state=${state} .style=${place}>${name}${note ? html`<span class="note">${note}</span>` : nothing}</span>`;
   }

@@ -23,7 +23,8 @@ async function split() {
       store.update('cart', (carts) => add(addWins(carts.filter(isAddWinsMap)), item, 1, tag()));
     return { store, buy };
   };
-  const [here, there] = [await open(), await open()];
+  const here = await open();
+  const there = await open();
   const changed = vi.fn();
   const recorder = new SplitRecorder(here.store, 'cart', changed);
   closing.signal.addEventListener('abort', () => recorder.dispose());
@@ -56,10 +57,8 @@ test('a split with more changes than fit still ends with its merge, in a link th
   await noted(49);
   await vi.waitFor(() => expect(recording()?.steps.at(-1)?.messages).toContainEqual([1, 0]), 10_000);
   const made = recording();
-  const [eggs, honey] = [
-    { item: 'eggs', quantity: 1 },
-    { item: 'honey', quantity: 45 },
-  ];
+  const eggs = { item: 'eggs', quantity: 1 };
+  const honey = { item: 'honey', quantity: 45 };
   expect(made?.steps.at(-1)).toMatchObject({ kind: 'merged', theirs: [eggs], lines: [eggs, honey] });
   expect(made && (await unpack(await pack(made)))).toEqual({ recording: made });
 }, 60_000);

@@ -89,7 +89,14 @@ export class SplitRecorder {
 
   #begin(tabs: readonly NodeId[], owners: readonly NodeId[]): void {
     this.#split?.over.abort();
-    this.#split = { since: performance.now(), tabs, owners, far: new Set(), steps: [], over: new AbortController() };
+    this.#split = {
+      since: performance.now(),
+      tabs,
+      owners,
+      far: new Set(),
+      steps: [],
+      over: new AbortController(),
+    };
     this.#messages.clear();
     this.#note('together');
     this.#note('cut');
@@ -140,7 +147,8 @@ export class SplitRecorder {
     if (!this.#split || this.#split.over.signal.aborted) return;
     const { steps, since } = this.#split;
     if (kind === 'changed' && steps.length >= most.steps - lastSteps) steps.pop();
-    const [ms, messages] = [Math.round(performance.now() - since), [...this.#messages.values()]];
+    const ms = Math.round(performance.now() - since);
+    const messages = [...this.#messages.values()];
     steps.push({ kind, ms, lines: linesOf(this.#cart), messages, ...(theirs && { theirs: linesOf(theirs) }) });
     this.#messages.clear();
     this.#changed();
@@ -159,6 +167,7 @@ const linesOf = (cart: AddWinsMap): Step['lines'] =>
 
 /** Lists this tab's side first. In a large room, it lists as many tabs of each side as fit. */
 function shown({ tabs, far }: Split): NodeId[] {
-  const [here, there] = [tabs.filter((node) => !far.has(node)), tabs.filter((node) => far.has(node))];
+  const here = tabs.filter((node) => !far.has(node));
+  const there = tabs.filter((node) => far.has(node));
   return [...here.slice(0, Math.max(most.tabs / 2, most.tabs - there.length)), ...there].slice(0, most.tabs);
 }

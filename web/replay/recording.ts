@@ -2,7 +2,13 @@
 import * as v from '../../src/schema/valibot.ts';
 import { slotCount } from '../animals.ts';
 
-export const most = { tabs: 24, steps: 40, lines: 24, messages: 24, letters: 40 };
+export const most = {
+  tabs: 24,
+  steps: 40,
+  lines: 24,
+  messages: 24,
+  letters: 40,
+};
 
 const text = v.pipe(v.string(), v.maxLength(most.letters));
 const whole = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));

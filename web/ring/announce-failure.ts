@@ -4,7 +4,10 @@ import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
 
 /** Announces and returns the reason of the failure; undefined if there was none. */
-export async function announceFailure(host: HTMLElement, command: Promise<void> | undefined): Promise<string | undefined> {
+export async function announceFailure(
+  host: HTMLElement,
+  command: Promise<void> | undefined,
+): Promise<string | undefined> {
   try {
     await command;
     return undefined;

@@ -25,7 +25,14 @@ export async function readFile(
   onProgress: (done: number, keys: number) => void,
 ): Promise<Reading> {
   const reading: Reading = {
-    keys: { added: [], replaced: [], sibling: [], deleted: [], same: [], newer: [] },
+    keys: {
+      added: [],
+      replaced: [],
+      sibling: [],
+      deleted: [],
+      same: [],
+      newer: [],
+    },
     failedLines: [],
     refusal: undefined,
     otherFile: undefined,

@@ -41,7 +41,8 @@ test('each version is listed once with its holders: the siblings by their dots, 
 });
 
 test('[DEL-1] a deletion is one, by whatever write it is named, and no sibling of a version that is there', () => {
-  const [x, y] = [replica('x', [], { a: 2 }), replica('y', [], { b: 1, a: 2 })];
+  const x = replica('x', [], { a: 2 });
+  const y = replica('y', [], { b: 1, a: 2 });
   expect(told(x, y)).toEqual(['deletion xy']);
   expect(told(x, replica('z', ['a:1'], { a: 1 }))).toEqual(['deletion x', 'a:1 replaced z']);
   expect(told(x, replica('z', ['c:1'], { a: 2, c: 1 }))).toEqual(['c:1 z', 'deletion replaced x']);

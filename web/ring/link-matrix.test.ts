@@ -38,10 +38,8 @@ describe('the table of links', () => {
   test('a cut both ways is two cells, made at one end or each at its own', () => {
     const silent = { status: 'unreachable' } as const;
     const both = digest('a', [open('b', { ...silent, to: 'cut', from: 'cut' })]);
-    const [a, b] = [
-      digest('a', [open('b', { ...silent, to: 'cut' })]),
-      digest('b', [open('a', { ...silent, to: 'cut' })]),
-    ];
+    const a = digest('a', [open('b', { ...silent, to: 'cut' })]);
+    const b = digest('b', [open('a', { ...silent, to: 'cut' })]);
     for (const digests of [[both], [a, b]]) {
       expect([cell('a→b', ...digests), cell('b→a', ...digests)]).toEqual(['cut', 'cut']);
     }

@@ -24,7 +24,8 @@ interface Way {
 
 /** The direction from one node to another, as both ends see it. */
 function wayOf(from: NodeId, to: NodeId, digests: Digests): Way {
-  const [sender, receiver] = [digests.get(from), digests.get(to)];
+  const sender = digests.get(from);
+  const receiver = digests.get(to);
   const ends = [
     { end: find(sender, to), way: 'to', at: sender?.at ?? 0 },
     { end: find(receiver, from), way: 'from', at: receiver?.at ?? 0 },

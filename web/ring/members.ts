@@ -14,9 +14,9 @@ import { ago, count, listed, milliseconds, share } from '../words.ts';
 import './outage-buttons.ts';
 import './own-node.ts';
 import './plan-question.ts';
+import { announceFailure } from './announce-failure.ts';
 import { shares } from './shares.ts';
 import { linkWord, type Status, statusOf } from './status.ts';
-import { announceFailure } from './announce-failure.ts';
 
 /** Long enough for the others to find the tab out of reach, and to save without it. */
 const cutOffSeconds = 30;
@@ -128,10 +128,8 @@ export class Members extends LitElement {
     const { config } = view.ring;
     const { crowd, self } = view;
     const others = crowd ? '' : listed(view.visitors.map((id) => names(id).name));
-    const [guests, gateways] = [
-      count(crowdSize(view) ?? 0, 'visitor'),
-      listed(crowd?.gateways.map((id) => names(id).name) ?? []),
-    ];
+    const guests = count(crowdSize(view) ?? 0, 'visitor');
+    const gateways = listed(crowd?.gateways.map((id) => names(id).name) ?? []);
     const probation = duration(config.probationMs);
     const closed = (who: string, seconds: number) =>
       seconds > 0

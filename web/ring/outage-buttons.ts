@@ -58,7 +58,10 @@ export class OutageButtons extends LitElement {
     await this.#answer();
     const { self, members, visitors, crowd } = session.view;
     const others = [...members.map(({ id }) => id), ...visitors].filter((id) => id !== self.id);
-    this.failed = await announceFailure(this, session.outages.begin(type, node ? [node] : others, !node && crowd !== undefined));
+    this.failed = await announceFailure(
+      this,
+      session.outages.begin(type, node ? [node] : others, !node && crowd !== undefined),
+    );
     if (this.failed === undefined)
       announce(this, type === 'pause' ? msg('The tabs pause in a moment.') : msg('The tabs are killed in a moment.'));
   }

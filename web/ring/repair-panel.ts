@@ -49,7 +49,8 @@ export class RepairPanel extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const { comparisons } = session.eventLog;
-    const [found, last] = [comparisons.findLast(({ differing }) => differing.length > 0), comparisons.at(-1)];
+    const found = comparisons.findLast(({ differing }) => differing.length > 0);
+    const last = comparisons.at(-1);
     return html`<h2>${msg('How tabs find missing copies')}</h2>
       <p class="soft small" data-testid="compared">${
         last

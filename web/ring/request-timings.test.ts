@@ -6,7 +6,9 @@ const put = (request: number, begun: number, slowness = 1) =>
   traceOfPut('a', 'k', request, { acks: ['a', 'b', 'c'], hinted: [] }, { begun, slowness });
 
 test('a request takes from its question to its outcome; one without an outcome, or without a beginning, is none', () => {
-  const [whole, late, early] = [put(1, 1000), put(2, 2000, 10), put(3, 3000)];
+  const whole = put(1, 1000);
+  const late = put(2, 2000, 10);
+  const early = put(3, 3000);
   const events = [...whole, ...late, ...early.filter(({ kind }) => kind !== 'answered')];
   const [first, second, ...more] = requestsIn(events);
   expect(first).toMatchObject({ name: 'put', at: 1002.2 });

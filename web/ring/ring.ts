@@ -17,9 +17,9 @@ import { count, milliseconds, share } from '../words.ts';
 import './disk-panel.ts';
 import './file-panel.ts';
 import './key-panel.ts';
-import { type Timeline, lastTimeline } from './timeline.ts';
+import { lastTimeline, type Timeline } from './timeline.ts';
 import './timeline-player.ts';
-import type { TimelinePlayer, TimelineMoment } from './timeline-player.ts';
+import type { TimelineMoment, TimelinePlayer } from './timeline-player.ts';
 import './timeline-steps.ts';
 import './links-panel.ts';
 import './log.ts';
@@ -66,7 +66,8 @@ export class RingPage extends LitElement {
   readonly #title = new ResizeObserver(([entry]) => {
     const picture = this.renderRoot.querySelector<Picture>('tb-picture');
     if (!entry || !picture) return;
-    const [title, box] = [entry.target.getBoundingClientRect(), picture.getBoundingClientRect()];
+    const title = entry.target.getBoundingClientRect();
+    const box = picture.getBoundingClientRect();
     picture.taken =
       title.bottom > box.top
         ? { left: title.left - box.left, right: title.right - box.left, bottom: title.bottom - box.top }

@@ -45,7 +45,8 @@ function copies({ view, now, next, changes }: Asked): Effect[] {
   if (changes('n')) found.push(says(moved(now.n, n, members)));
   if (changes('n') || changes('w')) found.push(...quorum('put', w, view));
   if (changes('n') || changes('r')) found.push(...quorum('get', r, view));
-  const [overlaps, overlapped] = [r + w > n, now.r + now.w > now.n];
+  const overlaps = r + w > n;
+  const overlapped = now.r + now.w > now.n;
   if (!overlaps && found.length > 0)
     found.push(warns(msg('R + W is not more than N: a read may miss the latest save.')));
   if (overlaps && !overlapped)
@@ -60,7 +61,8 @@ function copies({ view, now, next, changes }: Asked): Effect[] {
 
 /** If there are fewer members than copies, each member has one ([PUT-4]). */
 function moved(from: number, to: number, members: number): string {
-  const [before, after] = [Math.min(from, members), Math.min(to, members)];
+  const before = Math.min(from, members);
+  const after = Math.min(to, members);
   const changes = `${from} → ${count(to, 'copy')}`;
   const missing = after < to ? ` ${msg(str`That takes ${to} tabs.`)}` : '';
   if (before === after)
@@ -99,7 +101,8 @@ function quorum(request: 'put' | 'get', waitsFor: number, view: NodeView): Effec
 
 function suspicion({ view, now, next, changes }: Asked): Effect[] {
   if (!changes('suspectAfterMs')) return [];
-  const [before, after] = [now.suspectAfterMs, next.suspectAfterMs];
+  const before = now.suspectAfterMs;
+  const after = next.suspectAfterMs;
   const meaning =
     after < before
       ? msg('other tabs stand in for it sooner, and a slow tab is suspected more often')
@@ -160,7 +163,8 @@ function timeout({ view, now, next, changes }: Asked): Effect[] {
 
 function reapMemory({ view, names, now, next, changes }: Asked): Effect[] {
   if (!changes('reapMemoryMs')) return [];
-  const [before, after] = [now.reapMemoryMs, next.reapMemoryMs];
+  const before = now.reapMemoryMs;
+  const after = next.reapMemoryMs;
   const found = [
     says(msg(str`A deletion is remembered for ${duration(after)}, not ${duration(before)}.`)),
     (after < before ? warns : says)(msg('A tab that was away for longer may briefly show what was deleted meanwhile.')),

@@ -4,7 +4,10 @@ import { nameMembers } from '../animals.ts';
 import { traceOfPut } from '../fixtures/fixture-trace.ts';
 import { lastTimeline } from './timeline.ts';
 
-const [self, a, b, away] = ['selfselfself', 'aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'];
+const self = 'selfselfself';
+const a = 'aaaaaaaaaaaa';
+const b = 'bbbbbbbbbbbb';
+const away = 'cccccccccccc';
 const names = nameMembers([]);
 const name = (id: string): string => names(id).name;
 const put = (request = 1) => traceOfPut(self, 'k', request, { acks: [self, a], hinted: [{ for: away, by: b }] });

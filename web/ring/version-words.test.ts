@@ -4,7 +4,11 @@ import { heldVersions } from './held-versions.ts';
 import { nameActors, versionName } from './version-words.ts';
 
 test('a writer has the name of its node if that is known, with a number if the node has several actors', () => {
-  const [own, before, heard, unknown, another] = ['aaaaaaaaaa', 'aaaaaaaaab', 'bbbbbbbbbb', 'cccccccccc', 'dddddddddd'];
+  const own = 'aaaaaaaaaa';
+  const before = 'aaaaaaaaab';
+  const heard = 'bbbbbbbbbb';
+  const unknown = 'cccccccccc';
+  const another = 'dddddddddd';
   const versions = [own, before, heard, unknown, another].map((actor, at) => {
     return { dot: `${actor}:${at + 7}`, context: '', seen: {}, apart: [], deleted: false, bytes: 1 };
   });

@@ -299,7 +299,8 @@ describe('two tabs that change one quantity apart', () => {
     ['removed, and −', remove, less, 0],
     ['removed in both, and put back in both', undone, undone, 5],
   ])('%s', async (_, one, other, together) => {
-    const [here, there] = [await openCart(), await openCart()];
+    const here = await openCart();
+    const there = await openCart();
     const meet = async () => {
       await settled();
       const carts = [...(await here.stored()), ...(await there.stored())].filter(addWinsMap.isAddWinsMap);
@@ -354,7 +355,8 @@ describe('versions edited apart', () => {
   });
 
   test('are written back by one tab after the other, in the order of ids, until one has done it', async () => {
-    const [first, last] = [await openCart({ values }), await openCart({ values, visits: true })];
+    const first = await openCart({ values });
+    const last = await openCart({ values, visits: true });
     await vi.advanceTimersByTimeAsync(700);
     expect(await first.stored()).toHaveLength(1);
     await vi.advanceTimersByTimeAsync(1300);

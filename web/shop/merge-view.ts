@@ -43,7 +43,8 @@ export function mergeView(versions: readonly AddWinsMap[]): MergeView | undefine
   const gone = new Set(sides.flatMap(({ lines }) => lines.map(({ item }) => item)));
   for (const { item } of result) gone.delete(item);
   const removed = [...gone].map((item) => {
-    const [having, lacking] = [carts.filter((cart) => has(cart, item)), carts.filter((cart) => !has(cart, item))];
+    const having = carts.filter((cart) => has(cart, item));
+    const lacking = carts.filter((cart) => !has(cart, item));
     // A side that never had the item has not taken it away.
     const takers = lacking.filter((taker) => having.some((cart) => !has(merge(cart, taker), item)));
     return { item, by: takers.map((taker) => carts.indexOf(taker)) };

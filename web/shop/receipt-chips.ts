@@ -38,10 +38,17 @@ export interface Saved {
   readonly replicas: readonly AskedReplica[] | undefined;
 }
 
-const symbols: Record<ChipState, string> = { sending: '○', stored: '●', kept: '◐', failed: '✕', unknown: '?' };
+const symbols: Record<ChipState, string> = {
+  sending: '○',
+  stored: '●',
+  kept: '◐',
+  failed: '✕',
+  unknown: '?',
+};
 
 export function chips(saved: Saved, names: Names): Chip[] {
-  const [stored, keepers] = [storedOn(saved), keepersOf(saved)];
+  const stored = storedOn(saved);
+  const keepers = keepersOf(saved);
   const shown = new Set([...saved.primaries, ...keepers.values()]);
   // Once all owners hold the change, the other tabs drop their copies.
   const others = everywhere(saved) ? [] : [...stored].filter((node) => !shown.has(node));

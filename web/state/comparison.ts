@@ -40,7 +40,15 @@ export function withEvent(all: readonly SeenComparison[], event: TraceEvent): re
   if (name === 'compare' && tree) {
     const isKept = ({ begunBy, peer, differing }: SeenComparison) =>
       differing.length > 0 || begunBy !== from || peer !== to;
-    const begun = { begunBy: from, peer: to, at, compared: tree.numbers.length, differing: [], sent: [], copies: 0 };
+    const begun = {
+      begunBy: from,
+      peer: to,
+      at,
+      compared: tree.numbers.length,
+      differing: [],
+      sent: [],
+      copies: 0,
+    };
     return [...all.filter(isKept), begun].slice(-most);
   }
   const isOfSync = name === 'store' && reason === 'sync';

@@ -4,7 +4,10 @@ import { CutControl } from './cut-control.ts';
 import { commandKey } from './network-partition.ts';
 
 const up = { status: 'up' } as const;
-const [a, b, c, d] = ['fixtureaaaaa', 'fixturebbbbb', 'fixtureccccc', 'fixtureddddd'];
+const a = 'fixtureaaaaa';
+const b = 'fixturebbbbb';
+const c = 'fixtureccccc';
+const d = 'fixtureddddd';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });

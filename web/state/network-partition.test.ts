@@ -47,7 +47,8 @@ describe('halves', () => {
 
 describe('the command', () => {
   test('if two were given apart, the later one counts everywhere; a heal command ends a split', () => {
-    const [early, late] = [command({ id: 'e' }), { type: 'heal', id: 'l', at: 2000 }];
+    const early = command({ id: 'e' });
+    const late = { type: 'heal', id: 'l', at: 2000 };
     expect(newestOf([early, late], isCutCommand)).toBe(late);
     expect(newestOf([late, early], isCutCommand)).toBe(late);
   });

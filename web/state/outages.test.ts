@@ -3,7 +3,8 @@ import { FixtureStore } from '../fixtures/fixture-store.ts';
 import { Outages } from './outages.ts';
 
 const up = { status: 'up' } as const;
-const [self, other] = ['fixtureaaaaa', 'fixturebbbbb'] as const;
+const self = 'fixtureaaaaa';
+const other = 'fixturebbbbb';
 const key = '~control/outage';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] }));
@@ -38,7 +39,8 @@ test('each page applies the command to its own node, once all have heard of it',
 
 test('a page ignores commands that are older than the page, long past, or already followed', async () => {
   const old = await page({ commands: [command()] });
-  const [back, late] = [await page({ followed: ['x'] }), await page()];
+  const back = await page({ followed: ['x'] });
+  const late = await page();
   await back.store.put(key, command());
   await late.store.put(key, command({ at: Date.now() - 16_000 }));
   await vi.advanceTimersByTimeAsync(2000);

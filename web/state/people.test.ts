@@ -2,7 +2,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
 import { People, peopleKey } from './people.ts';
 
-const [a, b, c] = ['fixtureaaaaa', 'fixturebbbbb', 'fixtureccccc'];
+const a = 'fixtureaaaaa';
+const b = 'fixturebbbbb';
+const c = 'fixtureccccc';
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -17,11 +17,11 @@ import {
 import { type Names, nameMembers, withHelpers, withTyped } from '../animals.ts';
 import { isClassRoom } from '../class-rooms.ts';
 import { CutControl, type CutState } from './cut-control.ts';
+import { EventLog } from './event-log.ts';
 import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
 import { nodesOf } from './reachability.ts';
 import type { Authority } from './room-commands.ts';
-import { EventLog } from './event-log.ts';
 
 export type OpenStore = (
   room: string,

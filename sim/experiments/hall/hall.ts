@@ -17,7 +17,13 @@ import { World } from '../../world/world.ts';
 /** The key that all tabs watch. */
 export const poll = 'poll';
 /** In simulated ms. */
-const times = { arrival: 30_000, probation: 60_000, write: 250, turnover: 1000, rest: 300_000 };
+const times = {
+  arrival: 30_000,
+  probation: 60_000,
+  write: 250,
+  turnover: 1000,
+  rest: 300_000,
+};
 
 export class Hall implements Observer {
   readonly world: World;
@@ -28,9 +34,23 @@ export class Hall implements Observer {
 
   constructor(seed: number) {
     const node = { ...defaultOptions, times: { ...defaultTimes, probation: times.probation } };
-    const plain = { zones: 10_000, weights: [1], diskLatency: 5, keysAtOnce: 0, mixed: false, someOnlyVisit: false };
+    const plain = {
+      zones: 10_000,
+      weights: [1],
+      diskLatency: 5,
+      keysAtOnce: 0,
+      mixed: false,
+      someOnlyVisit: false,
+    };
     this.world = new World(
-      { ...makePlan(seed, 0, 0), ...plain, node, delay: 20, goodbye: 0, lastsDays: true },
+      {
+        ...makePlan(seed, 0, 0),
+        ...plain,
+        node,
+        delay: 20,
+        goodbye: 0,
+        lastsDays: true,
+      },
       (of) => new RingNode(of),
     );
     this.clients = new Clients(this.world);

@@ -24,7 +24,13 @@ export interface HallFigures {
 }
 
 /** In simulated ms. */
-const times = { idle: 120_000, fault: [3000, 25_000], watched: 30_000, look: 50, lookAtLinks: 500 } as const;
+const times = {
+  idle: 120_000,
+  fault: [3000, 25_000],
+  watched: 30_000,
+  look: 50,
+  lookAtLinks: 500,
+} as const;
 
 export function measure(tabs: number, seed: number, say: (line: string) => void = () => undefined): HallFigures {
   const hall = new Hall(seed);

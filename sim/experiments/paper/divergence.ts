@@ -141,7 +141,13 @@ class Customer {
       const { siblings, context } = reply.outcome;
       this.#saw(siblings.length);
       this.#after(this.#pace.think, () => {
-        const put = { kind: 'put', key: this.#cart, value: new Uint8Array(16), deleted: false, w: 0 } as const;
+        const put = {
+          kind: 'put',
+          key: this.#cart,
+          value: new Uint8Array(16),
+          deleted: false,
+          w: 0,
+        } as const;
         this.#ask({ ...put, context, time: this.#begun() }, () => this.begin());
       });
     });
@@ -149,7 +155,14 @@ class Customer {
 
   /** The world's log has to know of each write. It tells writes apart by their time. */
   #begun(): number {
-    const about = { kind: 'put', key: this.#cart, node: '', session: 0, w: 0, token: nothingTracked } as const;
+    const about = {
+      kind: 'put',
+      key: this.#cart,
+      node: '',
+      session: 0,
+      w: 0,
+      token: nothingTracked,
+    } as const;
     return this.#world.log.beginWrite({ ...about, invokedAt: this.#world.now }, () => '').time;
   }
 

@@ -50,7 +50,8 @@ describe('figure 6', () => {
 
   test('with few keys in use more nodes are out of balance than with many', () => {
     const windows = measureImbalance(size);
-    const [night, noon] = [windows[0], windows[3]];
+    const night = windows[0];
+    const noon = windows[3];
     expect(night?.load).toBeCloseTo(1 / 8);
     expect(noon?.load).toBe(1);
     expect(night?.ring).toBeGreaterThan(noon?.ring ?? 1);

@@ -81,7 +81,14 @@ export class Lab {
   }
 
   put(machine: Machine, key: string, context: KeyContext, answered: (outcome: PutOutcome) => void): void {
-    const put = { kind: 'put', key, value: new Uint8Array(valueBytes), deleted: false, w: 0, time: 0 } as const;
+    const put = {
+      kind: 'put',
+      key,
+      value: new Uint8Array(valueBytes),
+      deleted: false,
+      w: 0,
+      time: 0,
+    } as const;
     this.ask(machine, { ...put, context }, (reply) => {
       if (reply.kind === 'put') answered(reply.outcome);
     });

@@ -80,12 +80,25 @@ export function partitioningOf(history: MembershipHistory): Partitioning {
 /** A ring that the first node founds and the others join, each in a zone of its own. */
 export function historyOf(nodes: readonly NodeId[], n: number, partitions: number): MembershipHistory {
   const [founder = ''] = nodes;
-  const found: RingEvent = { stamp: [1, founder], kind: 'found', partitions, n, r: Math.min(2, n), w: Math.min(2, n) };
+  const found: RingEvent = {
+    stamp: [1, founder],
+    kind: 'found',
+    partitions,
+    n,
+    r: Math.min(2, n),
+    w: Math.min(2, n),
+  };
   return [found, ...nodes.map((node, index) => joining(node, index + 2))];
 }
 
 export function joining(node: NodeId, lamport: number): RingEvent {
-  return { stamp: [lamport, node], kind: 'join', node, weight: 1, zone: node };
+  return {
+    stamp: [lamport, node],
+    kind: 'join',
+    node,
+    weight: 1,
+    zone: node,
+  };
 }
 
 function drawTokens(random: SeededRandom, nodes: readonly NodeId[], perNode: number): TrackedContext[] {

@@ -85,7 +85,8 @@ class PaperKey {
    * then.
    */
   isBesideNewest(): () => boolean {
-    const [writer, count] = [this.#writer, this.#clock.get(this.#writer) ?? 0];
+    const writer = this.#writer;
+    const count = this.#clock.get(this.#writer) ?? 0;
     return () => (this.#clock.get(writer) ?? 0) < count;
   }
 }

@@ -38,7 +38,13 @@ export function historyOf({ nodes, partitions, visits = 0 }: Size): MembershipHi
   const names = Array.from({ length: nodes }, (_, index) => nodeName(index));
   const [first = ''] = names;
   const joining = (node: NodeId, lamport: number): RingEvent => {
-    return { stamp: [lamport, node], kind: 'join', node, weight: 1, zone: node };
+    return {
+      stamp: [lamport, node],
+      kind: 'join',
+      node,
+      weight: 1,
+      zone: node,
+    };
   };
   let history: MembershipHistory = [
     { stamp: [1, first], kind: 'found', partitions, ...defaultOptions.replication },

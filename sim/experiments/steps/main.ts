@@ -31,7 +31,13 @@ const handOver = ({ parts, step, until }: Run): void => {
 const compare = ({ parts, step }: Run): void => {
   step({ type: 'peer-up', peer });
   const roots = Array.from({ length: 256 }, (_, partition) => [partition, ''] as const);
-  const message = { type: 'compare', id: 1, uptime: parts.env.uptime, roots, strict: false } as const;
+  const message = {
+    type: 'compare',
+    id: 1,
+    uptime: parts.env.uptime,
+    roots,
+    strict: false,
+  } as const;
   step({ type: 'message', from: peer, message });
 };
 
