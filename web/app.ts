@@ -73,7 +73,7 @@ export class App extends LitElement {
   /** Why the helper tabs did not come. */
   declare helpersError: unknown;
   #stores: RoomController | undefined;
-  /** Whether the story is offered: it is while the visitor is alone, and stays then, so that nothing below it moves. */
+  /** Whether the story is offered. The offer appears while the visitor is alone, and then stays, so that nothing below it moves. */
   #isOffered = false;
   /** The cart that the ring leads back to. */
   #cart = 'main';
@@ -130,7 +130,7 @@ export class App extends LitElement {
     }
     const room = 'room' in route ? [nameOfRoom(route.room)] : [];
     const title = route.page === 'home' ? 'Tabring' : [titleOf(route.page), ...room, 'Tabring'].join(' · ');
-    // This runs with each view, and the browser paints again whatever is set again.
+    // This runs with each view, and the browser repaints whatever is set, even to the same value.
     if (this.dataset.page !== route.page) this.dataset.page = route.page;
     this.toggleAttribute('data-large', route.page === 'ring' && route.large === true);
     if (document.title !== title) document.title = title;
@@ -226,7 +226,7 @@ export class App extends LitElement {
     if (session?.state === 'open') session.eventLog.follow();
   };
 
-  /** `readdress`: the same view with more in its address; Back does not lead to the address before. */
+  /** `readdress`: the same view with more in its address, which replaces the old one in the history. */
   readonly #navigate = (event: Event): void => {
     if (!(event instanceof CustomEvent) || typeof event.detail !== 'string') return;
     if (this.hash !== undefined) this.hash = event.detail;

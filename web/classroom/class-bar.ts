@@ -122,7 +122,7 @@ const select = ({ target }: Event): void => {
   if (target instanceof HTMLInputElement) target.select();
 };
 
-/** The address for pupils who follow: their screens are no projectors, and the store keeps no secret. */
+/** The address for pupils who follow. It lacks the projector view, and the secret, which must not be stored. */
 function viewOf(route: Route): string | undefined {
   if (route.page === 'learn') return formatRoute(route);
   if (!('room' in route)) return undefined;

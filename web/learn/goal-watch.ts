@@ -89,7 +89,7 @@ export class GoalWatch implements ReactiveController {
         this.#host.requestUpdate();
       }
     } catch {
-      // The reader has left the goal or the room; another pursuit begins by itself.
+      // The reader has left the goal or the room; a new pursuit starts its own watch.
     }
   }
 

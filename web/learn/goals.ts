@@ -18,7 +18,7 @@ const last = (observations: readonly Observation[]): Observation | undefined => 
 const isSame = (one: Observation, other: Observation | undefined): boolean =>
   String(one.versions) === String(other?.versions);
 
-/** Each two observations in a row during which a tab was out of reach. */
+/** The pairs of consecutive observations during which a tab was out of reach. */
 const apart = (observations: readonly Observation[]): readonly (readonly [before: Observation, after: Observation])[] =>
   observations.flatMap((before, at) => {
     const after = observations[at + 1];
@@ -56,7 +56,7 @@ export function keepsRemoved(observations: readonly Observation[]): boolean {
   return now?.isApart === false && now.copies > 1 && removed.some((item) => !now.items.includes(item));
 }
 
-/** Whether the version that was written apart has reached more nodes since, and was not replaced. */
+/** Whether the version that was written during the network partition has reached more nodes since, and was not replaced. */
 export function catchesUp(observations: readonly Observation[]): boolean {
   const seen = writtenApart(observations);
   const now = last(seen);

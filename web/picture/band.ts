@@ -63,7 +63,7 @@ export function stopsOf(key: SceneKey, owners: readonly string[], isThere: (node
   return stops.map((stop, at) => ({ ...stop, isLatest: at === place }));
 }
 
-/** How many partitions after the first one the node owns one, at least `from`. */
+/** The distance from the first partition to the next one that the node owns; at least `from`. */
 function distance(owners: readonly string[], first: number, from: number, node: string): number | undefined {
   for (let steps = from; steps < owners.length; steps++) {
     if (owners[(first + steps) % owners.length] === node) return steps;

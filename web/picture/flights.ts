@@ -116,7 +116,7 @@ function drawDot(canvas: CanvasRenderingContext2D, flight: Flight, { now, seatin
   canvas.fillText(said, x, y - radius - 6);
 }
 
-/** Draws one line for all messages of the same way; more messages make it thicker. */
+/** Draws one line for all messages on the same path; more messages make it thicker. */
 function drawLines(canvas: CanvasRenderingContext2D, flights: readonly Flight[], { seating, inks }: Sketch): void {
   const ways = new Map<string, Flight[]>();
   for (const flight of flights) {
@@ -140,7 +140,7 @@ function drawLines(canvas: CanvasRenderingContext2D, flights: readonly Flight[],
   }
 }
 
-/** How near to the middle the ways of neighbours lead, and how far apart the two directions are. */
+/** How close to the centre the path between neighbours comes, and how far apart its two directions are. */
 const depth = 0.4;
 const bow = 22;
 
@@ -150,7 +150,7 @@ interface Path {
   readonly bend: Point;
 }
 
-/** The way leads through the ring, also between neighbours, and bends to the left, so that the two directions are apart. */
+/** The path leads through the ring, also between neighbours, and bends to the left, so that the two directions are apart. */
 function pathOf({ from, to }: Flight, { seats, disc }: Seating): Path | undefined {
   const start = seats.get(from);
   const end = seats.get(to);

@@ -18,10 +18,10 @@ export class Steps extends LitElement {
     isSlow: { attribute: false },
     isSmall: { attribute: false },
   };
-  /** No step is before, or after, this one. A story that begins again has no last step. */
+  /** Whether this is the first step, or the last. A story that begins again has no last step. */
   declare isFirst: boolean;
   declare isLast: boolean;
-  /** Undefined: the story cannot be played. The parent turns these two at the events `play` and `slower`. */
+  /** Undefined: the story cannot be played. The parent toggles these two at the events `play` and `slower`. */
   declare isPlaying: boolean | undefined;
   declare isSlow: boolean;
   declare isSmall: boolean;

@@ -107,7 +107,7 @@ export class SplitRecorder {
     for await (const { key, name, from, to } of this.#store.trace({ signal })) {
       if (key !== this.#key || !carriesCart.has(name) || from === to) continue;
       this.#messages.set(`${from} ${to}`, [from, to]);
-      // The watch may tell of the merge before the trace tells of the message that brought it.
+      // The watch may report the merge before the trace reports the message that brought it.
       const steps = this.#split?.steps ?? [];
       const last = steps.at(-1);
       if (last?.kind === 'merged' && !last.messages.some((ends) => ends[0] === from && ends[1] === to))

@@ -18,7 +18,7 @@ import { announceFailure } from './announce-failure.ts';
 import { shares } from './shares.ts';
 import { linkWord, type Status, statusOf } from './status.ts';
 
-/** Long enough for the others to find the tab out of reach, and to save without it. */
+/** Long enough for the other tabs to notice that this one is unreachable, and to save without it. */
 const cutOffSeconds = 30;
 
 export class Members extends LitElement {
@@ -91,7 +91,7 @@ export class Members extends LitElement {
     this.failed = await announceFailure(this, this.session?.cutControl.split(cutOffSeconds, [id]));
   }
 
-  /** Makes visitors members at once, also later ones: a class does not wait for ten minutes. */
+  /** Lets all visitors become members at once, also those that come later: a class cannot wait for ten minutes. */
   async #letAllIn(): Promise<void> {
     this.failed = await announceFailure(this, this.session?.authority.configure({ probationMs: 0 }));
     if (this.failed === undefined) announce(this, msg('All tabs will store data in a moment.'));

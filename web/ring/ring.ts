@@ -167,7 +167,7 @@ export class RingPage extends LitElement {
     this.dispatchEvent(new CustomEvent(event, { detail: hash, bubbles: true, composed: true }));
   }
 
-  /** Changes how the same key or node is shown. Back does not lead to the address before. */
+  /** Changes how the same key or node is shown. The new address replaces the old one in the history. */
   #look(change: Pick<RingRoute, 'stop' | 'owners' | 'find'>): void {
     this.#go(formatRoute({ ...this.route, ...change }), 'readdress');
   }

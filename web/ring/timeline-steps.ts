@@ -22,7 +22,7 @@ export class TimelineSteps extends LitElement {
   declare timeline: Timeline | undefined;
   /** The step that the picture shows. */
   declare step: number;
-  /** While the last change by this tab is shown: the address of the last one by any tab. */
+  /** The address that shows the last change by any tab. Set only while the last change by this tab is shown. */
   declare ofAny: string | undefined;
   declare problem: string | undefined;
 

@@ -65,7 +65,7 @@ export class VersionsPanel extends LitElement {
     return this.#versions.map(({ dot }) => dot).join();
   }
 
-  /** Uses an inspection, because a get would repair a replica that lags, and it could not be shown any more. */
+  /** Uses an inspection, because a get would repair a lagging replica before the panel could show it. */
   async #look(dots: string): Promise<void> {
     const { keyName, session } = this;
     if (!session || !keyName || dots === '') return;

@@ -8,7 +8,7 @@ type Walk = Placement['walk'];
 
 const ownersIn = (stops: Walk): number => stops.filter(({ role }) => role === 'primary').length;
 
-/** Why the walk skips a tab, which the ring says in English and by the number of a stop. */
+/** Why the walk skips a tab. The ring gives the reason in English, with the number of a stop. */
 export function reasonOf(reason: string, walk: Walk, probationMs: number): string {
   const [, what, stop] = /^same (zone|node) as stop (\d+)$/.exec(reason) ?? [];
   const copy = ownersIn(walk.slice(0, Number(stop)));

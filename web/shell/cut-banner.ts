@@ -7,7 +7,7 @@ import { listed } from '../words.ts';
 
 export function cutBanner({ view, cuts, names, cutControl }: OpenSession): TemplateResult | typeof nothing {
   const out = new Set(view.members.filter(({ status }) => status === 'out').map(({ id }) => id));
-  // No other part of the page counts nodes that are out; but this tab may be cut off from no others.
+  // As elsewhere on the page, nodes that are out are not named, unless this tab is cut off from no other node.
   const missed = [...cuts.cut].filter((node) => !out.has(node));
   const named = listed((missed.length > 0 ? missed : [...cuts.cut]).map((node) => names(node).name));
   const heal = cutControl.isHeld

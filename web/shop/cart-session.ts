@@ -61,7 +61,7 @@ export interface Line {
 /** The largest quantity of an item. Two tabs that add at once may exceed it. */
 export const mostOfOne = 999;
 
-/** When the first tab writes back, and how much later each further tab: longer than the news of a write takes. */
+/** When the first tab writes back, and how much later each further tab does. The gap is longer than a write takes to spread. */
 const writeBackMs = { first: 600, each: 500 };
 const inspectMs = { first: 800, again: 3000 };
 /** Once all tabs can be reached again, versions that were written apart are known everywhere within this time. */
@@ -281,7 +281,7 @@ export class CartSession {
     if (save.state !== 'saved' || document.hidden || this.#closing.signal.aborted) return;
     const states = await this.#store.inspect(this.key, { values: true }).catch(() => undefined);
     if (this.state.save !== save) return;
-    // Without an answer, what was said last stays, and the next question may be answered.
+    // If the replicas do not answer, their last answer stays. The next request may succeed.
     if (!states) return this.#inspectLater(inspectMs.again);
     const before = new Map(save.replicas?.map(({ node, holds }) => [node, holds]));
     const replicas = states.map(({ node, reachable, versions, hintFor }): AskedReplica => {

@@ -24,7 +24,7 @@ export interface MergeSide {
 export interface MergeView {
   readonly sides: readonly MergeSide[];
   readonly result: readonly MergeLine[];
-  /** Items that are gone, and the sides that took them away. No side, if each left some and together they took all. */
+  /** Items that are gone, and the sides that took them away. No side is named if each removed only a part. */
   readonly removed: readonly { readonly item: string; readonly by: readonly number[] }[];
   readonly items: number;
 }

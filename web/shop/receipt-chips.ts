@@ -102,7 +102,7 @@ export function headline(saved: Saved): string {
   const { receipt, self, primaries } = saved;
   const stored = storedOn(saved);
   const tabs = count(stored.size, 'tab');
-  // An island has no other owners, and too few copies all the same ([PUT-4]). An owner that has left since is not missing.
+  // An isolated node has no other owners, but still has too few copies ([PUT-4]). An owner that has left since is not missing.
   const isEnough = receipt.quorum === 'met' || stored.size > receipt.acks.length || primaries.length < saved.owners;
   if (!isEnough)
     return stored.size === 1 && stored.has(self)

@@ -120,7 +120,7 @@ export class CutControl {
     if (this.isHeld) return;
     const isSplit = this.#split !== undefined;
     this.#heal();
-    // A tab that does not hear of it heals when its time is over, or when it is healed there.
+    // A tab that misses the command heals when the split times out, or when its own user heals it.
     if (isSplit) this.#commands.tell({ type: 'heal' }).catch(() => undefined);
   }
 

@@ -7,7 +7,7 @@ import { type SeenComparison, withEvent } from './comparison.ts';
 
 const followMs = 10_000;
 const eventsMax = 600;
-/** Messages by which pages can show a key: the reads and saves would be lost among them. */
+/** Messages that pages send only to show a key. They are left out, because they would bury the gets and puts. */
 const background: ReadonlySet<string> = new Set(['inspect', 'inspected', 'watch']);
 
 export class EventLog {

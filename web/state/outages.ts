@@ -10,7 +10,7 @@ export type OutageKind = 'pause' | 'kill';
 export interface OutageCommand extends Command {
   readonly type: OutageKind;
   readonly nodes: readonly NodeId[];
-  /** Whether it is for all nodes but its giver. No tab knows all visitors of a crowd. */
+  /** Whether the command is for all nodes but its sender. No tab knows all visitors of a crowd. */
   readonly isForAll?: boolean;
 }
 

@@ -75,7 +75,7 @@ export class People {
 const ofPresent = (namings: readonly Naming[], { members }: NodeView): Naming[] =>
   namings.filter(([node]) => members.every((member) => member.id !== node || isPresent(member)));
 
-/** Any program in the room may write the key, so this takes what has the form of a naming. */
+/** Any program in the room may write the key, so this keeps only well-formed entries. */
 function latestOf(values: readonly unknown[]): Naming[] {
   const all = values.flatMap((value) => (Array.isArray(value) ? value.filter(isNaming) : []));
   const latest = new Map(all.toSorted((a, b) => a[2] - b[2]).map((naming) => [naming[0], naming]));

@@ -88,7 +88,7 @@ export class RoomController implements ReactiveController {
   readonly #open: OpenStore;
   readonly #openClassroom: OpenClassroom;
   #closing = new AbortController();
-  /** Two timers, for the next view and for the next opening: a hidden page must not stop waiting for the latter. */
+  /** The next view and the next attempt to open have a timer each, because a hidden page must still try to open. */
   #timer: ReturnType<typeof setTimeout> | undefined;
   #again: ReturnType<typeof setTimeout> | undefined;
   #takenAt = 0;
