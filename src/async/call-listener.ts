@@ -1,5 +1,5 @@
 /** Calls a listener of the application. If it throws, the error is reported as an uncaught one. */
-export function tell<T>(listener: ((news: T) => void) | undefined, news: T): void {
+export function callListener<T>(listener: ((news: T) => void) | undefined, news: T): void {
   try {
     listener?.(news);
   } catch (error) {

@@ -5,7 +5,7 @@
  */
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
-import { tell } from '../async/call-listener.ts';
+import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { openStore } from '../store/open-store.ts';
@@ -105,7 +105,7 @@ export class SharedStore {
     this.#users.add(user);
     const { secret } = this.#options;
     // The secret was replaced before this component came.
-    if (secret !== undefined && secret !== user.options.secret) tell(user.options.onSecret, secret);
+    if (secret !== undefined && secret !== user.options.secret) callListener(user.options.onSecret, secret);
     return () => {
       this.#users.delete(user);
       this.#closeIfUnused();
@@ -138,13 +138,13 @@ export class SharedStore {
       ...this.#options,
       signal: this.#end.signal,
       onWaiting: (waitsFor) => {
-        for (const user of this.#users) tell(user.options.onWaiting, waitsFor);
+        for (const user of this.#users) callListener(user.options.onWaiting, waitsFor);
         this.#set({ ...notYet, retry: this.#retry, waitsFor });
       },
       onSecret: (secret) => {
         this.#options = { ...this.#options, secret };
         this.names.add(nameOf(this.#options));
-        for (const user of this.#users) tell(user.options.onSecret, secret);
+        for (const user of this.#users) callListener(user.options.onSecret, secret);
       },
     };
     if (!hasWrongCodec(options)) options.codec = raw;

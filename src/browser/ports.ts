@@ -132,9 +132,9 @@ function orphansOf(room: Room): Orphans {
 /** A page that is left counts as hidden: it may come back, and is shown then. A host without a page, like a worker, is never hidden. */
 function onHidden(call: (hidden: boolean) => void, signal: AbortSignal): void {
   if (typeof document === 'undefined') return;
-  const tell = (): void => call(document.hidden);
-  if (document.hidden) tell();
-  document.addEventListener('visibilitychange', tell, { signal });
+  const report = (): void => call(document.hidden);
+  if (document.hidden) report();
+  document.addEventListener('visibilitychange', report, { signal });
   addEventListener('pagehide', () => call(true), { signal });
-  addEventListener('pageshow', tell, { signal });
+  addEventListener('pageshow', report, { signal });
 }

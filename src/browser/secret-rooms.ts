@@ -1,6 +1,6 @@
 /** Rooms with a secret ([SEC-1]), which may be replaced while a room is open ([SEC-3]). */
 import type { TransportPort } from '../api/ports.ts';
-import { tell } from '../async/call-listener.ts';
+import { callListener } from '../async/call-listener.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { SecretGate } from '../secret/gate.ts';
 import { keysOf } from '../secret/keys.ts';
@@ -25,7 +25,7 @@ export class SecretRooms implements Rooms {
         namespace = namespaceWith(secret);
         options = { ...given, secret };
         moved();
-        noted = noted.then(() => noteMove(namespaceWith(secret), secret)).then(() => tellSecret(given, secret));
+        noted = noted.then(() => noteMove(namespaceWith(secret), secret)).then(() => reportSecret(given, secret));
         return noted;
       },
     });
@@ -36,7 +36,7 @@ export class SecretRooms implements Rooms {
       transport: (token, moved) => this.transportOf(options, token, moved && hooksOf(moved)),
       entered() {
         // This device knew a newer secret.
-        if (options.secret !== given.secret) tellSecret(given, secretOf(options));
+        if (options.secret !== given.secret) reportSecret(given, secretOf(options));
       },
       note: () => void noteMove(namespace, secretOf(options)),
     };
@@ -45,7 +45,7 @@ export class SecretRooms implements Rooms {
   transportOf(
     options: RoomOptions,
     token: Token,
-    hooks: RotationHooks = { moved: async (secret) => tellSecret(options, secret) },
+    hooks: RotationHooks = { moved: async (secret) => reportSecret(options, secret) },
   ): TransportPort {
     const make: MakeSecretTransport = (secret, replaced) => {
       const keys = keysOf(secret, options.app ?? '', options.room);
@@ -66,4 +66,4 @@ const noteMove = (namespace: Namespace, secret: string): Promise<void> =>
   withTimeout<void>(noteMs, noteNamespace(namespace, secret), () => undefined).catch(() => undefined);
 
 /** The page's own handling of it may fail: the room has moved all the same ([SEC-3]). */
-const tellSecret = ({ onSecret }: RoomOptions, secret: string): void => tell(onSecret, secret);
+const reportSecret = ({ onSecret }: RoomOptions, secret: string): void => callListener(onSecret, secret);

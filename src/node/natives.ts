@@ -46,8 +46,8 @@ export async function nativesOf(page: URL, udpPorts?: PortRange): Promise<Native
     override dispatchEvent(event: Event): boolean {
       if (event.type !== 'icecandidate') return super.dispatchEvent(event);
       const { candidate } = event as RTCPeerConnectionIceEvent;
-      const tell = this.onicecandidate as ((event: object) => void) | null;
-      tell?.({ candidate: candidate && described(candidate) });
+      const listener = this.onicecandidate as ((event: object) => void) | null;
+      listener?.({ candidate: candidate && described(candidate) });
       return true;
     }
   }

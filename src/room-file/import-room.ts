@@ -6,7 +6,7 @@ import type { Receipt, Store } from '../api/api.ts';
 import { ClosedError, SiblingsTooLargeError } from '../api/errors.ts';
 import type { RequestOptions } from '../api/request-options.ts';
 import { nothing } from '../core/version/state.ts';
-import { outcomesOf, type Taken } from '../store/bulk-requests.ts';
+import { type BulkRequest, outcomesOf } from '../store/bulk-requests.ts';
 import { KeyedQueue } from '../store/keyed-queue.ts';
 import { checkValue } from '../store/validation.ts';
 import { decodeToken } from '../wire/token.ts';
@@ -83,7 +83,7 @@ export async function* importRoom<T>(
     return { effect, receipt: dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal }) };
   }
 
-  const take = (parsed: ParsedLine): Taken<Done> => ({
+  const take = (parsed: ParsedLine): BulkRequest<Done> => ({
     key: { line: parsed.line, key: parsed.key } satisfies Place,
     async request(signal, came) {
       if ('problem' in parsed) throw parsed.problem;

@@ -44,10 +44,10 @@ export class Deadlines {
     for (const { time } of this.#set.values()) next = Math.min(next, time);
     if (next === this.#alarm || next === Number.POSITIVE_INFINITY) return;
     this.#alarm = next;
-    this.#clock.wakeAt(next, () => this.#ring());
+    this.#clock.wakeAt(next, () => this.#fire());
   }
 
-  #ring(): void {
+  #fire(): void {
     this.#alarm = Number.POSITIVE_INFINITY;
     const now = this.now();
     const due = [...this.#set].filter(([, { time }]) => time <= now);

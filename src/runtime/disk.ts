@@ -29,12 +29,12 @@ const lastBackoff = 10_000;
 /** Milliseconds that an opening may take. An IndexedDB that has not answered by then will not answer later. */
 const openMs = 20_000;
 
-/** If a database refuses work, and does not say that space is missing, it is opened again after so many ms without a completed write. */
+/** If a database refuses work, and does not say that space is missing, it is opened again after this many ms without a completed write. */
 const refusingMs = 1000;
 /** This time doubles up to the last, until a write is completed. */
 const refusingMaxMs = 30_000;
 
-/** Milliseconds in which a database must end any of the writes under way. */
+/** If no write under way ends within this many ms, the database counts as lost. */
 const silentMs = 10_000;
 
 /** Turns an error that a storage throws at once into a rejection. */
@@ -82,7 +82,7 @@ export class DriverDisk {
     });
   }
 
-  /** The first opening. Unlike later ones, it fails for good. */
+  /** The first opening. Unlike later ones, it is not retried. */
   async open(): Promise<Stored> {
     const stored = await this.#openStorage()
       .then((opened) => this.#validate(opened))
@@ -97,7 +97,7 @@ export class DriverDisk {
     return stored;
   }
 
-  /** Ends within its time. A database that opens later is closed, unless the storage is being opened again. */
+  /** Rejects after `openMs`. If the database opens later all the same, it is closed, unless another opening has begun. */
   #openStorage(): Promise<Stored> {
     const generation = ++this.#generation;
     return new Promise((resolve, reject) => {
@@ -121,6 +121,7 @@ export class DriverDisk {
     if (generation === this.#generation) await this.#storage.close();
   }
 
+  /** Passes the batch to the storage port. The handler `ended` reports the result. */
   write(batch: WriteBatch): void {
     if (this.#state !== 'open') {
       this.#handlers.ended(batch.id, false, true);

@@ -42,9 +42,9 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
 type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh'> & { readonly ports: Omit<Ports, 'random'> };
 
 export class Driver {
-  readonly #end = new AbortController();
-  /** Aborts when the end begins. Its reason is the error of all requests from then on. */
-  readonly closed: AbortSignal = this.#end.signal;
+  readonly #closer = new AbortController();
+  /** Aborts when the driver begins to close. Its reason is the error of all requests from then on. */
+  readonly closed: AbortSignal = this.#closer.signal;
   readonly deadlines: Deadlines;
   readonly quota: Quota;
   readonly traces = new Traces();
@@ -70,7 +70,7 @@ export class Driver {
   /** Whether the core takes the introducer to have answered since the start ([PUT-15]). */
   #isIntroduced = true;
   #isCrowd = false;
-  /** When the node began to meet its peers. */
+  /** When the transport was started. */
   #startedAt = 0;
   /** Counts the calls of `introducedWithin`, each of which has its own deadline. */
   #waits = 0;
@@ -83,7 +83,7 @@ export class Driver {
     this.#events = events;
     this.deadlines = new Deadlines(ports.clock);
     this.#alarms = new DriverAlarms(this.deadlines, (alarm) => {
-      if (alarm.code === 'storage-full') this.quota.look();
+      if (alarm.code === 'storage-full') this.quota.refresh();
       events.alarm(alarm);
     });
     this.quota = new Quota(bucket, this.deadlines, this.#alarms, this.closed);
@@ -107,23 +107,23 @@ export class Driver {
     });
   }
 
-  /** Opens storage, which names the node, and starts to meet peers. Rejects with StorageFailure. */
+  /** Opens storage, which names the node, and starts the transport. Rejects with StorageFailure. */
   async start<N extends Pick<RingNode, 'step'>>(
     create: (storeId: string) => { readonly self: NodeId; readonly node: N },
   ): Promise<{ readonly node: N; readonly stored: 'history' | 'data' | 'nothing' }> {
     const opening = this.#disk.open();
-    // No peer needs a new node, so it may meet them before it can answer.
-    if (this.#newNode !== undefined) this.#meet(this.#newNode);
+    // A new node has no data that peers could ask for, so it makes its links while its storage opens.
+    if (this.#newNode !== undefined) this.#startTransport(this.#newNode);
     const stored = await opening;
     this.closed.throwIfAborted();
     const { self, node } = create(stored.storeId);
     this.#self = self;
     this.#node = this.traces.around(self, node);
-    this.quota.look();
+    this.quota.refresh();
     this.#opened(stored);
     this.#inputs.begin();
-    this.#stake();
-    if (this.#newNode === undefined) this.#meet(self);
+    this.#watchClaim();
+    if (this.#newNode === undefined) this.#startTransport(self);
     if (this.#transport.signaling() !== 'open') {
       this.#isIntroduced = false;
       this.#inputs.feed({ type: 'unlinked', peers: this.#unlinked, isUnknown: true });
@@ -132,7 +132,7 @@ export class Driver {
     return { node, stored: history.length > 0 ? 'history' : entries.length > 0 ? 'data' : 'nothing' };
   }
 
-  #meet(self: NodeId): void {
+  #startTransport(self: NodeId): void {
     this.#startedAt = this.deadlines.now();
     this.#transport.start(self, {
       up: (peer) => this.#greetings.up(peer),
@@ -140,7 +140,7 @@ export class Driver {
         this.#faults.down(peer);
         this.#greetings.down(peer, saidGoodbye);
       },
-      message: (peer, bytes) => this.#message(peer, bytes),
+      message: (peer, bytes) => this.#receive(peer, bytes),
       payload: (peer, bytes) => this.#inputs.isPaused || this.#events.payload?.(peer, bytes) !== false,
       changed: () => this.#linksChanged(),
     });
@@ -161,7 +161,7 @@ export class Driver {
     return present;
   }
 
-  /** Waits for `introduced`, but only until so many ms after the node's start. Rejects with ClosedError, or the signal's reason. */
+  /** Waits for `introduced`, but only until `ms` after the node's start. Rejects with ClosedError, or the signal's reason. */
   async introducedWithin(ms: number, signal?: AbortSignal): Promise<void> {
     const until = this.#startedAt + ms;
     if (this.deadlines.now() >= until) return;
@@ -176,17 +176,18 @@ export class Driver {
   }
 
   /**
+   * Passes a client's request to the core, and resolves with its reply.
    * Rejects with OverloadedError, StorageError, ClosedError, or the signal's reason.
-   * `atTurn`: returns the request as it must be when its turn has come ([OVR-1]).
+   * Under load, a request waits for its turn ([OVR-1]). `atTurn` then returns its current form.
    */
   request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request): Promise<ClientReply> {
     // A transport need not call `changed` when its introducer answers for the first time.
-    if (!this.#isIntroduced) this.#tellUnlinked();
+    if (!this.#isIntroduced) this.#reportUnlinked();
     const send = (id: number): void => this.#inputs.feed({ type: 'request', id, request: atTurn() });
     return this.requests.ask(request, send, signal);
   }
 
-  /** Tells each reply until the returned function is called, or the driver is closed. OverloadedError, ClosedError. */
+  /** Calls `reply` with each state of the key, until the returned function is called or the driver closes. Throws OverloadedError, ClosedError. */
   watch(key: string, reply: (reply: ClientReply) => void): () => void {
     const watch = this.requests.watch(reply);
     this.#inputs.feed({ type: 'request', id: watch, request: { kind: 'watch', key } });
@@ -196,13 +197,13 @@ export class Driver {
     };
   }
 
-  /** [MEM-4] */
+  /** The page was hidden, or is shown again ([MEM-4]). */
   hidden(hidden: boolean): void {
     this.quota.hidden(hidden);
     this.#inputs.feed({ type: 'hidden', hidden });
   }
 
-  /** [faults] The node takes no step for so many ms, as in a tab that its browser has frozen: messages and requests wait. */
+  /** [faults] The node takes no step for `ms`, as in a tab that its browser has frozen: messages and requests wait. */
   pause(ms: number): void {
     if (this.#inputs.isClosed) return;
     this.#inputs.pause();
@@ -229,7 +230,7 @@ export class Driver {
   }
 
   async #close(reason: ClosedError): Promise<void> {
-    this.#end.abort(reason);
+    this.#closer.abort(reason);
     this.#inputs.close();
     this.requests.close(reason);
     this.#transport.stop();
@@ -244,7 +245,7 @@ export class Driver {
   }
 
   /** Raises the claim's alarms. If another tab takes the node, this one stops ([ID-3]). */
-  #stake(): void {
+  #watchClaim(): void {
     this.#alarms.update(this.#claim?.alarms ?? {});
     void this.#claim?.lost.then(() => this.#halt('taken', taken, new ClosedError(taken)));
   }
@@ -254,12 +255,12 @@ export class Driver {
     const isCrowd = this.#transport.isCrowd?.() ?? false;
     if (isCrowd !== this.#isCrowd) this.#inputs.feed({ type: 'crowd', isCrowd });
     this.#isCrowd = isCrowd;
-    this.#tellUnlinked();
+    this.#reportUnlinked();
     this.#events.linksChanged();
   }
 
   /** Tells the core what has changed in the introducer's list of the room. */
-  #tellUnlinked(): void {
+  #reportUnlinked(): void {
     const peers = this.#transport.unlinked?.() ?? [];
     const isIntroduced = this.#isIntroduced || this.#transport.signaling() === 'open';
     if (isIntroduced === this.#isIntroduced && peers.join() === this.#unlinked.join()) return;
@@ -269,7 +270,7 @@ export class Driver {
   }
 
   /** Returns false if the message was malformed, which counts against the link. */
-  #message(peer: NodeId, bytes: Uint8Array): boolean {
+  #receive(peer: NodeId, bytes: Uint8Array): boolean {
     if (!this.#greetings.isForCore(peer, bytes)) return true;
     let unsound = 0;
     const message = decode(bytes, (events) => {
@@ -281,19 +282,22 @@ export class Driver {
     return true;
   }
 
+  /** Runs one step of the core, and carries out its result. Returns the time of the core's next deadline. */
   #step(input: Input): number {
     if (this.#node === undefined) throw new Error('there is a node before its turns begin');
     const now = this.deadlines.now();
     const ready = this.#node.step(now, input);
     this.#overload.stepped(now, input, ready);
     this.#perform(ready);
-    if (input.type === 'written' || input.type === 'write-failed')
+    if (input.type === 'written' || input.type === 'write-failed') {
+      // The messages that waited for this write leave if it is complete, and are dropped if it has failed.
       for (const send of this.#held.release(input.id, input.type === 'written')) this.#send(send);
+    }
     return ready.wakeAt;
   }
 
   #perform(ready: Ready): void {
-    // Messages leave before the write: a replica's ack takes a round trip and a commit, this node's own a commit only.
+    // Messages leave before this node's write begins: another owner needs a round trip besides its commit, so it starts first.
     for (const send of this.#held.take(ready)) this.#send(send);
     if (ready.writes !== undefined) this.#disk.write(ready.writes);
     for (const read of ready.reads) this.#disk.read(read);

@@ -2,8 +2,8 @@
  * Finds out with which peers this node can talk ([NET-5]). Each side of a link greets first. For the
  * core, a link is up once the peer's greeting has come, and is of a build that this one can talk with.
  *
- *   up ─► greeting ─┬─(its greeting: one of ours)────────────────────► talks    the core is told: up
- *                   ├─(its greeting: another)────────────────────────► foreign  an alarm names the peer, and what to do
+ *   up ─► greeting ─┬─(its greeting: a protocol that fits)───────────► talks    the core is told: up
+ *                   ├─(its greeting: one that does not fit)──────────► foreign  an alarm names the peer, and what to do
  *                   └─(anything else: a build without greetings)────► foreign  the alarm comes if it does not greet back
  *   down, from anywhere: forgotten; after `talks` the core is told
  *
@@ -27,11 +27,11 @@ type Peer =
   | { readonly kind: 'talks'; readonly greeted: true; readonly protocols: Protocols }
   | { readonly kind: 'foreign'; readonly greeted: boolean; readonly protocols: Protocols; readonly times: number };
 
-/** Milliseconds until a peer that has not greeted is greeted again: a cut link may have lost either greeting. */
+/** Milliseconds until a peer that has not greeted is greeted again: a network partition may have dropped either greeting. */
 const againMs = 2000;
-/** Builds without greetings count each one as malformed, and close a link after 20 of them. */
+/** The most greetings to a build that knows none. It counts each as malformed, and closes the link after 20. */
 const timesForeign = 6;
-/** A joining node does not wait for a peer that was greeted so often, and is silent. */
+/** A joining node stops waiting for a silent peer after this many greetings. */
 const timesSilent = 2;
 /** The most peers that an alarm names. */
 const named = 5;
@@ -75,7 +75,7 @@ export class Greetings {
       return false;
     }
     if (known.kind === 'greeting') {
-      // A cut may have dropped the peer's greeting. Such a peer answers this one; a build without greetings does not.
+      // A network partition may have dropped the peer's greeting. Such a peer answers this one; a build without greetings does not.
       this.#enter(peer, { kind: 'foreign', greeted: false, protocols: greetsNobody, times: 1 });
       this.#greet(peer, false);
       this.#repeatLater();

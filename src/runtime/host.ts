@@ -32,8 +32,8 @@ export interface StoreHost {
   /** The default failure domain. */
   readonly zone?: string;
   /**
-   * Whether this tab could have another one's former node, with a history,
-   * in place of its new one ([ID-1]). Missing if there are no other nodes.
+   * Whether the node of a closed tab is free and has a membership history. This tab then opens that node
+   * in place of its new one ([ID-1]). Missing if the host has no other nodes.
    */
   isHistoryFree?(): Promise<boolean>;
   readonly orphans?: Orphans;

@@ -1,14 +1,16 @@
 /**
- * The inputs of a node, and the turns in which it takes them. The invariants: completions of its disk come before all else, as
- * Ready asks. A turn has an end, so that it cannot hold up the page. After `close`, and while the node is paused, it takes none.
+ * Queues the inputs of a node, and feeds them to it in *turns*: one microtask runs the steps of all waiting inputs.
+ *
+ * The invariants: the end of a write comes before any other input, as `core/ready.ts` demands. A turn has a bounded number of
+ * steps, so that it cannot block the page. No step runs after `close`, or while the node is paused.
  */
 import type { Input } from '../core/ready.ts';
 import type { Deadlines } from './deadlines.ts';
 
 /** Steps of one turn. The other inputs wait for the next. */
 const turnSteps = 1000;
-/** In ms. The two clocks always differ by so much after a while. */
-const noticedMs = 1000;
+/** The least jump of the wall clock that the node is told of, in ms. Smaller differences are ordinary drift. */
+const clockJumpMs = 1000;
 
 interface Handlers {
   /** One step of the node. Returns its next deadline. */
@@ -22,7 +24,7 @@ export class InputQueue {
   readonly #handlers: Handlers;
   readonly #completions: Input[] = [];
   readonly #inputs: Input[] = [];
-  #state: 'new' | 'none' | 'due' | 'running' | 'closed' = 'new';
+  #state: 'new' | 'idle' | 'due' | 'running' | 'closed' = 'new';
   #isPaused = false;
   /** By how many ms the wall clock was ahead of the node's clock when that was last noticed. */
   #wallAhead = 0;
@@ -32,21 +34,22 @@ export class InputQueue {
     this.#handlers = handlers;
   }
 
-  /** The node is there, and takes its turns. */
+  /** Starts the turns, once the node exists. */
   begin(): void {
-    this.#state = 'none';
+    this.#state = 'idle';
     this.#wallAhead = Date.now() - this.#deadlines.now();
     this.#schedule();
   }
 
   feed(input: Input): void {
     if (this.isClosed) return;
-    // Peers may be met while the storage opens.
+    // Links may open before the storage does, but `opened` must be the node's first input.
     if (this.#state === 'new' && input.type === 'opened') this.#inputs.unshift(input);
     else this.#inputs.push(input);
     this.#schedule();
   }
 
+  /** A write has ended. `isClosed`: it failed because the database is closed. */
   completed(id: number, isComplete: boolean, isClosed = false): void {
     this.#completions.push(isComplete ? { type: 'written', id } : { type: 'write-failed', id, isClosed });
     this.#schedule();
@@ -55,7 +58,7 @@ export class InputQueue {
   /** From now on all inputs wait, as in a tab that its browser has frozen. */
   pause(): void {
     this.#isPaused = true;
-    if (this.#state === 'due') this.#state = 'none';
+    if (this.#state === 'due') this.#state = 'idle';
   }
 
   resume(): void {
@@ -71,7 +74,7 @@ export class InputQueue {
     return this.#isPaused;
   }
 
-  /** Any step may close the turns. */
+  /** May become true during any step. */
   get isClosed(): boolean {
     return this.#state === 'closed';
   }
@@ -81,15 +84,15 @@ export class InputQueue {
   }
 
   #schedule(): void {
-    if (this.#state !== 'none' || this.#isPaused) return;
+    if (this.#state !== 'idle' || this.#isPaused) return;
     this.#state = 'due';
     queueMicrotask(() => this.#run());
   }
 
-  /** While a machine sleeps, the wall clock may go on alone. The node hears of that before it takes what came meanwhile. */
-  #lookAtWall(): void {
+  /** While a machine sleeps, the wall clock may go on alone. The node learns that before any input that came meanwhile. */
+  #checkWallClock(): void {
     const ahead = Date.now() - this.#deadlines.now();
-    if (Math.abs(ahead - this.#wallAhead) < noticedMs) return;
+    if (Math.abs(ahead - this.#wallAhead) < clockJumpMs) return;
     this.#wallAhead = ahead;
     this.#completions.unshift({ type: 'wake', wall: Date.now() });
   }
@@ -97,7 +100,7 @@ export class InputQueue {
   #run(): void {
     if (this.#state !== 'due') return;
     this.#state = 'running';
-    this.#lookAtWall();
+    this.#checkWallClock();
     let wakeAt: number | undefined;
     try {
       for (let steps = 0; steps < turnSteps && this.#isBusy; steps++) {
@@ -108,7 +111,7 @@ export class InputQueue {
     } catch (error) {
       return this.#handlers.failed(error);
     }
-    this.#state = 'none';
+    this.#state = 'idle';
     if (this.#isBusy) this.#deadlines.set('turn', this.#deadlines.now(), () => this.#schedule());
     // A turn without a step returns no deadline: the last one holds.
     if (wakeAt !== undefined) this.#deadlines.set('core', wakeAt, () => this.feed({ type: 'wake', wall: Date.now() }));

@@ -25,7 +25,7 @@ export class MessageFaults {
     );
   }
 
-  /** A peer's history has come, with so many invalid events. */
+  /** A peer's history has come. `unsound`: the number of its invalid events. */
   history(peer: NodeId, unsound: number): void {
     if (unsound > 0) this.#unsound.set(peer, unsound);
     else if (!this.#unsound.delete(peer)) return;

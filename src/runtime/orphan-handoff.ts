@@ -12,7 +12,7 @@ import type { Deadlines } from './deadlines.ts';
 import type { Orphans, StoreHost } from './host.ts';
 
 /** How often an heir looks for free nodes, and takes over the next one; ms. */
-const lookEvery = 2000;
+const scanEvery = 2000;
 
 /** How many nodes an heir hands over at a time. Nodes that were closed together wait for each other before they can leave. */
 const atOnce = 8;
@@ -39,7 +39,7 @@ export class OrphanHandoff {
 
   constructor(host: OrphanHandoffHost) {
     this.#host = host;
-    this.#lookAgain();
+    this.#scheduleScan();
   }
 
   /** The nodes that a tab of this profile will hand over, and in how many ms; 0: now. */
@@ -50,12 +50,12 @@ export class OrphanHandoff {
     return [...this.#freeSince].map(([node, since]) => ({ node, inMs: due(since) }));
   }
 
-  #lookAgain(): void {
+  #scheduleScan(): void {
     const { deadlines } = this.#host;
-    deadlines.set('heirs', deadlines.now() + lookEvery, () => void this.#look().finally(() => this.#lookAgain()));
+    deadlines.set('heirs', deadlines.now() + scanEvery, () => void this.#scan().finally(() => this.#scheduleScan()));
   }
 
-  async #look(): Promise<void> {
+  async #scan(): Promise<void> {
     const { deadlines, orphans } = this.#host;
     const after = this.#host.after();
     const free = after > 0 ? await orphans.free().catch(() => []) : [];

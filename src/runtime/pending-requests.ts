@@ -141,7 +141,7 @@ export class PendingRequests {
     if (pending === undefined) return undefined;
     this.#pending.delete(id);
     const { begunAt, bytes } = pending;
-    if (begunAt !== undefined && tellsLoad(reply))
+    if (begunAt !== undefined && measuresLoad(reply))
       this.#limit.answered(begunAt, this.#now(), this.#admission.load.waiting > 0);
     if (bytes !== undefined) this.#admission.leave(bytes);
     if (reply.kind === 'failed') pending.reject(failure(reply.error));
@@ -163,7 +163,7 @@ export class PendingRequests {
  * Whether the time of this reply shows how much the ring can do. A missed quorum counts as well,
  * since requests end so when all nodes are too late. A refusal is quick, however much is under way.
  */
-const tellsLoad = (reply: ClientReply): boolean =>
+const measuresLoad = (reply: ClientReply): boolean =>
   reply.kind === 'get' ||
   (reply.kind === 'put' && (reply.outcome.ok || reply.outcome.error === 'quorum' || reply.outcome.error === 'unknown'));
 

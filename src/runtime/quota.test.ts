@@ -47,7 +47,7 @@ function overBrowser() {
 test('[STO-5] the page looks each minute how much is stored, and may be', async () => {
   const { browser, quota, deadlines } = overBrowser();
   expect(quota.space).toBe(undefined);
-  quota.look();
+  quota.refresh();
   await passes(1);
   const at = deadlines.now();
   expect(quota.space).toEqual({ usage: 1 * mb, quota: 1000 * mb, persisted: false, at: expect.closeTo(at, -1) });
@@ -61,10 +61,10 @@ test('[STO-5] the page looks each minute how much is stored, and may be', async 
 test('[STO-5] a slow browser is asked less often, and a silent one only once', async () => {
   const { browser, quota } = overBrowser();
   browser.delay = 90_000;
-  quota.look();
+  quota.refresh();
   let most = 0;
   for (let minute = 0; minute < 10; minute++) {
-    quota.look();
+    quota.refresh();
     await passes(60_000);
     most = Math.max(most, browser.underWay);
   }
@@ -73,7 +73,7 @@ test('[STO-5] a slow browser is asked less often, and a silent one only once', a
   await passes(600_000);
   const { looks } = browser;
   for (let minute = 0; minute < 10; minute++) {
-    quota.look();
+    quota.refresh();
     await passes(60_000);
   }
   expect(browser.looks).toBe(looks);
@@ -82,10 +82,10 @@ test('[STO-5] a slow browser is asked less often, and a silent one only once', a
 
 test('[STO-5] a hidden page does not look, and a shown one not twice within 10 s', async () => {
   const { browser, quota } = overBrowser();
-  quota.look();
+  quota.refresh();
   await passes(1);
   quota.hidden(true);
-  quota.look();
+  quota.refresh();
   await passes(600_000);
   expect(browser.looks).toBe(1);
   for (let times = 0; times < 20; times++) {
@@ -96,7 +96,7 @@ test('[STO-5] a hidden page does not look, and a shown one not twice within 10 s
   expect(browser.looks).toBe(2);
   quota.hidden(false);
   for (let times = 0; times < 20; times++) {
-    quota.look();
+    quota.refresh();
     await passes(100);
   }
   await passes(8100);
@@ -106,7 +106,7 @@ test('[STO-5] a hidden page does not look, and a shown one not twice within 10 s
 test('[STO-5] a page that is hidden during a look does not look again', async () => {
   const { browser, quota } = overBrowser();
   browser.delay = 5000;
-  quota.look();
+  quota.refresh();
   await passes(1000);
   quota.hidden(true);
   await passes(600_000);
@@ -124,7 +124,7 @@ test.each([
   const { browser, quota, codes } = overBrowser();
   browser.isPersisted = true;
   Object.assign(browser, { quota: quotaBytes, usage });
-  quota.look();
+  quota.refresh();
   await passes(1);
   expect(codes()).toEqual(isNearlyFull ? ['storage-nearfull'] : []);
 });
@@ -132,7 +132,7 @@ test.each([
 test('[STO-5] storage that is nearly full, and not kept, has two alarms, which say what to do', async () => {
   const { browser, quota, alarms, codes } = overBrowser();
   browser.usage = 995 * mb;
-  quota.look();
+  quota.refresh();
   await passes(1);
   expect(alarms.list()).toMatchObject([
     { code: 'storage-nearfull', message: expect.stringMatching(/^5\.0 MB of the 1000\.0 MB .* free space/) },
@@ -145,7 +145,7 @@ test('[STO-5] storage that is nearly full, and not kept, has two alarms, which s
 
 test('[STO-5] a browser that does not agree to keep the storage is an alarm until it does', async () => {
   const { browser, quota, codes } = overBrowser();
-  quota.look();
+  quota.refresh();
   await passes(1);
   expect(codes()).toEqual([]);
   expect([await quota.persist(), codes(), quota.space?.persisted]).toEqual([false, ['storage-evictable'], false]);
@@ -157,7 +157,7 @@ test('[STO-5] a browser that does not agree to keep the storage is an alarm unti
 
 test('[STO-5] the alarm ends when the browser keeps the storage by itself', async () => {
   const { browser, quota, codes } = overBrowser();
-  quota.look();
+  quota.refresh();
   await quota.persist();
   browser.isPersisted = true;
   await passes(61_000);
@@ -167,7 +167,7 @@ test('[STO-5] the alarm ends when the browser keeps the storage by itself', asyn
 test('[STO-5] a browser that fails is asked again, and has not agreed', async () => {
   const { browser, quota } = overBrowser();
   browser.fails = true;
-  quota.look();
+  quota.refresh();
   expect(await quota.persist()).toBe(false);
   await passes(1);
   expect(quota.space).toBe(undefined);
@@ -180,7 +180,7 @@ test('[STO-5] without the browser’s storage manager nothing is known, and ther
   const deadlines = new Deadlines(timerClock());
   const alarms = new DriverAlarms(deadlines, () => undefined);
   const quota = new Quota(undefined, deadlines, alarms, new AbortController().signal);
-  quota.look();
+  quota.refresh();
   await passes(120_000);
   expect([await quota.persist(), quota.space, alarms.list(), vi.getTimerCount()]).toEqual([false, undefined, [], 0]);
 });
@@ -190,7 +190,7 @@ test('[STO-5] persist() rejects if the store is closed while its user decides', 
   browser.persist = () => new Promise(() => undefined);
   browser.usage = 999 * mb;
   browser.delay = 1000;
-  quota.look();
+  quota.refresh();
   await passes(100);
   const asking = quota.persist().catch(String);
   deadlines.stop();

@@ -1,8 +1,8 @@
 /**
- * How much the browser lets this page store, and whether it may delete the data ([STO-5]). The invariant: one look is under
+ * How much the browser lets this page store, and whether it may delete the data ([STO-5]). The invariant: one estimate is under
  * way at a time, and none begins while the page is hidden, or within 10 s of an answer. So a slow browser is asked less often.
  *
- *   resting ──a minute since the last answer, a write refused for want of space, the page is shown──► looking ──► resting
+ *   resting ──a minute since the last answer, a write refused for want of space, the page is shown──► estimating ──► resting
  */
 import { abortable } from '../async/abortable.ts';
 import type { DriverAlarms } from './alarms.ts';
@@ -21,8 +21,8 @@ export interface Space {
   readonly at: number;
 }
 
-/** Milliseconds between an answer and the next look, without and with a reason to look. */
-const lookEvery = 60_000;
+/** Milliseconds from an answer to the next estimate: as a rule, and at least. */
+const refreshEvery = 60_000;
 const leastGap = 10_000;
 
 /** With less than a tenth left, and less than twice the hints that one tab takes for others ([HINT-1]), it is nearly full. */
@@ -34,7 +34,7 @@ export class Quota {
   readonly #alarms: DriverAlarms;
   readonly #closed: AbortSignal;
   #space: Space | undefined;
-  #isLooking = false;
+  #isRefreshing = false;
   #answeredAt = Number.NEGATIVE_INFINITY;
   #isHidden = false;
   /** Whether the browser was asked to keep the data, and has not agreed. */
@@ -53,21 +53,21 @@ export class Quota {
     return this.#space;
   }
 
-  /** There is a reason to look again. */
-  look(): void {
-    if (!this.#isLooking) this.#lookAt(Math.max(this.#deadlines.now(), this.#answeredAt + leastGap));
+  /** Asks the browser again, as soon as the last answer is old enough. */
+  refresh(): void {
+    if (!this.#isRefreshing) this.#refreshAt(Math.max(this.#deadlines.now(), this.#answeredAt + leastGap));
   }
 
   hidden(hidden: boolean): void {
     this.#isHidden = hidden;
     if (hidden) this.#deadlines.clear('quota');
-    else this.look();
+    else this.refresh();
   }
 
   /** Whether the browser agrees to keep the data; this may wait for its user. Rejects with the reason of the end. */
   async persist(): Promise<boolean> {
     this.#closed.throwIfAborted();
-    const persisted = await abortable(this.#ask(), this.#closed);
+    const persisted = await abortable(this.#askToPersist(), this.#closed);
     if (this.#bucket === undefined) return false;
     this.#isRefused = !persisted;
     if (this.#space !== undefined) this.#space = { ...this.#space, persisted };
@@ -76,7 +76,7 @@ export class Quota {
   }
 
   /** If a user has switched storage off, browsers reject: that is a no. */
-  async #ask(): Promise<boolean> {
+  async #askToPersist(): Promise<boolean> {
     try {
       return (await this.#bucket?.persist()) ?? false;
     } catch {
@@ -84,13 +84,13 @@ export class Quota {
     }
   }
 
-  #lookAt(time: number): void {
+  #refreshAt(time: number): void {
     const bucket = this.#bucket;
-    if (bucket !== undefined && !this.#isHidden) this.#deadlines.set('quota', time, () => void this.#look(bucket));
+    if (bucket !== undefined && !this.#isHidden) this.#deadlines.set('quota', time, () => void this.#estimate(bucket));
   }
 
-  async #look(bucket: Bucket): Promise<void> {
-    this.#isLooking = true;
+  async #estimate(bucket: Bucket): Promise<void> {
+    this.#isRefreshing = true;
     try {
       const [{ usage = 0, quota = 0 }, persisted] = await Promise.all([bucket.estimate(), bucket.persisted()]);
       this.#space = { usage, quota, persisted, at: this.#deadlines.now() };
@@ -98,9 +98,9 @@ export class Quota {
     } catch {
       // The last answer stays, with its age.
     }
-    this.#isLooking = false;
+    this.#isRefreshing = false;
     this.#answeredAt = this.#deadlines.now();
-    this.#lookAt(this.#answeredAt + lookEvery);
+    this.#refreshAt(this.#answeredAt + refreshEvery);
   }
 
   #updateAlarms(): void {

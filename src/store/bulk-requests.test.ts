@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { KeyOutcome } from '../api/request-options.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { type Many, outcomesOf } from './bulk-requests.ts';
+import { type BulkOperation, outcomesOf } from './bulk-requests.ts';
 
 /** All requests start within one turn of the page, however busy the machine is. */
 beforeEach(() => {
@@ -9,9 +9,9 @@ beforeEach(() => {
 });
 
 /** The test answers the requests. There is always room for more. */
-function manyOf(more: Partial<Many<string, string>> = {}) {
+function manyOf(more: Partial<BulkOperation<string, string>> = {}) {
   const answers = new Map<string, { resolve: (value: string) => void; reject: (error: unknown) => void }>();
-  const many: Many<string, string> = {
+  const many: BulkOperation<string, string> = {
     signals: [],
     requests: { isBusy: false, room: async () => undefined },
     answerBytes: 0,

@@ -11,16 +11,17 @@ import { onAbort } from '../async/on-abort.ts';
 import { NoRoomError } from '../runtime/admission.ts';
 import { requestBytesMax } from '../runtime/pending-requests.ts';
 import { Latest, type Signals } from './latest.ts';
-import { told } from './validation.ts';
+import { describeValue } from './validation.ts';
 
 /** Requests under way and outcomes that were not read yet, together: room is left for other requests. */
 const windowMax = 256;
-/** Once it was full, the next entries are taken when a quarter of it is free: they share frames on the wire, and a commit. */
+/** A full window is refilled only when a quarter of it is free, so that the next requests share frames and a commit. */
 const refilledAt = 0.75;
-/** In ms. After so long, the page gets its turn. */
+/** The longest time for which entries are taken without yielding to the page, in ms. */
 const turnMs = 10;
 
-export interface Many<E, R> {
+/** What `putMany` or `getMany` does with each entry `E` of its source. `R` is the result of one request. */
+export interface BulkOperation<E, R> {
   /** The first signal that aborts ends the iteration. */
   readonly signals: Signals;
   readonly requests: {
@@ -32,20 +33,20 @@ export interface Many<E, R> {
   /** The length of an answer, as assumed until one has come: only as many are asked for as fit in memory. */
   readonly answerBytes: number;
   /** Looks at an entry once. If it throws, that is the outcome of this entry alone. */
-  take(entry: E): Taken<R>;
+  take(entry: E): BulkRequest<R>;
 }
 
-export interface Taken<R> {
+export interface BulkRequest<R> {
   readonly key: unknown;
   /** Calls `came` with the length of the answer. */
   request(signal: AbortSignal, came: (bytes: number) => void): Promise<R>;
 }
 
 export type Source<E> = Iterable<E> | AsyncIterable<E>;
-type Steps<E> = Iterator<E> | AsyncIterator<E>;
+type SourceIterator<E> = Iterator<E> | AsyncIterator<E>;
 
-/** Returns a function that begins the steps. TypeError if the source is not iterable, or is a text, which is no list of keys. */
-function stepsOf<E>(source: Source<E>): () => Steps<E> {
+/** Returns a function that makes the source's iterator. TypeError if the source is not iterable, or is a text, which is no list of keys. */
+function iteratorOf<E>(source: Source<E>): () => SourceIterator<E> {
   const names = Object(source) === source ? [Symbol.asyncIterator, Symbol.iterator] : [];
   const begin: unknown = names.map((name) => Reflect.get(source, name)).find((method) => typeof method === 'function');
   if (typeof begin === 'function') return () => begin.call(source);
@@ -55,42 +56,43 @@ function stepsOf<E>(source: Source<E>): () => Steps<E> {
 /** TypeError for anything else. */
 export function entryOf<T>(entry: PutEntry<T>): PutEntry<T> {
   if (Array.isArray(entry)) return entry;
-  throw new TypeError(`an entry is [key, value] or [key, value, context], not ${told(entry)}`);
+  throw new TypeError(`an entry is [key, value] or [key, value, context], not ${describeValue(entry)}`);
 }
 
 /** Takes nothing before the iteration begins. If that ends early, or the signal aborts, waiting requests are dropped. */
 export const outcomesOf = <E, R>(
   source: Source<E>,
-  many: Many<E, R>,
-): AsyncIterableIterator<KeyOutcome<R>, undefined> => new Outcomes(stepsOf(source), many);
+  operation: BulkOperation<E, R>,
+): AsyncIterableIterator<KeyOutcome<R>, undefined> => new Outcomes(iteratorOf(source), operation);
 
-/** In the order in which they came. */
+/** The outcomes, in the order in which their requests end. */
 class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
-  readonly #source: () => Steps<E>;
-  readonly #many: Many<E, R>;
+  readonly #source: () => SourceIterator<E>;
+  readonly #operation: BulkOperation<E, R>;
   #underWay = 0;
   readonly #stop = new AbortController();
   /** Stops listening to the signals. */
   #unfollow = (): void => undefined;
   #hasBegun = false;
   #isFull = false;
-  /** The length of the longest answer of late. A shorter one lowers it by half at most. */
+  /** The length of the longest recent answer. A shorter one lowers it by half at most. */
   #answerBytes: number;
   /** Set when the source has ended. */
   #end: { readonly error?: unknown } | undefined;
-  #hasRoom: () => void = () => undefined;
+  /** Resumes `#pull`, if it waits for room in the window. */
+  #wakePull: () => void = () => undefined;
 
-  constructor(source: () => Steps<E>, many: Many<E, R>) {
-    super(() => this.#giveUp(undefined), Number.POSITIVE_INFINITY);
+  constructor(source: () => SourceIterator<E>, operation: BulkOperation<E, R>) {
+    super(() => this.#abort(undefined), Number.POSITIVE_INFINITY);
     this.#source = source;
-    this.#many = many;
-    this.#answerBytes = many.answerBytes;
+    this.#operation = operation;
+    this.#answerBytes = operation.answerBytes;
   }
 
   override next(): Promise<IteratorResult<KeyOutcome<R>, undefined>> {
     if (!this.#hasBegun) this.#begin();
     const outcome = super.next();
-    this.#hasRoom();
+    this.#wakePull();
     return outcome;
   }
 
@@ -101,7 +103,7 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
 
   #begin(): void {
     this.#hasBegun = true;
-    this.#unfollow = onAbort(this.#many.signals, (reason) => this.#giveUp(reason));
+    this.#unfollow = onAbort(this.#operation.signals, (reason) => this.#abort(reason));
     this.#pull().then(
       () => this.#sourceEnded({}),
       (error: unknown) => this.#sourceEnded({ error }),
@@ -110,7 +112,7 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
 
   async #pull(): Promise<void> {
     const { signal } = this.#stop;
-    const steps = this.#source();
+    const iterator = this.#source();
     let since = performance.now();
     try {
       for (let index = 0; ; index++) {
@@ -120,32 +122,32 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
           since = performance.now();
         }
         signal.throwIfAborted();
-        if (!this.#isOpen()) await abortable(this.#room(), signal);
-        if (this.#many.requests.isBusy) await this.#many.requests.room(signal);
-        const next = steps.next();
+        if (!this.#hasWindowRoom()) await abortable(this.#waitForWindow(), signal);
+        if (this.#operation.requests.isBusy) await this.#operation.requests.room(signal);
+        const next = iterator.next();
         const step = isPromise(next) ? await abortable(next, signal) : next;
         if (Object(step) !== step) throw new TypeError('each step of the iterator must be an object');
         if (step.done) return;
-        this.#request(index, taken(this.#many, step.value));
+        this.#request(index, requestFor(this.#operation, step.value));
       }
     } catch (error) {
       // Does not wait for a source that hangs, or fails again.
-      const ended = async () => steps.return?.();
+      const ended = async () => iterator.return?.();
       ended().catch(() => undefined);
       throw error;
     }
   }
 
   /** Resolves when one more may begin. */
-  async #room(): Promise<void> {
-    while (!this.#isOpen()) {
+  async #waitForWindow(): Promise<void> {
+    while (!this.#hasWindowRoom()) {
       await new Promise<void>((resolve) => {
-        this.#hasRoom = resolve;
+        this.#wakePull = resolve;
       });
     }
   }
 
-  #isOpen(): boolean {
+  #hasWindowRoom(): boolean {
     const count = this.#underWay + this.waiting;
     // At least one is asked for, however long it may be.
     const most = Math.min(windowMax, requestBytesMax / this.#answerBytes);
@@ -153,32 +155,32 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
     return !this.#isFull;
   }
 
-  #request(index: number, { key, request }: Taken<R>): void {
+  #request(index: number, { key, request }: BulkRequest<R>): void {
     this.#underWay++;
     const settle = (how: PromiseSettledResult<R>): void => {
       this.#underWay--;
       this.push({ index, key, ...how });
-      this.#hasRoom();
+      this.#wakePull();
       this.#endIfOver();
     };
-    this.#asked(request, this.#stop.signal).then(
+    this.#requestWhenAdmitted(request, this.#stop.signal).then(
       (value) => settle({ status: 'fulfilled', value }),
       (reason: unknown) => settle({ status: 'rejected', reason }),
     );
   }
 
-  readonly #came = (bytes: number): void => {
+  readonly #noteAnswerBytes = (bytes: number): void => {
     this.#answerBytes = Math.max(bytes, this.#answerBytes / 2);
   };
 
   /** Other requests may have taken the room. A request that was refused for lack of it has not begun, and waits for the next. */
-  async #asked(request: Taken<R>['request'], signal: AbortSignal): Promise<R> {
+  async #requestWhenAdmitted(request: BulkRequest<R>['request'], signal: AbortSignal): Promise<R> {
     for (;;) {
       try {
-        return await request(signal, this.#came);
+        return await request(signal, this.#noteAnswerBytes);
       } catch (error) {
         if (!(error instanceof NoRoomError)) throw error;
-        await this.#many.requests.room(signal);
+        await this.#operation.requests.room(signal);
       }
     }
   }
@@ -192,7 +194,7 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
     if (this.#end !== undefined && this.#underWay === 0) this.end(this.#end);
   }
 
-  #giveUp(reason: unknown): void {
+  #abort(reason: unknown): void {
     this.#unfollow();
     this.#stop.abort(reason);
   }
@@ -200,9 +202,9 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
 
 const isPromise = <T>(value: T | Promise<T>): value is Promise<T> => 'then' in Object(value);
 
-function taken<E, R>(many: Many<E, R>, entry: E): Taken<R> {
+function requestFor<E, R>(operation: BulkOperation<E, R>, entry: E): BulkRequest<R> {
   try {
-    return many.take(entry);
+    return operation.take(entry);
   } catch (error) {
     return { key: undefined, request: () => Promise.reject(error) };
   }

@@ -21,7 +21,7 @@ interface Handlers {
 export class ChangeEvents {
   readonly #deadlines: Deadlines;
   readonly #handlers: Handlers;
-  /** Codes of the alarms that were told. */
+  /** Codes of the alarms that were reported. */
   #alarmed: ReadonlySet<string> = new Set();
   #isDue = false;
   #isThrottled = false;

@@ -6,7 +6,7 @@ import type { Receipt } from '../api/api.ts';
 import type { KeyCopy } from '../api/request-options.ts';
 import { type CopiedWrite, copiedWrites } from '../core/version/copy.ts';
 import { seenIn } from './answers.ts';
-import { copyOf, isObject, told } from './validation.ts';
+import { copyOf, describeValue, isObject } from './validation.ts';
 
 /** The writes of a copy, each with its value. Throws ContextError, TypeError. */
 export function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Array, CopiedWrite])[] {
@@ -14,7 +14,7 @@ export function writesOf(key: string, copy: KeyCopy): (readonly [value: Uint8Arr
   const isWhole = seen.length > 0 && Array.isArray(copy.values) && copy.values.length === live.length;
   if (!isWhole)
     throw new TypeError(
-      `a copy must have the values and the context that getCopy returned for a key with a value or a deletion, not ${told(copy)}`,
+      `a copy must have the values and the context that getCopy returned for a key with a value or a deletion, not ${describeValue(copy)}`,
     );
   const values = copy.values.map(copyOf);
   return copiedWrites({ seen, live }).map((write, at) => [values[at] ?? new Uint8Array(), write]);

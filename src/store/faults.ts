@@ -5,7 +5,7 @@ import type { TransportPort } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { Shutdown } from './shutdown.ts';
-import { checkNames, told } from './validation.ts';
+import { checkNames, describeValue } from './validation.ts';
 
 /** In ms. Messages to a paused node are kept in memory until it goes on. */
 const longestPause = 60_000;
@@ -16,14 +16,14 @@ export const faultsOf = (transport: TransportPort, driver: Driver, end: Shutdown
     const { direction = 'both' } = options;
     const checked = checkedNodes('cut', nodes);
     if (!['both', 'send', 'receive'].includes(direction)) {
-      throw new TypeError(`cut: direction must be 'both', 'send' or 'receive', not ${told(direction)}`);
+      throw new TypeError(`cut: direction must be 'both', 'send' or 'receive', not ${describeValue(direction)}`);
     }
     transport.cut(checked, direction);
   },
   heal: (nodes) => transport.heal(nodes === undefined ? nodes : checkedNodes('heal', nodes)),
   pause(ms) {
     if (typeof ms !== 'number' || !(ms > 0 && ms <= longestPause)) {
-      throw new RangeError(`pause: ms must be a number above 0 and at most ${longestPause}, not ${told(ms)}`);
+      throw new RangeError(`pause: ms must be a number above 0 and at most ${longestPause}, not ${describeValue(ms)}`);
     }
     driver.pause(ms);
   },

@@ -6,12 +6,12 @@ import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import type { Ports } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
-import { tell } from '../async/call-listener.ts';
-import { KeyedQueue } from './keyed-queue.ts';
+import { callListener } from '../async/call-listener.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { browserHost } from '../browser/ports.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
+import { KeyedQueue } from './keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
 import { NodeStore } from './store.ts';
@@ -55,12 +55,12 @@ const openings = new KeyedQueue(Number.POSITIVE_INFINITY);
 /** Undefined if another node has become free, which is to be opened instead. */
 async function open(options: StoreOptions<unknown>, settings: StoreSettings): Promise<Store<unknown> | undefined> {
   const { signal } = options;
-  const onWaiting = (what: WaitsFor): void => tell(options.onWaiting, what);
+  const onWaiting = (what: WaitsFor): void => callListener(options.onWaiting, what);
   onWaiting('storage');
-  const hosting = hostOf(options).then((host) => ({ host, store: new NodeStore(options.codec ?? raw, host) }));
-  const { host, store } = await abortable(hosting, signal).catch((error: unknown) => {
+  const creating = hostOf(options).then((host) => ({ host, store: new NodeStore(options.codec ?? raw, host) }));
+  const { host, store } = await abortable(creating, signal).catch((error: unknown) => {
     // If the store comes later, it has no user, and is closed.
-    hosting.then(({ store }) => store.close()).catch(() => undefined);
+    creating.then(({ store }) => store.close()).catch(() => undefined);
     throw error;
   });
   try {

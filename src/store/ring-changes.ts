@@ -6,10 +6,10 @@ import type { Driver } from '../runtime/driver.ts';
 import { createSecret } from '../secret/keys.ts';
 import { expectReply } from './answers.ts';
 import { changed } from './ring-config.ts';
-import { told } from './validation.ts';
+import { describeValue } from './validation.ts';
 
 /** Rejects with a StorageError that says what is wrong, since the alarms of a store that does not open are never seen. */
-export async function joined(driver: Driver): Promise<void> {
+export async function joinRing(driver: Driver): Promise<void> {
   try {
     expectReply(await driver.request({ kind: 'join', time: Date.now() }), 'done');
   } catch (error) {
@@ -18,18 +18,18 @@ export async function joined(driver: Driver): Promise<void> {
   }
 }
 
-export async function configured(driver: Driver, { ring }: NodeView, change: Partial<RingConfig>): Promise<void> {
+export async function configureRing(driver: Driver, { ring }: NodeView, change: Partial<RingConfig>): Promise<void> {
   expectReply(await driver.request({ kind: 'configure', config: changed(change, ring.config) }), 'done');
 }
 
-export async function removed(driver: Driver, { members }: NodeView, node: NodeId): Promise<void> {
+export async function removeMember(driver: Driver, { members }: NodeView, node: NodeId): Promise<void> {
   const isMember = members.some(({ id, status }) => id === node && status !== 'left');
-  if (!isMember) throw new MemberError(`${told(node)} is no member of this ring: view() has their ids`);
+  if (!isMember) throw new MemberError(`${describeValue(node)} is no member of this ring: view() has their ids`);
   expectReply(await driver.request({ kind: 'remove', node }), 'done');
 }
 
 /** Resolves with the new secret of the room. TypeError if the room has none. */
-export async function rotated(transport: TransportPort): Promise<string> {
+export async function rotateSecret(transport: TransportPort): Promise<string> {
   if (transport.rotate === undefined) throw new TypeError('this room has no secret that could be replaced');
   const secret = createSecret();
   await transport.rotate(secret);

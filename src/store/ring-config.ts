@@ -1,7 +1,7 @@
 /** The ring's configuration, between the public API and the core ([CFG-1]). */
 import type { RingConfig } from '../api/api.ts';
 import { boundsOf, isRingTime, type RingSettings, type RingTimes, ringTimeNames } from '../core/config.ts';
-import { checkNames, checkQuorums, told } from './validation.ts';
+import { checkNames, checkQuorums, describeValue } from './validation.ts';
 
 type Named = { readonly [K in keyof RingTimes as `${K}Ms`]: number };
 
@@ -23,5 +23,5 @@ function checkedTime(name: keyof RingTimes, ms: unknown): number {
   if (typeof ms === 'number' && isRingTime(name, ms)) return ms;
   const { least, most, orNever } = boundsOf(name);
   const range = `${orNever ? `0 for never, or ${least}` : least} to ${most}`;
-  throw new RangeError(`configure: ${name}Ms must be a number of ms from ${range}, not ${told(ms)}`);
+  throw new RangeError(`configure: ${name}Ms must be a number of ms from ${range}, not ${describeValue(ms)}`);
 }

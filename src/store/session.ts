@@ -1,7 +1,7 @@
 /**
  * The writes that one store object has seen of each key ([GET-4]), for the keys that it used last. In the merge of
- * each get, it is one more replica, without values. The invariant: a version that the session has seen is asked
- * for as long as its deletion would be remembered, and no longer. After that, no answer covers it ([DEL-2]).
+ * each get, it is one more replica, without values. The invariant: gets require a version that the session has
+ * seen only while the owners would remember its deletion. After that, no answer could cover it ([DEL-2]).
  */
 import { limits } from '../core/limits.ts';
 import { covers, dateOf } from '../core/version/seen.ts';
@@ -40,13 +40,13 @@ export class Session {
   }
 
   seen(key: string): KeyContext {
-    return contextOf(this.#ofLate(this.#seen.get(key) ?? nothing));
+    return contextOf(this.#recent(this.#seen.get(key) ?? nothing));
   }
 
   saw(key: string, { seen, live }: KeyContext): void {
     const time = this.#now();
     const news = { seen, live: live.map(({ dot }) => ({ dot, time, at: dateOf(seen, dot[0]) ?? 0 })) };
-    const state = this.#ofLate(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
+    const state = this.#recent(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
     this.#seen.delete(key);
     this.#seen.set(key, {
       seen: remembered(state.seen, state.live, Number.NEGATIVE_INFINITY, limits.writersMax),
@@ -73,8 +73,8 @@ export class Session {
     return true;
   }
 
-  /** A session that only writes does not hear which of its versions were replaced: only the last ones are asked for. */
-  #ofLate(state: KeyState<SeenVersion>): KeyState<SeenVersion> {
+  /** Keeps only the newest versions. A session that only writes never hears which ones were replaced, and would grow without bound. */
+  #recent(state: KeyState<SeenVersion>): KeyState<SeenVersion> {
     const oldest = this.#now() - this.#memory();
     const late = state.live.filter(({ time }) => time > oldest);
     if (late.length === state.live.length && late.length <= limits.siblingsMax) return state;

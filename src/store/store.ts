@@ -41,7 +41,7 @@ import {
   TooManySiblingsError,
   versionsOf,
 } from './answers.ts';
-import { entryOf, type Many, outcomesOf, type Source } from './bulk-requests.ts';
+import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-requests.ts';
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
@@ -49,13 +49,21 @@ import { KeyedQueue } from './keyed-queue.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
 import { nodeView } from './node-view.ts';
 import { digestOf } from './own-digest.ts';
-import { configured, joined, removed, rotated } from './ring-changes.ts';
+import { configureRing, joinRing, removeMember, rotateSecret } from './ring-changes.ts';
 import { Session } from './session.ts';
 import { createNode, type StoreSettings } from './settings.ts';
 import { Shutdown, storageErrorOf } from './shutdown.ts';
 import { StoreEventTarget } from './store-events.ts';
 import { eventsOf } from './trace-events.ts';
-import { type CallOptions, checkKey, encodedBy, type Given, givenOptions, isObject, told } from './validation.ts';
+import {
+  type CallOptions,
+  checkKey,
+  describeValue,
+  encodedBy,
+  type Given,
+  givenOptions,
+  isObject,
+} from './validation.ts';
 import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
@@ -77,12 +85,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #digests: DigestExchange;
   readonly #session = new Session(
     () => this.#driver.deadlines.now(),
-    () => this.#opened().env.times.reapMemory,
+    () => this.#requireNode().env.times.reapMemory,
   );
   readonly #updates = new KeyedQueue(waitingBytesMax);
   readonly #alarmTimes: AlarmTimes;
-  readonly #end: Shutdown;
-  readonly #news: ChangeEvents;
+  readonly #shutdown: Shutdown;
+  readonly #changeEvents: ChangeEvents;
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
   #orphanHandoff: OrphanHandoff | undefined;
@@ -94,14 +102,14 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#host = host;
     this.#driver = new Driver(host, {
       notice: (notice) => this.#notice(notice),
-      linksChanged: () => this.#news.membership(),
-      alarm: () => this.#news.alarms(),
+      linksChanged: () => this.#changeEvents.membership(),
+      alarm: () => this.#changeEvents.alarms(),
       payload: (peer, bytes) => this.#digests.hear(peer, bytes),
       cleared: () => host.remember?.(),
-      halted: (reason) => void this.#end.close(reason).catch(() => undefined),
+      halted: (reason) => void this.#shutdown.close(reason).catch(() => undefined),
     });
-    this.#end = new Shutdown(this.#driver, host.fresh ?? false, () => host.release?.());
-    this.faults = faultsOf(host.ports.transport, this.#driver, this.#end);
+    this.#shutdown = new Shutdown(this.#driver, host.fresh ?? false, () => host.release?.());
+    this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
     const commits = new RecentCommits(this.#driver.traces, deadlines);
@@ -110,7 +118,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       return this.#node && digestOf(this.view(), host.ports.transport, this.#node, now());
     });
     this.#alarmTimes = new AlarmTimes(() => Date.now() - deadlines.now());
-    this.#news = new ChangeEvents(deadlines, {
+    this.#changeEvents = new ChangeEvents(deadlines, {
       membership: () => {
         if (!this.closed.aborted) this.emit('membership');
       },
@@ -121,7 +129,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   /**
-   * Makes the node a member. StorageError, SignalingError; ClosedError if it is closed meanwhile. Returns false if this node has no
+   * Joins the ring. Rejects with StorageError, SignalingError, or ClosedError if the store is closed meanwhile.
+   * Returns false if this node has no
    * history and would found a ring alone, while a node with a history has become free: that one is to be opened instead ([ID-1]).
    */
   async enter(settings: StoreSettings, zone: string, waitsFor: (what: WaitsFor) => void): Promise<boolean> {
@@ -134,13 +143,13 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     waitsFor('ring');
     this.closed.throwIfAborted();
     // From here on, other nodes may know this one as a member.
-    this.#end.leavesNothing = false;
-    await joined(this.#driver);
+    this.#shutdown.leavesNothing = false;
+    await joinRing(this.#driver);
     // A node that was alone needs no links, but its answers are `under` until the introducer has confirmed that ([PUT-16]).
-    if (stored === 'history' && this.#opened().env.ring.members.size === 1)
+    if (stored === 'history' && this.#requireNode().env.ring.members.size === 1)
       await this.#driver.introducedWithin(aloneWaitMs);
     this.closed.throwIfAborted();
-    this.#news.alarms();
+    this.#changeEvents.alarms();
     return true;
   }
 
@@ -157,7 +166,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { node, stored } = await this.#driver.start(create).catch((error: unknown) => {
       throw storageErrorOf(error);
     });
-    this.#end.leavesNothing = stored === 'nothing';
+    this.#shutdown.leavesNothing = stored === 'nothing';
     this.closed.throwIfAborted();
     this.#node = node;
     this.#host.onHidden?.((hidden) => this.#driver.hidden(hidden), this.closed);
@@ -169,14 +178,14 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#orphanHandoff = orphanHandoffOf(this.#host, {
       deadlines: this.#driver.deadlines,
       closed: this.closed,
-      after: () => this.#opened().env.times.heirAfter,
+      after: () => this.#requireNode().env.times.heirAfter,
       retire,
-      changed: () => this.#news.membership(),
+      changed: () => this.#changeEvents.membership(),
     });
   }
 
   async get(key: string, options: RequestOptions & { r?: number } = {}, codec = this.#codec): Promise<Versions<T>> {
-    return this.#get(key, this.#given(options), codec);
+    return this.#get(key, this.#checkOptions(options), codec);
   }
 
   /** Calls `came` with the length of the values. */
@@ -193,12 +202,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   async put(key: string, value: T, options: WriteOptions = {}, codec = this.#codec): Promise<Receipt> {
-    const given = this.#given(options);
+    const given = this.#checkOptions(options);
     return this.#write(key, encodedBy(codec, key, value), false, given);
   }
 
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
-    const given = this.#given(options);
+    const given = this.#checkOptions(options);
     checkKey(key);
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
     const { context = await this.#contextToDelete(key, given.signal) } = given;
@@ -213,7 +222,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       quorum === 'under' && unread.seen.length === 0 && seen.seen.length === 0;
     let outcome = await this.#read(key, 0, signal);
     if (isBlind(outcome)) {
-      await this.#firstLinks(signal);
+      await this.#waitForFirstLinks(signal);
       outcome = await this.#read(key, 0, signal);
     }
     if (isBlind(outcome))
@@ -228,8 +237,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     options: RequestOptions & { w?: number } = {},
     codec = this.#codec,
   ): AsyncIterable<KeyOutcome<Receipt>> {
-    const { signal, w } = this.#given(options);
-    return this.#many(entries, signal, 0, (entry: PutEntry<T>) => {
+    const { signal, w } = this.#checkOptions(options);
+    return this.#bulk(entries, signal, 0, (entry: PutEntry<T>) => {
       const [key, value, context] = entryOf(entry);
       let bytes: Uint8Array | undefined;
       // Encoded once, though the request may be repeated: by then the buffer may have another entry.
@@ -243,31 +252,31 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     options: RequestOptions & { r?: number } = {},
     codec = this.#codec,
   ): AsyncIterable<KeyOutcome<Versions<T>>> {
-    const { signal, r } = this.#given(options);
-    return this.#many(keys, signal, limits.valueBytes, (key: string) => ({
+    const { signal, r } = this.#checkOptions(options);
+    return this.#bulk(keys, signal, limits.valueBytes, (key: string) => ({
       key,
       request: (signal, came) => this.#get(key, { r, signal }, codec, came),
     }));
   }
 
   keys(options: KeysOptions = {}): KeyListing {
-    const given = this.#given(options);
+    const given = this.#checkOptions(options);
     const ask = async (page: KeysRequest) => {
-      await this.#firstLinks(given.signal);
+      await this.#waitForFirstLinks(given.signal);
       return expectReply(await this.#driver.request(page, given.signal), 'keys');
     };
     return keysOf(ask, given);
   }
 
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
-    const { r = 0, signal } = this.#given(options);
+    const { r = 0, signal } = this.#checkOptions(options);
     checkKey(key);
     return versionsOf(key, await this.#read(key, r, signal), raw);
   }
 
   async putCopy(key: string, copy: KeyCopy, options: RequestOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
-    const given = this.#given(options);
+    const given = this.#checkOptions(options);
     const writes = writesOf(key, copy).map(([value, write]) => this.#write(key, value, write.deleted, given, write));
     return leastOf(await Promise.all(writes));
   }
@@ -279,8 +288,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     codec = this.#codec,
   ): Promise<Receipt> {
     checkKey(key);
-    const { signal, w } = this.#given(options);
-    if (typeof change !== 'function') throw new TypeError(`update: change must be a function, not ${told(change)}`);
+    const { signal, w } = this.#checkOptions(options);
+    if (typeof change !== 'function')
+      throw new TypeError(`update: change must be a function, not ${describeValue(change)}`);
     const task = async (): Promise<Receipt> => {
       for (let attempt = 1; ; attempt++) {
         const { values, context } = await this.#get(key, { signal }, codec);
@@ -297,7 +307,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   watch(key: string, options: RequestOptions = {}, codec = this.#codec): AsyncIterable<Versions<T>> {
     checkKey(key);
-    const signals = [this.closed, this.#given(options).signal];
+    const signals = [this.closed, this.#checkOptions(options).signal];
     const read = (signal: AbortSignal) => this.#read(key, 0, signal);
     const versions = (outcome: GetOutcome) => {
       this.#session.saw(key, outcome.context);
@@ -308,7 +318,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   view(): NodeView {
-    const core = this.#opened().view();
+    const core = this.#requireNode().view();
     const heirOf = this.#orphanHandoff?.list(core.ring.times.heirAfter) ?? [];
     return nodeView(core, this.#driver, this.#host.ports.transport, this.#alarms(), this.#updates.tasks, heirOf);
   }
@@ -318,7 +328,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   explain(key: string): Placement {
     checkKey(key);
-    return structuredClone<unknown>(this.#opened().explain(key)) as Placement;
+    return structuredClone<unknown>(this.#requireNode().explain(key)) as Placement;
   }
 
   async inspect(
@@ -327,55 +337,57 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     codec = this.#codec,
   ): Promise<ReplicaState<T>[]> {
     checkKey(key);
-    const { values = false, signal } = this.#given(options);
+    const { values = false, signal } = this.#checkOptions(options);
     const { replicas } = expectReply(await this.#driver.request({ kind: 'inspect', key, values }, signal), 'inspect');
     return replicas.map((replica) => replicaStateOf(replica, codec));
   }
 
   async *held(): AsyncIterable<{ key: string; role: HeldRole }> {
     this.closed.throwIfAborted();
-    for (const { key, role } of this.#opened().held()) {
+    for (const { key, role } of this.#requireNode().held()) {
       yield { key, role };
       this.closed.throwIfAborted();
     }
   }
 
   trace(options: RequestOptions = {}): AsyncIterable<TraceEvent> {
-    const signals = [this.closed, this.#given(options).signal];
+    const signals = [this.closed, this.#checkOptions(options).signal];
     return { [Symbol.asyncIterator]: () => eventsOf(this.#driver.traces, signals) };
   }
 
   readonly persist: Store<T>['persist'] = () => this.#driver.quota.persist();
 
-  /** One after the other, so that each changes the result of the one before. No key is ''. */
+  /** Changes run one at a time, so that each builds on the one before. They queue under the name '', which is no key. */
   readonly configure: Store<T>['configure'] = async (change) => {
     const given = isObject(change) ? { ...change } : change;
-    return this.#updates.run('', async () => configured(this.#driver, this.view(), given));
+    return this.#updates.run('', async () => configureRing(this.#driver, this.view(), given));
   };
 
-  readonly remove: Store<T>['remove'] = async (node) => removed(this.#driver, this.view(), node);
+  readonly remove: Store<T>['remove'] = async (node) => removeMember(this.#driver, this.view(), node);
 
   async rotate(): Promise<string> {
     this.closed.throwIfAborted();
-    return rotated(this.#host.ports.transport);
+    return rotateSecret(this.#host.ports.transport);
   }
 
-  readonly leave: Store<T>['leave'] = () => this.#end.leave();
+  readonly leave: Store<T>['leave'] = () => this.#shutdown.leave();
 
   close(): Promise<void> {
-    return this.#end.close();
+    return this.#shutdown.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  /** A node that was in the ring before opens without its links. Requests that need the other nodes wait for these. */
-  #firstLinks(signal: AbortSignal | undefined): Promise<void> {
-    return this.#driver.introducedWithin(this.#opened().env.times.requestTimeout, signal);
+  /** A returning member opens before it has links. Requests that need other nodes wait for those links. */
+  #waitForFirstLinks(signal: AbortSignal | undefined): Promise<void> {
+    return this.#driver.introducedWithin(this.#requireNode().env.times.requestTimeout, signal);
   }
 
+  /** Sends a get to the core. `r` is 0 for the ring's R. */
   async #read(key: string, r: number, signal: AbortSignal | undefined): Promise<GetOutcome> {
+    // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
     const request = () => ({ kind: 'get', key, r, session: this.#session.seen(key) }) as const;
     const { outcome } = expectReply(await this.#driver.request(request(), signal, request), 'get');
     this.#session.saw(key, outcome.context);
@@ -391,34 +403,47 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     { context, signal, w }: Given<CallOptions>,
     copied?: CopiedWrite,
   ): Promise<Receipt> {
-    const about = { key, value, deleted, w: w ?? 0, time: Date.now() };
-    const request = { kind: 'put', ...about, context: seenIn(context, key), ...copied } as const;
+    const request = {
+      kind: 'put',
+      key,
+      value,
+      deleted,
+      w: w ?? 0,
+      time: Date.now(),
+      context: seenIn(context, key),
+      ...copied,
+    } as const;
     const { outcome } = expectReply(await this.#driver.request(request, signal), 'put');
     const receipt = receiptOf(key, outcome);
     if (outcome.ok) this.#session.saw(key, outcome.context);
     return receipt;
   }
 
-  #many<E, R>(source: Source<E>, given: AbortSignal | undefined, answerBytes: number, take: Many<E, R>['take']) {
+  #bulk<E, R>(
+    source: Source<E>,
+    given: AbortSignal | undefined,
+    answerBytes: number,
+    take: BulkOperation<E, R>['take'],
+  ) {
     const { requests } = this.#driver;
     return outcomesOf(source, { signals: [this.closed, given], requests, answerBytes, take });
   }
 
-  #given(options: CallOptions): Given<CallOptions> {
-    return givenOptions(options, this.#opened().env.ring.n);
+  #checkOptions(options: CallOptions): Given<CallOptions> {
+    return givenOptions(options, this.#requireNode().env.ring.n);
   }
 
   #alarms(): NodeView['alarms'] {
     return this.#node ? this.#alarmTimes.onWall([...this.#driver.alarms(), ...this.#node.alarms]) : [];
   }
 
-  #opened(): RingNode {
+  #requireNode(): RingNode {
     if (this.#node === undefined) throw new ClosedError('the store is not open');
     return this.#node;
   }
 
   #notice(notice: Notice): void {
     if (notice.kind === 'changed') this.emit('change', { key: notice.key });
-    else if (notice.kind === 'membership') this.#news.membership();
+    else if (notice.kind === 'membership') this.#changeEvents.membership();
   }
 }

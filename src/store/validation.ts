@@ -1,4 +1,4 @@
-/** [KEY-1], [API-1] at the edge: input that no peer would take is refused by name, before anything is sent or stored. */
+/** Checks the arguments of a store's methods. Input that no peer would accept is refused before anything is sent or stored ([KEY-1], [API-1]). */
 
 import type { Codec } from '../api/api.ts';
 import { KeyError, ValueTooLargeError } from '../api/errors.ts';
@@ -15,8 +15,8 @@ export type Given<O> = { readonly [K in keyof O]: O[K] | undefined };
 
 export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-/** A value for a message: text in quotes, numbers and the like as they are, and the type of all else. It calls nothing on the value. */
-export function told(value: unknown): string {
+/** Describes a value for an error message: a string in quotes, a number or the like as it is, anything else by its type. Calls no method of the value. */
+export function describeValue(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.length > 100 ? `${value.slice(0, 100)}…` : value);
   if (typeof value === 'bigint') return `${value}n`;
   if (value === null || ['number', 'boolean', 'undefined'].includes(typeof value)) return String(value);
@@ -32,11 +32,11 @@ export function checkNames(
   known: readonly string[],
   Refusal: ErrorConstructor = TypeError,
 ): void {
-  if (!isObject(given)) throw new TypeError(`${what} must be an object, not ${told(given)}`);
+  if (!isObject(given)) throw new TypeError(`${what} must be an object, not ${describeValue(given)}`);
   for (const name in given) {
-    if (known.includes(name) || isOfAllObjects(given, name)) continue;
-    const [nearest] = known.toSorted((one, other) => unlikeness(name, one) - unlikeness(name, other));
-    throw new Refusal(`${what} must not have ${told(name)}: did you mean ${nearest}?`);
+    if (known.includes(name) || isFromObjectPrototype(given, name)) continue;
+    const [nearest] = known.toSorted((one, other) => distance(name, one) - distance(name, other));
+    throw new Refusal(`${what} must not have ${describeValue(name)}: did you mean ${nearest}?`);
   }
 }
 
@@ -44,7 +44,7 @@ export function checkNames(
  * Whether the object has this member only from `Object.prototype`, of whatever window. A script of the page may have
  * added it there, and it is no option ([API-15]).
  */
-function isOfAllObjects(given: object, name: string): boolean {
+function isFromObjectPrototype(given: object, name: string): boolean {
   let holder: object | null = given;
   while (holder !== null && !Object.hasOwn(holder, name)) holder = Object.getPrototypeOf(holder);
   if (holder === null || holder === given) return false;
@@ -53,16 +53,16 @@ function isOfAllObjects(given: object, name: string): boolean {
 
 /** An option as it was given. It may be inherited or computed. */
 export const optionOf = <O extends object, K extends keyof O & string>(options: O, name: K): O[K] | undefined =>
-  isOfAllObjects(options, name) ? undefined : options[name];
+  isFromObjectPrototype(options, name) ? undefined : options[name];
 
-/** By other letters and another length. Their order does not count, since it is mistyped most. */
-const unlikeness = (name: string, known: string): number =>
+/** How much two names differ in their letters and their length. The order of letters does not count, since it is the most common typo. */
+const distance = (name: string, known: string): number =>
   Math.abs(name.length - known.length) + [...name].filter((letter) => !known.includes(letter)).length;
 
 /** The options of all calls. */
 export type CallOptions = KeysOptions & { r?: number; w?: number; context?: Context; values?: boolean };
 
-/** Of all calls together: an option of another call does no harm. */
+/** Each call accepts the options of all calls: one that it does not use does no harm. */
 const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted'];
 
 /** Checks the options of one call, once. `n` is the ring's. */
@@ -84,7 +84,7 @@ export function givenOptions(options: CallOptions, n: number): Given<CallOptions
 /** Anything else would fail only when the request has ended, in the middle of other work. */
 function checkSignal(signal: unknown): void {
   if (signal === undefined || isSignal(signal)) return;
-  throw new TypeError(`signal must be an AbortSignal, not ${told(signal)}`);
+  throw new TypeError(`signal must be an AbortSignal, not ${describeValue(signal)}`);
 }
 
 export function checkKey(key: unknown): asserts key is string {
@@ -146,6 +146,6 @@ export function checkQuorums(
   ] as const;
   for (const [name, count, most, saying] of bounds) {
     if (Number.isInteger(count) && count >= 1 && count <= most) continue;
-    throw new Refusal(`${where}${name} must be a whole number from 1 to ${saying}${most}, not ${told(count)}`);
+    throw new Refusal(`${where}${name} must be a whole number from 1 to ${saying}${most}, not ${describeValue(count)}`);
   }
 }

@@ -8,7 +8,7 @@ import type { KeyContext } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { expectReply } from './answers.ts';
 import { Latest, type Signals } from './latest.ts';
-import { Progress } from './watch-progress.ts';
+import { WatchMerger } from './watch-merger.ts';
 
 export interface WatchSource<T> {
   readonly driver: Pick<Driver, 'watch'>;
@@ -27,12 +27,12 @@ export function watchValues<T>(source: WatchSource<T>, key: string, signals: Sig
     unwatch();
     reading.abort();
   });
-  const progress = new Progress((outcome) => latest.push(source.versions(outcome)), source.session);
+  const merger = new WatchMerger((outcome) => latest.push(source.versions(outcome)), source.session);
   const fail = (error: unknown): void => latest.end({ error });
   const reply = (answer: ClientReply): void => {
     try {
       const { outcome, isSettled } = expectReply(answer, 'watch');
-      progress.heard(outcome, isSettled);
+      merger.heard(outcome, isSettled);
     } catch (error) {
       fail(error);
     }
@@ -41,7 +41,7 @@ export function watchValues<T>(source: WatchSource<T>, key: string, signals: Sig
     unwatch = source.driver.watch(key, reply);
     source
       .read(reading.signal)
-      .then((outcome) => progress.read(outcome))
+      .then((outcome) => merger.read(outcome))
       .catch(fail);
   } catch (error) {
     fail(error);

@@ -11,20 +11,20 @@ import { databaseVersion } from './version.ts';
  */
 export type Contents = 'history' | 'data' | 'nothing' | 'closed';
 
-/** A browser may fail to open a database, and open it a moment later: it is asked so often, with so many ms between. */
+/** A browser may fail to open a database, and open it a moment later: these are the number of tries, and the ms between them. */
 const triesMax = 4;
 const againMs = 250;
 
 /** A database that cannot be read, or is of a later build, may have data, too. */
 export async function contentsOf(name: string): Promise<Contents> {
   for (let tries = 1; ; tries++) {
-    const contents = await look(name);
+    const contents = await readContents(name);
     if (contents !== 'closed' || tries === triesMax) return contents;
     await new Promise((resolve) => setTimeout(resolve, againMs));
   }
 }
 
-async function look(name: string): Promise<Contents> {
+async function readContents(name: string): Promise<Contents> {
   let isThere = true;
   let isOpen = false;
   try {

@@ -47,14 +47,14 @@ export class DatabaseLocks {
     const database = await this.#take(name, options);
     if (database === undefined) return await granted(null);
     this.#retaken.delete(name);
-    this.#holds(name, true);
+    this.#setHeld(name, true);
     const released = new AbortController();
     try {
-      const lost = this.#lost(name, database, released.signal);
+      const lost = this.#rejectWhenLost(name, database, released.signal);
       return await Promise.race([granted({ name, mode: 'exclusive' }), lost]);
     } finally {
       released.abort();
-      this.#holds(name, false);
+      this.#setHeld(name, false);
     }
   }
 
@@ -98,17 +98,17 @@ export class DatabaseLocks {
     while (!patience.aborted) {
       const { done, blocked } = this.#delete(name);
       const isFree = await Promise.race(
-        ifAvailable ? [done, blocked, this.#isSaid(name), impatient] : [done, impatient],
+        ifAvailable ? [done, blocked, this.#falseIfAnnounced(name), impatient] : [done, impatient],
       );
       if (!isFree) return undefined;
-      const database = await make(name);
+      const database = await createLockDatabase(name);
       if (database !== undefined) return database;
     }
     return undefined;
   }
 
   /** False if a tab says that it holds the lock. Otherwise it never resolves. */
-  async #isSaid(name: string): Promise<boolean> {
+  async #falseIfAnnounced(name: string): Promise<boolean> {
     const { held = [] } = await this.query();
     return held.some((lock) => lock.name === name) ? false : new Promise(() => undefined);
   }
@@ -132,7 +132,7 @@ export class DatabaseLocks {
    * Rejects when another tab has the lock. The browser closes a database under a tab when the site's
    * data are cleared. Then the lock is taken again at once, if possible. A released lock leaves nothing.
    */
-  async #lost(name: string, first: IDBPDatabase, released: AbortSignal): Promise<never> {
+  async #rejectWhenLost(name: string, first: IDBPDatabase, released: AbortSignal): Promise<never> {
     for (let database: IDBPDatabase | undefined = first; database; ) {
       if (!(await isClosed(database, released))) {
         database.close();
@@ -140,14 +140,14 @@ export class DatabaseLocks {
         return new Promise(() => undefined);
       }
       // This tab must not answer its own question.
-      this.#holds(name, false);
+      this.#setHeld(name, false);
       const taking = this.#takeAgain(name, released);
       this.#retaken.set(
         name,
         taking.then((other) => other !== undefined),
       );
       database = await taking;
-      if (database && !released.aborted) this.#holds(name, true);
+      if (database && !released.aborted) this.#setHeld(name, true);
     }
     throw taken(name);
   }
@@ -164,16 +164,16 @@ export class DatabaseLocks {
     return undefined;
   }
 
-  #holds(name: string, isHeld: boolean): void {
+  #setHeld(name: string, isHeld: boolean): void {
     if (isHeld) this.#held.add(name);
     else this.#held.delete(name);
     if (this.#held.size === 0) {
       this.#answering?.close();
       this.#answering = undefined;
-    } else this.#answering ??= this.#answer();
+    } else this.#answering ??= this.#answerQueries();
   }
 
-  #answer(): BroadcastChannel {
+  #answerQueries(): BroadcastChannel {
     const answering = new BroadcastChannel(channelName);
     answering.addEventListener('message', ({ data }) => {
       if (!Array.isArray(data)) answering.postMessage([...this.#held]);
@@ -185,7 +185,7 @@ export class DatabaseLocks {
 const taken = (name: string): DOMException => new DOMException(`another tab has ${name}`, 'AbortError');
 
 /** Undefined if another tab was faster. */
-async function make(name: string): Promise<IDBPDatabase | undefined> {
+async function createLockDatabase(name: string): Promise<IDBPDatabase | undefined> {
   let isNew = false;
   const database = await openDB(databaseOf(name), 1, {
     upgrade() {

@@ -19,36 +19,41 @@ export interface Schema extends DBSchema {
   values: { key: [key: string, dot: string]; value: Uint8Array };
 }
 
-/** The entry of a key, with its small values by the names of their dots: to commit two records takes twice as long as one. */
+/** The entry of a key, and its small values by the names of their dots. They share a record, since two take twice as long to commit. */
 interface KeyRecord extends Entry {
   readonly values?: ReadonlyMap<string, Uint8Array>;
 }
 
 export type Database = IDBPDatabase<Schema>;
 
-/** Bytes of a value that is small. Larger ones have records of their own, which an opening does not read. */
+/** The most bytes of a small value. Larger ones have records of their own, which an opening does not read. */
 const smallMax = 512;
 
-/** An opening waits for so many keys. The others are read while the node already works ([STO-7]). */
+/** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
 
-/** Entries of one request. */
+/** Entries that one request to IndexedDB reads. */
 const pageLength = 500;
 
+/** Begins the transaction for these batches. If one of them is strict, the browser flushes to the disk before `complete`. */
 export function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
   const durability = batches.some(({ strict }) => strict) ? 'strict' : 'relaxed';
   return unwrap(database).transaction(['meta', 'entries', 'values'], 'readwrite', { durability });
 }
 
+/** Writes the batches, all or none. Resolves at the transaction's `complete` event. */
 export async function commit(transaction: IDBTransaction, batches: readonly WriteBatch[]): Promise<void> {
   const ended = endOf(transaction);
   try {
     const writes = batches.flatMap(({ writes }) => writes);
     let isReading = false;
-    for (const [key, change] of changesOf(writes)) isReading = put(transaction, key, change) || isReading;
+    for (const [key, change] of changesOf(writes)) {
+      const readsFirst = putKey(transaction, key, change);
+      if (readsFirst) isReading = true;
+    }
     for (const write of writes) if (write.kind !== 'key') putMeta(transaction, write);
     for (const shard of lastShards(batches)) transaction.objectStore('meta').put(shard, `reaped ${shard.shard}`);
-    // Otherwise it ends by itself.
+    // An explicit commit is quicker, but forbids the puts that follow a read. Without it, the transaction commits by itself.
     if (!isReading) transaction.commit();
   } catch (error) {
     // Without this the writes before the one that failed would be committed.
@@ -105,7 +110,7 @@ async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
 
 type Entries = [key: string, entry: Entry][];
 
-/** In the order of their keys. Keys come long before their records, so the next page is asked for while one is on its way. */
+/** Reads all entries in the order of their keys. A page's keys arrive long before its records, so the next page is requested meanwhile. */
 async function* readPages(database: Database): AsyncGenerator<Entries, void> {
   let page: Promise<Entries> | undefined;
   for (let after: string | undefined; ; ) {
@@ -138,7 +143,7 @@ const entriesOf = ([keys, records]: [string[], KeyRecord[]]): Entries =>
     return key === undefined ? [] : [[key, entryOf(record)]];
   });
 
-/** Damaged data stays as it is. */
+/** The record without its values. A damaged record is returned unchanged, and the driver rejects it. */
 function entryOf(record: KeyRecord): Entry {
   if (typeof record !== 'object' || record === null) return record;
   const { values, ...entry } = record;
@@ -163,34 +168,35 @@ interface KeyChange {
   /** New values, by the names of their dots. */
   readonly values: ReadonlyMap<string, Uint8Array>;
   readonly dropped: ReadonlySet<string>;
-  /** Whether no stored data of the key stays. */
-  readonly isWhole: boolean;
+  /** Whether a write has removed the key, so that none of its stored values stays. */
+  readonly wasRemoved: boolean;
 }
 
 function changesOf(writes: readonly Write[]): ReadonlyMap<string, KeyChange> {
   const changes = new Map<string, KeyChange>();
-  for (const write of writes) if (write.kind === 'key') changes.set(write.key, after(changes.get(write.key), write));
+  for (const write of writes)
+    if (write.kind === 'key') changes.set(write.key, withWrite(changes.get(write.key), write));
   return changes;
 }
 
-function after(before: KeyChange | undefined, { entry, values, drop }: KeyWrite): KeyChange {
-  if (entry === undefined) return { entry, values: new Map(), dropped: new Set(), isWhole: true };
+function withWrite(before: KeyChange | undefined, { entry, values, drop }: KeyWrite): KeyChange {
+  if (entry === undefined) return { entry, values: new Map(), dropped: new Set(), wasRemoved: true };
   const dropped = drop.map(dotName);
   const kept = [...(before?.values ?? [])].filter(([name]) => !dropped.includes(name));
   return {
     entry,
     values: new Map([...kept, ...values.map(([dot, value]) => [dotName(dot), value] as const)]),
     dropped: new Set([...(before?.dropped ?? []), ...dropped]),
-    isWhole: before?.isWhole ?? false,
+    wasRemoved: before?.wasRemoved ?? false,
   };
 }
 
-/** Returns whether it has to read first: small values that stay are in the record that it replaces. */
-function put(transaction: IDBTransaction, key: string, { entry, values, dropped, isWhole }: KeyChange): boolean {
+/** Writes the records of one key. Returns true if it reads the old record first, to copy the small values that stay. */
+function putKey(transaction: IDBTransaction, key: string, { entry, values, dropped, wasRemoved }: KeyChange): boolean {
   const entries = transaction.objectStore('entries');
   const large = transaction.objectStore('values');
   // An array sorts after every string: this is all of the key's values.
-  if (isWhole) large.delete(IDBKeyRange.bound([key], [key, []]));
+  if (wasRemoved) large.delete(IDBKeyRange.bound([key], [key, []]));
   else for (const name of dropped) large.delete([key, name]);
   if (entry === undefined) {
     entries.delete(key);
@@ -201,14 +207,14 @@ function put(transaction: IDBTransaction, key: string, { entry, values, dropped,
     if (value.length <= smallMax) small.set(name, compact(value));
     else large.put(compact(value), [key, name]);
   const record = (): KeyRecord => (small.size > 0 ? { ...entry, values: small } : entry);
-  const others = entry.live.filter(({ dot, size }) => size > 0 && size <= smallMax && !values.has(dotName(dot)));
-  if (isWhole || others.length === 0) {
+  const keptSmall = entry.live.filter(({ dot, size }) => size > 0 && size <= smallMax && !values.has(dotName(dot)));
+  if (wasRemoved || keptSmall.length === 0) {
     entries.put(record(), key);
     return false;
   }
   const before: IDBRequest<KeyRecord | undefined> = entries.get(key);
   before.addEventListener('success', () => {
-    for (const name of others.map(({ dot }) => dotName(dot))) {
+    for (const name of keptSmall.map(({ dot }) => dotName(dot))) {
       const value = before.result?.values?.get(name);
       if (value) small.set(name, value);
     }
@@ -224,7 +230,7 @@ function putMeta(transaction: IDBTransaction, write: Exclude<Write, KeyWrite>): 
   else meta.put(write.alive, write.kind);
 }
 
-/** A view is stored with the whole buffer below it. */
+/** Copies a view of a larger buffer, because IndexedDB would store that whole buffer. */
 function compact(value: Uint8Array): Uint8Array {
   return value.byteLength === value.buffer.byteLength ? value : new Uint8Array(value);
 }

@@ -3,13 +3,13 @@
  *
  *   meta     name           → store id, epoch, history, alive, shards of the reaped set
  *   entries  key            → Entry, and its small values
- *   values   [key, dotName] → bytes of the others
+ *   values   [key, dotName] → bytes of a large value
  *
  * The invariant: at most one write transaction is under way. A batch's promise resolves only after
  * the `complete` event of its transaction, and after all batches before it have ended. Only the
  * last opening counts: if `open` or `close` is called during an opening, its database is closed.
  *
- *   write write write ─► gathering ─(turn over, nothing under way)─► one transaction ─► complete
+ *   write write write ─► one group ─(the turn and the last transaction have ended)─► one transaction ─► complete
  */
 import { deleteDB, openDB, unwrap } from 'idb';
 import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.ts';
@@ -27,6 +27,7 @@ const closingMs = 2000;
 /** Milliseconds that deleting a database may take. */
 const deletingMs = 10_000;
 
+/** The batches that share one transaction: a group commit. */
 interface Group {
   readonly batches: WriteBatch[];
   /** The end of the transaction that holds them. */
@@ -34,46 +35,46 @@ interface Group {
 }
 
 /** Called before each opening but the first. `wasAway`: the page was in the back/forward cache since the one before. */
-type Again = (name: string, wasAway: boolean) => Promise<void>;
+type BeforeReopen = (name: string, wasAway: boolean) => Promise<void>;
 
 export class IdbStorage implements StoragePort {
   readonly #name: string;
-  readonly #again: Again;
+  readonly #beforeReopen: BeforeReopen;
   #database: Database | undefined;
   #hasOpened = false;
   #wasAway = false;
   #onLost: () => void = () => undefined;
-  /** The last opening. The next one calls it off, and so does `close`. */
-  #call = new AbortController();
+  /** Aborts the latest opening, at the next `open` or at `close`. */
+  #opening = new AbortController();
   /** The last transaction that was begun. */
   #transaction: IDBTransaction | undefined;
   /** Batches for the next transaction. */
-  #gathering: Group | undefined;
+  #nextGroup: Group | undefined;
   /** Resolves, never rejects, when all batches so far have ended. */
   #settled: Promise<unknown> = Promise.resolve();
 
-  constructor(name: string, again: Again = async () => undefined) {
+  constructor(name: string, beforeReopen: BeforeReopen = async () => undefined) {
     this.#name = name;
-    this.#again = again;
+    this.#beforeReopen = beforeReopen;
   }
 
   async open(onLost: () => void): Promise<Stored> {
     const closed = this.close();
-    const call = new AbortController();
-    this.#call = call;
+    const controller = new AbortController();
+    this.#opening = controller;
     let database: Database | undefined;
     // Another tab may have had the database meanwhile: it is opened and read again.
     const comeBack = ({ persisted }: PageTransitionEvent): void => {
       this.#wasAway ||= persisted;
       if (persisted) this.#lose(database);
     };
-    globalThis.addEventListener?.('pageshow', comeBack, { signal: call.signal });
+    globalThis.addEventListener?.('pageshow', comeBack, { signal: controller.signal });
     try {
       await closed;
-      if (this.#hasOpened) await this.#again(this.#name, this.#wasAway);
+      if (this.#hasOpened) await this.#beforeReopen(this.#name, this.#wasAway);
       this.#wasAway = false;
-      database = await this.#connect(call);
-      call.signal.throwIfAborted();
+      database = await this.#connect(controller);
+      controller.signal.throwIfAborted();
       this.#database = database;
       this.#onLost = onLost;
       const reading = readAll(database);
@@ -89,9 +90,9 @@ export class IdbStorage implements StoragePort {
     }
   }
 
-  /** Rejects at once when it is called off, and does not wait for an IndexedDB that may never answer. */
-  #connect(call: AbortController): Promise<Database> {
-    call.signal.throwIfAborted();
+  /** Rejects at once when the opening is aborted, and does not wait for an IndexedDB that may never answer. */
+  #connect(controller: AbortController): Promise<Database> {
+    controller.signal.throwIfAborted();
     let database: Database | undefined;
     let notUpgraded: unknown;
     let blocked: ReturnType<typeof setTimeout> | undefined;
@@ -106,7 +107,7 @@ export class IdbStorage implements StoragePort {
         });
       },
       blocked: () => {
-        blocked = setTimeout(() => call.abort(new StorageFailure('failed', heldOpen)), blockedMs);
+        blocked = setTimeout(() => controller.abort(new StorageFailure('failed', heldOpen)), blockedMs);
       },
       // Another tab deletes the database, and must not have to wait for this one.
       blocking: () => this.#lose(database),
@@ -115,37 +116,37 @@ export class IdbStorage implements StoragePort {
     const opened = opening.then(
       (connected) => {
         database = connected;
-        if (call.signal.aborted) connected.close();
+        if (controller.signal.aborted) connected.close();
         return connected;
       },
       (error: unknown) => {
         throw notUpgraded ?? error;
       },
     );
-    return abortable(opened, call.signal).finally(() => clearTimeout(blocked));
+    return abortable(opened, controller.signal).finally(() => clearTimeout(blocked));
   }
 
   async write(batch: WriteBatch): Promise<void> {
     if (this.#database === undefined) throw failure(notOpen());
-    this.#gathering ??= this.#gather(this.#database);
-    this.#gathering.batches.push(batch);
-    return this.#gathering.done;
+    this.#nextGroup ??= this.#startGroup(this.#database);
+    this.#nextGroup.batches.push(batch);
+    return this.#nextGroup.done;
   }
 
   async read(read: Read): Promise<Found> {
     // Waits for the writes of this turn. IndexedDB itself waits for a commit under way.
-    await this.#gathering?.done.catch(() => undefined);
+    await this.#nextGroup?.done.catch(() => undefined);
     const database = this.#database;
     if (database === undefined) throw failure(notOpen());
     try {
       return await readKey(database, read);
     } catch (error) {
-      throw this.#blame(database, error);
+      throw this.#failureOf(database, error);
     }
   }
 
   async close(): Promise<void> {
-    this.#call.abort(notOpen());
+    this.#opening.abort(notOpen());
     const database = this.#database;
     await withTimeout<unknown>(closingMs, this.#settled, () => abort(this.#transaction));
     this.#forget(database);
@@ -161,39 +162,40 @@ export class IdbStorage implements StoragePort {
     });
   }
 
-  #gather(database: Database): Group {
+  /** Makes an empty group. It collects batches until all earlier transactions have ended, and is then committed. */
+  #startGroup(database: Database): Group {
     const batches: WriteBatch[] = [];
     const done = this.#settled.then(async () => {
       if (this.#database !== database) throw failure(notOpen());
-      this.#gathering = undefined;
+      this.#nextGroup = undefined;
       try {
         this.#transaction = begin(database, batches);
         await commit(this.#transaction, batches);
       } catch (error) {
-        throw this.#blame(database, error);
+        throw this.#failureOf(database, error);
       }
     });
     this.#settled = done.catch(() => undefined);
     return { batches, done };
   }
 
-  /** A connection that takes no more transactions is as lost as one whose `close` event came. */
-  #blame(database: Database, error: unknown): StorageFailure {
-    const blamed = failure(error);
-    if (blamed.kind === 'lost') this.#lose(database);
-    return this.#database === database ? blamed : new StorageFailure('lost', error);
+  /** Turns the error into a StorageFailure. If the connection takes no more transactions, it is lost, as after its `close` event. */
+  #failureOf(database: Database, error: unknown): StorageFailure {
+    const failed = failure(error);
+    if (failed.kind === 'lost') this.#lose(database);
+    return this.#database === database ? failed : new StorageFailure('lost', error);
   }
 
   #lose(database: Database | undefined): void {
     if (this.#forget(database)) this.#onLost();
   }
 
-  /** Requests that wait for this database will be refused, and nothing later waits for it. */
+  /** Closes the database, so that the requests that wait for it are refused. Returns whether it was the current one. */
   #forget(database: Database | undefined): boolean {
     database?.close();
     if (database === undefined || this.#database !== database) return false;
     this.#database = undefined;
-    this.#gathering = undefined;
+    this.#nextGroup = undefined;
     this.#settled = Promise.resolve();
     return true;
   }

@@ -54,7 +54,7 @@ const steadyMs = 5000;
 const waitingMax = 512;
 /** Waiting signals of one attempt are merged up to this length. */
 const mergedBytes = 32_768;
-/** A refusal may pass, as when a tab of a full room closes. It is final only after so many refusals over so many ms. */
+/** A refusal may pass, as when a tab of a full room closes. It is final only after this number of refusals, over this many ms. */
 const refusalsMin = 3;
 const refusedMs = 6000;
 

@@ -9,11 +9,11 @@ import { timings } from './link-state.ts';
 
 /** How often the peer can make this node set up a connection: at once, and per second. */
 const accepts = { burst: 8, perSecond: 2 };
-/** So many attempts may fail, as on a slow device, before a stranger has to wait for the backoff. */
+/** This many attempts may fail, as on a slow device, before a stranger has to wait for the backoff. */
 const freeAttempts = 2;
 /** The failure count that gives the longest backoff. */
 const failuresMax = 10;
-/** An attempt is expected to take at most so many times as long as the last successful one, but gets `leastMs` at least. */
+/** An attempt is expected to take at most `times` as long as the last successful one, but gets `leastMs` at least. */
 const expected = { times: 4, leastMs: 700 };
 
 export class Backoff {

@@ -29,7 +29,7 @@ const aloneMs = 15_000;
 export class Bootstrap {
   readonly introduced: Promise<readonly NodeId[]>;
   readonly #contacts: () => Contacts;
-  /** So many links are enough, even if other peers in the room have none; fewer as time goes by. */
+  /** The number of links that is enough, even if links to other present peers are missing. It falls as time goes by. */
   #enough = Number.POSITIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #resolve: (peers: readonly NodeId[]) => void = () => {};

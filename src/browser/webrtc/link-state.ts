@@ -74,7 +74,7 @@ export const timings = {
   /** The head start of the end that is expected to send the first signal. */
   askDelay: 400,
   /**
-   * An ask that arrives so soon after this node's offer has crossed the offer on its way, and is ignored. This is less than
+   * If an ask arrives within this time after this node's offer, the two have crossed, and the ask is ignored. This is less than
    * `askDelay`: a peer that has really missed the offer, because it had changed its socket, asks after that time.
    */
   crossing: 300,

@@ -31,7 +31,7 @@ import { PeerInstances } from './peer-instances.ts';
 
 const idle: PeerLinkState = { kind: 'idle' };
 const queued: PeerLinkState = { kind: 'queued' };
-/** No peer makes so many attempts unseen: a number further ahead is forged. */
+/** An attempt's number that is further ahead of the known one is forged: no peer makes this many attempts unnoticed. */
 const attemptsAheadMax = 1_000_000;
 
 export class PeerLink {
@@ -76,7 +76,7 @@ export class PeerLink {
     else if (this.#state === queued) this.#enter(idle);
   }
 
-  /** The introducer lists this instance of the peer, or the instance has announced itself (`isHeard`). */
+  /** The introducer lists this instance of the peer, or the instance has announced itself in this browser (`isHeard`). */
   introduced(instance: string, isHeard = false): void {
     if (!this.isOpen) this.#instances.readmit(instance);
     if (!this.#admit(instance)) return;
@@ -96,7 +96,10 @@ export class PeerLink {
     else this.#dialIn(this.#peersHeadStartMs);
   }
 
-  /** Only one end needs to begin: the initiator if it has heard the peer, otherwise the responder. The other end waits so long. */
+  /**
+   * How long this end waits before it dials, since one end is enough to begin. An initiator begins at once if it has heard
+   * from the peer, and a responder if it has not.
+   */
   get #peersHeadStartMs(): number {
     const { isHeard } = this.#instances;
     const goesFirst = this.#isInitiator ? isHeard : !isHeard;
@@ -108,6 +111,7 @@ export class PeerLink {
     if (this.#isWanted) this.#timer = setTimeout(() => this.#dial(), delayMs);
   }
 
+  /** The first step: an offer if this end is the initiator and knows that the peer is alive, otherwise an ask. */
   #dial(): void {
     if (!this.#isWanted || this.#state !== idle) return;
     this.#paths = this.#host.paths(this.peer, this.failures);
@@ -141,7 +145,7 @@ export class PeerLink {
     else if (attempt > this.#attempt && !this.#isInitiator) this.#receiveOffer(attempt, signal.data, path);
   }
 
-  /** `knownAttempt`: the latest attempt that the peer knows of. */
+  /** An initiator answers an ask with an offer, a responder with an ask of its own. `knownAttempt`: the latest attempt that the peer knows of. */
   #receiveAsk(knownAttempt: number, path: Path): void {
     const state = this.#state;
     if (state.kind === 'queued') return;

@@ -42,11 +42,11 @@ export interface WebRtcOptions extends IceOptions, Pick<Namespace, 'room'> {
   readonly natives?: Natives | undefined;
 }
 
-/** With so many links, closed ones that are not wanted are forgotten. */
+/** From this number of links on, closed ones that are not wanted are forgotten. */
 const linksMax = 256;
 
 /**
- * In ms. If a node in a crowd has no link, it asks the introducer for other peers so often. A newcomer waits longer:
+ * How often a node in a crowd that has no link asks the introducer for other peers, in ms. A newcomer waits longer:
  * while hundreds arrive, links are slow, and a new list ends the attempts that are under way.
  */
 const askAgainMs = { known: 8000, newcomer: 20_000 };

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { GetOutcome } from '../core/client-requests.ts';
 import type { Dot } from '../core/ids.ts';
 import { seenOf } from '../core/version/seen.ts';
-import { Progress } from './watch-progress.ts';
+import { WatchMerger } from './watch-merger.ts';
 
 /** `replaced`: dots that were seen, and are not live. */
 const outcome = (dots: readonly Dot[], replaced: readonly Dot[] = []): GetOutcome => ({
@@ -17,63 +17,63 @@ const other: Dot = ['b', 1];
 
 function watching() {
   const told: string[] = [];
-  const tell = vi.fn(({ siblings }: GetOutcome) => told.push(siblings.map(({ dot }) => dot.join('')).join(' ')));
-  return { told, tell, progress: new Progress(tell) };
+  const emit = vi.fn(({ siblings }: GetOutcome) => told.push(siblings.map(({ dot }) => dot.join('')).join(' ')));
+  return { told, emit, merger: new WatchMerger(emit) };
 }
 
 test('[GET-4] a known state is not told again, nor is an older one', () => {
-  const { told, progress } = watching();
+  const { told, merger } = watching();
   const [first, second] = [outcome([one]), outcome([two], [one])];
-  progress.read(outcome([]));
-  for (const next of [outcome([]), first, first, second, first, outcome([]), second]) progress.heard(next, false);
+  merger.read(outcome([]));
+  for (const next of [outcome([]), first, first, second, first, outcome([]), second]) merger.heard(next, false);
   expect(told).toEqual(['', 'a1', 'a2']);
 });
 
 test('[WATCH-1] the states of both sources are merged, with one context', () => {
-  const { told, tell, progress } = watching();
-  progress.heard(outcome([other]), false);
-  progress.read(outcome([one]));
-  progress.heard(outcome([], [one]), false);
+  const { told, emit, merger } = watching();
+  merger.heard(outcome([other]), false);
+  merger.read(outcome([one]));
+  merger.heard(outcome([], [one]), false);
   expect(told).toEqual(['b1', 'a1 b1', 'b1']);
-  expect(tell).toHaveBeenLastCalledWith(outcome([other], [one]));
+  expect(emit).toHaveBeenLastCalledWith(outcome([other], [one]));
 });
 
 test('[WATCH-1] only the first read, or all holders together, can say that there is nothing', () => {
-  const { told, progress } = watching();
-  progress.heard(outcome([]), false);
+  const { told, merger } = watching();
+  merger.heard(outcome([]), false);
   expect(told).toEqual([]);
-  progress.heard(outcome([]), true);
-  progress.read(outcome([]));
+  merger.heard(outcome([]), true);
+  merger.read(outcome([]));
   expect(told).toEqual(['']);
 });
 
 test('[WATCH-1] a state on which all holders of the key agree replaces what was seen', () => {
-  const { told, progress } = watching();
-  progress.read(outcome([two], [one]));
-  progress.heard(outcome([one]), false);
+  const { told, merger } = watching();
+  merger.read(outcome([two], [one]));
+  merger.heard(outcome([one]), false);
   expect(told).toEqual(['a2']);
-  progress.heard(outcome([one]), true);
+  merger.heard(outcome([one]), true);
   expect(told).toEqual(['a2', 'a1']);
 });
 
 test('[WATCH-5] a state that lacks what the session has seen is under', () => {
-  const tell = vi.fn();
-  const progress = new Progress(tell, () => outcome([one]).context);
-  progress.heard(outcome([]), true);
-  expect(tell).toHaveBeenLastCalledWith({ ...outcome([]), quorum: 'under' });
+  const emit = vi.fn();
+  const merger = new WatchMerger(emit, () => outcome([one]).context);
+  merger.heard(outcome([]), true);
+  expect(emit).toHaveBeenLastCalledWith({ ...outcome([]), quorum: 'under' });
 });
 
 test('[WATCH-7] a first read that lacks values does not end the watch', () => {
-  const { told, progress } = watching();
-  progress.read({ ...outcome([one, other]), siblings: outcome([one]).siblings, quorum: 'under', lacksSiblings: true });
-  progress.heard(outcome([one, other]), false);
+  const { told, merger } = watching();
+  merger.read({ ...outcome([one, other]), siblings: outcome([one]).siblings, quorum: 'under', lacksSiblings: true });
+  merger.heard(outcome([one, other]), false);
   expect(told).toEqual(['a1 b1']);
 });
 
 test('[VER-6] a partial answer is handed on as it is, with the context of all', () => {
-  const { tell, progress } = watching();
+  const { emit, merger } = watching();
   const part = { ...outcome([one, other]), lacksSiblings: true } as const;
   const cut = { ...part, siblings: part.siblings.slice(1) };
-  progress.heard(cut, false);
-  expect(tell).toHaveBeenLastCalledWith(cut);
+  merger.heard(cut, false);
+  expect(emit).toHaveBeenLastCalledWith(cut);
 });

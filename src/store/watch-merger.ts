@@ -7,19 +7,19 @@ import { dotName } from '../core/ids.ts';
 import { covers } from '../core/version/seen.ts';
 import { contextOf, type KeyContext, type KeyState, merge, nothing, type Version } from '../core/version/state.ts';
 
-export class Progress {
-  readonly #tell: (outcome: GetOutcome) => void;
+export class WatchMerger {
+  readonly #emit: (outcome: GetOutcome) => void;
   readonly #session: () => KeyContext;
   #state: KeyState<Version> = nothing;
   #hasRead = false;
   /** The last outcome that the watch has heard, if it was held back for the first read. */
   #heldBack: GetOutcome | undefined;
-  /** What the watcher was told last; undefined before the first time. */
-  #told: GetOutcome | undefined;
+  /** Undefined until the watcher has got its first outcome. */
+  #lastEmitted: GetOutcome | undefined;
 
   /** `session`: what this store has seen of the key. */
-  constructor(tell: (outcome: GetOutcome) => void, session: () => KeyContext = () => nothing) {
-    this.#tell = tell;
+  constructor(emit: (outcome: GetOutcome) => void, session: () => KeyContext = () => nothing) {
+    this.#emit = emit;
     this.#session = session;
   }
 
@@ -38,9 +38,9 @@ export class Progress {
   /** `isSettled`: a version that is missing here is gone, whatever was seen before. */
   heard(outcome: GetOutcome, isSettled: boolean): void {
     // The siblings are too large to be shown. The watcher is told so, with the context that replaces them.
-    if (outcome.lacksSiblings) return this.#tell(outcome);
+    if (outcome.lacksSiblings) return this.#emit(outcome);
     this.#state = isSettled ? stateOf(outcome) : merge(this.#state, stateOf(outcome));
-    // The first replica to answer is too little to go by. The first read asks enough of them.
+    // One replica's answer may be stale, so it waits for the first read, which asks R of them.
     const isEnough = isSettled || (outcome.quorum === 'met' && this.#state.seen.length > 0);
     if (this.#hasRead || isEnough) this.#show(outcome);
     else this.#heldBack = outcome;
@@ -55,18 +55,18 @@ export class Progress {
       replicas,
       quorum: coversSession ? quorum : 'under',
     };
-    if (this.#told && !isNews(this.#told, next)) return;
-    this.#told = next;
-    this.#tell(next);
+    if (this.#lastEmitted && !isNews(this.#lastEmitted, next)) return;
+    this.#lastEmitted = next;
+    this.#emit(next);
   }
 }
 
 /** Other versions are news. If a key has no value, it is news too that it was deleted, or that enough owners confirm it ([WATCH-6]). */
-function isNews(told: GetOutcome, next: GetOutcome): boolean {
-  if (dotsOf(told) !== dotsOf(next)) return true;
+function isNews(last: GetOutcome, next: GetOutcome): boolean {
+  if (dotsOf(last) !== dotsOf(next)) return true;
   if (next.siblings.length > 0) return false;
-  const isDeletedSince = told.context.seen.length === 0 && next.context.seen.length > 0;
-  return isDeletedSince || (told.quorum === 'under' && next.quorum === 'met');
+  const isDeletedSince = last.context.seen.length === 0 && next.context.seen.length > 0;
+  return isDeletedSince || (last.quorum === 'under' && next.quorum === 'met');
 }
 
 const dotsOf = ({ siblings }: GetOutcome): string => siblings.map(({ dot }) => dotName(dot)).join(' ');
