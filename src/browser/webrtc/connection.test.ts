@@ -48,8 +48,8 @@ function end(gate: Gate, peer: Gate, isStarter: boolean) {
     isStarter,
     {
       signal: () => undefined,
-      open: () => {
       interrupted: () => undefined,
+      open: () => {
         log.push('open');
         link.send(encoder.encode(`from ${gate.self.id}`), 'control');
       },
