@@ -25,13 +25,20 @@ async function split() {
   };
   const here = await open();
   const there = await open();
+  let isMembershipLate = false;
+  here.store.addEventListener('membership', (event) => {
+    if (isMembershipLate) event.stopImmediatePropagation();
+  });
+  const holdMembershipEvents = () => {
+    isMembershipLate = true;
+  };
   const changed = vi.fn();
   const recorder = new SplitRecorder(here.store, 'cart', changed);
   closing.signal.addEventListener('abort', () => recorder.dispose());
   const noted = (steps: number) => vi.waitFor(() => expect(changed).toHaveBeenCalledTimes(steps), 10_000);
   here.store.faults.cut([there.store.view().self.id]);
   await noted(2);
-  return { here, there, noted, recording: () => recorder.recording(nameMembers([])) };
+  return { here, there, noted, holdMembershipEvents, recording: () => recorder.recording(nameMembers([])) };
 }
 
 test('a split in which the cart stays the same is not offered, and neither is an edit after it', async () => {
@@ -62,3 +69,13 @@ test('a split with more changes than fit still ends with its merge, in a link th
   expect(made?.steps.at(-1)).toMatchObject({ kind: 'merged', theirs: [eggs], lines: [eggs, honey] });
   expect(made && (await unpack(await pack(made)))).toEqual({ recording: made });
 }, 60_000);
+
+test('a merge that arrives before the event of the heal is recorded as a merge', async () => {
+  const { here, there, noted, holdMembershipEvents, recording } = await split();
+  await Promise.all([there.buy('eggs'), here.buy('honey')]);
+  await noted(3);
+  holdMembershipEvents();
+  here.store.faults.heal();
+  const kinds = () => recording()?.steps.map(({ kind }) => kind);
+  await vi.waitFor(() => expect(kinds()).toEqual(['together', 'cut', 'changed', 'healed', 'merged']), 15_000);
+}, 30_000);

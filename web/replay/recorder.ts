@@ -117,6 +117,8 @@ export class SplitRecorder {
 
   async #watch(): Promise<void> {
     for await (const { values } of this.#store.watch(this.#key, { signal: this.#closing.signal })) {
+      // The other side's changes may arrive before the event that tells of the heal.
+      if (this.#isCut) this.#look();
       const before = this.#cart;
       const news = values.filter(isAddWinsMap).filter((cart) => !includes(before, cart));
       this.#cart = news.reduce(merge, before);
