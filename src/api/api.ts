@@ -256,7 +256,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   remove(node: NodeId): Promise<void>;
   /**
    * Changes settings of the whole ring ([CFG-1]). Settings that `change` does not name stay as this node has them. Of several changes at
-   * once, or on two sides of a cut, the last one holds as a whole. Resolves when this node has stored the change.
+   * once, or on two sides of a network partition, the last one holds as a whole. Resolves when this node has stored the change.
    *
    * Rejects with a RangeError for values out of range and for unknown names.
    */

@@ -76,7 +76,7 @@ export interface TransportPort {
   troubles?(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined };
   /** Drops frames from and/or to these peers until `heal`, here or at the other end ([faults]). */
   cut(peers: readonly NodeId[], direction: 'both' | 'send' | 'receive'): void;
-  /** Ends the cuts of these peers, or all, at both ends: where there is no link the other one hears of it with the next. */
+  /** Ends the cuts of these peers, or all, at both ends. A peer without a link learns of it when the next link opens. */
   heal(peers?: readonly NodeId[]): void;
   /** Counts of what was rejected, by reason ([NET-3]). */
   rejected(): Readonly<Record<string, number>>;
