@@ -21,9 +21,9 @@ import type { Target } from './fanout.ts';
 /** The answer of one node to a get. */
 export type Finding = Pick<MessageOf<'fetched'>, 'seen' | 'live' | 'settled' | 'lost'>;
 
-/** Whether a node's answer counts towards R. The versions of an answer that does not count are shown all the same. */
+/** Whether a node's answer counts towards R. Even if it does not, its versions are merged into the result. */
 export function countsTowardsR({ primary, isFormer }: Target, { seen, settled, lost }: Finding): boolean {
-  // An old owner is asked beside the N nodes.
+  // An old owner is asked in addition to the N nodes, and is not one of them.
   if (isFormer) return false;
   // The node has lost a version of the key, which other nodes may have ([GET-8]).
   if (lost) return false;
@@ -54,7 +54,7 @@ export class Answers {
     for (const { dot, value } of finding.live) if (value) this.#values.set(dotName(dot), value);
   }
 
-  /** The node has sent values that it had only named, or the versions that replaced them. */
+  /** Adds the result of a load: values that the node had only named, or the versions that have replaced them since. */
   came(node: NodeId, part: KeyState<Version>): void {
     const before = this.found.get(node);
     if (before) this.add(node, { ...before, ...merge<Told>(before, part) });
@@ -72,8 +72,10 @@ export class Answers {
   }
 
   /**
-   * The state to show to the client. A version that only the session knows has no value to show, and does not count as seen. The
-   * versions that it replaced are shown then: if a disk refused it after the session had read it from memory, they are all that is left.
+   * The state to show to the client: the merged answers, without the versions that the session has seen replaced.
+   *
+   * If the answers lack a version of the session, they are shown as they are, with the versions that it has replaced. The
+   * session may have read that version from memory before a disk refused it, and then the older versions are all that is left.
    */
   get shown(): KeyState<Told> {
     const all = this.coversSession ? merge<Dotted>(this.state, this.#session) : this.state;

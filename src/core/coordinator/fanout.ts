@@ -1,6 +1,7 @@
 /**
  * The nodes that one request asks: the first N reachable nodes of the preference list (P§4.6), or at first
- * only some of them. If a node does not answer, the next one is asked. The invariant: no node is asked twice.
+ * only some of them. If a node does not answer, the next one is asked. A Fanout only chooses and records nodes: its caller sends
+ * the messages. The invariant: no node is chosen twice.
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
@@ -10,10 +11,11 @@ import type { Preference } from '../ring/preference.ts';
 /** A node that a request asks. */
 export interface Target {
   readonly node: NodeId;
+  /** Whether the node is one of the key's N owners. */
   readonly primary: boolean;
   /** The absent owners that this node stands in for. */
   readonly hintFor: readonly NodeId[];
-  /** An old owner of a partition that moves ([XFER-1]): it is asked beside the N, and no node stands in for it. */
+  /** An old owner of a partition that moves ([XFER-1]): it is asked in addition to the N, and no node stands in for it. */
   readonly isFormer?: true;
 }
 
@@ -120,7 +122,7 @@ export class Fanout {
     return [asked];
   }
 
-  /** Asks a node out of turn. */
+  /** Adds a node regardless of the preference list. Returns undefined if it was asked already. */
   add(target: Target): Target | undefined {
     if (this.#askedOf(target.node)) return undefined;
     this.#spares = this.#spares.filter(({ node }) => node !== target.node);

@@ -72,6 +72,7 @@ export class Gets implements CallOwner {
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.copies);
     const fanout = readersOf(env, key);
+    // Only R of the N nodes are asked at first. The others are kept as spares.
     fanout.spare(needed, (target) => this.#rank(target));
     const get: Get = {
       id: env.calls.begin('get'),
@@ -105,6 +106,7 @@ export class Gets implements CallOwner {
     const { calls, out, limits, now, self } = this.#env;
     askedAt.set(node, now);
     calls.asked(id, node);
+    // A long `seen` is sent as a digest. An owner that has the same one leaves it out of its answer ([VER-21]).
     const hasManyWriters = node !== self && known.length > limits.writersTold;
     out.send(node, { type: 'fetch', id, key, ...(hasManyWriters && { knows: digestOf(known) }) });
   }
@@ -112,12 +114,13 @@ export class Gets implements CallOwner {
   answered(from: NodeId, answer: Answer): void {
     const get = this.#gets.get(answer.id);
     if (get === undefined) return;
+    // `wholeOf` puts back a `seen` that the owner has left out. An answer without a state counts as a failure.
     const state = answer.type === 'fetched' && wholeOf(answer, get.known);
     if (!state) return this.#failed(get, from);
     const target = get.fanout.answered(from);
     if (target === undefined) return;
     const { now, out } = this.#env;
-    // The peer may have been away for weeks, and not have the reaped set yet ([REAP-2]).
+    // A peer that was away for weeks may still have versions that were deleted long ago. The reaped set drops them ([REAP-2]).
     const finding = { ...answer, ...this.#replica.withoutReaped(get.key, state) };
     get.answers.add(from, finding);
     this.#writer.hears(get.key, state.seen);
@@ -184,7 +187,7 @@ export class Gets implements CallOwner {
     }
     const { coversSession } = get.answers;
     const isMet = get.counted >= get.needed && !this.#awaitsOwners(get) && coversSession;
-    // If this ring may be only a part of the room, the rest of the room may have the key ([PUT-15]).
+    // A miss is not certain while the room may have nodes that this ring has not met: they may have the key ([PUT-15]).
     if (isMet) return this.#conclude(get, get.answers.isMiss && this.#env.mayBeApart ? 'under' : 'met');
     if (isWaiting) return;
     // All nodes that were asked have answered or failed, and that is not enough.
@@ -229,7 +232,7 @@ export class Gets implements CallOwner {
     return added.length > 0;
   }
 
-  /** The get has the answers that it can have: it loads their long values, and replies. */
+  /** The get waits for no further answer. It loads the long values, if there are any, and replies. */
   #conclude(get: Get, quorum: Quorum): void {
     if (get.answers.missing.length === 0) return this.#reply(get, quorum);
     get.stage = 'loading';

@@ -1,12 +1,12 @@
 /**
- * The keys that this node holds, in memory and on its way to the disk. The states of all keys are in memory, values
+ * The keys that this node holds, in memory and on their way to the disk. The states of all keys are in memory, values
  * in a bounded cache ([STO-3]). The invariant: each write of a key carries all that is not on disk yet, so that no
  * write depends on an earlier one. If the disk refuses the last write, the key goes back to what is on disk ([STO-2]).
  *
  *   apply ──► index (states) ──► one write per change ──► failed: what the disk has
  *                                       └──► written: Merkle forest (keys that are no hints)
  *
- * Reads see the index. The Merkle forest sees only what is on disk: other nodes drop their copies by it.
+ * Reads see the index. The Merkle forest sees only what is on disk, because other nodes drop their copies if it matches.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import { assert } from '../assert.ts';
@@ -183,7 +183,7 @@ export class KeyIndex {
     if (this.#values.get(key, dot) === undefined) this.#values.set(key, dot, value, 0);
   }
 
-  /** Sets the entry of the key to `after`. `incoming` has the new values. Returns the write. */
+  /** Sets the key's entry to `after`, and adds the change to this step's batch. `incoming` has the new values. Returns the batch's number. */
   protected apply(key: string, after: Entry | undefined, incoming: readonly Version[], strict: boolean): number {
     const before = this.entryOf(key);
     const states = this.#pending.get(key) ?? [{ write: 0, entry: before, changed: [] }];
@@ -256,7 +256,8 @@ export class KeyIndex {
       const entry = this.entryOf(key);
       if (entry) undone.push([key, entry]);
       for (const { dot } of entry?.live ?? []) this.#values.refused(key, dot);
-      // Later dates promise nothing, and so may stay in memory: by the earlier ones the key would be forgotten too soon ([DEL-2]).
+      // If only dates differ, memory keeps the later ones. No answer relies on them, and with the earlier ones the key would be
+      // forgotten too soon ([DEL-2]).
       const isSame = entry && onDisk?.live === entry.live && onDisk.hintFor === entry.hintFor;
       this.#set(key, isSame && textOf(entry) === textOf(onDisk) ? entry : onDisk);
     }
@@ -276,7 +277,7 @@ export class KeyIndex {
     count(this.oversized.writers, key, writers, writers >= this.limits.writersMax);
   }
 
-  /** The forest follows what is on disk. */
+  /** Updates the key's hash in the Merkle forest, which follows what is on disk. */
   #plant(key: string, entry: Entry | undefined): void {
     const { partition, leaf } = this.place(key);
     this.forest.set(partition, leaf, key, entry?.hintFor.length === 0 ? textOf(entry) : undefined);

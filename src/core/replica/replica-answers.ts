@@ -69,7 +69,7 @@ export class ReplicaAnswers {
   #store(from: NodeId, message: MessageOf<'store'>): void {
     const { id, key, hintFor, reason, strict } = message;
     const { out } = this.#env;
-    // If the asker's ring is behind, it may ask an owner to hold a hint. The owner then stores a copy of its own.
+    // If the sender's ring is outdated, it may ask an owner to hold a hint. The owner then stores a copy of its own.
     const isMine = this.#env.owns(this.#replica.place(key).partition);
     const before = this.#replica.entryOf(key);
     // A node that acks a write must know all that the writer had seen ([VER-9]).
@@ -90,6 +90,7 @@ export class ReplicaAnswers {
     }
     const confirm = reason === 'hint' || reason === 'sync';
     const arriving = message.copy ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
+    // `write` is the number of the batch that stores the state. The driver holds `stored` back until that batch is committed.
     const write = this.#replica.store(key, arriving, isMine ? [] : hintFor, strict, confirm);
     if (isHint) out.mark('hint-stored');
     out.send(from, { type: 'stored', id, strict }, write);
@@ -134,12 +135,13 @@ export class ReplicaAnswers {
     this.#tell(key, brief === true, (told) => {
       const { partition } = this.#replica.place(key);
       const settled = this.#isWhole(partition);
-      // If a node has lost values of a key, it does not answer for the key until it has heard from the others ([XFER-1]).
+      // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([XFER-1]). `isBehind`: the
+      // disk has refused a write that may concern the key. In both cases a miss could be false, so the node refuses instead.
       const isLost = !settled && this.#replica.losses.has(key, partition);
       const isBehind = this.#env.linked().length > 0 && this.#replica.lacksRefused(key, settled, this.#env.now);
       if ((isLost || isBehind) && told.live.length === 0 && !brief)
         return this.#env.out.send(from, { type: 'refused', id });
-      // If no other node can bring the lost values back, the rest is the answer.
+      // An incomplete answer does not count towards R. But if no other owner can bring lost values back, what is left is complete.
       const isIncomplete = isBehind || (isLost && this.#isOneOfSeveral(partition));
       const { hintFor = [] } = this.#replica.entryOf(key) ?? {};
       this.#env.out.send(from, {
@@ -155,7 +157,7 @@ export class ReplicaAnswers {
     });
   }
 
-  /** Tells the key's state at the moment of telling, with its values if they are short ([VER-4]). */
+  /** Calls `tell` with the key's current state, and its values if they are short ([VER-4]). If these are on disk, it does so in a later step. */
   #tell(key: string, isBrief: boolean, tell: (told: KeyState<Told>) => void): void {
     const state = this.#replica.state(key);
     if (isBrief || sizeOf(state.live) > this.#env.limits.answerBytes)

@@ -71,7 +71,7 @@ export class Replica extends KeyIndex {
   }
 
   /**
-   * Merges a state, or a part of one, into the entry. Returns the write after which `stored` may be sent; undefined if it may be at once.
+   * Merges a state, or a part of one, into the entry. Returns the number of the write that `stored` must wait for, if any.
    * `hintFor`: empty for a plain copy, which ends a hint. `strict`: the state must survive a power cut, even if a relaxed write
    * has stored it already ([STO-1]). `confirm`: the sender may drop its copy, so the disk must confirm the state, not memory.
    */
