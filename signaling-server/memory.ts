@@ -8,9 +8,9 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 const tickMs = 2000;
-/** So many ended connections are a crowd. */
+/** This many ended connections are a crowd. */
 const crowdMin = 1000;
-/** The crowd has left if at most so many connections ended in a tick. */
+/** The crowd has left if at most this many connections ended in a tick. */
 const quietMax = 50;
 const collections = 4;
 

@@ -75,21 +75,21 @@ export interface Times {
   /** Gossip with one random peer ([MEM-2]) and ping of every peer. */
   readonly gossip: number;
   readonly ping: number;
-  /** If a peer owes a round trip for so long, it is suspected. If no other node has news of it either, it is unreachable. */
+  /** If a peer owes a round trip for this long, it is suspected. If no other node has news of it either, it is unreachable. */
   readonly suspectAfter: number;
   readonly probeTimeout: number;
-  /** A hidden peer gets so many times as long ([MEM-4]). */
+  /** A hidden peer gets this many times as long ([MEM-4]). */
   readonly hiddenFactor: number;
   /** A gap between two steps longer than this voids the verdicts ([MEM-3]). */
   readonly stalledAfter: number;
-  /** If a replica has not answered for so long, the next node of the preference list is asked as well. */
+  /** If a replica has not answered for this long, the next node of the preference list is asked as well. */
   readonly hedgeAfter: number;
-  /** A request ends after so long, with the answers that it has. */
+  /** A request ends after this long, with the answers that it has. */
   readonly requestTimeout: number;
   /** How long a get waits for stragglers, to repair them ([GET-2]). */
   readonly straggler: number;
   readonly hintScan: number;
-  /** After so long, counted while this node runs, a hint goes to the owners that are there ([HINT-1]). */
+  /** After this long, counted while this node runs, a hint goes to the owners that are there ([HINT-1]). */
   readonly hintAge: number;
   readonly syncInterval: number;
   /** The first pause after a round of anti-entropy that moved something; it doubles, up to `syncInterval`. */
@@ -97,19 +97,19 @@ export interface Times {
   readonly watchLease: number;
   /** Accepted, stored and sent, but without effect: deletions leave no tombstones. */
   readonly tombstone: number;
-  /** Replaced and deleted versions are remembered for at least so long, counted while any node of the room runs ([DEL-2]). */
+  /** Replaced and deleted versions are remembered for at least this long, counted while any node of the room runs ([DEL-2]). */
   readonly reapMemory: number;
   /** The length of the room's day: nodes forget once a day. */
   readonly day: number;
   /** How often the node notes how long the room has run. Clocks that differ by less are in step. */
   readonly alive: number;
-  /** If no node has heard of a member for so long, it is out: others make its copies again. 0: never ([MEM-6]). */
+  /** If no node has heard of a member for this long, it is out: others make its copies again. 0: never ([MEM-6]). */
   readonly outAfter: number;
-  /** If no node has heard of a member for so long, it is removed. 0: never ([MEM-1]). */
+  /** If no node has heard of a member for this long, it is removed. 0: never ([MEM-1]). */
   readonly removeAfter: number;
-  /** If the tab of a node was closed for so long, another tab of its profile hands its data over. 0: never ([ID-2]). */
+  /** If the tab of a node was closed for this long, another tab of its profile hands its data over. 0: never ([ID-2]). */
   readonly heirAfter: number;
-  /** A visitor becomes a member after so long without a break. 0: at once ([MEM-7]). */
+  /** A visitor becomes a member after this long without a break. 0: at once ([MEM-7]). */
   readonly probation: number;
   /** The pause between two slices of the pass over storage ([AE-1]). */
   readonly scrub: number;
@@ -120,13 +120,13 @@ export interface Times {
 /** The slowest link on which copies arrive before they are sent again, in bytes per ms: 128 kilobits a second. */
 const slowest = 16;
 
-/** How many ms to wait for the answer to so many bytes. */
+/** How many ms to wait for the answer to a message of this size. */
 export const patienceFor = (bytes: number, { requestTimeout }: Times): number => requestTimeout + bytes / slowest;
 
 /** The speed of most links, in bytes per ms: 2 megabits a second. */
 const usual = 250;
 
-/** After so many ms, a peer that is to store so many bytes is late, while there is time left to ask another node. */
+/** The ms after which a peer that is to store these bytes is late. There is then still time to ask another node. */
 export const lateAfter = (bytes: number, { hedgeAfter, requestTimeout }: Times): number =>
   Math.max(hedgeAfter, Math.min(hedgeAfter + Math.round(bytes / usual), requestTimeout / 2));
 

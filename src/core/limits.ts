@@ -3,13 +3,13 @@ export const limits = {
   /** [KEY-1] */
   keyBytes: 1024,
   valueBytes: 1_048_576,
-  /** [VER-16] A key with so many siblings raises an alarm. */
+  /** [VER-16] A key with this many siblings raises an alarm. */
   siblingsAlarm: 25,
-  /** [VER-6] Beside so many siblings, or so many bytes of them on the wire, a writer that has one of them cannot add another. */
+  /** [VER-6] Beside this many siblings, or this many bytes of them on the wire, a writer that has one of them cannot add another. */
   siblingsMax: 100,
   siblingsBytes: 4_194_304,
   /**
-   * [VER-23] Beside so many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
+   * [VER-23] Beside this many siblings, or bytes, no writer can add one. The number is twice the tabs of the largest room. The
    * bytes are less than a third of `readBytes`, so that a key stays readable if three owners have taken different puts.
    */
   concurrentMax: 2000,
@@ -18,7 +18,7 @@ export const limits = {
   writersMax: 500,
   /** [REAP-4] Records of the reaped set, one for each forgotten writer of a key. Above it, the oldest ones go. */
   reapedMax: 64_000,
-  /** [VER-9] A peer that most likely knows the other writers is told only so many of them, the last ones. */
+  /** [VER-9] A peer that most likely knows the other writers is told only this many of them, the last ones. */
   writersTold: 8,
   /**
    * [VER-11] The number of keys of which a writer counts its writes. Above it, the writer takes another name, which
@@ -67,7 +67,7 @@ export const limits = {
   crowdAbove: 12,
   /** [CROWD-2] The members to which a visitor in a crowd links: one serves, and one takes over without a pause. */
   gateways: 2,
-  /** [CROWD-6] A crowd has one member for so many visitors, and at most so many members. */
+  /** [CROWD-6] A crowd has one member for this many visitors, and at most this many members. */
   visitorsEach: 16,
   membersMax: 16,
   /** Bytes of values kept in memory by the replica ([STO-3]). */

@@ -34,7 +34,7 @@ export type Write =
   | { readonly kind: 'alive'; readonly alive: Alive }
   | { readonly kind: 'history'; readonly history: MembershipHistory };
 
-/** The reaped set is stored and sent in so many shards. The first hex digit of a fingerprint names its shard. */
+/** The reaped set is stored and sent in this many shards. The first hex digit of a fingerprint names its shard. */
 export const REAPED_SHARDS = 16;
 
 /** A part of the reaped set: fingerprints of writes that were replaced or deleted long ago ([REAP-1]). */

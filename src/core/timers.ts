@@ -50,7 +50,7 @@ export class Timers {
   }
 
   /**
-   * Sets a timer that repeats every so many ms. All such timers count from one moment, however late each fires: so a page at rest
+   * Sets a timer that repeats with this period, in ms. All such timers count from one moment, however late each fires: so a page at rest
    * wakes once for all of them.
    */
   repeat(now: number, ms: number, timer: Timer): void {
@@ -65,7 +65,7 @@ export class Timers {
     this.#ofRequests.delete(id);
   }
 
-  /** The node stood still for so many ms: peers that owe an answer get so much more time. */
+  /** The node stood still for this many ms: peers that owe an answer get that much more time. */
   postponeAnswers(ms: number): void {
     // Repeating timers count from a new origin. A hidden page wakes once a second, and would otherwise be late by up to
     // a second each time.

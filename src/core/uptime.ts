@@ -42,7 +42,7 @@ export class Uptime {
     return last === undefined;
   }
 
-  /** The node has stood still for so many ms. */
+  /** The node has stood still for this many ms. */
   stalled(ms: number): void {
     this.#bornAt += ms;
     this.#stalled += ms;

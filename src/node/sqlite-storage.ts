@@ -19,13 +19,13 @@ import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import type { OpenSqlite, Sqlite, Statement } from './sqlite.ts';
 
-/** An opening waits for so many keys. The others are read while the node already works ([STO-7]). */
+/** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
 
 /** Milliseconds that another process gets to close the file, as when a service is started again. */
 const busyMs = 1000;
 
-/** So long after a commit, it is moved from SQLite's log into the file itself. The file alone is then a whole copy ([HOST-10]). */
+/** This long after a commit, it is moved from SQLite's log into the file itself. The file alone is then a whole copy ([HOST-10]). */
 const checkpointMs = 1000;
 
 interface Group {

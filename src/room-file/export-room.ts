@@ -36,7 +36,7 @@ export function exportRoom<T>(
   const keys = store.keys({ prefix, deleted: true, ...(signal && { signal }) });
   let count = 0;
   let failed = 0;
-  /** The length of the longest value of late. It bounds how many keys are read at once. */
+  /** The length of the longest recent value. It bounds how many keys are read at once. */
   let longest = 0;
 
   async function lineFor(key: string): Promise<string | undefined> {

@@ -21,7 +21,7 @@ interface RecordText {
   readonly text: string | undefined;
 }
 
-/** If so many records come before the first one with a key, the file is something else, and the rest is not read. */
+/** If this many records come before the first one with a key, the file is something else, and the rest is not read. */
 const foreignMax = 1000;
 
 /** Yields each record. A file that has records, and none with a key, yields a single OtherFileError. */

@@ -50,7 +50,7 @@ export class Admission {
     return this.#waiting.size > 0 || !this.#hasRoom(0);
   }
 
-  /** Throws NoRoomError if a request of so many bytes would have to wait, and there is no room for that. */
+  /** Throws NoRoomError if a request of this many bytes would have to wait, and there is no room for that. */
   check(bytes: number): void {
     if (this.#waiting.size === 0 && this.#hasRoom(bytes)) return;
     if (this.#waitingBytes + bytes <= this.#bounds.waitingBytes) return;
@@ -70,7 +70,7 @@ export class Admission {
     return this.#enter({ bytes: 0, stays: false, begin });
   }
 
-  /** A request of so many bytes has ended. */
+  /** A request of this many bytes has ended. */
   leave(bytes: number): void {
     this.#underWay -= 1;
     this.#bytes -= bytes;

@@ -10,7 +10,7 @@ import type { Deadlines } from './deadlines.ts';
 /** Milliseconds until failed reads are repeated. */
 const readAgain = 1000;
 
-/** After so many tries, the data is read piece by piece. */
+/** After this many tries, the data is read piece by piece. */
 const readTries = 5;
 
 interface Asked {

@@ -13,7 +13,7 @@ const slowMs = 300;
 const halfMinute = 30_000;
 /** Fewer requests say little. */
 const leastRequests = 100;
-/** In ms. A processor that is not busy is never so late on average, and a healthy disk or tab never takes so long. */
+/** In ms. A processor that is not busy is never this late on average, and a healthy disk or tab never takes this long. */
 const busyMs = 50;
 
 interface Took {

@@ -125,7 +125,7 @@ export function replicaStateOf<T>(replica: ReplicaVersions, codec: Codec<T>): Re
   return { node, role, reachable, versions, hintFor: [...hintFor] };
 }
 
-/** Single writes are named one by one, up to so many. */
+/** Single writes are named one by one, up to this many. */
 const apartMax = 1000;
 
 function seenAs(all: Seen): Pick<ReplicaState['versions'][number], 'context' | 'seen' | 'apart'> {

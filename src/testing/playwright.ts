@@ -26,7 +26,7 @@ export interface OpenOptions {
   readonly prepare?: (page: Page) => Promise<void>;
 }
 
-/** A list of so many. If the compiler knows the number, it knows that each of them is there. */
+/** A list of this many. If the compiler knows the number, it knows that each of them is there. */
 type SoMany<T, N extends number, Found extends T[] = []> = number extends N
   ? T[]
   : Found['length'] extends N

@@ -43,7 +43,7 @@ const longest = (flag: number): number => (flag === bulkFlag ? limits.messageByt
 /** Milliseconds without a chunk after which a message is given up, while others come on its link. */
 const stalledMs = 60_000;
 
-/** Sent messages of a busy lane are dropped so many at a time. */
+/** Sent messages of a busy lane are dropped this many at a time. */
 const sentKept = 64;
 
 interface Outgoing {

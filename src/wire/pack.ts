@@ -10,7 +10,7 @@ let buffer = new Uint8Array(4096);
 let view = new DataView(buffer.buffer);
 let end = 0;
 
-/** Makes room for so many more bytes. Returns where they begin. It may replace `buffer` and `view`. */
+/** Makes room for this many more bytes. Returns where they begin. It may replace `buffer` and `view`. */
 function take(bytes: number): number {
   const from = end;
   end += bytes;

@@ -45,7 +45,7 @@ export function unpack(from: Uint8Array): unknown {
   }
 }
 
-/** Skips so many bytes. Returns where they begin. */
+/** Skips this many bytes. Returns where they begin. */
 function take(length: number, most = length): number {
   const from = at;
   at += length;

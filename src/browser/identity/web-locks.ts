@@ -15,7 +15,7 @@ type Granted = (lock: Lock | null) => Promise<void> | undefined;
 
 /** Milliseconds that the closing page gets to let go of a lock. */
 const handoverMs = 700;
-/** The browser may break off a request so often in a row. After that, it counts as refused. */
+/** The browser may break off a request this many times in a row. After that, it counts as refused. */
 const breaksMax = 3;
 
 /** WebKit takes no lock name of more than 1,024 characters. There, a lock with a longer name has this one. */

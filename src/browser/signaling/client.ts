@@ -39,7 +39,7 @@ const retryMaxMs = 5000;
 /** After a link was lost, the delay between tries is at most this share of the time since then, but not below `hurriedMs`. */
 const hurriedShare = 1 / 30;
 const hurriedMs = 500;
-/** After a link was lost, a socket that does not open is given up after so many of these delays. */
+/** After a link was lost, a socket that does not open is given up after this many of these delays. */
 const hurriedOpening = 4;
 /** `WebSocket.OPEN`: extensions put another WebSocket in place of the browser's, and may forget its constants. */
 const openState = 1;
@@ -48,7 +48,7 @@ const renewMs = 60_000;
 /** Below the limit of the server (20 a second after a burst of 60). */
 const burst = 50;
 const perSecond = 16;
-/** In ms. After so long in the room, earlier failures do not count. */
+/** In ms. After this long in the room, earlier failures do not count. */
 const steadyMs = 5000;
 /** Signals that may wait for the rate limit. */
 const waitingMax = 512;

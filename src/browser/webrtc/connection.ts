@@ -50,7 +50,7 @@ export type MakeConnection = (initiator: boolean, events: ConnectionEvents, peer
 
 /** The channel's buffer is filled up to here, so that control can still overtake bulk that waits in the queue. */
 const bufferedBytes = 262_144;
-/** A connection is closed after so many malformed frames or messages. */
+/** A connection is closed after this many malformed frames or messages. */
 const malformedMax = 20;
 /** The kinds of records in a frame. */
 const messageKind = 0;

@@ -9,7 +9,7 @@ import { candidateTypesIn, type Diagnosis, diagnose } from './diagnosis.ts';
 
 export type IceOptions = Pick<StoreOptions<unknown>, 'iceServers' | 'iceTransportPolicy'>;
 
-/** In ms. So long without a link is more than a slow start. */
+/** In ms. A longer time without a link is more than a slow start. */
 const patienceMs = 10_000;
 /** In ms. An attempt to connect takes no longer. */
 const silentMs = 3500;

@@ -35,7 +35,7 @@ interface Stage {
   successor: string | undefined;
 }
 
-/** In ms. A tab that has no link with the new secret after so long, while the introducer is there, must be invited again. */
+/** In ms. A tab that has no link with the new secret after this long, while the introducer is there, must be invited again. */
 const graceMs = 10_000;
 
 /** Transports at a time: a faulty member may make new secrets without end. */

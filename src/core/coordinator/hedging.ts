@@ -61,9 +61,9 @@ const PER_MS = 0.002;
 /** The most that a quiet time saves up: enough to replace a dead node at once. */
 const MOST = 32;
 const SILENT = {
-  /** If so many extra nodes are silent, all nodes are late, and more requests would delay them further. */
+  /** If this many extra nodes are silent, all nodes are late, and more requests would delay them further. */
   most: 2,
-  /** After so many ms, the answer of an extra node counts as lost. */
+  /** After this many ms, the answer of an extra node counts as lost. */
   ms: 2000,
 };
 

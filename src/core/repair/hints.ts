@@ -63,7 +63,7 @@ export class Hints implements CallOwner {
   #pump(owner: NodeId): void {
     const cursor = this.#cursors.get(owner);
     if (cursor === undefined || !this.#takes(owner)) return;
-    // Each hint that becomes a plain copy is a write. After so many, the scan goes on with the rest.
+    // Each hint that becomes a plain copy is a write. After this many, the scan goes on with the rest.
     for (let written = 0; written < reassignedAtOnce && this.#sender.hasRoom(owner); ) {
       const next = cursor.next();
       if (next.done) {

@@ -19,7 +19,7 @@ import { sizeOf, textOf, type VersionMetadata } from '../version/state.ts';
 /** The most that one slice reads: keys, and bytes of values. One key is always read. */
 const SLICE_KEYS = 8;
 const SLICE_BYTES = 1_048_576;
-/** A pass begins at least so many slices after the previous one. */
+/** A pass begins at least this many slices after the previous one. */
 const PASS_SLICES = 60;
 
 export class Scrub {

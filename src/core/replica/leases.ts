@@ -16,7 +16,7 @@ export class Leases {
     this.#env = env;
   }
 
-  /** Begins or renews a lease of so many ms; 0 ends it. */
+  /** Begins or renews a lease of this many ms; 0 ends it. */
   grant(key: string, watcher: NodeId, ms: number): void {
     const leases = this.#leases.get(watcher) ?? new Map<string, number>();
     this.#leases.set(watcher, leases);

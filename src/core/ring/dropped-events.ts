@@ -17,7 +17,7 @@ import {
   type MembershipHistory,
 } from './history.ts';
 
-/** A checkpoint remembers the departures of so many nodes. It travels to each new tab, so it has to stay small. */
+/** A checkpoint remembers the departures of this many nodes. It travels to each new tab, so it has to stay small. */
 export const DEPARTURES_REMEMBERED = 256;
 
 /** The last leave or removal of each node, also if the node has joined again since. */

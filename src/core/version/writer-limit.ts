@@ -8,7 +8,7 @@ import type { Actor } from '../ids.ts';
 import { dateOf, includes, joinSeen, type Seen, type Sighting, seenOf } from './seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from './state.ts';
 
-/** In seconds. A writer stays if it is at most so much older than the last of `writersMax`: its versions may still be on their way. */
+/** In seconds. A writer stays if it is at most this much older than the last of `writersMax`: its versions may still be on their way. */
 const GRACE = 60;
 
 /** The most writers that a key keeps, grace or not. No room has so many at once, so a faulty member has made them up ([VER-8]). */
