@@ -6,7 +6,7 @@ import type { NodeId } from '../../src/core/ids.ts';
 import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
 
-/** So many changes of one verdict are no flapping yet. */
+/** One verdict may change this often before it counts as flapping. */
 const allowed = 2;
 
 export class FlapsChecker {

@@ -1,6 +1,6 @@
 /**
  * All kinds of faults, and the class that begins and ends them. Invariant: after `heal`, every host that is not gone
- * runs, and no fault is active except the one that is for good.
+ * runs, and no fault is active except the permanent one.
  */
 
 import type { Host } from '../world/host.ts';
@@ -8,7 +8,7 @@ import type { FaultKind } from '../world/plan.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { World } from '../world/world.ts';
 import { clocks } from './clocks.ts';
-import { cuts } from './cuts.ts';
+import { cuts } from './network-partitions.ts';
 import { disks } from './disks.ts';
 import { introductions } from './introductions.ts';
 import type { EndFault, Kind } from './kind.ts';
@@ -49,7 +49,7 @@ export class Faults {
     this.#next();
   }
 
-  /** Ends all faults: dead hosts start, except `dead`, and all cuts heal, except the one that is for good. */
+  /** Ends all faults: dead hosts start, except `dead`, and all cuts heal, except the permanent one. */
   heal(dead?: Host): void {
     const world = this.#world;
     this.#running = false;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../src/core/ids.ts';
 import { foldHistory } from '../../src/core/ring/fold.ts';
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
-import { cut } from './cuts.ts';
+import { cut } from './network-partitions.ts';
 import {
   anyUp,
   type EndFault,

@@ -5,7 +5,7 @@ import { simulate } from './run.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A ring whose clients only press buttons and type quantities in one cart, while cuts split the ring in two. */
+/** A ring whose clients only press buttons and type quantities in one cart, during network partitions. */
 function cartPlan(seed: number): Plan {
   return {
     ...makePlan(seed, 6, 3000),

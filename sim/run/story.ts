@@ -16,7 +16,7 @@ import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import type { ReadOperation, WriteOperation } from '../world/operation-log.ts';
-import { Words } from '../world/words.ts';
+import { Vocabulary } from '../world/vocabulary.ts';
 import type { Violation, World } from '../world/world.ts';
 
 /** Longer lines are cut. */
@@ -34,7 +34,7 @@ interface Answer {
 export class Story implements Observer {
   readonly #world: World;
   readonly #write: (line: string) => void;
-  readonly #words = new Words();
+  readonly #words = new Vocabulary();
   readonly #statuses = new Map<NodeId, ReadonlyMap<NodeId, string>>();
   readonly #answers = new Map<number, Answer>();
   readonly #noise = new Set<string>();

@@ -11,7 +11,7 @@ import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Cluster } from '../scenarios/cluster.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
-import { many, type Words } from '../world/words.ts';
+import { many, type Vocabulary } from '../world/vocabulary.ts';
 
 export type TranscriptEntry = { readonly kind: 'say'; readonly text: string } | Passing | Aside;
 
@@ -50,7 +50,7 @@ const stampOf = ({ stamp }: RingEvent): string => stamp.join();
 export class Recorder implements Observer {
   readonly entries: TranscriptEntry[] = [];
   readonly #cluster: Cluster;
-  readonly #words: Words;
+  readonly #words: Vocabulary;
   readonly #detail: Detail;
   readonly #begunAt: number;
   #isOver = false;
@@ -69,7 +69,7 @@ export class Recorder implements Observer {
   readonly #extras = new Map<string, string>();
   readonly #leases = new Map<string, string>();
 
-  constructor(cluster: Cluster, words: Words, detail: Detail) {
+  constructor(cluster: Cluster, words: Vocabulary, detail: Detail) {
     this.#cluster = cluster;
     this.#words = words;
     this.#detail = detail;

@@ -6,7 +6,7 @@
 import { Cluster, type Setup } from '../scenarios/cluster.ts';
 import type { Host } from '../world/host.ts';
 import { nodeName } from '../world/names.ts';
-import { Words } from '../world/words.ts';
+import { Vocabulary } from '../world/vocabulary.ts';
 import { pageOf } from './page.ts';
 import { type Detail, Recorder, type TranscriptEntry } from './recorder.ts';
 
@@ -44,7 +44,7 @@ const lastArrivals = 2000;
 
 export class Stage {
   readonly cluster: Cluster;
-  readonly words = new Words();
+  readonly words = new Vocabulary();
   readonly #hosts: readonly Host[];
   readonly #recorder: Recorder;
 

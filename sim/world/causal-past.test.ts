@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Past, Runs } from './causal-past.ts';
+import { type Past, WriteRanges } from './causal-past.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 
@@ -9,9 +9,9 @@ test('runs hold exactly the writes that went into them', () => {
   const indices = fc.uniqueArray(fc.constantFrom(...order.map(({ index }) => index)));
   fc.assert(
     fc.property(fc.array(indices), indices, (sets, writes) => {
-      const pasts: Past[] = sets.map((some, at) => (at % 2 ? new Set(some) : Runs.of(order, [], some)));
+      const pasts: Past[] = sets.map((some, at) => (at % 2 ? new Set(some) : WriteRanges.of(order, [], some)));
       const expected = new Set([...sets.flat(), ...writes]);
-      const runs = Runs.of(order, pasts, writes);
+      const runs = WriteRanges.of(order, pasts, writes);
       expect(new Set(runs)).toEqual(expected);
       for (let index = 0; index < 100; index++) expect(runs.has(index)).toBe(expected.has(index));
     }),

@@ -13,7 +13,7 @@ type Order = readonly { readonly index: number }[];
 /** The places from `from` to before `to`. */
 type Run = readonly [from: number, to: number];
 
-export class Runs implements Past {
+export class WriteRanges implements Past {
   readonly #order: Order;
   readonly #runs: readonly Run[];
 
@@ -23,18 +23,18 @@ export class Runs implements Past {
   }
 
   /** The writes that are in one of the pasts, and these writes. */
-  static of(order: Order, pasts: Iterable<Past>, writes: Iterable<number> = []): Runs {
+  static of(order: Order, pasts: Iterable<Past>, writes: Iterable<number> = []): WriteRanges {
     const runs: Run[] = [];
     const add = (index: number): void => {
       const place = placeOf(order, index);
       if (place !== undefined) runs.push([place, place + 1]);
     };
     for (const past of pasts) {
-      if (past instanceof Runs) runs.push(...past.#runs);
+      if (past instanceof WriteRanges) runs.push(...past.#runs);
       else for (const index of past) add(index);
     }
     for (const index of writes) add(index);
-    return new Runs(order, joined(runs));
+    return new WriteRanges(order, joined(runs));
   }
 
   has(index: number): boolean {

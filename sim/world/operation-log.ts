@@ -8,7 +8,7 @@ import type { PutOutcome } from '../../src/core/message.ts';
 import type { Seen, Sighting } from '../../src/core/version/seen.ts';
 import type { KeyContext, VersionMetadata } from '../../src/core/version/state.ts';
 import { renamedDot } from '../../src/core/version/writer-name.ts';
-import { type Past, Runs } from './causal-past.ts';
+import { type Past, WriteRanges } from './causal-past.ts';
 import { isForged } from './lies.ts';
 import { covers, same } from './oracle.ts';
 
@@ -57,7 +57,7 @@ export interface WriteOperation extends Operation {
   excused: boolean;
   /** The write was replaced, and nothing is left that proves it (see checkers/forgotten.ts). */
   mayReturn: boolean;
-  /** So many writers have followed the write, or even its replacement, that its key may have forgotten it (see checkers/writers.ts). */
+  /** Whether the key may have forgotten the write, because too many writers followed it or its replacement (see checkers/writers.ts). */
   outnumbered?: 'write' | 'replacement';
   /** The write was replaced longer ago by the time of the room than by that of the world (see checkers/early-dates.ts). */
   isDatedEarly: boolean;
@@ -166,7 +166,7 @@ export class OperationLog {
 
   /** The past of a client that has seen all of these pasts and these writes. */
   past(key: string, pasts: Iterable<Past>, writes: Iterable<number> = []): Past {
-    return Runs.of(this.writesOf(key), pasts, writes);
+    return WriteRanges.of(this.writesOf(key), pasts, writes);
   }
 
   keys(): IterableIterator<string> {

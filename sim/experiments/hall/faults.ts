@@ -1,5 +1,5 @@
 /** The faults of a lecture hall. When the caller calls one, the fault begins, and the caller gets a function that ends it. */
-import { cut } from '../../faults/cuts.ts';
+import { cut } from '../../faults/network-partitions.ts';
 import type { Host } from '../../world/host.ts';
 import type { Hall } from './hall.ts';
 

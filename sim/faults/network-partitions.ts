@@ -1,4 +1,4 @@
-/** Faults of the network between nodes ([MEM-3], [MEM-5]). */
+/** Network partitions, whole and partial, and links that work one way ([MEM-3], [MEM-5]). */
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Cut } from '../world/link.ts';
 import { shortName } from '../world/names.ts';

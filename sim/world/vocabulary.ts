@@ -12,7 +12,7 @@ import type { Seen } from '../../src/core/version/seen.ts';
 import type { KeyContext, KeyState } from '../../src/core/version/state.ts';
 import { textOf } from './text.ts';
 
-export class Words {
+export class Vocabulary {
   readonly #nodes = new Map<NodeId, string>();
   readonly #writers = new Map<Actor, string>();
 
