@@ -68,7 +68,13 @@ export class AcksChecker implements Observer {
     if (!news || host.core === undefined) return;
     const { members, ring } = host.core.view();
     const rings = this.#rings.get(host.id) ?? [];
-    rings.push({ at: this.#world.now, members: present(members), n: ring.n, r: ring.r, w: ring.w });
+    rings.push({
+      at: this.#world.now,
+      members: present(members),
+      n: ring.n,
+      r: ring.r,
+      w: ring.w,
+    });
     this.#rings.set(host.id, rings);
   }
 

@@ -8,7 +8,8 @@ test.each([
   ['is right if its leave has vanished with the last disk that had it', true, []],
 ])('[L2] `under` for a leaver that counts as out %s', (_, isWitnessLost, expected) => {
   const cluster = new Cluster(5, { times: { outAfter: 5000 } });
-  const [reader, leaver] = [cluster.host(0), cluster.host(2)];
+  const reader = cluster.host(0);
+  const leaver = cluster.host(2);
   const witnesses = cluster.hosts.slice(3);
   const checker = new FinalQuorumChecker(cluster.world);
   cluster.world.observe(checker);

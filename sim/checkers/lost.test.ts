@@ -70,7 +70,8 @@ test('[S1] an excused write may be missing, and the writes that it replaced may 
 });
 
 test('[S2] a dot of two writes, and a version without a write, are reported', () => {
-  const [first, second] = [write('ok'), write('ok')];
+  const first = write('ok');
+  const second = write('ok');
   log.named('k', ['a', 1], first.time, 0);
   const version = (of: WriteOperation) => ({ dot: ['a', 1] as const, size: 0, time: of.time });
   expect(log.identify('k', version(first))).toBe(first);

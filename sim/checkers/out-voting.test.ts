@@ -37,7 +37,8 @@ const vote = (cluster: Cluster, from: number): Input => {
   return { type: 'message', from: cluster.host(from).id, message };
 };
 const says = (cluster: Cluster): Partial<Ready> => {
-  const [by, node] = [cluster.host(0).id, cluster.host(3).id];
+  const by = cluster.host(0).id;
+  const node = cluster.host(3).id;
   const write = { kind: 'history', history: [{ stamp: [99, by], kind: 'out', node }] } as const;
   return { writes: { id: 1, strict: true, writes: [write] } };
 };

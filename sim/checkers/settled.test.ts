@@ -6,7 +6,8 @@ import { unsettled } from './settled.ts';
 test('[AE-1] a ring is not at rest until a node that is gone for good is removed', () => {
   const cluster = new Cluster(5);
   const clients = new Clients(cluster.world);
-  const [dead, other] = [cluster.host(4), cluster.host(0)];
+  const dead = cluster.host(4);
+  const other = cluster.host(0);
   for (let i = 0; i < 20; i++) cluster.put(other, `key${i}`, 'apple');
   cluster.settle();
   expect(unsettled(cluster.world, clients)).toEqual([]);
@@ -24,7 +25,8 @@ test('[AE-1] a ring is not at rest until a node that is gone for good is removed
 test('[VER-8] a ring is not at rest until members that a liar has made up are removed', () => {
   const cluster = new Cluster(3);
   const clients = new Clients(cluster.world);
-  const [liar, other] = [cluster.host(0), cluster.host(1)];
+  const liar = cluster.host(0);
+  const other = cluster.host(1);
   cluster.settle();
   expect(unsettled(cluster.world, clients)).toEqual([]);
   const last = other.disk.history.at(-1)?.stamp[0] ?? 0;

@@ -35,7 +35,8 @@ test('[S3] a node that writes a key twice in the step of a refusal discards noth
   const checker = new VersionsChecker(world);
   const opened = { storeId: 's', epoch: 1, history: [], entries: [] };
   checker.stepped(host, { type: 'opened', opened }, ready({ writes: batch(1, [one]) }));
-  const [first, both] = [batch(2, [one]), batch(2, [one, two])];
+  const first = batch(2, [one]);
+  const both = batch(2, [one, two]);
   // Observers see a step when it is over: the core has the result of both writes.
   const message = { type: 'store', id: 1, key: 'k', hintFor: [], reason: 'sync', strict: true } as const;
   const state = { seen: [['a', 0, [1, 2]]], live: [one, two] } as const;

@@ -2,8 +2,9 @@
  * Faults of clocks. Wall time is for display, and orders nothing. The core uses monotonic time, which may leap, stand
  * still, or run at another rate than on other nodes.
  */
-import { cut } from './network-partitions.ts';
+
 import { anyUp, type Fault, type Kind, nothingToUndo, victim } from './kind.ts';
+import { cut } from './network-partitions.ts';
 
 const minutes = 60_000;
 const hour = 60 * minutes;

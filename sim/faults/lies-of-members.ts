@@ -44,7 +44,17 @@ const foundings: Lie = (forger, message) => {
   const n = forger.random.int(3, 16);
   // Each later event deals out all partitions again. So the largest number is rare: a few runs are enough.
   const partitions = 2 ** forger.random.int(0, forger.random.chance(0.01) ? 12 : 8);
-  return [message, history({ stamp: stamp(forger), kind: 'found', partitions, n, r: 1, w: n })];
+  return [
+    message,
+    history({
+      stamp: stamp(forger),
+      kind: 'found',
+      partitions,
+      n,
+      r: 1,
+      w: n,
+    }),
+  ];
 };
 
 /** Settings that no user could choose. W stays above the number of liars. */
@@ -62,7 +72,17 @@ const settings: Lie = (forger, message) => {
     probation: ms(),
     heirAfter: ms(),
   };
-  return [message, history({ stamp: stamp(forger), kind: 'config', n, r: n, w: n, times })];
+  return [
+    message,
+    history({
+      stamp: stamp(forger),
+      kind: 'config',
+      n,
+      r: n,
+      w: n,
+      times,
+    }),
+  ];
 };
 
 /** Members that never existed. */
@@ -71,7 +91,13 @@ const ghosts: Lie = (forger, message) => {
   const count = Math.min(forger.random.int(1, 5), lamportMax - last);
   const joins = Array.from({ length: count }, (_, at): RingEvent => {
     const node = forger.random.name();
-    return { stamp: [last + at, node], kind: 'join', node, weight: 1, zone: node };
+    return {
+      stamp: [last + at, node],
+      kind: 'join',
+      node,
+      weight: 1,
+      zone: node,
+    };
   });
   return [message, history(...joins)];
 };

@@ -4,7 +4,6 @@ import type { NodeId } from '../../src/core/ids.ts';
 import { foldHistory } from '../../src/core/ring/fold.ts';
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
-import { cut } from './network-partitions.ts';
 import {
   anyUp,
   type EndFault,
@@ -17,6 +16,7 @@ import {
   up,
   victim,
 } from './kind.ts';
+import { cut } from './network-partitions.ts';
 
 const mayGrow = (world: World): boolean => world.hosts.length < world.plan.nodes + extraHosts;
 

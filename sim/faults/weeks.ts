@@ -4,8 +4,8 @@
  */
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
-import { cut } from './network-partitions.ts';
 import { type Fault, type Kind, up, victim } from './kind.ts';
+import { cut } from './network-partitions.ts';
 
 const week = 604_800_000;
 

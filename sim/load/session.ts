@@ -53,7 +53,14 @@ export class ClientSession {
 
   get(key: string, r: number, then?: (outcome: GetOutcome, token: TrackedContext) => void): void {
     const seen = this.#seen.get(key) ?? nothingTracked;
-    const about = { key, node: this.host.id, session: this.number, invokedAt: this.#world.now, r, seen };
+    const about = {
+      key,
+      node: this.host.id,
+      session: this.number,
+      invokedAt: this.#world.now,
+      r,
+      seen,
+    };
     const read = this.#world.log.beginRead(about);
     this.#pending.add(read);
     this.#world.ask(this.host, { kind: 'get', key, r, session: seen.context }, (reply) => {
@@ -96,7 +103,15 @@ export class ClientSession {
     then?: () => void,
   ): WriteOperation {
     const { log, now } = this.#world;
-    const about = { kind, key, node: this.host.id, session: this.number, invokedAt: now, w, token };
+    const about = {
+      kind,
+      key,
+      node: this.host.id,
+      session: this.number,
+      invokedAt: now,
+      w,
+      token,
+    };
     const write = log.beginWrite(about, value, this.host.clock.wall);
     this.#pending.add(write);
     const { context } = token;

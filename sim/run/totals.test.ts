@@ -21,7 +21,8 @@ const all = [1, 2, 3, 4, 5].map((seed) => totalsOf(outcome(seed), 6, seed !== 4)
 const sum = (pieces: typeof all) => took(pieces.reduce(addTotals, noTotals(6)), 10);
 
 test('the sum does not depend on the order of its pieces, and survives JSON', () => {
-  const [first, second] = [sum(all.slice(0, 2)), sum(all.slice(2).reverse())];
+  const first = sum(all.slice(0, 2));
+  const second = sum(all.slice(2).reverse());
   const pieces = [first, second].map((piece) => v.parse(totalsSchema, JSON.parse(JSON.stringify(piece))));
   expect(sum(pieces)).toEqual(sum(all));
 });

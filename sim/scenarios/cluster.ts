@@ -273,7 +273,14 @@ export class Cluster {
   begin(host: Host, key: string, value: string | undefined, options: PutOptions = {}): Asked {
     const { context = nothing, w = 0 } = options;
     const deleted = value === undefined;
-    const about = { key, node: host.id, session: 0, invokedAt: this.world.now, w, token: nothingTracked };
+    const about = {
+      key,
+      node: host.id,
+      session: 0,
+      invokedAt: this.world.now,
+      w,
+      token: nothingTracked,
+    };
     this.#time += 1;
     // If two writes have one name, the log of the world reports it.
     const kind = deleted ? 'delete' : 'put';

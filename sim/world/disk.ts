@@ -42,7 +42,13 @@ export interface DiskImage {
 
 export type Backup = DiskImage;
 
-const emptyImage = (storeId: string): DiskImage => ({ storeId, epoch: 0, opening: 0, history: [], keys: new Map() });
+const emptyImage = (storeId: string): DiskImage => ({
+  storeId,
+  epoch: 0,
+  opening: 0,
+  history: [],
+  keys: new Map(),
+});
 
 function apply(image: DiskImage, batch: WriteBatch): void {
   for (const written of batch.reaped ?? [])

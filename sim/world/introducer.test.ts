@@ -39,7 +39,8 @@ test('[SIG-1] if the introducer never answers, a newcomer waits until it does', 
 test.each(['gone', 'grey'] as const)(
   '[SIG-1] with the introducer %s, members find each other through a third one',
   (mood) => {
-    const [a, b] = [cluster.host(0), cluster.host(1)];
+    const a = cluster.host(0);
+    const b = cluster.host(1);
     world.introducer.mood = mood;
     world.network.sever(a.id, b.id);
     cluster.wait(100);
@@ -50,7 +51,9 @@ test.each(['gone', 'grey'] as const)(
 );
 
 test('[SIG-1] without the introducer, nodes with a history open again, but do not meet', () => {
-  const [a, b, c] = [cluster.host(0), cluster.host(1), cluster.host(2)];
+  const a = cluster.host(0);
+  const b = cluster.host(1);
+  const c = cluster.host(2);
   world.introducer.mood = 'gone';
   for (const host of [a, b, c]) world.stop(host, 'crash');
   for (const host of [a, b]) world.start(host);

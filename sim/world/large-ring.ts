@@ -28,7 +28,13 @@ function historyOf(world: World, hosts: readonly Host[]): MembershipHistory {
   const { replication, partitions } = world.plan.node;
   const joins = hosts.map(({ id, zone }, index): RingEvent => {
     const weight = weights[index % weights.length] ?? 1;
-    return { stamp: [index + 2, id], kind: 'join', node: id, weight, zone };
+    return {
+      stamp: [index + 2, id],
+      kind: 'join',
+      node: id,
+      weight,
+      zone,
+    };
   });
   return [{ stamp: [1, hosts[0]?.id ?? ''], kind: 'found', partitions, ...replication }, ...joins];
 }

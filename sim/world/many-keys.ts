@@ -11,7 +11,9 @@ import type { Input, Ready } from '../../src/core/ready.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Entry, Opened } from '../../src/core/storage.ts';
 
-export const [self, peer, gone] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb', 'cccccccccccc'] as const;
+export const self = 'aaaaaaaaaaaa';
+export const peer = 'bbbbbbbbbbbb';
+export const gone = 'cccccccccccc';
 
 const seen = [['xxxxxxxxxx', 0, [1, 1]]] as const;
 const live = [{ dot: ['xxxxxxxxxx', 1], size: 0, time: 0 }] as const;
@@ -34,7 +36,13 @@ export interface ManyKeys {
 }
 
 export const joining = (node: NodeId, at: number): RingEvent => {
-  return { stamp: [at, node], kind: 'join', node, weight: 1, zone: node };
+  return {
+    stamp: [at, node],
+    kind: 'join',
+    node,
+    weight: 1,
+    zone: node,
+  };
 };
 
 /** The last entries made. New ones would cause a garbage collection within a measured step. */
@@ -80,9 +88,25 @@ export function manyKeys(many: ManyKeys, around: (step: () => Ready, parts: Retu
       step({ type: 'wake' });
     }
   };
-  const found: RingEvent = { stamp: [1, self], kind: 'found', partitions: 256, n, r: 1, w: 1 };
+  const found: RingEvent = {
+    stamp: [1, self],
+    kind: 'found',
+    partitions: 256,
+    n,
+    r: 1,
+    w: 1,
+  };
   const history = [found, ...members.map((member, i) => joining(member, i + 2))];
   const entries = entriesOf(entry, keys);
-  step({ type: 'opened', opened: { storeId: self, epoch: 1, history, entries, alive: { uptime: 1, at: 0 } } });
+  step({
+    type: 'opened',
+    opened: {
+      storeId: self,
+      epoch: 1,
+      history,
+      entries,
+      alive: { uptime: 1, at: 0 },
+    },
+  });
   return { parts, step, until, replies };
 }

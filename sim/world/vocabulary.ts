@@ -79,7 +79,8 @@ export class Vocabulary {
   /** Sorts by the names that are shown, since ids are random. */
   #sorted<T>(list: readonly T[], dotOf: (each: T) => Dot): T[] {
     return list.toSorted((a, b) => {
-      const [[one, first], [other, second]] = [dotOf(a), dotOf(b)];
+      const [one, first] = dotOf(a);
+      const [other, second] = dotOf(b);
       if (one === other) return first - second;
       return this.actor(one) < this.actor(other) ? -1 : 1;
     });
