@@ -54,6 +54,8 @@ const notMissed = {
   'Symbol.asyncDispose': '`await using` is for those that have it',
   'AbortSignal.reason': 'a reason is made up',
   reportError: 'the console is told',
+  'Navigator.permissions': 'such a browser has no Local Network Access either',
+  'Permissions.query': 'as above',
   BroadcastChannel: 'tabs meet through the introducer alone',
   'BroadcastChannel.close': 'as above',
   'BroadcastChannel.postMessage': 'as above',

@@ -9,6 +9,7 @@ export const recent = [
   'Array.prototype.at',
   'Array.prototype.findLast',
   'Array.prototype.findLastIndex',
+  'Array.prototype.toReversed',
   'Array.prototype.toSorted',
   'Object.hasOwn',
   'structuredClone',
