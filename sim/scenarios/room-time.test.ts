@@ -77,6 +77,19 @@ describe('the time of the room', () => {
     expect(cluster.hosts.map((host) => remembers(host))).toEqual([true, true, true]);
   });
 
+  test('[DEL-2] does not shorten it if the other room is older by less than a day', () => {
+    const cluster = new Cluster(1, short());
+    cluster.wait(0.8 * day);
+    const younger = cluster.world.addHost();
+    cluster.isolate(younger, 'wall');
+    cluster.world.start(younger);
+    cluster.wait(0.9 * day);
+    cluster.put(younger, 'cart', undefined, cluster.put(younger, 'cart', 'apple'));
+    cluster.heal();
+    cluster.wait(2 * day);
+    expect(cluster.hosts.map((host) => remembers(host))).toEqual([true, true]);
+  });
+
   test('[DEL-2] does not shorten it if the younger tab crashes as soon as it has noted the older time', () => {
     const { cluster, younger } = foundedApart(1);
     cluster.heal();

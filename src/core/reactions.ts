@@ -190,7 +190,7 @@ export class Reactions {
     const jump = uptime.learnt(ms, env.now, env.dayOf(ms) > env.day ? 0 : env.times.alive);
     if (jump === undefined) return;
     const isLong = env.uptime - before > env.times.day;
-    forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, Math.floor(jump / 1000));
+    forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, jump / 1000);
     // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
     forgetting.catchUp();
     this.#parts.reapedSync.offer();

@@ -46,6 +46,13 @@ export class Forgetting {
    */
   jumped(from: number, by: number): void {
     this.#jump = { from: Math.min(from, this.#jump.from), by: this.#jump.by + by };
+    if (this.#needsDates) this.#oldest = undefined;
+  }
+
+  /** Short jumps add up first: a slow clock makes one each day, and new dates mean writing all entries again. */
+  get #needsDates(): boolean {
+    const { from, by } = this.#jump;
+    return from < Number.POSITIVE_INFINITY || by * 1000 > this.#env.times.day / 2;
   }
 
   /** Begins to forget what is due today. Returns whether that is done. */
@@ -78,10 +85,11 @@ export class Forgetting {
 
   *#forget(oldest: number): SlicedWork {
     const jump = this.#jump;
-    if (jump.from < Number.POSITIVE_INFINITY || jump.by * 1000 > this.#env.times.day) {
+    if (this.#needsDates) {
+      const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };
       let write: number | undefined;
       for (const [key] of this.#replica.keys()) {
-        write = this.#replica.date(key, this.#env.second, jump) ?? write;
+        write = this.#replica.date(key, this.#env.second, inWholeSeconds) ?? write;
         yield;
       }
       if (write !== undefined) this.#dated = { ...jump, write };
