@@ -21,7 +21,7 @@ export const puts: readonly Mutant[] = [
     file: 'coordinator/put.ts',
     find: "request.dot === undefined ? 'put' : 'repair'",
     replace: "'put'",
-    test: 'src/room-file/import-room.test.ts',
+    test: 'sim/scenarios/siblings.test.ts',
   },
   {
     name: 'a hinted ack counts as durable',

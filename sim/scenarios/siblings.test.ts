@@ -3,6 +3,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { GetOutcome } from '../../src/core/client-requests.ts';
+import { copiedWrites } from '../../src/core/version/copy.ts';
 import { sizeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';
@@ -77,6 +78,19 @@ describe('a key with many siblings', () => {
     cluster.put(c, 'cart', 'all', cluster.get(c, 'cart', 3));
     cluster.settle();
     expect(cluster.read(b, 'cart', 3)).toEqual(['all']);
+  });
+
+  test('[VER-17] [COPY-1] takes a copy in which one writer has more siblings than a put may pile up', () => {
+    const origin = new Cluster(1);
+    for (const value of ['apple', 'pear', 'plum']) origin.put(origin.host(0), 'cart', value);
+    const { context, siblings } = origin.get(origin.host(0), 'cart');
+    const cluster = new Cluster(3, { limits: { siblingsMax: 2 } });
+    for (const [at, write] of copiedWrites(context).entries()) {
+      const { value } = must(siblings[at], 'a sibling');
+      const reply = cluster.answer(cluster.host(1), { kind: 'put', key: 'cart', value, w: 3, ...write });
+      expect(reply).toMatchObject({ outcome: { ok: true, quorum: 'met' } });
+    }
+    expect(cluster.dots(cluster.host(2), 'cart')).toHaveLength(3);
   });
 
   test('[VER-23] takes one put of each tab that writes at the same time, also above the limit for one writer', () => {
