@@ -106,6 +106,10 @@ export const walls = {
     imports: [...ofTheCore, 'src/core/membership', 'src/core/coordinator/watch.ts'],
     tests: [core],
   },
+  'src/core/relay': {
+    is: 'messages through a member, where no direct link is',
+    imports: [...ofTheCore, 'src/core/membership', 'src/core/crowd'],
+  },
   'src/core/coordinator': { is: 'requests, and the nodes that they ask', imports: ofTheCore, tests: [core] },
   'src/core/repair': { is: 'hints, comparing, handing over, forgetting', imports: ofTheCore, tests: [core] },
   'src/wire': {

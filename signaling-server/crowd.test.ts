@@ -97,6 +97,21 @@ test('[SIG-13] a newcomer in a crowd gets the names of two members, who take tur
   for (const id of hall.clients.keys()) expect(await hall.heard(id)).toEqual([]);
 });
 
+test('[RELAY-11] each newcomer in a crowd gets the name of the kept node, and of one other member in turn', async () => {
+  const hall = await Hall.open();
+  await hall.fill(20, 4);
+  const kept = await TestClient.open(hall.url);
+  kept.say({ type: 'join', room: 'hall', id: idOf(20), instance: 'one', isMember: true, isKept: true });
+  await kept.hear();
+  const others: string[] = [];
+  for (let at = 21; at < 25; at++) {
+    const [first, ...rest] = (await hall.join(idOf(at), false)).named;
+    expect(first).toBe(idOf(20));
+    others.push(...rest);
+  }
+  expect(others.toSorted()).toEqual([0, 1, 2, 3].map(idOf));
+});
+
 test('a newcomer in a crowd gets names of other clients only if there is no member', async () => {
   const hall = await Hall.open();
   await hall.fill(17, 1);

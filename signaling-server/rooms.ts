@@ -25,6 +25,8 @@ export interface Joining {
   readonly proof: string | undefined;
   /** Whether the node is a member of its ring. A client whose build does not say so counts as one: it has to know the others. */
   readonly isMember: boolean;
+  /** Whether it is a kept node. That may be the only member with which a tab can link ([RELAY-11]). */
+  readonly isKept?: boolean;
 }
 
 interface Client<Socket> extends Joining {
@@ -200,7 +202,9 @@ export class Rooms<Socket> {
     // Other clients are named only if there is no member. It is the turn of those whose last turn is longest ago.
     const hasMember = [...known, ...others].some(({ isMember }) => isMember);
     const fit = others.filter(({ isMember }) => isMember || !hasMember);
-    const inTurn = fit.sort((a, b) => a.turn - b.turn).slice(0, Math.max(0, missing));
+    fit.sort((a, b) => a.turn - b.turn);
+    const kept = fit.filter(({ isKept }) => isKept).slice(0, 1);
+    const inTurn = [...new Set([...kept, ...fit])].slice(0, Math.max(0, missing));
     for (const other of inTurn) other.turn = ++this.#turns;
     return [...known, ...inTurn].map(({ peer }) => peer);
   }

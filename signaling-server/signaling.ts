@@ -132,9 +132,10 @@ export class Signaling {
   }
 
   #join(from: Connection, message: Join): void {
-    const { room, id, instance, token, isMember = true } = message;
+    const { room, id, instance, token, isMember = true, isKept = false } = message;
     const proof = token === undefined ? undefined : createHash('sha256').update(token).digest('base64');
-    const joined = this.#rooms.join(from, room, { peer: { id, instance }, proof, isMember }, performance.now());
+    const joining = { peer: { id, instance }, proof, isMember, isKept };
+    const joined = this.#rooms.join(from, room, joining, performance.now());
     if (joined.ok) {
       this.#joins += 1;
       from.joined();

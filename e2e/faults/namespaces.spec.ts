@@ -71,7 +71,7 @@ test('[MEM-5] [AE-1] networks: two halves that no packet crosses', ({ surviveApa
     await networks.drop([]);
   }));
 
-test('[MEM-3] networks: two of them reach the others, but not each other', ({ surviveApart }) =>
+test('[MEM-3] [RELAY-1] networks: two of them reach the others, but not each other', ({ surviveApart }) =>
   surviveApart(async (networks, { cluster, tabs, carts }) => {
     const a = nth(tabs, 0);
     const b = nth(tabs, 1);
@@ -80,7 +80,12 @@ test('[MEM-3] networks: two of them reach the others, but not each other', ({ su
     await seen(cluster, [a, b], [a, b], ['suspect']);
     await carts.progress(10);
     await sees([a, b], bridges, ['up']);
-    await sees([a, b], [a, b], ['suspect']);
+    // The browsers give up the link after some 17 s. Then the other tabs relay.
+    await expect
+      .poll(async () => (await a.view()).relayed?.map(({ peer }) => peer), { timeout: 45_000 })
+      .toEqual([b.id]);
+    await seen(cluster, [a, b], [a, b], ['up']);
+    await carts.progress(10);
     await networks.drop([]);
   }));
 
@@ -92,7 +97,8 @@ test('[MEM-3] networks: packets between two of them pass in one direction only',
     await seen(cluster, [a, b], [a, b], ['suspect']);
     for (let round = 0; round < 5; round++) {
       await carts.progress(4);
-      await sees([a, b], [a, b], ['suspect']);
+      // A suspect while the link looks open, and up through a relay after that.
+      await sees([a, b], [a, b], ['suspect', 'up']);
       await sees(tabs.slice(2), tabs, ['up']);
     }
     await networks.drop([]);

@@ -12,6 +12,7 @@ import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import { forgottenBefore } from '../world/oracle.ts';
+import { ownMessages } from '../world/own-messages.ts';
 import { laneBytesMax } from '../world/pipe.ts';
 import type { World } from '../world/world.ts';
 
@@ -34,7 +35,7 @@ export class BoundsChecker implements Observer {
     for (const write of ready.writes?.writes ?? []) {
       if (write.kind === 'key') this.#state(host, write.key, write.entry ?? nothing);
     }
-    for (const { message } of ready.sends) this.#message(host, message);
+    for (const message of ownMessages(ready)) this.#message(host, message);
     this.#most(host, 'messages of one step', ready.sends.length, plenty.sends);
     this.#steps += 1;
     if (this.#steps % every === 0) this.#look(host);

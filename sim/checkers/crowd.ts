@@ -24,6 +24,7 @@ export function mayVisit(world: World, host: Host): boolean {
 
 /** Whether two nodes need a link, whichever gateways a visitor chooses. */
 export function needLink(world: World, a: Host, b: Host): boolean {
+  if (!world.mesh.allows(a.id, b.id)) return false;
   if (!world.discovery.hasBeenCrowd || (a.isMember && b.isMember)) return true;
   return (a.isMember || b.isMember) && !isInCrowd(world, a.isMember ? b : a);
 }
@@ -40,7 +41,8 @@ export function crowdFaults(world: World): { checker: string; text: string }[] {
     const view = host.core?.view();
     const links = world.network.linksOf(host.id);
     const gateways = view?.crowd?.gateways.filter((node) => world.network.whole(host.id, node)) ?? [];
-    if (links.length !== needed || gateways.length !== needed)
+    const linkable = members.filter(({ id }) => world.mesh.allows(host.id, id)).length;
+    if (links.length !== Math.min(needed, linkable) || gateways.length !== links.length)
       say('CROWD-2', host, `has the gateways ${gateways.map(shortName)} and links to ${links.map(shortName)}`);
     const missed = view ? membersOf(view).filter(({ status }) => status !== 'up' && status !== 'hidden') : [];
     if (missed.length > 0) say('CROWD-3', host, `does not reach ${missed.map(({ id }) => shortName(id))}`);
@@ -49,9 +51,12 @@ export function crowdFaults(world: World): { checker: string; text: string }[] {
   for (const host of members) {
     const view = host.core?.view();
     const links = world.network.linksOf(host.id).filter((node) => visitors.some(({ id }) => id === node)).length;
-    if (links > Math.max(1.1 * share, Math.ceil(share) + 1))
+    // In a partial mesh, visitors go where they can link.
+    if (!world.mesh.isPartial && links > Math.max(1.1 * share, Math.ceil(share) + 1))
       say('CROWD-5', host, `has ${links} links to visitors, and its share is ${share.toFixed(1)}`);
-    if (view && world.plan.node.join !== 'now' && members.length > membersMaxOf(world, view))
+    // A kept node never steps down ([CROWD-10]).
+    const tabs = members.filter(({ id }) => !world.mesh.kept.has(id)).length;
+    if (view && world.plan.node.join !== 'now' && tabs > membersMaxOf(world, view))
       say('CROWD-6', host, `is one of ${members.length} members`);
   }
   return found;

@@ -9,6 +9,7 @@ import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
+import { ownMessages } from '../world/own-messages.ts';
 import type { World } from '../world/world.ts';
 
 /** The last question of one node about another. */
@@ -31,13 +32,17 @@ export class OutVotingChecker implements Observer {
   }
 
   stepped(host: Host, input: Input, ready: Ready): void {
-    if (input.type === 'message' && input.message.type === 'absence-vote' && input.message.agrees) {
-      this.#asked.get(`${host.id} ${input.message.node}`)?.agreed.add(input.from);
+    if (input.type === 'message') {
+      const from = input.message.type === 'relay' ? input.message.from : input.from;
+      const message = input.message.type === 'relay' ? input.message.message : input.message;
+      if (from !== undefined && message.type === 'absence-vote' && message.agrees) {
+        this.#asked.get(`${host.id} ${message.node}`)?.agreed.add(from);
+      }
+      if (from !== undefined && message.type === 'absence') this.#votes(host, message, ready);
     }
-    if (input.type === 'message' && input.message.type === 'absence') this.#votes(host, input.message, ready);
     const write = ready.writes?.writes.findLast(({ kind }) => kind === 'history');
     if (write?.kind === 'history') for (const event of write.history) this.#said(host, event);
-    for (const { message } of ready.sends) if (message.type === 'absence') this.#asks(host, message.node);
+    for (const message of ownMessages(ready)) if (message.type === 'absence') this.#asks(host, message.node);
   }
 
   #asks(host: Host, node: NodeId): void {
@@ -51,8 +56,8 @@ export class OutVotingChecker implements Observer {
   }
 
   #votes(host: Host, { node, ms }: { node: NodeId; ms: number }, ready: Ready): void {
-    const vote = ready.sends.find(({ message }) => message.type === 'absence-vote' && message.node === node);
-    if (vote?.message.type !== 'absence-vote' || !vote.message.agrees) return;
+    const vote = ownMessages(ready).find((message) => message.type === 'absence-vote' && message.node === node);
+    if (vote?.type !== 'absence-vote' || !vote.agrees) return;
     const member = host.core?.view().members.find(({ id }) => id === node);
     const silentMs = host.clock.now - (member?.heardAt ?? Number.NEGATIVE_INFINITY);
     if (node !== host.id && silentMs >= ms && !isUp(member?.status)) return;

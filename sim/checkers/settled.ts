@@ -10,6 +10,7 @@ import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
 import { crowdFaults, mayVisit, needLink } from './crowd.ts';
+import { meshFaults } from './mesh.ts';
 
 export interface Unsettled {
   readonly checker: string;
@@ -71,7 +72,7 @@ function membership(world: World, partly: boolean): Unsettled[] {
       found.push({ checker: 'L5', text: `${shortName(host.id)} and ${shortName(other.id)} have no link` });
     }
   }
-  if (!partly) found.push(...crowdFaults(world));
+  if (!partly) found.push(...crowdFaults(world), ...meshFaults(world));
   if (hashes.size > 1) found.push({ checker: 'S9', text: `there are ${hashes.size} different rings` });
   return found;
 }

@@ -10,6 +10,7 @@ import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { Loss, Observer } from '../world/observer.ts';
 import { covers, has } from '../world/oracle.ts';
+import { ownMessages } from '../world/own-messages.ts';
 import type { World } from '../world/world.ts';
 import { mayBeForgotten } from './forgotten.ts';
 
@@ -51,7 +52,7 @@ export class VersionsChecker implements Observer {
         held.set(write.key, write.entry);
       }
     }
-    for (const { message } of ready.sends)
+    for (const message of ownMessages(ready))
       if (message.type === 'store' && message.reason === 'put') this.#claims(message);
   }
 

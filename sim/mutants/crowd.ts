@@ -70,15 +70,15 @@ const changes: readonly Change[] = [
   },
   {
     name: 'in a crowd, calls are lost with their gateway',
-    file: 'crowd/relay.ts',
+    file: 'relay/relay.ts',
     find: 'isOpen && this.#env.isUsable(send.to)',
     replace: 'false',
   },
   {
     name: 'in a crowd, a node can speak for a member through a relay',
-    file: 'crowd/relay.ts',
-    find: '!this.#gateways.usable.includes(peer)',
-    replace: 'false',
+    file: 'relay/relay.ts',
+    find: 'this.#gateways.usable.includes(peer)',
+    replace: 'true',
   },
   {
     name: 'in a crowd, a home does not repeat a state',

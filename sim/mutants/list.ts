@@ -7,6 +7,7 @@ import { peers } from './peers.ts';
 import { puts } from './puts.ts';
 import { reads } from './reads.ts';
 import { reaped } from './reaped.ts';
+import { relays } from './relays.ts';
 import { repair } from './repair.ts';
 import { ring } from './ring.ts';
 import { storage } from './storage.ts';
@@ -25,5 +26,6 @@ export const mutants: readonly Mutant[] = [
   ...ring,
   ...peers,
   ...crowd,
+  ...relays,
   ...writers,
 ];

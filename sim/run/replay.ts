@@ -12,6 +12,7 @@ import {
   withChurn,
   withCrowd,
   withLiars,
+  withMesh,
 } from '../world/plan.ts';
 
 export interface RunSettings {
@@ -30,6 +31,8 @@ export interface RunSettings {
   readonly churn: boolean;
   /** Whether the room is a crowd. */
   readonly crowd?: boolean;
+  /** Whether some pairs of nodes can never link. */
+  readonly mesh?: boolean;
 }
 
 /** The settings of a run whose ring has a known size. */
@@ -43,7 +46,8 @@ export class UsageError extends Error {}
 export function planOf(seed: number, settings: RunSettings): Plan {
   const { nodes, events, without, onlyFaults, onlyOperations, liars, churn, crowd } = settings;
   const drawn = makePlan(seed, nodesOf(seed, nodes), events, without);
-  const calm = crowd ? withCrowd(drawn) : drawn;
+  const linked = settings.mesh ? withMesh(drawn) : drawn;
+  const calm = crowd ? withCrowd(linked) : linked;
   const honest = churn ? withChurn(calm) : calm;
   const plan = liars ? withLiars(honest) : honest;
   const faults = plan.faults.filter((kind) => !without.includes(kind));
@@ -59,6 +63,7 @@ export function commandOf(seed: number, settings: RunSettings): string {
   if (liars) parts.push('--liars');
   if (churn) parts.push('--churn');
   if (settings.crowd) parts.push('--crowd');
+  if (settings.mesh) parts.push('--mesh');
   if (without.length > 0) parts.push(`--without ${without}`);
   if (onlyFaults) parts.push(`--only-faults ${formatList(onlyFaults)}`);
   if (onlyOperations) parts.push(`--only-operations ${formatList(onlyOperations)}`);
@@ -75,6 +80,7 @@ export interface SettingTexts {
   readonly liars?: boolean | undefined;
   readonly churn?: boolean | undefined;
   readonly crowd?: boolean | undefined;
+  readonly mesh?: boolean | undefined;
 }
 
 export function parseSettings(texts: SettingTexts): RunSettings {
@@ -87,6 +93,7 @@ export function parseSettings(texts: SettingTexts): RunSettings {
     liars: texts.liars ?? false,
     churn: texts.churn ?? false,
     ...(texts.crowd && { crowd: true }),
+    ...(texts.mesh && { mesh: true }),
   };
 }
 

@@ -38,6 +38,7 @@ import { isLarge, type Plan } from '../world/plan.ts';
 import { textOf } from '../world/text.ts';
 import { type Violation, World } from '../world/world.ts';
 import { Coverage } from './coverage.ts';
+import { judgeMesh, replaceKeptNode } from './mesh.ts';
 import { Story } from './story.ts';
 
 /** The counts and findings of a run. */
@@ -119,6 +120,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   const dead = plan.leavesOneDead ? staysDead(world) : undefined;
   if (plan.liars) world.attempt(() => endLies(world));
   world.attempt(() => faults.heal(dead));
+  if (world.mesh.isPartial) replaceKeptNode(world);
   for (const workload of workloads.values()) workload.stop();
   claims?.stop();
   halfLink(world, [...workloads.values()]);
@@ -137,6 +139,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
     if (world.marks.has('write failed')) world.pass(Math.max(0, healedAt + bounds.doubted - world.now));
     lastReads(world, [...workloads.values()], lost, finalQuorum);
     world.tell((observer) => observer.atRest?.());
+    if (settled && world.mesh.isPartial) judgeMesh(world);
     if (plan.liars) cure(world, reasons);
     else if (settled && plan.allLeave) allLeave(world);
   }
@@ -194,7 +197,8 @@ function halfLink(world: World, workloads: readonly Workload[]): void {
 function staysDead(world: World): Host | undefined {
   const members = world.hosts.filter(({ state, leaving }) => state !== 'gone' && !leaving);
   if (members.length < 4) return undefined;
-  return members.find(({ state }) => state === 'down') ?? world.random.pick(members);
+  const tabs = members.filter(({ id }) => !world.mesh.kept.has(id));
+  return tabs.find(({ state }) => state === 'down') ?? world.random.pick(tabs);
 }
 
 /** Waits until nothing is left to do, and reports what is left at the time limit. */

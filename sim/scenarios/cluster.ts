@@ -33,6 +33,8 @@ export interface Setup extends Partial<Omit<NodeOptions, 'self' | 'seed' | 'weig
   readonly keysAtOnce?: number;
   /** The number of browsers, over which the nodes are spread in turn. By default, each node has its own. */
   readonly zones?: number;
+  /** The share of the pairs of tabs that can never link. The first node can link with all. */
+  readonly missingLinks?: number;
 }
 
 /** A message that left its sender's core, or reached its receiver's. Times are simulated ms. */
@@ -87,7 +89,7 @@ export class Cluster {
   /** All of `nodes` have joined, one after the other, and agree on the ring. */
   constructor(
     nodes: number,
-    { seed = 1, limits = {}, times = {}, keysAtOnce = 0, zones = 100, ...options }: Setup = {},
+    { seed = 1, limits = {}, times = {}, keysAtOnce = 0, zones = 100, missingLinks = 0, ...options }: Setup = {},
   ) {
     const plan = makePlan(seed, nodes, 0);
     this.world = new World(
@@ -102,6 +104,7 @@ export class Cluster {
           times: { ...defaultTimes, ...times },
         },
         zones,
+        missingLinks,
         weights: [1],
         diskLatency: 2,
         keysAtOnce,
@@ -154,7 +157,10 @@ export class Cluster {
   /** Whether all running nodes are linked, and members of the same ring. */
   agreed(hosts: readonly Host[] = this.world.live()): boolean {
     const rings = new Set(hosts.map((host) => host.core?.view().ring.hash));
-    return rings.size === 1 && hosts.every((a) => hosts.every((b) => a === b || this.world.network.whole(a.id, b.id)));
+    const { mesh, network } = this.world;
+    const isLinked = (a: Host, b: Host): boolean =>
+      mesh.allows(a.id, b.id) ? network.whole(a.id, b.id) : this.status(a, b) === 'up';
+    return rings.size === 1 && hosts.every((a) => hosts.every((b) => a === b || isLinked(a, b)));
   }
 
   /** The roles in the walk of a key: three owners, the first stand-in and the last one. Needs five nodes. */

@@ -223,7 +223,7 @@ describe('failure detection', () => {
     });
   }
 
-  test('[MEM-3] suspects a node that is back for others, and to which no link opens', () => {
+  test('[MEM-3] [RELAY-1] reaches a node that is back through the others, if no link to it opens', () => {
     const cluster = new Cluster(4);
     const [a, b] = [cluster.host(0), cluster.host(1)];
     cluster.crash(b);
@@ -231,11 +231,11 @@ describe('failure detection', () => {
     cluster.cut([a], [b], 'wall');
     const since = cluster.world.now;
     cluster.world.start(b);
-    cluster.until(() => cluster.status(a, b) === 'suspect', 'others to be asked again', 60_000);
+    cluster.until(() => cluster.status(a, b) === 'up', 'a relayed link', 3000);
     cluster.wait(20_000);
-    expect(cluster.status(a, b)).toBe('suspect');
-    // The probes get rarer. These are all probes of two observers, each of which asks two other nodes.
-    expect(cluster.sends('probe', since).length).toBeLessThan(80);
+    expect(cluster.status(a, b)).toBe('up');
+    // At most one round of probes by each of the three observers, before the node is up.
+    expect(cluster.sends('probe', since).length).toBeLessThanOrEqual(3 * 2);
   });
 
   test('[MEM-3] asks other nodes less and less often about a member that is gone', () => {

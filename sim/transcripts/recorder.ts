@@ -216,6 +216,7 @@ export class Recorder implements Observer {
         return 'pings';
       case 'probe':
       case 'probed':
+      case 'relay-request':
         return this.#detail.probes ? undefined : 'probes';
       case 'status': {
         const extras = message.extras.join();

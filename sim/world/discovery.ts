@@ -15,6 +15,7 @@ const rejoinMs = 30_000;
 interface Hall {
   readonly network: Pick<Network, 'meet' | 'linksOf'>;
   readonly plan: { readonly node: { readonly limits: { readonly crowdAbove: number } } };
+  readonly mesh: { readonly kept: ReadonlySet<NodeId> };
   readonly introducer: { readonly answers: boolean };
   live(): readonly Host[];
   after(delay: number, run: () => void): void;
@@ -104,7 +105,8 @@ export class Discovery {
   #name(host: Host): void {
     const others = [...this.#present].filter((other) => other !== host);
     const members = others.filter(({ isMember }) => isMember);
-    const named = (members.length > 0 ? members : others).slice(0, namedAtOnce);
+    const kept = members.filter(({ id }) => this.#hall.mesh.kept.has(id)).slice(0, 1);
+    const named = [...new Set([...kept, ...(members.length > 0 ? members : others)])].slice(0, namedAtOnce);
     for (const other of named) if (this.#present.delete(other)) this.#present.add(other);
     this.#named.set(host, named);
     for (const other of this.namedTo(host)) this.#hall.network.meet(host.id, other.id);

@@ -91,6 +91,8 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     census: { members: nodes.map((node) => [node, 4096, 4096]), confirm: longest, moveTo: nodeOf(1), join: true },
   },
   relay: { type: 'relay', to: nodeOf(1), message: { type: 'listed', id: longest, partition: 0, more: false, entries } },
+  'relay-request': { type: 'relay-request', nodes },
+  'relay-offer': { type: 'relay-offer', nodes, closed: nodeOf(1) },
   history: { type: 'history', events: [folded, ...events] },
   news: { type: 'news', events: [folded, ...events], after: digest, digest },
   ping: { type: 'ping', seq: longest },

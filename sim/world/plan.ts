@@ -147,6 +147,8 @@ export interface Plan {
   readonly mixed: boolean;
   /** Whether every fifth node remains a visitor while there are members ([MEM-7]). */
   readonly someOnlyVisit: boolean;
+  /** The share of the pairs of tabs that can never link. If it is set, the first node is a kept node (mesh.ts). */
+  readonly missingLinks?: number;
   /** If set, only these faults and operations take place, counted from 1 in the order of their times. */
   readonly onlyFaults?: readonly number[];
   readonly onlyOperations?: readonly number[];
@@ -338,6 +340,14 @@ export function withCrowd(plan: Plan): Plan {
     node: { ...node, join: 'auto', limits },
     faults: [...new Set<FaultKind>([...plan.faults, 'offline-visitor'])],
   };
+}
+
+/**
+ * The same run in a network where tabs cannot link with each other: none in half of the runs, some in the others. The
+ * tabs do not all leave at the end, since the kept node may go first.
+ */
+export function withMesh(plan: Plan): Plan {
+  return { ...plan, missingLinks: plan.seed % 2 === 1 ? 1 : 0.4, allLeave: false };
 }
 
 /** The nodes of a crowd at its start. */

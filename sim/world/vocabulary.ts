@@ -221,6 +221,10 @@ export class Vocabulary {
       }
       case 'relay':
         return `${message.to ? 'for' : 'from'} ${this.node(message.to ?? message.from ?? '')}: ${this.message(message.message)}`;
+      case 'relay-request':
+        return `I lack links to: ${message.nodes.map((node) => this.node(node)).join(', ') || 'nobody'}`;
+      case 'relay-offer':
+        return `I relay for you to: ${message.nodes.map((node) => this.node(node)).join(', ') || 'nobody'}`;
       case 'history':
         return `history: ${this.#events(message)}`;
       case 'news':

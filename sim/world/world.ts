@@ -14,6 +14,7 @@ import { EventHeap } from './events.ts';
 import { type CreateCore, Host } from './host.ts';
 import { Introducer } from './introducer.ts';
 import { Lies } from './lies.ts';
+import { Mesh } from './mesh.ts';
 import { nodeName, shortName } from './names.ts';
 import { Network } from './network.ts';
 import type { Loss, Observer } from './observer.ts';
@@ -39,6 +40,7 @@ const stepsPerMs = 20_000;
 export class World {
   readonly plan: Plan;
   readonly network: Network;
+  readonly mesh: Mesh;
   readonly log: OperationLog;
   readonly hosts: Host[] = [];
   readonly violations: Violation[] = [];
@@ -70,6 +72,7 @@ export class World {
     this.plan = plan;
     this.#random = new SeededRandom(plan.seed ^ 0x5bd1e995);
     this.#create = create;
+    this.mesh = new Mesh(plan);
     this.#wire = new Wire((text) => this.report('codec', text));
     this.log = new OperationLog((checker, text) => this.report(checker, text));
     this.network = new Network(this.random, {
@@ -78,7 +81,7 @@ export class World {
       lives: (node) => this.host(node)?.lives ?? false,
       awake: (node) => this.host(node)?.state === 'up',
       wanted: (a, b) => this.#wanted(a, b),
-      introduced: (a, b) => this.introducer.introduces(a, b),
+      introduced: (a, b) => this.mesh.allows(a, b) && this.introducer.introduces(a, b),
       up: (node, peer) => this.#up(node, peer),
       down: (node, peer, saidGoodbye) => this.host(node)?.feed({ type: 'peer-down', peer, saidGoodbye }),
       deliver: (to, from, message) => {
@@ -201,16 +204,24 @@ export class World {
     else this.network.send(from, to, passed);
   }
 
+  /** Adds a node, not yet started, with which all others can link. It joins at once. */
+  addKeptNode(): Host {
+    this.mesh.kept.add(nodeName(this.hosts.length));
+    return this.addHost();
+  }
+
   /** Adds a node, not yet started, in its own zone. With `beside`, it is another tab of that node's profile. */
   addHost(beside?: Host): Host {
     const index = this.hosts.length;
-    const { plan } = this;
+    const { plan, mesh } = this;
+    if (index === 0 && mesh.isPartial) mesh.kept.add(nodeName(index));
+    const join = plan.someOnlyVisit && index % 5 === 4 ? 'visit' : plan.node.join;
     const options = {
       ...plan.node,
       self: nodeName(index),
       seed: 0,
       durability: plan.mixed && index % 2 === 1 ? 'relaxed' : plan.node.durability,
-      join: plan.someOnlyVisit && index % 5 === 4 ? 'visit' : plan.node.join,
+      join: mesh.kept.has(nodeName(index)) ? 'now' : join,
       weight: plan.weights[index % plan.weights.length] ?? 1,
       zone: beside?.zone ?? `zone${index % plan.zones}`,
     };

@@ -228,7 +228,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   watch(key: string, options?: RequestOptions): AsyncIterable<Versions<T>>;
   /** This node's view of itself, the ring, its links and its problems. */
   view(): NodeView;
-  /** The present state of this node, or of one that it is linked to, in short ([MON-3]). Rejects with a TimeoutError after 2 s. */
+  /** The present state of this node, or of one that it is linked to directly, in short ([MON-3]). Rejects with a TimeoutError after 2 s. */
   ask(node: NodeId): Promise<NodeDigest>;
   /** Which nodes keep a key, and why. */
   explain(key: string): Placement;

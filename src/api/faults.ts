@@ -2,7 +2,10 @@ import type { NodeId } from '../core/ids.ts';
 
 /** Faults that a test or demonstration can inject into this tab, by `store.faults`. */
 export interface FaultInjection {
-  /** Drops all messages to and from these nodes, until `heal` is called at either end. Throws a TypeError for wrong arguments. */
+  /**
+   * Drops all messages to and from these nodes, also relayed ones, until `heal` is called at either end. If the two have no direct
+   * link, only this end can heal the cut. Throws a TypeError for wrong arguments.
+   */
   cut(nodes: NodeId[], options?: { direction?: 'both' | 'send' | 'receive' }): void;
   /** Ends the cuts between this node and these nodes, whichever end has made them. Without a list it ends all cuts. */
   heal(nodes?: NodeId[]): void;

@@ -96,6 +96,11 @@ export interface NodeView {
   };
   /** The connections of this tab. */
   links: { peer: NodeId; state: 'open' | 'connecting' | 'closed' | 'cut' }[];
+  /**
+   * The peers to which this tab has no connection, and the member through which it reaches each ([RELAY-8]). All other peers that
+   * are up are reached directly. Left out if there is no such peer.
+   */
+  relayed?: { peer: NodeId; via: NodeId }[];
   /** The connection to the signaling server. */
   signaling: 'open' | 'connecting' | 'closed';
   /** Copies that this node keeps for owners out of reach. */

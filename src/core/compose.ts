@@ -14,13 +14,16 @@ import { Crowd } from './crowd/crowd.ts';
 import { GatewayRole } from './crowd/gateway-role.ts';
 import { Gateways } from './crowd/gateways.ts';
 import { Links } from './crowd/links.ts';
-import { Relay } from './crowd/relay.ts';
 import { Topics } from './crowd/topics.ts';
 import { Environment, type Sources } from './environment.ts';
 import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
+import { DirectLinks } from './relay/direct-links.ts';
+import { Relay } from './relay/relay.ts';
+import { RelayRole } from './relay/relay-role.ts';
+import { RelayedLinks } from './relay/relayed-links.ts';
 import { Backoff } from './repair/backoff.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
@@ -114,6 +117,21 @@ function composePeers(env: Environment) {
   const outVoting = new OutVoting(env, detector);
   const gatewayRole = new GatewayRole(env, crowd, membership, detector, outVoting);
   const links = new Links(env, { crowd, gateways, membership, lifecycle, gatewayRole });
-  const relay = new Relay(env, gateways, detector);
-  return { membership, detector, outVoting, lifecycle, crowd, gateways, links, relay };
+  const directLinks = new DirectLinks(env);
+  const relayRole = new RelayRole(env, directLinks);
+  const relayedLinks = new RelayedLinks(env, directLinks, detector, gateways);
+  const relay = new Relay(env, gateways, detector, relayedLinks);
+  return {
+    membership,
+    detector,
+    outVoting,
+    lifecycle,
+    crowd,
+    gateways,
+    links,
+    directLinks,
+    relayRole,
+    relayedLinks,
+    relay,
+  };
 }

@@ -26,6 +26,7 @@ export interface Sources {
   };
   readonly detector: {
     usable(node: NodeId): boolean;
+    via(node: NodeId): NodeId | undefined;
     linked(): readonly NodeId[];
   };
   readonly replica: {
@@ -55,8 +56,8 @@ export class Environment {
   readonly calls: Calls;
   /** Time of the step that is running. */
   now = 0;
-  /** The nodes in the room that no link reaches, as the introducer lists them. */
-  unlinked: readonly NodeId[] = [];
+  /** The nodes that the introducer lists in the room, and to which the driver has no link. */
+  introducedWithoutLink: readonly NodeId[] = [];
   /** Whether the introducer has said who is in the room, at any time since this node's start ([PUT-15]). */
   isIntroduced = true;
   /** Whether this node is leaving: then it does not wait for dead peers to take over its data ([XFER-1]). */
@@ -211,7 +212,19 @@ export class Environment {
     return [...this.#sources.replica.partitionsOutsideTrees()].filter((partition) => !this.owns(partition));
   }
 
-  /** The peers with a link, suspected or not. */
+  /** The nodes in the room that no link reaches, not even a relayed one. */
+  get unlinked(): readonly NodeId[] {
+    const { detector } = this.#sources;
+    return this.introducedWithoutLink.filter((node) => detector.via(node) === undefined || !detector.usable(node));
+  }
+
+  /** The bytes of states that may be under way to a peer. Behind a relay, all senders share one link, and so one window. */
+  windowTo(peer: NodeId): number {
+    const isRelayed = this.#sources.detector.via(peer) !== undefined;
+    return this.limits.windowBytes / (isRelayed ? Math.max(1, this.peers().length) : 1);
+  }
+
+  /** The peers with a link, direct or relayed, suspected or not. */
   linked(): readonly NodeId[] {
     return this.#sources.detector.linked();
   }

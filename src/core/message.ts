@@ -53,6 +53,8 @@ export type GatewayLoad = readonly [member: NodeId, links: number, served: numbe
 export interface GatewayStatus {
   /** The sender, and the members that it reaches. */
   readonly members: readonly GatewayLoad[];
+  /** Those of them that it reaches through a relay. It cannot pass a visitor's messages on to them ([RELAY-5]). */
+  readonly relayed?: readonly (readonly [member: NodeId, via: NodeId])[];
   /** Asks a visitor for a `status` that confirms this number. */
   readonly confirm?: number;
   /** Asks a visitor to take this member as a gateway in place of the sender, or to become a member. */
@@ -69,8 +71,8 @@ export interface VisitorStatus {
   readonly joins?: 'stayed' | 'early';
 }
 
-/** The requests and answers that may go through a gateway ([CROWD-3]). */
-export const relayedTypes = [
+/** The requests and answers that a visitor in a crowd exchanges with members through a gateway ([CROWD-3]). */
+const visitorTypes = [
   'store',
   'stored',
   'refused',
@@ -87,19 +89,27 @@ export const relayedTypes = [
   'want',
   'synced',
 ] as const;
-const relayed: ReadonlySet<string> = new Set(relayedTypes);
+const ofVisitors: ReadonlySet<string> = new Set(visitorTypes);
 
-/** A message that may go through a gateway. */
-export type Relayed = Extract<Direct, { type: (typeof relayedTypes)[number] }>;
+export const isVisitorMessage = (message: Message): boolean => ofVisitors.has(message.type);
 
-export const isRelayed = (message: Message): message is Relayed => relayed.has(message.type);
+export const isRelayed = (message: Message): message is Relayed =>
+  message.type !== 'relay' && message.type !== 'relay-request' && message.type !== 'relay-offer';
 
-/** All messages between nodes. A `relay` has `to` on its way to a gateway, and `from` on its way from there. */
-export type Message =
-  | Direct
-  | { readonly type: 'relay'; readonly to?: NodeId; readonly from?: NodeId; readonly message: Relayed };
+/** All messages between nodes. */
+export type Message = Relayed | AboutRelays;
 
-type Direct =
+/** The messages between a relay and its peers. They go by direct links only ([RELAY-1]). */
+type AboutRelays =
+  /** It has `to` on its way to the relay, and `from` on its way from there. */
+  | { readonly type: 'relay'; readonly to?: NodeId; readonly from?: NodeId; readonly message: Relayed }
+  /** All nodes to which the sender lacks a link. */
+  | { readonly type: 'relay-request'; readonly nodes: readonly NodeId[] }
+  /** All nodes to which the sender carries the receiver's messages. `closed`: a node that has just said goodbye. */
+  | { readonly type: 'relay-offer'; readonly nodes: readonly NodeId[]; readonly closed?: NodeId };
+
+/** A message that may go through a relay. */
+export type Relayed =
   // A coordinator and its replicas
   /** A state, or a part of one: its receiver merges it. */
   | {

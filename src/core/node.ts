@@ -8,7 +8,7 @@ import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import type { Environment } from './environment.ts';
 import type { NodeId, Partition } from './ids.ts';
-import type { Message, MessageOf } from './message.ts';
+import type { Message, MessageOf, Relayed } from './message.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready } from './ready.ts';
 import type { Timer } from './timers.ts';
@@ -50,13 +50,18 @@ export class RingNode {
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(said.from, said.message);
     const taken = out.take(timers.next);
-    const ready = relay.isUsed ? { ...taken, sends: taken.sends.map((send) => relay.route(send)) } : taken;
-    for (const { to, message } of ready.sends) detector.sent(to, message);
-    return ready;
+    for (const { to, message } of taken.sends) detector.sent(to, message);
+    if (!relay.isUsed) return taken;
+    const sends = taken.sends.map((send) => {
+      const routed = relay.route(send);
+      if (routed !== send) detector.sent(routed.to, routed.message);
+      return routed;
+    });
+    return { ...taken, sends };
   }
 
   #input(input: Input): void {
-    const { detector, membership } = this.#parts;
+    const { detector, membership, directLinks } = this.#parts;
     switch (input.type) {
       case 'opened':
         this.#parts.env.diskIsClosed = false;
@@ -64,8 +69,7 @@ export class RingNode {
       case 'entries':
         return this.#reactions.entries(input.entries, input.more);
       case 'message':
-        if (detector.heard(input.from, input.message)) this.#reactions.peerUsable(input.from);
-        return this.#message(input.from, input.message);
+        return this.#heard(input.from, input.message);
       case 'request':
         return this.#request(input.id, input.request);
       case 'written':
@@ -76,13 +80,14 @@ export class RingNode {
       case 'read':
         return this.#parts.env.found(input.id, input.found);
       case 'peer-up':
+        directLinks.up(input.peer, input.protocol);
         detector.up(input.peer);
         this.#parts.reapedSync.peerUp(input.peer, input.protocol);
         return this.#reactions.peerUsable(input.peer);
       case 'peer-down':
-        return this.#reactions.peerDown(input.peer, input.saidGoodbye === true);
+        return this.#reactions.directLinkDown(input.peer, input.saidGoodbye === true);
       case 'unlinked':
-        this.#parts.env.unlinked = input.peers;
+        this.#parts.env.introducedWithoutLink = input.peers;
         this.#parts.env.isIntroduced = input.isUnknown !== true;
         return;
       case 'crowd':
@@ -127,15 +132,30 @@ export class RingNode {
     }
   }
 
-  #message(from: NodeId, message: Message): void {
-    if (isAnswer(message)) this.#answer(from, message);
-    else if (message.type === 'relay') {
-      const relayed = this.#parts.relay.receive(from, message);
-      if (relayed) this.#message(...relayed);
-    } else if (!this.#parts.topics.takes(from, message)) this.#asked(from, message);
+  /** A message has come by a link, direct or relayed. */
+  #heard(from: NodeId, message: Message): void {
+    if (this.#parts.detector.heard(from, message)) this.#reactions.peerUsable(from);
+    this.#message(from, message);
   }
 
-  #asked(from: NodeId, message: Exclude<Message, Answer | MessageOf<'relay'>>): void {
+  #message(from: NodeId, message: Message): void {
+    if (isAnswer(message)) this.#answer(from, message);
+    else if (message.type === 'relay') this.#relayed(from, message);
+    else if (message.type === 'relay-request') this.#parts.relayRole.requested(from, message.nodes);
+    else if (message.type === 'relay-offer') this.#reactions.relayOffered(from, message);
+    else if (!this.#parts.topics.takes(from, message)) this.#asked(from, message);
+  }
+
+  #relayed(peer: NodeId, { to, from, message }: MessageOf<'relay'>): void {
+    const { detector, relay, relayRole } = this.#parts;
+    if (to !== undefined) return relayRole.forward(peer, to, message);
+    if (from === undefined || !relay.accepts(peer, from, message)) return;
+    // The message says nothing about a direct link to its sender.
+    if (detector.via(from) === undefined) return this.#message(from, message);
+    return this.#heard(from, message);
+  }
+
+  #asked(from: NodeId, message: Exclude<Relayed, Answer>): void {
     const { env, replica, loader, answers, watches, syncAnswers, sync, listings, writer } = this.#parts;
     switch (message.type) {
       case 'store':

@@ -125,7 +125,34 @@ export class Reactions {
     this.#raiseAlarms();
   }
 
-  peerDown(peer: NodeId, saidGoodbye: boolean): void {
+  directLinkDown(peer: NodeId, saidGoodbye: boolean): void {
+    const { detector, directLinks, relayRole, relayedLinks } = this.#parts;
+    directLinks.down(peer);
+    relayRole.lost(peer, saidGoodbye);
+    relayedLinks.lost(peer);
+    // If the other end has lost the link sooner, a relay may carry it already.
+    if (detector.via(peer) === undefined) this.#peerDown(peer, saidGoodbye);
+    this.#relaysMayHaveChanged();
+  }
+
+  relayOffered(relay: NodeId, { nodes, closed }: MessageOf<'relay-offer'>): void {
+    const { detector, membership, relayedLinks } = this.#parts;
+    const news = relayedLinks.offered(relay, nodes);
+    this.#relaysMayHaveChanged(closed);
+    // The peer may have started again while another relay kept its link open.
+    for (const node of news) if (detector.via(node) !== undefined && detector.usable(node)) membership.greet(node);
+  }
+
+  /** Relayed links open, move to another relay, or close ([RELAY-3]). `saidGoodbye`: a node whose page was closed. */
+  #relaysMayHaveChanged(saidGoodbye?: NodeId): void {
+    const { detector, relayedLinks, relay } = this.#parts;
+    const { closed, moved } = relayedLinks.update();
+    for (const peer of closed) this.#peerDown(peer, peer === saidGoodbye);
+    for (const peer of moved) if (detector.usable(peer)) this.peerUsable(peer);
+    relay.reroute();
+  }
+
+  #peerDown(peer: NodeId, saidGoodbye: boolean): void {
     const { detector, membership, crowd, topics, outVoting } = this.#parts;
     detector.down(peer);
     this.#parts.reapedSync.peerDown(peer);
@@ -239,6 +266,9 @@ export class Reactions {
   tick(): void {
     const { detector, membership, forgetting, handOff, sync, outVoting, links, relay, topics, watches } = this.#parts;
     for (const peer of detector.tick()) this.#peerSuspected(peer);
+    this.#relaysMayHaveChanged();
+    this.#parts.relayedLinks.request();
+    this.#parts.relayRole.update();
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
     watches.remind();

@@ -13,6 +13,8 @@ import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
 import type { Message, MessageType } from './message.ts';
 import { RingNode } from './node.ts';
+import { RelayRole } from './relay/relay-role.ts';
+import { RelayedLinks } from './relay/relayed-links.ts';
 import { Hints } from './repair/hints.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
 import { Sync } from './repair/sync.ts';
@@ -28,6 +30,8 @@ const receivers: {
 } = {
   store: [store, 'ReplicaAnswers'],
   relay: [{ type: 'relay', from: 'cccccccccccc', message: store }, 'ReplicaAnswers'],
+  'relay-request': [{ type: 'relay-request', nodes: [] }, 'RelayRole'],
+  'relay-offer': [{ type: 'relay-offer', nodes: [] }, 'RelayedLinks'],
   fetch: [{ type: 'fetch', id: 1, key: 'k' }, 'ReplicaAnswers'],
   load: [{ type: 'load', id: 1, key: 'k', dots: [] }, 'ReplicaAnswers'],
   watch: [{ type: 'watch', key: 'k', lease: 0 }, 'ReplicaAnswers'],
@@ -82,6 +86,8 @@ beforeEach(() => {
   vi.restoreAllMocks();
   taken = [];
   for (const part of messageParts) vi.spyOn(part.prototype, 'receive').mockImplementation(note(`${part.name}`));
+  vi.spyOn(RelayRole.prototype, 'requested').mockImplementation(note('RelayRole'));
+  vi.spyOn(RelayedLinks.prototype, 'offered').mockImplementation(() => note('RelayedLinks')() || []);
   for (const part of Object.values(callers))
     vi.spyOn(part.prototype, 'answered').mockImplementation(note(`${part.name} answered`));
 });

@@ -24,6 +24,8 @@ export interface CoreView {
   };
   /** The linked nodes that are no members: they own nothing. */
   readonly visitors: readonly NodeId[];
+  /** The peers that this node reaches through a member ([RELAY-8]). */
+  readonly relayed: readonly { readonly peer: NodeId; readonly via: NodeId }[];
   /** In a crowd: the members within reach, and the gateways of this node if it is a visitor ([CROWD-1]). */
   readonly crowd: { readonly members: readonly GatewayLoad[]; readonly gateways: readonly NodeId[] } | undefined;
   readonly members: readonly {
@@ -94,6 +96,7 @@ export function viewOf(parts: Subsystems): CoreView {
     },
     members: [...ring.known].map((id) => memberOf(parts, id)),
     visitors: env.linked().filter((node) => !ring.members.has(node)),
+    relayed: relayedOf(parts),
     crowd: crowd.isOn
       ? { members: crowd.isVisitor ? gateways.loads() : crowd.loads(), gateways: gateways.usable }
       : undefined,
@@ -115,6 +118,13 @@ export function viewOf(parts: Subsystems): CoreView {
     extras: env.extras(),
     alarms: alarms.raised,
   };
+}
+
+function relayedOf({ env, relay }: Subsystems): CoreView['relayed'] {
+  return env.reached().flatMap((peer) => {
+    const via = relay.via(peer);
+    return via !== undefined && env.isUsable(peer) ? [{ peer, via }] : [];
+  });
 }
 
 function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {

@@ -278,6 +278,7 @@ export class Driver {
     });
     if (message.type === 'rejected') return message.reason === 'unknown-type' && this.#greetings.isNewer(peer);
     if (message.type === 'history' || unsound > 0) this.#faults.history(peer, unsound);
+    if (message.type === 'relay' && this.#isCut(message.from, 'receive')) return true;
     this.#inputs.feed({ type: 'message', from: peer, message });
     return true;
   }
@@ -312,6 +313,8 @@ export class Driver {
       return;
     }
     if (this.#inputs.isClosed || !this.#greetings.talksWith(to)) return;
+    if (message.type === 'relay' && this.#isCut(message.to, 'send')) return;
+    if (message.type === 'relay' && message.from !== undefined && !this.#greetings.mayRelay(message.from, to)) return;
     if (this.#encoded?.message !== message) {
       const bytes = encode(message);
       if (!isSendable(message, bytes)) return this.#faults.unsendable(message.type);
@@ -320,6 +323,13 @@ export class Driver {
     const { bytes } = this.#encoded;
     this.#transport.send(to, bytes, laneOf(message, bytes.length));
     this.traces.sent(this.deadlines.now(), to, message);
+  }
+
+  /** [faults] A cut also drops the messages that go through a relay, of which the transport sees only the relay ([RELAY-9]). */
+  #isCut(node: NodeId | undefined, direction: 'send' | 'receive'): boolean {
+    if (node === undefined) return false;
+    const { state, cut = 'both' } = this.#transport.links().find(({ peer }) => peer === node) ?? {};
+    return state === 'cut' && (cut === 'both' || cut === direction);
   }
 
   #reply(id: number, reply: ClientReply): void {

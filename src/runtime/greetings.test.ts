@@ -45,6 +45,17 @@ test('[NET-5] a link is up for the core when the peer has greeted, and down afte
   expect(greetings.talksWith(peer)).toBe(false);
 });
 
+test('[RELAY-6] a node relays only between peers whose protocols match each other', () => {
+  const { greetings, hears } = station();
+  for (const id of [peer, other]) greetings.up(id);
+  hears({ protocol: 5, oldest: 3, heard: false });
+  hears({ protocol: 6, oldest: 5, heard: false }, other);
+  expect(greetings.mayRelay(peer, other)).toBe(true);
+  hears({ protocol: 4, oldest: 3, heard: false });
+  expect([greetings.talksWith(peer), greetings.talksWith(other)]).toEqual([true, true]);
+  expect([greetings.mayRelay(peer, other), greetings.mayRelay(other, peer)]).toEqual([false, false]);
+});
+
 test('[NET-2] the core is told that a peer has said goodbye', () => {
   const { greetings, hears, told } = station();
   greetings.up(peer);

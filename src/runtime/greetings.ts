@@ -87,6 +87,13 @@ export class Greetings {
     return this.#peers.get(peer)?.kind === 'talks';
   }
 
+  /** Whether two peers could talk with each other. They never greet each other if this node relays between them ([RELAY-6]). */
+  mayRelay(from: NodeId, to: NodeId): boolean {
+    const sender = this.#peers.get(from);
+    const receiver = this.#peers.get(to);
+    return sender?.kind === 'talks' && receiver?.kind === 'talks' && canTalk(sender.protocols, receiver.protocols);
+  }
+
   /** Whether the peer may send messages that this build does not know. */
   isNewer(peer: NodeId): boolean {
     const known = this.#peers.get(peer);

@@ -33,7 +33,7 @@ const clientMessage = v.variant('type', [
   /**
    * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
    * by it, the introducer recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
-   * ring ([SIG-13]). Earlier builds have neither.
+   * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). Earlier builds have none of these.
    */
   v.object({
     type: v.literal('join'),
@@ -42,6 +42,7 @@ const clientMessage = v.variant('type', [
     instance,
     token: v.optional(v.pipe(v.string(), v.minLength(16), v.maxLength(64))),
     isMember: v.optional(v.boolean()),
+    isKept: v.optional(v.boolean()),
   }),
   v.object({ type: v.literal('signal'), to: id, payload: signal }),
   /** Asks for a `pong`. `isMember`: as in `join`, since it may have changed. */

@@ -23,6 +23,7 @@ export function nodeView(
     repair,
     keys,
     visitors: [...core.visitors],
+    ...(core.relayed.length > 0 && { relayed: [...core.relayed] }),
     ...(core.crowd && { crowd: crowdView(core.crowd) }),
     members: core.members.map(({ heardAt, ...member }) => ({
       ...member,

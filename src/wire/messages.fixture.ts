@@ -2,14 +2,7 @@
 import fc from 'fast-check';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
-import {
-  type Message,
-  type MessageOf,
-  type MessageType,
-  type Relayed,
-  relayedTypes,
-  type Told,
-} from '../core/message.ts';
+import type { Message, MessageOf, MessageType, Relayed, Told } from '../core/message.ts';
 import { type Checkpoint, type ConfigEvent, compareStamps, type RingEvent } from '../core/ring/history.ts';
 import { joinSeen, type Seen, seenOf } from '../core/version/seen.ts';
 import { type KeyState, metadataOf, type Version, type VersionMetadata } from '../core/version/state.ts';
@@ -159,7 +152,7 @@ const hash = fc.stringMatching(/^[0-9a-f]{0,32}$/);
 const leaf = fc.integer({ min: 0, max: 255 });
 const type = <T extends MessageType>(of: T) => fc.constant(of);
 
-const direct: { [T in Exclude<MessageType, 'relay'>]: fc.Arbitrary<MessageOf<T>> } = {
+const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   store: both(
     state,
     fc.record(
@@ -332,9 +325,14 @@ export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {
       type: type('relay'),
       to: name,
       from: name,
-      message: fc.oneof(...relayedTypes.map((of): fc.Arbitrary<Relayed> => direct[of])),
+      message: fc.oneof(...Object.values<fc.Arbitrary<Relayed>>(direct)),
     },
     { requiredKeys: ['type', 'message'] },
+  ),
+  'relay-request': fc.record({ type: type('relay-request'), nodes: fc.array(name, { maxLength: 4 }) }),
+  'relay-offer': fc.record(
+    { type: type('relay-offer'), nodes: fc.array(name, { maxLength: 4 }), closed: name },
+    { requiredKeys: ['type', 'nodes'] },
   ),
 };
 

@@ -4,7 +4,7 @@
  */
 
 import { limits } from '../core/limits.ts';
-import { type MessageType, relayedTypes } from '../core/message.ts';
+import type { MessageType } from '../core/message.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
 import * as v from '../schema/valibot.ts';
 import {
@@ -110,6 +110,7 @@ const direct = {
     census: v.exactOptional(
       v.object({
         members: listOf(hosted, limits.partitionsMax),
+        relayed: v.exactOptional(listOf(v.strictTuple([nodeId, nodeId]), limits.partitionsMax)),
         confirm: v.exactOptional(counter),
         moveTo: v.exactOptional(nodeId),
         join: v.exactOptional(v.literal(true)),
@@ -180,11 +181,10 @@ const schemas = {
   relay: message('relay', {
     to: v.exactOptional(nodeId),
     from: v.exactOptional(nodeId),
-    message: v.variant(
-      'type',
-      relayedTypes.map((type) => direct[type]),
-    ),
+    message: v.variant('type', Object.values(direct)),
   }),
+  'relay-request': message('relay-request', { nodes: nodeIds }),
+  'relay-offer': message('relay-offer', { nodes: nodeIds, closed: v.exactOptional(nodeId) }),
 };
 
 type Schemas = typeof schemas;

@@ -6,7 +6,8 @@
  *   2   greetings; a context is one object; other names
  *   3   states of keys in place of versions with a context each; writers name their writes
  *   4   crowds; nodes of protocol 3 work beside it, and are no gateways
- *   5   checkpoints keep departures, and members keep a reaped set; earlier nodes work beside it, and ignore both
+ *   5   checkpoints keep departures, and members keep a reaped set; earlier nodes work beside it, and ignore both.
+ *       Relayed links, which earlier nodes neither get nor carry
  */
 import type { Protocols } from './greeting.ts';
 
@@ -18,5 +19,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   2: '19527a1224032727',
   3: 'cffcb178e4ddb80d',
   4: '50d16e81dff5fe8e',
-  5: '8809953c455e0562',
+  5: '44bc6fb4d2c2a39a',
 };

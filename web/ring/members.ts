@@ -165,7 +165,7 @@ export class Members extends LitElement {
     </tr>${isAsked ? this.#question(member.id, name.name) : nothing}${isChosen ? this.#more(member, session, status) : nothing}`;
   }
 
-  #more(member: NodeView['members'][number], { view, cuts, authority }: OpenSession, { tone }: Status) {
+  #more(member: NodeView['members'][number], { view, cuts, authority, names }: OpenSession, { tone }: Status) {
     const self = member.id === view.self.id;
     // If a node cannot be reached, its last figure does not stay.
     const current = isPresent(member) && !self && (tone === 'good' || tone === 'soft');
@@ -174,7 +174,7 @@ export class Members extends LitElement {
     const canBeStopped =
       authority.mayCommand && isPresent(member) && !member.closed && view.members.filter(isPresent).length > 1;
     return html`<tr class="more" aria-current="true"><td colspan="3"><dl data-testid="chosen-node">
-      <dt>${msg('Link')}</dt><dd>${linkWord(view, member.id, cuts)}</dd>
+      <dt>${msg('Link')}</dt><dd>${linkWord(view, member.id, cuts, (id) => names(id).name)}</dd>
       <dt>${msg('Last heard')}</dt><dd>${self || member.heardMsAgo === undefined ? '–' : ago(member.heardMsAgo)}</dd>
       <dt>${msg('Round trip')}</dt><dd>${current && member.rttMs !== undefined ? milliseconds(member.rttMs) : '–'}</dd>
       ${isOwn ? nothing : html`<dt>${msg('Weight')}</dt><dd>${member.weight}</dd>`}

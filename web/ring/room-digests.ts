@@ -5,7 +5,7 @@
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { isRelayed, those } from '../state/reachability.ts';
+import { relayOf, those } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 const everyMs = 2000;
@@ -88,6 +88,6 @@ export class RoomDigests implements ReactiveController {
     if (!session) return [];
     const { view, cuts } = session;
     // Only a linked node can be asked.
-    return [view.self.id, ...those('reached', view, cuts).filter((node) => !isRelayed(node, view))];
+    return [view.self.id, ...those('reached', view, cuts).filter((node) => relayOf(node, view) === undefined)];
   }
 }

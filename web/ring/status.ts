@@ -1,8 +1,8 @@
 /** The words and icons for the states of members and links. */
-import { msg } from '@lit/localize';
+import { msg, str } from '@lit/localize';
 import type { NodeView } from '../../src/index.ts';
 import type { CutState } from '../state/cut-control.ts';
-import { isRelayed, linkOf, type Reach, reachOf } from '../state/reachability.ts';
+import { linkOf, type Reach, reachOf, relayOf } from '../state/reachability.ts';
 import type { IconName } from '../theme/icons.ts';
 
 export interface Status {
@@ -29,12 +29,16 @@ export function statusOf(member: Member, view: NodeView, cuts: CutState): Status
   const reach = reachOf(member, view, cuts);
   if (reach === 'reached' && member.status === 'hidden')
     return { word: msg('hidden tab'), icon: 'hidden', tone: 'soft' };
+  // A visitor in a crowd reaches most members through its gateways, which the page says once.
+  const isUnusual = !(view.crowd && view.self.visits) && relayOf(member.id, view) !== undefined;
+  if (reach === 'reached' && isUnusual) return { word: msg('up, relayed'), icon: 'up', tone: 'good' };
   return words()[reach];
 }
 
-export const linkWord = (view: NodeView, id: string, cuts: CutState): string => {
+export const linkWord = (view: NodeView, id: string, cuts: CutState, nameOf: (id: string) => string): string => {
   if (id === view.self.id) return msg('this tab');
-  if (isRelayed(id, view)) return msg('through another tab');
+  const relay = relayOf(id, view);
+  if (relay !== undefined && !cuts.cut.has(id)) return msg(str`relayed by ${nameOf(relay)}`);
   return {
     open: msg('open'),
     connecting: msg('connecting'),

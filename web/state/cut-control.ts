@@ -192,8 +192,9 @@ function others(view: NodeView): NodeId[] {
 }
 
 /** The members that are present, also behind a cut. */
-function keepersOf({ self, members, links, crowd }: NodeView): NodeId[] {
+function keepersOf({ self, members, links, crowd, relayed = [] }: NodeView): NodeId[] {
   const linked = new Set(links.filter(({ state }) => state === 'open' || state === 'cut').map(({ peer }) => peer));
+  for (const { peer } of relayed) linked.add(peer);
   for (const { id } of crowd?.members ?? []) linked.add(id);
   return members
     .filter(({ id, status }) => status !== 'left' && status !== 'out' && (id === self.id || linked.has(id)))

@@ -86,9 +86,9 @@ export const those = (reach: Reach, view: NodeView, cuts: CutState): NodeId[] =>
 export const crowdSize = ({ crowd }: NodeView): number | undefined =>
   crowd?.members.reduce((sum, { visitors }) => sum + visitors, 0);
 
-/** Whether this tab reaches the member only through another tab. */
-export const isRelayed = (id: NodeId, { crowd, self }: NodeView): boolean =>
-  self.visits && crowd?.gateways.includes(id) === false && crowd.members.some((member) => member.id === id);
+/** The member through which this tab reaches the node; undefined if it has a link to it, or does not reach it. */
+export const relayOf = (id: NodeId, { relayed = [] }: NodeView): NodeId | undefined =>
+  relayed.find(({ peer }) => peer === id)?.via;
 
 /** The members this tab can talk to now, itself not counted. */
 export const reachableOthers = (view: NodeView, cuts: CutState): number => those('reached', view, cuts).length;

@@ -115,7 +115,7 @@ export class WebRtcTransport implements SecretTransport {
     const { room, token, signaling = '', natives } = this.#options;
     this.#signaling ??= this.#connectToIntroducer();
     this.#signaling.setMember(this.#isMember);
-    this.#signaling.join({ room, ...self, token: token?.() ?? this.#madeUpToken });
+    this.#signaling.join({ room, ...self, token: token?.() ?? this.#madeUpToken, ...(natives && { isKept: true }) });
     this.#chooseLinks();
     // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the introducer.
     if (natives !== undefined) return;

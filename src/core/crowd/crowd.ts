@@ -5,10 +5,10 @@
  *
  *   gateway-role.ts   a member tells its visitors which members it reaches, spreads them, and calls some to join
  *   gateways.ts       a visitor chooses its gateways
- *   relay.ts          a visitor's messages go to other members through a gateway
  *   topics.ts         a member watches a key once for all its visitors
  *   links.ts          the driver and the peers hear what has changed
  *
+ * A visitor's messages go to other members through a gateway (relay/relay.ts).
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
 import type { Environment } from '../environment.ts';

@@ -69,7 +69,16 @@ export class GatewayRole {
     if (this.#loads.length === 0) this.#loads = this.#crowd.loads();
     this.#told.add(peer);
     const confirm = this.#crowd.isGuest(peer) && this.#isBehind(peer) && { confirm: this.#version };
-    return { members: this.#loads, ...confirm, ...this.#request };
+    const relayed = this.#relayed();
+    return { members: this.#loads, ...(relayed.length > 0 && { relayed }), ...confirm, ...this.#request };
+  }
+
+  /** The members that this one reaches through a relay. */
+  #relayed(): NonNullable<GatewayStatus['relayed']> {
+    return [...this.#env.ring.members.keys()].flatMap((node) => {
+      const via = this.#detector.via(node);
+      return via !== undefined && this.#detector.usable(node) ? [[node, via] as const] : [];
+    });
   }
 
   /** Whether the peer may have missed a `status`. */
@@ -108,7 +117,7 @@ export class GatewayRole {
     const { now, self, times, random } = this.#env;
     const before = this.#loads;
     const loads = this.#isGateway ? this.#crowd.loads() : [];
-    const reached = loads.map(([node]) => node);
+    const reached = loads.map(([node]) => `${node} ${this.#detector.via(node) === undefined}`);
     const news = this.#isGateway ? `${this.#membership.digest} ${this.#membership.isHidden(self)} ${reached}` : '';
     const isNews = news !== this.#news;
     this.#loads = loads;

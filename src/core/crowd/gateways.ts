@@ -42,6 +42,8 @@ export class Gateways {
   #patience = PATIENCE.least;
   /** A gateway has sent this visitor on to another member. The old link stays until the new one works ([CROWD-5]). */
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
+  /** No two members may reach all others. Then the visitor goes on trying, with pauses. */
+  #movesToRelayAt = 0;
   /** A returning visitor chooses no member before this time: the introducer names some that are there. */
   #choosesAt = 0;
   /** When the room was last known to be no crowd. */
@@ -69,6 +71,7 @@ export class Gateways {
       if (isLost && this.usable.includes(node)) this.#detector.doubt(node);
     }
     if (join) this.#joinsBy ??= now + PATIENCE.least * times.gossip;
+    if (this.#isRelay(from)) return;
     if (moveTo === undefined || this.#move || this.#chosen.has(moveTo) || this.usable.length < limits.gateways) return;
     this.#move = { from, to: moveTo };
     this.#chosen.set(moveTo, this.#deadline);
@@ -107,6 +110,7 @@ export class Gateways {
     if (!this.#crowd.isOn) this.#smallAt = this.#env.now;
     if (this.#crowd.isVisitor) {
       this.usable = this.#usable();
+      this.#moveToRelay();
       this.#choose();
     } else if (this.#chosen.size > 0) {
       this.usable = [];
@@ -116,14 +120,48 @@ export class Gateways {
     } else return;
     const { members } = this.#env.ring;
     // Reversed, so that the first gateway that reaches a member wins.
-    const ways = this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => [node, gateway] as const));
+    const ways = this.usable.flatMap((gateway) => this.#linkedWith(gateway).map((node) => [node, gateway] as const));
     this.routes = new Map(ways.filter(([node]) => members.has(node)).reverse());
+  }
+
+  /** The gateway, and the members to which it has a direct link. A message is relayed only once. */
+  #linkedWith(gateway: NodeId): NodeId[] {
+    const relayed = new Set(this.#relayedBy(gateway).map(([node]) => node));
+    return this.#loadsFrom(gateway).flatMap(([node]) => (relayed.has(node) ? [] : [node]));
+  }
+
+  #relayedBy(gateway: NodeId): NonNullable<GatewayStatus['relayed']> {
+    return this.#crowd.gatewayReports.get(gateway)?.relayed ?? [];
+  }
+
+  /** Whether the other gateway needs a relay for a member to which this one is linked. Then the visitor needs this one. */
+  #isRelay(gateway: NodeId): boolean {
+    const needed = this.usable.flatMap((other) => this.#relayedBy(other).map(([node]) => node));
+    return needed.length > 0 && this.#linkedWith(gateway).some((node) => needed.includes(node));
+  }
+
+  /** If both gateways reach a member only through a relay, the visitor takes that relay as a gateway ([RELAY-5]). */
+  #moveToRelay(): void {
+    const { now, times } = this.#env;
+    const relayed = this.usable.flatMap((gateway) => this.#relayedBy(gateway));
+    if (relayed.length === 0 || this.#move || this.usable.length < limits.gateways) return;
+    const linked = new Set(this.usable.flatMap((gateway) => this.#linkedWith(gateway)));
+    const isWorthTrying = (node: NodeId): boolean =>
+      !this.#chosen.has(node) &&
+      now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY) > PATIENCE.most * times.gossip;
+    const [, to] = relayed.find(([node, via]) => !linked.has(node) && isWorthTrying(via)) ?? [];
+    // The gateway that needs most relays is given up.
+    const [from] = [...this.usable].sort((a, b) => this.#relayedBy(b).length - this.#relayedBy(a).length);
+    if (to === undefined || from === undefined || now < this.#movesToRelayAt) return;
+    this.#movesToRelayAt = now + PATIENCE.least * times.gossip;
+    this.#move = { from, to };
+    this.#chosen.set(to, this.#deadline);
   }
 
   #usable(): NodeId[] {
     const { members } = this.#env.ring;
     const isGood = (node: NodeId) =>
-      members.has(node) && this.#crowd.gatewayReports.has(node) && this.#detector.usable(node);
+      members.has(node) && this.#crowd.gatewayReports.has(node) && this.#detector.usableDirectly(node);
     const move = this.#move && isGood(this.#move.to) ? this.#move : undefined;
     if (move) this.#move = undefined;
     const before = this.usable.map((node) => (node === move?.from ? move.to : node));
@@ -142,13 +180,13 @@ export class Gateways {
     const isOpen = (node: NodeId): boolean => ring.members.has(node) && this.#failedAt.get(node) !== now;
     if (this.#move && (!isOpen(this.#move.to) || usable.length < limits.gateways)) this.#move = undefined;
 
-    const isNew = (node: NodeId): boolean => this.#detector.usable(node) && !this.#chosen.has(node);
+    const isNew = (node: NodeId): boolean => this.#detector.usableDirectly(node) && !this.#chosen.has(node);
     const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
     // A visitor dials one member more while it moves, or has no gateway at all.
     const wanted = limits.gateways + (this.#move || usable.length === 0 ? 1 : 0);
     const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
     for (const node of this.#chosen.keys()) {
-      if (!chosen.includes(node) && !this.#detector.usable(node)) this.#failedAt.set(node, now);
+      if (!chosen.includes(node) && !this.#detector.usableDirectly(node)) this.#failedAt.set(node, now);
     }
     if (chosen.length > 0 || now >= this.#choosesAt) this.#fill(chosen, Math.min(wanted, ring.members.size));
 
@@ -183,7 +221,8 @@ export class Gateways {
     const cost = (node: NodeId): number => {
       const failedAgo = now - (this.#failedAt.get(node) ?? Number.NEGATIVE_INFINITY);
       let sum = 0;
-      if (failedAgo < 2 * PATIENCE.most * times.gossip) sum += COST.failedLately;
+      // A failure counts until all other members have had their turn: some may never link with this visitor.
+      if (failedAgo < ring.members.size * PATIENCE.most * times.gossip) sum += COST.failedLately;
       if (!unlinked.includes(node)) sum += there.has(node) ? COST.notIntroduced : COST.unheardOf;
       if (chosen.some((other) => zoneOf(other) === zoneOf(node))) sum += COST.sameZone;
       return sum;
@@ -200,7 +239,7 @@ export class Gateways {
    * Whether this node links to its gateways only. A former member needs all owners until it has handed over its data, and
    * a node that is about to join needs all members.
    */
-  get #linksToGatewaysOnly(): boolean {
+  get linksToGatewaysOnly(): boolean {
     const { ring, self, options } = this.#env;
     const isFormer = ring.known.has(self) && (this.#env.isReading || this.#env.extras().length > 0);
     return this.#crowd.isVisitor && options.join !== 'now' && this.#joinsBy === undefined && !isFormer;
@@ -211,7 +250,7 @@ export class Gateways {
    * partition, each side may have voted the other one out.
    */
   toDial(): NodeId[] {
-    if (this.#linksToGatewaysOnly) return [...this.#chosen.keys()];
+    if (this.linksToGatewaysOnly) return [...this.#chosen.keys()];
     const { ring, self } = this.#env;
     const out = this.#crowd.isOn ? [] : [...ring.out].slice(-DIALLED_OUT);
     return [...ring.members.keys(), ...out].filter((node) => node !== self);
@@ -219,12 +258,13 @@ export class Gateways {
 
   /** The links that this visitor does not need. Without a gateway it keeps those to other visitors, which may hear of a member. */
   toHangUp(): NodeId[] {
-    if (!this.#linksToGatewaysOnly) return [];
+    if (!this.linksToGatewaysOnly) return [];
     const { now, ring, times } = this.#env;
     // When a crowd begins, the gateways need a moment to hear of all members.
     const isEarly = now - this.#smallAt < PATIENCE.least * times.gossip;
     const isNeeded = (node: NodeId): boolean =>
       ring.members.has(node) ? isEarly && !this.routes.has(node) : this.usable.length === 0;
-    return this.#env.linked().filter((node) => !this.#chosen.has(node) && !isNeeded(node));
+    const direct = this.#env.linked().filter((node) => this.#detector.via(node) === undefined);
+    return direct.filter((node) => !this.#chosen.has(node) && !isNeeded(node));
   }
 }

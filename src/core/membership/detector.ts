@@ -18,6 +18,8 @@ type Verdict = 'up' | 'suspect' | 'unreachable';
 
 interface Peer {
   linked: boolean;
+  /** The member that carries the link; undefined if the link is direct. */
+  via: NodeId | undefined;
   verdict: Verdict;
   /** When a message last came from it. */
   heardAt: number | undefined;
@@ -100,6 +102,7 @@ export class Detector {
     if (known) return known;
     const peer: Peer = {
       linked: false,
+      via: undefined,
       verdict: 'unreachable',
       heardAt: undefined,
       heardOfAt: undefined,
@@ -120,6 +123,15 @@ export class Detector {
   usable(node: NodeId): boolean {
     const peer = this.#peers.get(node);
     return peer?.linked === true && peer.verdict === 'up';
+  }
+
+  usableDirectly(node: NodeId): boolean {
+    return this.usable(node) && this.via(node) === undefined;
+  }
+
+  /** The relay of the link to this peer; undefined if the link is direct, or there is none. */
+  via(node: NodeId): NodeId | undefined {
+    return this.#peers.get(node)?.via;
   }
 
   get size(): number {
@@ -151,6 +163,7 @@ export class Detector {
   up(node: NodeId): void {
     const peer = this.#peer(node);
     peer.linked = true;
+    peer.via = undefined;
     this.#linked = undefined;
     peer.verdict = 'up';
     peer.owesSince = undefined;
@@ -159,9 +172,24 @@ export class Detector {
     peer.untoldMs = undefined;
   }
 
+  /**
+   * The link to the peer goes through this relay from now on, or directly. The verdict stays: an offer proves nothing,
+   * so a new link is used only after a round trip.
+   */
+  routed(node: NodeId, via: NodeId | undefined): void {
+    const peer = this.#peer(node);
+    peer.linked = true;
+    peer.via = via;
+    this.#linked = undefined;
+    // What the peer owes may have been lost on the old way.
+    peer.owesSince = undefined;
+    this.#ping(node, peer, this.#patience(node, peer));
+  }
+
   down(node: NodeId): void {
     const peer = this.#peer(node);
     peer.linked = false;
+    peer.via = undefined;
     this.#linked = undefined;
     if (peer.verdict === 'up') this.#suspect(node, peer);
   }
@@ -195,7 +223,9 @@ export class Detector {
 
   /** A message goes to the peer, which may have to answer it. */
   sent(node: NodeId, message: Message): void {
-    const peer = ASKS.has(typeOf(message)) ? this.#peers.get(node) : undefined;
+    // A relay owes the answer to a relayed ping, too. So it is suspected no later than the peers behind it.
+    const isRelayedPing = message.type === 'relay' && message.to !== undefined && message.message.type === 'ping';
+    const peer = isRelayedPing || ASKS.has(typeOf(message)) ? this.#peers.get(node) : undefined;
     if (peer?.verdict === 'up') peer.owesSince ??= this.#env.now;
   }
 

@@ -95,7 +95,8 @@ export class WindowedSender {
   }
 
   hasRoom(peer: NodeId): boolean {
-    return this.#windows.get(peer)?.hasRoom ?? true;
+    const window = this.#windows.get(peer);
+    return window === undefined || (window.hasRoom && window.bytes < this.#env.windowTo(peer));
   }
 
   isLow(peer: NodeId): boolean {

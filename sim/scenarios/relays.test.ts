@@ -1,0 +1,256 @@
+import { describe, expect, test } from 'vitest';
+import type { Host } from '../world/host.ts';
+import { Cluster, must, type Setup } from './cluster.ts';
+
+const keys = Array.from({ length: 8 }, (_, i) => `key${i}`);
+
+/** Tabs that can link only with kept nodes, as behind symmetric NATs. */
+class Star extends Cluster {
+  readonly kept: Host;
+
+  constructor(tabs: number, setup: Setup = {}) {
+    super(1, { missingLinks: 1, ...setup });
+    this.kept = this.host(0);
+    for (let i = 0; i < tabs; i++) this.open();
+    this.wait(3000);
+  }
+
+  get tabs(): Host[] {
+    return this.world.live().filter(({ id }) => !this.world.mesh.kept.has(id));
+  }
+
+  tab(at: number): Host {
+    return must(this.tabs.at(at), 'a tab');
+  }
+
+  open(host = this.world.addHost()): Host {
+    this.world.start(host);
+    this.until(() => host.joined, 'the tab to open');
+    return host;
+  }
+
+  via(of: Host, peer: Host): Host | undefined {
+    const { via } = this.view(of).relayed.find((way) => way.peer === peer.id) ?? {};
+    return via === undefined ? undefined : this.of(via);
+  }
+
+  /** All that the running nodes say of the running members in so many ms. */
+  verdicts(ms: number): string[] {
+    const seen = new Set<string>();
+    for (let passed = 0; passed < ms; passed += 250) {
+      this.wait(250);
+      const members = this.world.live().filter(({ isMember }) => isMember);
+      for (const of of this.world.live()) {
+        const statuses = new Map(this.view(of).members.map(({ id, status }) => [id, status]));
+        for (const { id } of members) seen.add(statuses.get(id) ?? 'unknown');
+      }
+    }
+    return [...seen];
+  }
+
+  expectMet(host: Host, value: string): void {
+    for (const key of keys) {
+      const { context } = this.get(host, key, 3);
+      expect(this.put(host, key, value, { context, w: 3 })).toMatchObject({ quorum: 'met', hinted: [] });
+    }
+  }
+}
+
+describe('a star of tabs around a kept node', () => {
+  test('[RELAY-1] [RELAY-2] is one ring: all members are up, puts are met, and no alarm is raised', () => {
+    const star = new Star(5, { times: { outAfter: 5000 } });
+    expect(star.world.network.linksOf(star.tab(0).id)).toEqual([star.kept.id]);
+    expect(star.verdicts(20_000)).toEqual(['up']);
+    for (const tab of star.tabs) star.expectMet(tab, tab.id);
+    expect(star.hosts.flatMap((host) => star.view(host).alarms)).toEqual([]);
+    expect(star.mark('suspect')).toBe(0);
+  });
+
+  test('[RELAY-8] says in its view through which member it reaches each peer', () => {
+    const star = new Star(3);
+    const [tab, ...others] = star.tabs;
+    const { relayed } = star.view(must(tab, 'a tab'));
+    expect(new Set(relayed)).toEqual(new Set(others.map(({ id }) => ({ peer: id, via: star.kept.id }))));
+    expect(star.view(star.kept).relayed).toEqual([]);
+  });
+
+  test.each([
+    ['a member', 3, 'now'],
+    ['a visitor', 7, 'auto'],
+    ['a visitor in a crowd', 16, 'auto'],
+  ] as const)('[RELAY-2] lets %s read within 6 s, write, watch and list keys', (_, tabs, join) => {
+    const star = new Star(tabs, { join });
+    const long = 'long'.repeat(40_000);
+    star.expectMet(star.tab(0), long);
+    const since = star.world.now;
+    const tab = star.open();
+    expect(star.get(tab, 'key0')).toMatchObject({ quorum: 'met', siblings: [{ size: long.length }] });
+    expect(star.world.now - since).toBeLessThan(6000);
+    expect([tab.isMember, star.view(tab).crowd !== undefined]).toEqual([join === 'now', tabs > 12]);
+
+    const watches = keys.map((key) => star.watch(tab, key));
+    star.expectMet(star.tab(1), 'tea');
+    star.until(() => watches.every(({ latest }) => latest()?.join() === 'tea'), 'the watches', 500);
+    star.expectMet(tab, 'milk');
+    // A list asks other visitors, too. The simulated introducer names them only when the tab has opened.
+    star.wait(2000);
+    const listing = star.answer(tab, { kind: 'keys', prefix: 'key', after: '' });
+    expect(listing).toMatchObject({ unreached: [], coverage: 1 });
+    expect(star.verdicts(10_000)).toEqual(['up']);
+  });
+
+  test('[RELAY-2] [PUT-4] meets quorums with the kept node as its only member', () => {
+    const star = new Star(3, { join: 'visit' });
+    expect(star.put(star.tab(-1), 'cart', 'tea')).toMatchObject({ quorum: 'met', acks: [star.kept.id] });
+    expect(star.view(star.tab(0)).visitors).toHaveLength(2);
+  });
+
+  test('[RELAY-2] delivers hints to a tab that returns, and takes over the data of one that leaves', () => {
+    const star = new Star(5);
+    const [away, leaver] = [star.tab(0), star.tab(1)];
+    star.crash(away);
+    const outcomes = keys.map((key) => star.put(leaver, key, 'tea', { w: 3 }));
+    expect(outcomes.flatMap(({ hinted }) => hinted)).not.toEqual([]);
+    star.restart(away);
+    star.settle();
+    star.world.leave(leaver);
+    star.until(() => leaver.state === 'gone', 'the leave');
+    star.settle();
+    for (const key of keys) for (const owner of star.owners(key)) expect(star.onDisk(owner, key)).toHaveLength(1);
+  });
+
+  test('[RELAY-2] lets owners compare: a wiped tab gets its keys again', () => {
+    const star = new Star(5);
+    const key = star.keyOwnedBy((owners) => !owners.includes(star.kept));
+    const owner = must(star.owners(key)[0], 'an owner');
+    star.put(owner, key, 'tea', { w: 3 });
+    star.wipe(owner);
+    star.until(() => star.onDisk(owner, key).length === 1, 'the repair');
+  });
+
+  test('[RELAY-4] hears at once that a tab was closed', () => {
+    const star = new Star(3);
+    const [closed, other] = [star.tab(0), star.tab(1)];
+    star.world.stop(closed, 'close');
+    star.wait(100);
+    expect(star.view(other).members.find(({ id }) => id === closed.id)).toMatchObject({ closed: true });
+  });
+
+  test('[RELAY-1] comes together though requests and offers were lost', () => {
+    const star = new Star(2);
+    const tab = star.tab(0);
+    star.world.network.sever(tab.id, star.kept.id);
+    star.until(() => !star.world.network.met(tab.id, star.kept.id), 'the link to close');
+    star.until(() => star.world.network.whole(tab.id, star.kept.id), 'the link to open');
+    star.wait(100);
+    star.world.network.loss = 1;
+    star.wait(1400);
+    star.heal();
+    star.wait(6000);
+    expect(star.verdicts(2000)).toEqual(['up']);
+  });
+});
+
+describe('a relay that goes', () => {
+  test.each(['close', 'crash'] as const)('[RELAY-3] by a %s is replaced by another one', (how) => {
+    const star = new Star(4);
+    star.open(star.world.addKeptNode());
+    star.wait(3000);
+    const key = star.keyOwnedBy((owners) => owners.every((owner) => star.tabs.includes(owner)));
+    const tab = must(star.owners(key)[0], 'an owner');
+    const put = star.begin(tab, key, 'tea', { w: 3 });
+    star.wait(0);
+    star.world.stop(star.kept, how);
+    expect(star.outcome(put)).toMatchObject({ quorum: 'met' });
+    star.wait(how === 'close' ? 0 : 5000);
+    expect(star.verdicts(5000)).toEqual(['up']);
+    expect(star.view(tab).relayed.map(({ via }) => via)).not.toContain(star.kept.id);
+  });
+
+  test('[RELAY-3] leaves the peers behind it unreachable until it is back', () => {
+    const star = new Star(3);
+    const [tab, other] = [star.tab(0), star.tab(1)];
+    star.crash(star.kept);
+    star.until(() => star.status(tab, other) === 'unreachable', 'the verdict', 3000);
+    expect(star.put(tab, 'cart', 'tea')).toMatchObject({ quorum: 'under' });
+    star.restart(star.kept);
+    star.until(() => star.status(tab, other) === 'up', 'the relayed link', 3000);
+    star.settle();
+  });
+});
+
+describe('two members that lose their link', () => {
+  function parted() {
+    const cluster = new Cluster(4);
+    const [one, other] = [cluster.host(0), cluster.host(1)];
+    cluster.cut([one], [other], 'wall');
+    cluster.world.network.sever(one.id, other.id);
+    cluster.until(() => cluster.view(one).relayed.length + cluster.view(other).relayed.length === 2, 'a relay', 3000);
+    return { cluster, one, other };
+  }
+
+  test('[RELAY-10] use the direct link again as soon as it opens, and then send nothing about relays', () => {
+    const { cluster, one, other } = parted();
+    cluster.heal();
+    cluster.until(() => cluster.agreed(), 'the link');
+    expect([cluster.view(one).relayed, cluster.view(other).relayed]).toEqual([[], []]);
+    cluster.wait(2000);
+    const since = cluster.world.now;
+    cluster.put(one, 'cart', 'tea', { w: 3 });
+    cluster.wait(30_000);
+    expect(cluster.sent.filter(({ at, message }) => at >= since && message.type.startsWith('relay'))).toEqual([]);
+  });
+
+  test('[RELAY-10] come back to their direct link, though the relays have not heard that it is open', () => {
+    const { cluster, one, other } = parted();
+    const relays = cluster.except(one, other);
+    cluster.heal();
+    cluster.cut([one, other], relays, 'filter', true);
+    cluster.until(() => cluster.world.network.whole(one.id, other.id), 'the link');
+    cluster.wait(1000);
+    cluster.heal();
+    cluster.cut([one], [other]);
+    cluster.wait(5000);
+    cluster.heal();
+    cluster.wait(10_000);
+    expect([cluster.view(one).relayed, cluster.view(other).relayed]).toEqual([[], []]);
+    expect(cluster.status(one, other)).toBe('up');
+  });
+
+  test('[RELAY-6] get no relay if one has an earlier build, which is sent nothing that it does not know', () => {
+    const cluster = new Cluster(3);
+    const [one, old, middle] = [cluster.host(0), cluster.host(1), cluster.host(2)];
+    middle.feed({ type: 'peer-up', peer: old.id, protocol: 4 });
+    old.feed({ type: 'peer-up', peer: middle.id, protocol: 4 });
+    cluster.cut([one], [old], 'wall');
+    cluster.world.network.sever(one.id, old.id);
+    cluster.wait(10_000);
+    expect(cluster.status(one, old)).toBe('suspect');
+    expect(cluster.arrived.filter(({ to, message }) => to === old.id && message.type.startsWith('relay'))).toEqual([]);
+  });
+});
+
+test('[RELAY-10] a fully linked ring sends nothing about relays, also while it forms', () => {
+  const cluster = new Cluster(6);
+  cluster.wait(20_000);
+  expect(cluster.sent.filter(({ message }) => message.type.startsWith('relay'))).toEqual([]);
+});
+
+test('[RELAY-7] a member cannot speak for a peer whose direct link works, even with an offer', () => {
+  const cluster = new Cluster(3);
+  const [liar, victim, other] = [cluster.host(0), cluster.host(1), cluster.host(2)];
+  cluster.wait(5000);
+  const since = cluster.world.now;
+  cluster.world.lie(liar.id, victim.id, { type: 'relay-offer', nodes: [other.id] });
+  cluster.world.lie(liar.id, victim.id, { type: 'relay', from: other.id, message: { type: 'fetch', id: 1, key: 'k' } });
+  cluster.wait(500);
+  expect([cluster.arrivals('relay', since).length, cluster.sends('fetched', since)]).toEqual([1, []]);
+  expect(cluster.view(victim).relayed).toEqual([]);
+});
+
+test('[RELAY-5] each visitor of a crowd with missing links reaches all members', () => {
+  const star = new Star(20, { join: 'auto', missingLinks: 0.4 });
+  star.wait(40_000);
+  expect(star.verdicts(20_000)).toEqual(['up']);
+  for (const tab of star.tabs.slice(-4)) star.expectMet(tab, tab.id);
+});

@@ -1,0 +1,45 @@
+/** The peers to which the driver has a link. The detector cannot tell, since it also counts relayed links. */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+
+/** The first protocol that has relayed links. */
+const FIRST_PROTOCOL = 5;
+
+interface DirectLink {
+  readonly openedAt: number;
+  readonly isOlder: boolean;
+}
+
+export class DirectLinks {
+  readonly #env: Environment;
+  readonly #links = new Map<NodeId, DirectLink>();
+
+  constructor(env: Environment) {
+    this.#env = env;
+  }
+
+  /** `protocol`: the peer's, if it is older than this node's. */
+  up(peer: NodeId, protocol: number | undefined): void {
+    const isOlder = protocol !== undefined && protocol < FIRST_PROTOCOL;
+    this.#links.set(peer, { openedAt: this.#env.now, isOlder });
+  }
+
+  down(peer: NodeId): void {
+    this.#links.delete(peer);
+  }
+
+  has(peer: NodeId): boolean {
+    return this.#links.has(peer);
+  }
+
+  /** For how many ms the link has been open; 0 if there is none. */
+  age(peer: NodeId): number {
+    const { now } = this.#env;
+    return now - (this.#links.get(peer)?.openedAt ?? now);
+  }
+
+  /** Whether the peer is linked, and knows relayed links. An older build would count their messages as malformed ([RELAY-6]). */
+  knowsRelays(peer: NodeId): boolean {
+    return this.#links.get(peer)?.isOlder === false;
+  }
+}

@@ -1,0 +1,84 @@
+/**
+ * A member's duties as a relay ([RELAY-1]). Peers tell it to which nodes they lack a link. If it has a direct link to such a
+ * node, it offers both ends to carry their messages, until one of its two links closes or neither end asks for it any more.
+ * The invariant: each offer is the whole list, so a later one makes up for a lost one.
+ * Scenarios: sim/scenarios/relays.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import { isVisitorMessage, type Relayed } from '../message.ts';
+import type { DirectLinks } from './direct-links.ts';
+
+export class RelayRole {
+  readonly #env: Environment;
+  readonly #direct: DirectLinks;
+  /** The nodes that each peer has last asked for. */
+  readonly #requests = new Map<NodeId, readonly NodeId[]>();
+  /** The nodes that each peer was last offered. */
+  #offered = new Map<NodeId, ReadonlySet<NodeId>>();
+  /** The peers that may have missed their last offer. */
+  readonly #toRemind = new Set<NodeId>();
+
+  constructor(env: Environment, direct: DirectLinks) {
+    this.#env = env;
+    this.#direct = direct;
+  }
+
+  requested(peer: NodeId, nodes: readonly NodeId[]): void {
+    if (!this.#direct.has(peer)) return;
+    if (nodes.length > 0) this.#requests.set(peer, nodes);
+    else this.#requests.delete(peer);
+    // A peer repeats its request while a relayed link does not work. Either end may have missed its offer.
+    const offered = this.#offered.get(peer);
+    if (offered) for (const node of [peer, ...offered]) this.#toRemind.add(node);
+    else this.update();
+  }
+
+  /** The direct link to the peer has closed, and with it each relayed link that went over it. */
+  lost(peer: NodeId, saidGoodbye: boolean): void {
+    this.#requests.delete(peer);
+    this.#offered.delete(peer);
+    this.update(saidGoodbye ? peer : undefined);
+  }
+
+  /** Passes a message on. A visitor of a crowd needs no offer for that ([CROWD-3]). */
+  forward(from: NodeId, to: NodeId, message: Relayed): void {
+    const mayPass = isVisitorMessage(message) ? this.#direct.has(to) : this.#offered.get(from)?.has(to);
+    if (mayPass) this.#env.out.send(to, { type: 'relay', from, message });
+    // The sender believes in an offer that does not hold.
+    else if (message.type === 'ping') this.#toRemind.add(from);
+  }
+
+  /** Tells each peer whose offer has changed, or that may have missed it. `closed`: a node that has just said goodbye. */
+  update(closed?: NodeId): void {
+    if (this.#requests.size + this.#offered.size + this.#toRemind.size === 0) return;
+    const before = this.#offered;
+    this.#offered = this.#offers();
+    for (const peer of new Set([...before.keys(), ...this.#offered.keys(), ...this.#toRemind])) {
+      const nodes = [...(this.#offered.get(peer) ?? [])];
+      const old = before.get(peer) ?? new Set();
+      const isSame = nodes.length === old.size && nodes.every((node) => old.has(node));
+      if ((isSame && !this.#toRemind.has(peer)) || !this.#direct.knowsRelays(peer)) continue;
+      this.#env.out.send(peer, { type: 'relay-offer', nodes, ...(closed !== undefined && { closed }) });
+    }
+    this.#toRemind.clear();
+  }
+
+  #offers(): Map<NodeId, ReadonlySet<NodeId>> {
+    const offers = new Map<NodeId, Set<NodeId>>();
+    const add = (to: NodeId, node: NodeId) => offers.set(to, (offers.get(to) ?? new Set<NodeId>()).add(node));
+    for (const [peer, nodes] of this.#requests) {
+      for (const node of nodes) {
+        if (node === peer || !this.#isSettled(node)) continue;
+        add(peer, node);
+        add(node, peer);
+      }
+    }
+    return offers;
+  }
+
+  /** A node that has just come back gets a moment to link directly with the peers that have missed it. */
+  #isSettled(node: NodeId): boolean {
+    return this.#direct.knowsRelays(node) && this.#direct.age(node) >= this.#env.times.gossip;
+  }
+}

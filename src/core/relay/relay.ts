@@ -1,0 +1,99 @@
+/**
+ * Carries the messages between two nodes that have no direct link, through a member that has links to both. So each node
+ * coordinates its requests in the same way. The invariants: a message is relayed once, and the relay names its sender.
+ *
+ *     node ──{to: owner, message}──► relay ──{from: node, message}──► owner      and the answer the same way back
+ *
+ * A node learns of a relay in one of two ways:
+ * - It asks for a link that it lacks, and a member offers it (relayed-links.ts). Such a link carries all messages ([RELAY-1]).
+ * - It is a visitor in a crowd, and its gateway says which members it reaches (crowd/gateways.ts). That way carries only
+ *   requests and their answers, so that a visitor costs nothing at rest ([CROWD-3]).
+ * Scenarios: sim/scenarios/relays.test.ts, sim/scenarios/crowd.test.ts.
+ */
+import { isAnswer } from '../calls.ts';
+import type { Gateways } from '../crowd/gateways.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Detector } from '../membership/detector.ts';
+import { isRelayed, isVisitorMessage, type Relayed } from '../message.ts';
+import type { Send } from '../ready.ts';
+import type { RelayedLinks } from './relayed-links.ts';
+
+/** In ms. For so long a node remembers the way back to a visitor. No request takes longer. */
+const BACK_MS = 60_000;
+
+export class Relay {
+  readonly #env: Environment;
+  readonly #gateways: Gateways;
+  readonly #detector: Detector;
+  readonly #links: RelayedLinks;
+  /** The gateway through which each visitor has last asked this node, and when. */
+  readonly #back = new Map<NodeId, { readonly via: NodeId; readonly at: number }>();
+  /** The relayed calls of this node that have no answer yet, by id and member. */
+  readonly #open = new Map<string, { readonly id: number; readonly via: NodeId; readonly send: Send }>();
+
+  constructor(env: Environment, gateways: Gateways, detector: Detector, links: RelayedLinks) {
+    this.#env = env;
+    this.#gateways = gateways;
+    this.#detector = detector;
+    this.#links = links;
+  }
+
+  /** Whether any message may need a relay. */
+  get isUsed(): boolean {
+    return this.#gateways.routes.size + this.#back.size + this.#links.size > 0;
+  }
+
+  /** The member that carries this node's requests to the peer; undefined if they go directly, or nowhere. */
+  via(peer: NodeId): NodeId | undefined {
+    if (this.#detector.usable(peer)) return this.#detector.via(peer);
+    return this.#gateways.routes.get(peer) ?? this.#detector.via(peer);
+  }
+
+  /** The message as it leaves this node. */
+  route(send: Send): Send {
+    const { to, message } = send;
+    if (!isRelayed(message)) return send;
+    const via = this.#relayOf(to, message);
+    if (via === undefined) return send;
+    if (isVisitorMessage(message) && 'id' in message && !isAnswer(message) && this.#env.calls.purpose(message.id)) {
+      this.#open.set(`${message.id} ${to}`, { id: message.id, via, send: { to, message } });
+    }
+    return { ...send, to: via, message: { type: 'relay', to, message } };
+  }
+
+  #relayOf(to: NodeId, message: Relayed): NodeId | undefined {
+    if (this.#detector.usable(to) || !isVisitorMessage(message)) return this.#detector.via(to);
+    return this.via(to) ?? this.#back.get(to)?.via ?? this.#env.home;
+  }
+
+  /** A relay has brought a message of another node. Returns whether the relay may speak for that node. */
+  accepts(peer: NodeId, from: NodeId, message: Relayed): boolean {
+    const { now, self, ring } = this.#env;
+    if (from === self) return false;
+    const isOfLink = this.#links.maySpeakFor(peer, from);
+    // Without an offer, only a visitor's gateway may speak for a member.
+    const isOfCrowd = isVisitorMessage(message) && (!ring.members.has(from) || this.#gateways.usable.includes(peer));
+    if (!isOfLink && !isOfCrowd) return false;
+    if (!ring.members.has(from)) this.#back.set(from, { via: peer, at: now });
+    if ('id' in message) this.#open.delete(`${message.id} ${from}`);
+    if (isOfLink && message.type === 'ping') this.#links.follow(peer, from);
+    return true;
+  }
+
+  /** Repeats the calls whose relay is gone: a request that arrives twice changes nothing ([CROWD-9], [RELAY-3]). */
+  reroute(): void {
+    for (const [name, { id, via, send }] of this.#open) {
+      const isOpen = this.#env.calls.purpose(id) !== undefined;
+      if (isOpen && (this.#gateways.usable.includes(via) || this.#links.carries(via, send.to))) continue;
+      // A link whose only relay is suspected has no other way.
+      if (isOpen && this.#detector.via(send.to) === via) continue;
+      this.#open.delete(name);
+      if (isOpen && this.#env.isUsable(send.to)) this.#env.out.send(send.to, send.message);
+    }
+  }
+
+  tick(): void {
+    for (const [visitor, { at }] of this.#back) if (this.#env.now - at > BACK_MS) this.#back.delete(visitor);
+  }
+}

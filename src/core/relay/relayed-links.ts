@@ -1,0 +1,178 @@
+/**
+ * This node's relayed links ([RELAY-1]). If it lacks a link to a node that it needs, it asks its members for one. A member with
+ * links to both offers itself as the relay (relay-role.ts).
+ *
+ *   no link ──an offer──► relayed, suspect ──a round trip──► relayed, up ──a direct link opens──► direct
+ *      ▲                                                        │ its relay is lost or suspected: the next offer, if there is one
+ *      └────────────────────the last offer ends─────────────────┘
+ *
+ * For all other parts a relayed link is a link. The invariants: a relay is reached directly, so a message makes one stop at most.
+ * A node that has all its links sends nothing.
+ * Scenarios: sim/scenarios/relays.test.ts.
+ */
+import type { Gateways } from '../crowd/gateways.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Detector } from '../membership/detector.ts';
+import type { DirectLinks } from './direct-links.ts';
+
+/** The most members that a node asks for a relay. */
+const ASKED_MAX = 16;
+/** In gossip intervals: the pause before a request that has not helped is repeated. It doubles each time. */
+const PAUSE = {
+  least: 2,
+  most: 64,
+};
+
+export class RelayedLinks {
+  readonly #env: Environment;
+  readonly #direct: DirectLinks;
+  readonly #detector: Detector;
+  readonly #gateways: Gateways;
+  /** The nodes to which each relay offers to carry messages. */
+  readonly #offers = new Map<NodeId, ReadonlySet<NodeId>>();
+  /** The peers with a relayed link, and when the relay of each was chosen. */
+  readonly #chosenAt = new Map<NodeId, number>();
+  /** Since when each node that is needed has had no direct link. */
+  #missingSince = new Map<NodeId, number>();
+  /** The last request to each member, as a text to compare. */
+  readonly #requested = new Map<NodeId, string>();
+  #repeatsAt = 0;
+  #pause = PAUSE.least;
+
+  constructor(env: Environment, direct: DirectLinks, detector: Detector, gateways: Gateways) {
+    this.#env = env;
+    this.#direct = direct;
+    this.#detector = detector;
+    this.#gateways = gateways;
+  }
+
+  get size(): number {
+    return this.#chosenAt.size;
+  }
+
+  /** Takes the offer of a member. Returns the nodes that are new in it. */
+  offered(relay: NodeId, nodes: readonly NodeId[]): NodeId[] {
+    const { self, ring } = this.#env;
+    const before = this.#offers.get(relay);
+    // A member that is leaving goes on relaying.
+    if (!this.#direct.has(relay) || !(before || ring.members.has(relay))) return [];
+    const others = nodes.filter((node) => node !== self && node !== relay);
+    if (others.length > 0) this.#offers.set(relay, new Set(others));
+    else this.#offers.delete(relay);
+    return others.filter((node) => !before?.has(node));
+  }
+
+  /** The direct link to the peer has closed. */
+  lost(peer: NodeId): void {
+    this.#offers.delete(peer);
+    this.#requested.delete(peer);
+  }
+
+  /** Whether the relay works, and offers to carry messages to the node. */
+  carries(relay: NodeId, node: NodeId): boolean {
+    return this.#offers.get(relay)?.has(node) === true && this.#detector.usableDirectly(relay);
+  }
+
+  /**
+   * Whether the relay may speak for the node. It may not if a direct link works, except for the messages that were under
+   * way when that link opened ([RELAY-7]).
+   */
+  maySpeakFor(relay: NodeId, node: NodeId): boolean {
+    if (!this.#offers.get(relay)?.has(node)) return false;
+    return !this.#detector.usableDirectly(node) || this.#direct.age(node) < this.#env.times.requestTimeout;
+  }
+
+  /** A ping of the peer has come through this relay. Answers go the same way, so both ends soon use one that works. */
+  follow(relay: NodeId, peer: NodeId): void {
+    const via = this.#detector.via(peer);
+    if (via !== undefined && via !== relay && this.carries(relay, peer)) this.#choose(peer, relay);
+  }
+
+  /** Gives each link the best relay. Returns the peers that have none left, and those whose messages take another way now. */
+  update(): { closed: NodeId[]; moved: NodeId[] } {
+    const closed: NodeId[] = [];
+    const moved: NodeId[] = [];
+    const offered = [...this.#offers.values()].flatMap((nodes) => [...nodes]);
+    for (const node of new Set([...this.#chosenAt.keys(), ...offered])) {
+      const via = this.#detector.via(node);
+      const next = this.#detector.usableDirectly(node) ? undefined : this.#relayFor(node, via);
+      if (next === undefined) this.#chosenAt.delete(node);
+      if (next === via) continue;
+      if (next !== undefined) this.#choose(node, next);
+      // The direct link still looks open, though the other end has lost it.
+      else if (this.#direct.has(node)) this.#detector.routed(node, undefined);
+      else closed.push(node);
+      if (next !== undefined && via !== undefined) moved.push(node);
+    }
+    return { closed, moved };
+  }
+
+  #choose(node: NodeId, relay: NodeId): void {
+    this.#chosenAt.set(node, this.#env.now);
+    this.#detector.routed(node, relay);
+    this.#env.out.mark('relayed');
+    this.#env.out.notice({ kind: 'membership' });
+  }
+
+  /** A link keeps its relay while it works. If the peer is silent, each relay has its turn ([RELAY-3]). */
+  #relayFor(node: NodeId, via: NodeId | undefined): NodeId | undefined {
+    const { now, times, random } = this.#env;
+    const offering = [...this.#offers].filter(([, nodes]) => nodes.has(node)).map(([relay]) => relay);
+    const working = offering.filter((relay) => this.#detector.usableDirectly(relay));
+    const keeps = via !== undefined && offering.includes(via);
+    // A suspected relay may only be slow: the link stays open, as a direct one does.
+    if (working.length === 0) return keeps ? via : offering[0];
+    if (via === undefined || !working.includes(via)) return random.pick(working, 1)[0];
+    const hasHadTurn = now - (this.#chosenAt.get(node) ?? now) > times.suspectAfter;
+    if (this.#detector.usable(node) || !hasHadTurn) return via;
+    return working[(working.indexOf(via) + 1) % working.length];
+  }
+
+  /** Time has passed: tells the members which links this node lacks, if that has changed or has not helped. */
+  request(): void {
+    const { now, times, ring, out } = this.#env;
+    const nodes = this.#missing();
+    // A relay that carries a link beside a direct one may have missed that this node has taken its request back.
+    const needless = [...this.#chosenAt.keys()].flatMap(
+      (node) => (this.#direct.has(node) && this.#detector.via(node)) || [],
+    );
+    if (nodes.length + needless.length + this.#requested.size === 0) return;
+    const text = nodes.join();
+    const isHelped = needless.length === 0 && nodes.every((node) => this.#detector.usable(node));
+    const repeats = !isHelped && now >= this.#repeatsAt;
+    const isRelay = (peer: NodeId): boolean => ring.members.has(peer) && this.#direct.knowsRelays(peer);
+    const members = this.#env.peers().filter((peer) => isRelay(peer) && this.#detector.usableDirectly(peer));
+    let isNews = false;
+    for (const member of new Set([...this.#requested.keys(), ...needless, ...members.slice(0, ASKED_MAX)])) {
+      const isTold = (this.#requested.get(member) ?? '') === text;
+      if (isTold && !repeats) continue;
+      isNews ||= !isTold;
+      out.send(member, { type: 'relay-request', nodes });
+      if (nodes.length > 0) this.#requested.set(member, text);
+      else this.#requested.delete(member);
+    }
+    if (isNews || isHelped) this.#pause = PAUSE.least;
+    else if (repeats) this.#pause = Math.min(PAUSE.most, 2 * this.#pause);
+    else return;
+    this.#repeatsAt = now + this.#pause * times.gossip;
+  }
+
+  /** The needed nodes that have had no direct link for a gossip interval. Most links open sooner. */
+  #missing(): NodeId[] {
+    const { now, self, times } = this.#env;
+    const missing = this.#needed().filter((node) => node !== self && !this.#direct.has(node));
+    this.#missingSince = new Map(missing.map((node) => [node, this.#missingSince.get(node) ?? now]));
+    return [...this.#missingSince].filter(([, since]) => now - since >= times.gossip).map(([node]) => node);
+  }
+
+  /** The nodes to which this one would have links if the network allowed all ([MEM-5], [CROWD-2]). */
+  #needed(): NodeId[] {
+    const { ring, crowd, introducedWithoutLink } = this.#env;
+    const members = [...ring.members.keys()];
+    if (!crowd.isOn) return [...members, ...introducedWithoutLink];
+    if (!this.#gateways.linksToGatewaysOnly) return members;
+    // When a crowd begins, a visitor keeps its relayed links until its gateways have heard of those members.
+    return members.filter((node) => this.#chosenAt.has(node) && !this.#gateways.routes.has(node));
+  }
+}
