@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { Cluster, nth } from '../support/cluster.ts';
 import { fileInManual, withChanges } from '../support/documented-configs.ts';
 import { Carts } from '../support/faults/cart-workload.ts';
@@ -44,6 +45,15 @@ function serve(internet: Internet, environment = {}): Promise<void> {
     `${port}`,
   );
   return internet.start(internet.server, command, /Tabring is at/, environment);
+}
+
+/** A kept node on the server, behind a firewall that passes only STUN and the node's one port. */
+async function keep(internet: Internet, cluster: Cluster): Promise<void> {
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  await internet.allowUdpPorts(port, 50_000);
+  const command = tabring(node, 'keep', cluster.address, '--data', internet.folder, '--udp-port', '50000');
+  await internet.start(internet.server, command, /members? up/);
 }
 
 /** coturn on a machine in a cloud. Returns the settings of the signaling server. */
@@ -136,6 +146,24 @@ test('[SIG-14] [SIG-16] two homes behind ordinary NATs link with tabring serve a
   const lines = await check(internet, homes[0]);
   expect(lines).toContain(`sees this machine as ${homes[0].router.address}`);
   expect(lines).not.toContain('FAIL');
+});
+
+test('[HOST-20] tabs behind symmetric NATs form one ring through a kept node', async ({ internet, cluster }) => {
+  await serve(internet);
+  await keep(internet, cluster);
+  await meet(internet, cluster, await twoHomes(internet, { nat: 'symmetric' }));
+  await shop(cluster, 3);
+});
+
+test('[HOST-20] tabs in a Wi-Fi with client isolation form one ring through a kept node', async ({
+  internet,
+  cluster,
+}) => {
+  await serve(internet);
+  await keep(internet, cluster);
+  const wifi = await internet.addRouter();
+  await meet(internet, cluster, [await internet.addHost(wifi), await internet.addHost(wifi)]);
+  await shop(cluster, 3);
 });
 
 for (const [transport, turnPort] of [
