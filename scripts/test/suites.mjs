@@ -63,9 +63,9 @@ export const suites = {
     'browser tests': () => browserTests('short', 20),
   },
   long: {
-    'long simulation': () => simulation('--seeds', '16', '--events', '10000'),
-    'planted bugs': plantedBugs,
     consumers,
     'long browser tests': () => browserTests('long', 80),
+    'long simulation': () => simulation('--seeds', '16', '--events', '10000'),
+    'planted bugs': plantedBugs,
   },
 };
