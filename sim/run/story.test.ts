@@ -8,13 +8,13 @@ const core: CreateCore = (options) => new RingNode(options);
 
 function told(create: CreateCore): { readonly lines: readonly string[]; readonly traceHash: string } {
   const lines: string[] = [];
-  const { traceHash } = simulate(makePlan(4, 3, 800), create, (line) => lines.push(line));
+  const { traceHash } = simulate(makePlan(6, 3, 800), create, (line) => lines.push(line));
   return { lines, traceHash };
 }
 
 test('telling a run in words does not change it', () => {
   const { lines, traceHash } = told(core);
-  expect(traceHash).toBe(simulate(makePlan(4, 3, 800), core).traceHash);
+  expect(traceHash).toBe(simulate(makePlan(6, 3, 800), core).traceHash);
   const steps = lines.filter((line) => !/^ +…/.test(line));
   for (const line of steps) expect(line).toMatch(/^ *\d+\.\d{3} {2}([a-z]+ +|) *\S/);
   expect(lines.some((line) => /b {3}client asks \(\d+\): put (key|cart)\d+ = /.test(line))).toBe(true);
@@ -40,7 +40,7 @@ test('at the end, a violation is told again with all operations on its key', () 
   const { lines } = told(forgetful);
   const at = lines.findIndex((line) => /^\nS\d+ is violated, found at +\d/.test(line));
   expect(at).toBeGreaterThan(0);
-  expect(lines[at + 1]).toMatch(/^\nAll operations on (key|cart)\d+, by the number of each:\n$/);
+  expect(lines[at + 1]).toMatch(/^\nAll operations on [a-z]+\d+, by the number of each:\n$/);
   const operations = lines.slice(at + 2).filter((line) => line.startsWith(' '));
   expect(
     operations.some((line) => /#\d+ +\d+\.\d{3} {2}[a-z] +put "(key|cart)?.*: at +\d+\.\d{3} on disk at/.test(line)),

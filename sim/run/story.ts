@@ -68,8 +68,9 @@ export class Story implements Observer {
   /** Called when the run is over. */
   end(): void {
     const keys = new Map<string, Violation>();
+    const written = new Set([...this.#world.log.writes.values()].map(({ key }) => key));
     for (const violation of this.#world.violations) {
-      const key = /\b(?:key|cart|blind|duo|deleted|own|set)\d+\b/.exec(violation.text)?.[0] ?? '';
+      const key = violation.text.split(/\W+/).find((word) => written.has(word)) ?? '';
       if (!keys.has(key)) keys.set(key, violation);
     }
     for (const [key, { checker, at, text }] of [...keys].slice(0, told)) {

@@ -25,11 +25,17 @@ describe('a hint', () => {
     for (let tries = 0; tries < 100 && !spare.disk.hasLost('cart'); tries++) spare.disk.rot();
     cluster.cut([third], cluster.except(third, spare), 'wall');
     cluster.world.network.slow(third.id, spare.id, 300);
-    cluster.world.start(third);
     cluster.world.start(spare);
-    cluster.until(() => cluster.sends('store').some(({ message }) => message.reason === 'hint'), 'the hint to leave');
+    cluster.until(
+      () => spare.joined && cluster.status(spare, first) === 'up',
+      'the link by which the value comes back',
+    );
+    cluster.world.start(third);
+    const hints = () => cluster.sends('store').filter(({ message }) => message.reason === 'hint');
+    cluster.until(() => hints().length > 0, 'the hint to leave');
     cluster.world.network.send(first.id, spare.id, put.message);
     cluster.wait(10_000);
+    expect(hints().map(({ message }) => message.live.length)).toEqual([0, 1]);
     expect(cluster.onDisk(third, 'cart')).toEqual(cluster.onDisk(first, 'cart'));
   });
 

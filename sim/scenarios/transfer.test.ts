@@ -226,17 +226,22 @@ describe('a join', () => {
   });
 
   test('[XFER-1] [AE-1] moves many partitions at a time', () => {
-    const cluster = new Cluster(2);
     const many = Array.from({ length: 200 }, (_, i) => `key${i}`);
-    for (const key of many) cluster.put(cluster.host(0), key, key);
-    cluster.settle();
-    const joiner = begins(cluster);
-    const since = cluster.world.now;
-    cluster.until(() => cluster.view(joiner).keys === many.length, 'all keys');
-    // One partition at a time would take twice as long. If both senders went in the same order, both would send nearly
-    // all.
-    expect(cluster.world.now - since).toBeLessThan(350);
-    expect(cluster.sends('store', since).length).toBeLessThan(1.9 * many.length);
+    const seeds = [1, 2, 3, 4, 5, 6];
+    let sent = 0;
+    for (const seed of seeds) {
+      const cluster = new Cluster(2, { seed });
+      for (const key of many) cluster.put(cluster.host(0), key, key);
+      cluster.settle();
+      const joiner = begins(cluster);
+      const since = cluster.world.now;
+      cluster.until(() => cluster.view(joiner).keys === many.length, 'all keys');
+      // One partition at a time would take twice as long.
+      expect(cluster.world.now - since).toBeLessThan(350);
+      sent += cluster.sends('store', since).length;
+    }
+    // If both senders went in the same order, both would send nearly all. In a single run, they may do so by chance.
+    expect(sent / seeds.length).toBeLessThan(1.9 * many.length);
   });
 });
 

@@ -73,7 +73,10 @@ function member(found: RingEvent) {
 
 test('[XFER-1] a single owner has all again once the node that brought its data has nothing more', () => {
   const found: RingEvent = { stamp: [1, names[0] ?? ''], kind: 'found', partitions: 16, n: 1, r: 1, w: 1 };
-  const { replica, handOff, owned, peers } = member(found);
+  const { parts, replica, handOff, owned, peers } = member(found);
+  // A new owner trusts itself only after every peer has said that it holds nothing of others.
+  const report = { digest: 'the same', extras: [], hints: [] };
+  for (const peer of peers) parts.membership.partitionHolders.reported(peer, report, report.digest);
   const [partition = 0] = owned();
   expect(handOff.isWhole(partition)).toBe(true);
   replica.losses.add('key', partition);
