@@ -129,7 +129,7 @@ export const walls = {
     ],
     tests: ['src/store/store.fixture.ts', 'node:fs'],
   },
-  'src/reconcile': { is: 'union, add-wins map, last write wins', imports: ['src/runtime/random-id.ts'] },
+  'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
   'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },
   'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['src/schema'] },
   'src/secret': {

@@ -51,7 +51,6 @@ export type {
 export type { TraceEvent, TreePart } from './api/trace.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
-export { createEditor } from './reconcile/editor.ts';
 export * as lastWriteWins from './reconcile/last-write-wins.ts';
 export * as union from './reconcile/union.ts';
 export type { LineEffect } from './room-file/changes.ts';
@@ -61,4 +60,5 @@ export type { FileSource } from './room-file/lines.ts';
 export { OtherFileError } from './room-file/other-file.ts';
 export { timerClock } from './runtime/timer-clock.ts';
 export { createSecret } from './secret/keys.ts';
+export { createEditor } from './store/editor.ts';
 export { openStore } from './store/open-store.ts';
