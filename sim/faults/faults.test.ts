@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../scenarios/cluster.ts';
-import { faultKinds } from '../world/plan.ts';
+import { allFaultKinds } from '../world/plan.ts';
 import { faults } from './faults.ts';
 
-test.each(faultKinds)('after the end of %s, the ring is as whole as before', { timeout: 60_000 }, (kind) => {
+test.each(allFaultKinds)('after the end of %s, the ring is as whole as before', { timeout: 60_000 }, (kind) => {
   const cluster = new Cluster(4);
   const { world } = cluster;
   for (let at = 0; at < 5; at++) cluster.put(cluster.host(at % 4), `key${at}`, 'apple', { w: 3 });

@@ -3,10 +3,10 @@
  * settings, and parsing it gives the same settings.
  */
 import {
+  allFaultKinds,
   crowdNodes,
   drawnNodes,
   type FaultKind,
-  faultKinds,
   makePlan,
   type Plan,
   withChurn,
@@ -105,9 +105,9 @@ export function whole(name: string, text: string): number {
 
 function parseKinds(text: string): FaultKind[] {
   const names = text.split(',').filter((name) => name !== '');
-  const unknown = names.find((name) => !faultKinds.some((kind) => kind === name));
-  if (unknown !== undefined) throw new UsageError(`--without: there is no fault '${unknown}', only ${faultKinds}`);
-  return faultKinds.filter((kind) => names.includes(kind));
+  const unknown = names.find((name) => !allFaultKinds.some((kind) => kind === name));
+  if (unknown !== undefined) throw new UsageError(`--without: there is no fault '${unknown}', only ${allFaultKinds}`);
+  return allFaultKinds.filter((kind) => names.includes(kind));
 }
 
 /** `1-3,7`, or `none`. */

@@ -3,7 +3,7 @@
  * pieces in which they ran.
  */
 import * as v from 'valibot';
-import { faultKinds } from '../world/plan.ts';
+import { allFaultKinds } from '../world/plan.ts';
 import { sometimes } from './coverage.ts';
 import type { Outcome } from './run.ts';
 
@@ -51,7 +51,7 @@ export const noTotals = (nodes: number): Totals => ({
   eventsPerSecond: 0,
   simulatedHours: 0,
   operations: 0,
-  faults: Object.fromEntries(faultKinds.map((kind) => [kind, 0])),
+  faults: Object.fromEntries(allFaultKinds.map((kind) => [kind, 0])),
   violations: {},
   failed: 0,
   failedSeeds: [],

@@ -63,13 +63,14 @@ export const faultKinds = [
   'signaling-grey',
   'signaling-lying',
   'visit',
-  'offline-visitor',
   'heir',
-  'weeks-away',
 ] as const;
 
+/** With the variants of `visit` and `absence`. They are not in `faultKinds`, whose type is part of the package's API. */
+export const allFaultKinds = [...faultKinds, 'offline-visitor', 'weeks-away'] as const;
+
 /** The name of a kind of fault. */
-export type FaultKind = (typeof faultKinds)[number];
+export type FaultKind = (typeof allFaultKinds)[number];
 
 /** Faults of runs in which tabs come and go (`withChurn`). */
 const ofChurn: ReadonlySet<FaultKind> = new Set<FaultKind>(['visit', 'offline-visitor', 'heir']);
@@ -249,8 +250,10 @@ export function makePlan(seed: number, nodes: number, events: number, without: r
   const random = new SeededRandom(seed);
   const pick = <T>(...choices: [T, ...T[]]): T => random.pick(choices) ?? choices[0];
   const isDrawn = (kind: FaultKind): boolean =>
-    kind === 'weeks-away' ? hasWeeksAway(seed) : !ofChurn.has(kind) && random.chance(0.5);
-  const faults = faultKinds.filter((kind) => isDrawn(kind) && !without.includes(kind));
+    kind === 'weeks-away'
+      ? hasWeeksAway(seed) && !without.includes('absence')
+      : !ofChurn.has(kind) && random.chance(0.5);
+  const faults = allFaultKinds.filter((kind) => isDrawn(kind) && !without.includes(kind));
   const times: Times = {
     ...defaultTimes,
     syncInterval: pick(3000, 10_000),

@@ -92,14 +92,12 @@ export class MemoryDisk {
     this.#onLost = undefined;
   }
 
-  /** Stores a shard of the reaped set. */
-  applyShard(shard: ReapedShard): void {
-    this.#reaped.set(shard.shard, shard);
-  }
-
-  /** Stores one write. */
-  apply(write: Write): void {
+  /** Stores one write, or one shard of the reaped set. */
+  apply(write: Write | { readonly kind: 'reaped'; readonly shard: ReapedShard }): void {
     switch (write.kind) {
+      case 'reaped':
+        this.#reaped.set(write.shard.shard, write.shard);
+        return;
       case 'epoch':
         this.#epoch = write.epoch;
         return;
@@ -151,7 +149,7 @@ export class MemoryStorage implements StoragePort {
     await this.#turnEnd();
     if (this.#disk.isFull) throw new StorageFailure('full', 'the disk is full');
     for (const write of batch.writes) this.#disk.apply(write);
-    for (const shard of batch.reaped ?? []) this.#disk.applyShard(shard);
+    for (const shard of batch.reaped ?? []) this.#disk.apply({ kind: 'reaped', shard });
   }
 
   async read(read: Read): Promise<Found> {
