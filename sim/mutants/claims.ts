@@ -66,6 +66,13 @@ export const claims: readonly Mutant[] = [
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {
+    name: 'a note of an earlier ring makes a new owner complete',
+    file: 'repair/hand-off.ts',
+    find: 'isOutdated ? owned : note.partial',
+    replace: 'note.partial',
+    test: 'sim/scenarios/former-owners.test.ts',
+  },
+  {
     name: 'the founder of a ring apart stays complete in the ring that it meets',
     file: 'reactions.ts',
     find: 'if (hasUnited &&',

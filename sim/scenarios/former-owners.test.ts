@@ -228,3 +228,22 @@ test('[GET-14] a node that has founded a ring apart does not count a miss in the
   expect(moved.length).toBeGreaterThan(0);
   for (const key of moved) expect(cluster.get(founder, key)).toMatchObject(missed);
 });
+
+test('[GET-13] a new owner that stored the ring, but not what it lacks, does not count a miss after a reload', () => {
+  const cluster = new Cluster(3, { replication: one, times: { outAfter: 20_000 } });
+  const [gone, host] = [cluster.host(0), cluster.host(1)];
+  const keys = many.filter((key) => cluster.owners(key)[0] === gone);
+  for (const key of keys) cluster.put(gone, key, 'apple');
+  cluster.settle();
+  cluster.crash(gone);
+  host.disk.full = true;
+  cluster.until(() => cluster.status(host, gone) === 'out', 'the owner to be out');
+  cluster.wait(1000);
+  host.disk.full = false;
+  cluster.wait(1000);
+  cluster.crash(host);
+  cluster.restart(host);
+  const moved = keys.filter((key) => cluster.owners(key)[0] === host);
+  expect(moved.length).toBeGreaterThan(0);
+  for (const key of moved) expect(cluster.get(host, key)).toMatchObject(missed);
+});

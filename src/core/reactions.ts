@@ -69,7 +69,7 @@ export class Reactions {
     loader.begin(opened, more);
     for (const part of [env.slices, sync, scrub, handOff, forgetting]) part.clear();
     // A new database has nothing, even if its node was an owner.
-    if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive.partial ?? []);
+    if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     env.slices.begin('load', this.#load());

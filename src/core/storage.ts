@@ -80,6 +80,8 @@ export interface Alive {
   readonly missed?: number;
   /** Partitions of which this node may lack data that former owners have, which were away ([GET-1]); left out if there are none. */
   readonly partial?: readonly Partition[];
+  /** The hash of the ring for which `partial` holds. Earlier builds leave it out. */
+  readonly ring?: string;
 }
 
 /** The stored entries of some keys. */

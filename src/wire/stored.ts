@@ -34,6 +34,7 @@ export const storedSchemas = {
       at: wallTime,
       missed: v.exactOptional(uptime),
       partial: v.exactOptional(v.array(partition)),
+      ring: v.exactOptional(v.string()),
     }),
     reaped: v.pipe(
       v.object({ shard, records: reapedRecords }),

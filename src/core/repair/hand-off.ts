@@ -14,7 +14,10 @@ import type { Replica } from '../replica/replica.ts';
 import type { Ring } from '../ring/fold.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
+import type { Alive } from '../storage.ts';
 import type { Backoff } from './backoff.ts';
+
+type Completeness = Pick<Alive, 'ring' | 'partial'>;
 
 export class HandOff {
   readonly #env: Environment;
@@ -68,11 +71,14 @@ export class HandOff {
     for (const peer of peers) this.#unaware.add(peer);
   }
 
-  /** `partial`: the partitions that were not complete when this node last ran. Its others were. */
-  opened(partial: readonly Partition[]): void {
+  /** The note of this node's last run names the partitions that were not complete. Its others were. */
+  opened(note: Completeness): void {
     const { self, ring } = this.#env;
-    this.#partial = new Set(partial);
-    this.#had = new Set(partitionsOf(ring, self).filter((partition) => !this.#partial.has(partition)));
+    const owned = partitionsOf(ring, self);
+    // The disk can have a later ring than the note: it has refused the note, or the node was still reading its entries.
+    const isOutdated = note.ring !== undefined && note.ring !== ring.hash;
+    this.#partial = new Set(isOutdated ? owned : note.partial);
+    this.#had = new Set(owned.filter((partition) => !this.#partial.has(partition)));
     this.#wereOut = ring.out;
     this.#ringAtOpening = ring;
     this.#partitions = ring.partitions;
@@ -177,11 +183,12 @@ export class HandOff {
    * The partitions that the next run of this node must take as incomplete. If the ring is as it was at the opening, the next
    * run can judge the others as this run does. So a node that restarts twice while all others are away still knows what it had.
    */
-  toStore(): { readonly partial?: readonly Partition[] } {
+  toStore(): Completeness {
     const isAsOpened = this.#env.ring === this.#ringAtOpening;
     const partial = (this.partial().partial ?? []).filter((partition) => !(isAsOpened && this.#isAsStored(partition)));
     this.#storedAsPartial = partial;
-    return partial.length > 0 ? { partial } : {};
+    const ring = this.#env.ring.hash;
+    return partial.length > 0 ? { ring, partial } : { ring };
   }
 
   /** Whether the partitions that the disk calls incomplete have all become complete since. */
