@@ -1,4 +1,4 @@
-/** What the commands print: counts, progress, and text that comes from other people. */
+/** The output of the commands: counts, progress, and text that comes from other people. */
 
 const number = new Intl.NumberFormat('en');
 

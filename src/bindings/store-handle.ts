@@ -7,7 +7,7 @@ import type { NodeStore } from '../store/store.ts';
 import type { CodecSlot } from './codec-slot.ts';
 import type { PendingCalls } from './pending-calls.ts';
 
-/** What a handle stands for. */
+/** The store behind a handle. */
 export interface HandleParts {
   readonly store: Store<unknown>;
   readonly slot: CodecSlot;

@@ -1,4 +1,4 @@
-/** What a PeerLink needs of its transport, its states, and its timeouts. */
+/** The transport as a PeerLink sees it, and the states and timeouts of a link. */
 import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import type { Connection, MakeConnection } from './connection.ts';

@@ -399,7 +399,7 @@ export class PeerLink {
     return true;
   }
 
-  // What the transport and the dial queue read.
+  // Getters for the transport and the dial queue.
 
   /** The state as the public API shows it. */
   get status(): LinkState {

@@ -454,7 +454,7 @@ export class WebRtcTransport implements SecretTransport {
     }
   }
 
-  // What the driver and the view read.
+  // Getters for the driver and the view.
 
   links(): readonly KnownLink[] {
     return [...this.#links.values()].map((link) => ({ peer: link.peer, state: link.status, cut: link.cutDirection }));

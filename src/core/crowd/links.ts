@@ -23,7 +23,7 @@ interface Roles {
 export class Links {
   readonly #env: Environment;
   readonly #roles: Roles;
-  /** What the driver was last told, as a text to compare. */
+  /** The last report to the driver, as a text to compare. */
   #dialled: string;
   /** The same for the gateways of this visitor. */
   #visit = '';
