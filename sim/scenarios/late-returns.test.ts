@@ -1,6 +1,6 @@
 /**
- * Nodes that return after the entries have forgotten what was deleted ([REAP-1] to [REAP-4]). What a node did offline holds, what the
- * others did meanwhile holds, and a value of which it has the only copy stays. These rooms have short days.
+ * Nodes that return after the entries have forgotten what was deleted ([REAP-1] to [REAP-4]). A node's offline changes hold, the
+ * changes of the other nodes hold, and a value of which the node has the only copy stays. These rooms have short days.
  */
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../world/host.ts';

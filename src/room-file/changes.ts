@@ -11,7 +11,7 @@ import { encodeToken } from '../wire/token.ts';
 import { checksumOf, type KeyLine, nameOf } from './record.ts';
 
 /**
- * What a line does to its key. The first four change the room.
+ * The effect of a line on its key. The first four change the room.
  *
  * - 'added': the key had no value.
  * - 'replaced': the values of the line take the place of those in the room.

@@ -8,7 +8,7 @@ import { type FileSource, linesOf } from './lines.ts';
 import { otherFileError } from './other-file.ts';
 import { hasGainedQuestionMarks, isRecord, type KeyLine, keyLineOf } from './record.ts';
 
-/** What a record says of its key, or why it cannot be used. */
+/** The content of a record, or the reason why it cannot be used. */
 export type ParsedLine = {
   /** The line where the record begins, from 1. */
   readonly line: number;

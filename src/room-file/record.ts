@@ -89,7 +89,7 @@ export function lineOf(key: string, { values, context }: KeyCopy): string {
   return textOf({ ...record, history: history.join('.') });
 }
 
-/** What a line says of its key. */
+/** The content of one line of a file. */
 export interface KeyLine {
   readonly key: string;
   /** None if the key is deleted. */

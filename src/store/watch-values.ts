@@ -15,7 +15,7 @@ export interface WatchSource<T> {
   /** The first state. A watch only hears of versions: that there are none yet is the answer of a get. */
   read(signal: AbortSignal): Promise<GetOutcome>;
   versions(outcome: GetOutcome): Versions<T>;
-  /** What the store has seen of the key ([GET-4]). */
+  /** The state of the key that the store has seen ([GET-4]). */
   session(): KeyContext;
 }
 

@@ -181,7 +181,7 @@ export class Detector {
     peer.linked = true;
     peer.via = via;
     this.#linked = undefined;
-    // What the peer owes may have been lost on the old way.
+    // The peer's outstanding answers may have been lost on the old route.
     peer.owesSince = undefined;
     this.#ping(node, peer, this.#patience(node, peer));
   }

@@ -20,7 +20,7 @@ export class EntryLoader {
   readonly #early = new Set<string>();
   /** By key, what to run once the key is known. */
   readonly #waiting = new Map<string, (() => void)[]>();
-  /** What to run once all keys are known. */
+  /** The work that waits until all keys are known. */
   readonly #waitingForAll: (() => void)[] = [];
   /** Counts the entries that have come from storage. */
   loaded = 0;
