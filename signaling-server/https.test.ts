@@ -74,6 +74,8 @@ it('[SIG-15] 300 phones behind one address all get the page, though each opens s
     });
   const firsts = await Promise.all(Array.from({ length: 300 }, open));
   const spares = await Promise.all(Array.from({ length: 5 * 300 }, open));
+  // The system queues connections in order. So the server has accepted all of them when it answers a later one.
+  await metricsOf(url);
   const results = await Promise.all(firsts.map(load));
   for (const socket of [...firsts, ...spares]) socket.destroy();
   expect(results.filter((status) => status === 200)).toHaveLength(300);
