@@ -8,11 +8,12 @@
  *   4   crowds; nodes of protocol 3 work beside it, and are no gateways
  *   5   checkpoints keep departures, and members keep a reaped set; earlier nodes work beside it, and ignore both.
  *       Relayed links, which earlier nodes neither get nor carry
+ *   6   messages that earlier nodes ignore
  */
 import type { Protocols } from './greeting.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
-export const protocols: Protocols = { protocol: 5, oldest: 3 };
+export const protocols: Protocols = { protocol: 6, oldest: 3 };
 
 /** By protocol, a hash of all schemas of messages; `checks/formats.test.ts` holds the last against the code. */
 export const protocolHashes: Readonly<Record<number, string>> = {
@@ -20,4 +21,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   3: 'cffcb178e4ddb80d',
   4: '50d16e81dff5fe8e',
   5: '44bc6fb4d2c2a39a',
+  6: '44bc6fb4d2c2a39a',
 };
