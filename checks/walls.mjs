@@ -26,6 +26,7 @@ const browserTests = [
   'fake-indexeddb',
   'node:fs',
 ];
+const roomLogic = 'signaling-server/{dispatcher,rooms,reservations}.ts';
 const cluster = 'sim/scenarios/cluster.ts';
 
 /** @type {Readonly<Record<string, Wall>>} */
@@ -424,6 +425,7 @@ export const walls = {
     is: 'serves the page and introduces its tabs, in one process',
     imports: [
       'signaling-server/stun',
+      roomLogic,
       'src/signaling',
       'node:*',
       'ws',
@@ -434,6 +436,10 @@ export const walls = {
       'src/schema',
     ],
     tests: ['@vitejs/plugin-basic-ssl'],
+  },
+  [roomLogic]: {
+    is: 'the room logic of signaling, for any host',
+    imports: ['src/signaling', hashes],
   },
   'signaling-server/stun': {
     is: 'STUN: its messages, and the answers from which tabs learn their public addresses',

@@ -6,6 +6,7 @@ import { performance } from 'node:perf_hooks';
 import { type RawData, WebSocket } from 'ws';
 import { type ClientMessage, parseClientMessage, type ServerMessage } from '../src/signaling/protocol.ts';
 import { TokenBucket } from '../src/signaling/token-bucket.ts';
+import type { ClientSocket } from './dispatcher.ts';
 import type { Limits } from './limits.ts';
 
 /** Why the server refused or ended a connection: the label `reason` of the metrics. */
@@ -35,7 +36,7 @@ export interface ConnectionHandlers {
   closed(connection: Connection): void;
 }
 
-export class Connection {
+export class Connection implements ClientSocket {
   readonly #socket: WebSocket;
   readonly #limits: Limits;
   readonly #handlers: ConnectionHandlers;
@@ -118,11 +119,6 @@ export class Connection {
     this.#retire();
   }
 
-  send(message: ServerMessage): void {
-    this.sendText(JSON.stringify(message));
-  }
-
-  /** For a message to many clients, which is serialized once. */
   sendText(text: string): void {
     if (!this.open) return;
     if (this.#socket.bufferedAmount > this.#limits.sendBufferBytes) this.#dropSlow();
@@ -134,7 +130,7 @@ export class Connection {
    * dropped.
    */
   async relay(message: ServerMessage): Promise<void> {
-    if (this.#socket.bufferedAmount <= this.#limits.sendBufferBytes / 2) this.send(message);
+    if (this.#socket.bufferedAmount <= this.#limits.sendBufferBytes / 2) this.sendText(JSON.stringify(message));
     else if (!(await this.probe())) this.#dropSlow();
   }
 

@@ -11,6 +11,7 @@
  */
 import type { PeerName, ServerMessage, Signal } from '../src/signaling/protocol.ts';
 import { TokenBucket } from '../src/signaling/token-bucket.ts';
+import { MemoryReservations, type ReservationBounds, type Reservations } from './reservations.ts';
 
 export interface Delivery<Socket> {
   readonly to: Socket;
@@ -29,11 +30,23 @@ export interface Joining {
   readonly isKept?: boolean;
 }
 
-interface Client<Socket> extends Joining {
-  readonly socket: Socket;
+/** All that the server knows about a client in a room. */
+export interface SavedClient extends Joining {
+  readonly room: string;
   isMember: boolean;
   /** When it was last named to a newcomer, or joined: the number of that turn. */
   turn: number;
+}
+
+/** For a host that loses its memory while its sockets stay open. */
+export interface RoomsStorage<Socket> {
+  readonly reservations: Reservations;
+  /** Called when a client joins or changes. The host gives the last `client` of each open socket to `Rooms.restore`. */
+  save(socket: Socket, client: SavedClient): void;
+}
+
+interface Client<Socket> extends SavedClient {
+  readonly socket: Socket;
 }
 
 interface Room<Socket> {
@@ -43,7 +56,6 @@ interface Room<Socket> {
 }
 
 interface Registration<Socket> {
-  readonly name: string;
   readonly room: Room<Socket>;
   readonly client: Client<Socket>;
 }
@@ -58,12 +70,10 @@ export type Joined<Socket> =
   /** Another client has the id. `holder` is its socket, if it is present: a caller that has ended it may try again. */
   | { readonly ok: false; readonly why: 'taken'; readonly holder: Socket | undefined };
 
-export interface RoomBounds {
+export interface RoomBounds extends ReservationBounds {
   readonly rooms: number;
   readonly peersPerRoom: number;
   readonly crowdedAbove: number;
-  readonly keptMs: number;
-  readonly keptIds: number;
   readonly roomJoinsPerSecond: number;
   readonly roomJoinBurst: number;
 }
@@ -78,15 +88,14 @@ export class Rooms<Socket> {
   readonly #bounds: RoomBounds;
   readonly #rooms = new Map<string, Room<Socket>>();
   readonly #registrations = new Map<Socket, Registration<Socket>>();
-  /**
-   * The tokens of ids that have left, oldest first. One list for all rooms: with a list for each room, a stranger could
-   * empty a room, or join it under many ids, and the server would forget the others.
-   */
-  readonly #reservations = new Map<string, { readonly proof: string; readonly until: number }>();
+  readonly #reservations: Reservations;
+  readonly #storage: RoomsStorage<Socket> | undefined;
   #turns = 0;
 
-  constructor(bounds: RoomBounds) {
+  constructor(bounds: RoomBounds, storage?: RoomsStorage<Socket>) {
     this.#bounds = bounds;
+    this.#storage = storage;
+    this.#reservations = storage?.reservations ?? new MemoryReservations(bounds);
   }
 
   get rooms(): number {
@@ -107,30 +116,27 @@ export class Rooms<Socket> {
    */
   join(socket: Socket, name: string, joining: Joining, now: number): Joined<Socket> {
     const { peer, proof } = joining;
-    const { rooms, peersPerRoom, roomJoinsPerSecond, roomJoinBurst } = this.#bounds;
-    const joins = (): TokenBucket => new TokenBucket(roomJoinsPerSecond, roomJoinBurst, now);
-    const room = this.#rooms.get(name) ?? { clients: new Map(), joins: joins() };
+    const { rooms, peersPerRoom } = this.#bounds;
+    const room = this.#roomNamed(name, now);
     const before = room.clients.get(peer.id);
     const isReconnect = before?.peer.instance === peer.instance && proof !== undefined && before.proof === proof;
     if (before !== undefined && !isReconnect) return { ok: false, why: 'taken', holder: before.socket };
-    const last = this.#reservations.get(reservationKey(name, peer.id));
-    if (last !== undefined && last.until > now && last.proof !== proof) {
-      return { ok: false, why: 'taken', holder: undefined };
-    }
+    const reservedFor = this.#reservations.proofOf(reservationKey(name, peer.id), now);
+    if (reservedFor !== undefined && reservedFor !== proof) return { ok: false, why: 'taken', holder: undefined };
     if (room.clients.size === 0 && this.#rooms.size >= rooms) return { ok: false, why: 'full' };
     if (before === undefined && room.clients.size >= peersPerRoom) return { ok: false, why: 'full' };
     if (!room.joins.take(now)) return { ok: false, why: 'full' };
     const client = {
       socket,
+      room: name,
       ...joining,
       isMember: before?.isMember ?? joining.isMember,
       turn: before?.turn ?? ++this.#turns,
     };
     this.#reservations.delete(reservationKey(name, peer.id));
-    room.clients.set(peer.id, client);
-    this.#rooms.set(name, room);
     if (before !== undefined) this.#registrations.delete(before.socket);
-    this.#registrations.set(socket, { name, room, client });
+    this.#register(room, client);
+    this.#save(client);
 
     // If this join makes the room a crowd, all hear of it, so that they stop linking to each other.
     const isFirst = before === undefined && room.clients.size === this.#bounds.crowdedAbove + 1;
@@ -141,12 +147,19 @@ export class Rooms<Socket> {
     return { ok: true, replaced: before?.socket, deliveries: [...welcomes, ...told] };
   }
 
+  /** Puts a client back into its room, as it was saved. No client hears of that. */
+  restore(socket: Socket, saved: SavedClient, now: number): void {
+    this.#register(this.#roomNamed(saved.room, now), { ...saved, socket });
+    this.#turns = Math.max(this.#turns, saved.turn);
+  }
+
   /** The node has become a member of its ring, or is one no longer. In a crowd, it and the other members hear of each other. */
   setMembership(socket: Socket, isMember: boolean): Delivery<Socket>[] {
     const registration = this.#registrations.get(socket);
     if (registration === undefined || registration.client.isMember === isMember) return [];
     const { room, client } = registration;
     client.isMember = isMember;
+    this.#save(client);
     if (!isMember || !this.#isCrowd(room)) return [];
     const members = this.#subscribersOf(room, client);
     return [
@@ -159,14 +172,32 @@ export class Rooms<Socket> {
   leave(socket: Socket, now: number): Delivery<Socket>[] {
     const registration = this.#registrations.get(socket);
     if (registration === undefined) return [];
-    const { name, room, client } = registration;
-    const { peer, proof } = client;
+    const { room, client } = registration;
+    const { room: name, peer, proof } = client;
     const told = this.#notify(room, client, { type: 'left', peer });
     this.#registrations.delete(socket);
     room.clients.delete(peer.id);
     if (room.clients.size === 0) this.#rooms.delete(name);
-    if (proof !== undefined) this.#reserve(reservationKey(name, peer.id), proof, now);
+    if (proof !== undefined) this.#reservations.add(reservationKey(name, peer.id), proof, now);
     return told;
+  }
+
+  /** A new room counts only when it has a client. */
+  #roomNamed(name: string, now: number): Room<Socket> {
+    const room = this.#rooms.get(name);
+    if (room !== undefined) return room;
+    const { roomJoinsPerSecond, roomJoinBurst } = this.#bounds;
+    return { clients: new Map(), joins: new TokenBucket(roomJoinsPerSecond, roomJoinBurst, now) };
+  }
+
+  #register(room: Room<Socket>, client: Client<Socket>): void {
+    room.clients.set(client.peer.id, client);
+    this.#rooms.set(client.room, room);
+    this.#registrations.set(client.socket, { room, client });
+  }
+
+  #save({ socket, ...saved }: Client<Socket>): void {
+    this.#storage?.save(socket, saved);
   }
 
   #welcome(room: Room<Socket>, client: Client<Socket>): Delivery<Socket> {
@@ -205,16 +236,11 @@ export class Rooms<Socket> {
     fit.sort((a, b) => a.turn - b.turn);
     const kept = fit.filter(({ isKept }) => isKept).slice(0, 1);
     const inTurn = [...new Set([...kept, ...fit])].slice(0, Math.max(0, missing));
-    for (const other of inTurn) other.turn = ++this.#turns;
-    return [...known, ...inTurn].map(({ peer }) => peer);
-  }
-
-  #reserve(id: string, proof: string, now: number): void {
-    this.#reservations.set(id, { proof, until: now + this.#bounds.keptMs });
-    for (const [oldest, { until }] of this.#reservations) {
-      if (until > now && this.#reservations.size <= this.#bounds.keptIds) return;
-      this.#reservations.delete(oldest);
+    for (const other of inTurn) {
+      other.turn = ++this.#turns;
+      this.#save(other);
     }
+    return [...known, ...inTurn].map(({ peer }) => peer);
   }
 
   /**

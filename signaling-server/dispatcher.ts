@@ -1,0 +1,138 @@
+/**
+ * What the signaling server does with each message of a client, on any host ([SIG-1], [SIG-4]). The host owns the
+ * sockets and the clock, admits clients, and finds dead sockets. No log or metric has the clients' messages.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { type ClientMessage, closeCodes, type ServerMessage } from '../src/signaling/protocol.ts';
+import type { Delivery, Rooms } from './rooms.ts';
+
+type Join = Extract<ClientMessage, { type: 'join' }>;
+
+/** The fields of a welcome that depend on the host and its settings. */
+export type HostFields = Omit<Extract<ServerMessage, { type: 'welcome' }>, 'type' | 'peers' | 'isPart'>;
+
+/**
+ * One client's socket. When it ends, for whatever reason, the host MUST call `Dispatcher.leave`. No method throws if the
+ * socket has closed.
+ */
+export interface ClientSocket {
+  readonly open: boolean;
+  /** Sends a message of the server, as JSON. */
+  sendText(text: string): void;
+  /** Passes on another client's message. A receiver that is behind may miss it. */
+  relay(message: ServerMessage): void;
+  /** The client is in a room, so its deadline for the join is over. */
+  joined(): void;
+  /** Finds out whether the client is still there. */
+  probe(): Promise<boolean>;
+  /** Ends a client that does not answer. */
+  cut(): void;
+  /** Closes the socket, and ignores its further messages. */
+  end(reason: 'busy' | 'replaced' | 'taken', code: number, text: string): void;
+}
+
+export interface DispatcherHost<Socket> {
+  /** In ms. */
+  now(): number;
+  /** `node`: the id of the welcome's receiver. */
+  welcomeFields(to: Socket, node: string): HostFields;
+}
+
+export class Dispatcher<Socket extends ClientSocket> {
+  readonly #rooms: Rooms<Socket>;
+  readonly #host: DispatcherHost<Socket>;
+  /** Sockets whose join waits until the holder of their id has answered. */
+  readonly #waiting = new Set<Socket>();
+  #joins = 0;
+  #relayed = 0;
+
+  constructor(rooms: Rooms<Socket>, host: DispatcherHost<Socket>) {
+    this.#rooms = rooms;
+    this.#host = host;
+  }
+
+  /** Joins that have succeeded. */
+  get joins(): number {
+    return this.#joins;
+  }
+
+  /** Signals that were passed on. */
+  get relayed(): number {
+    return this.#relayed;
+  }
+
+  /** Returns why the message is not acceptable now; undefined if it is. */
+  message(from: Socket, message: ClientMessage): string | undefined {
+    if (message.type === 'ping') {
+      this.#deliver([{ to: from, message: { type: 'pong' } }]);
+      if (message.isMember !== undefined) this.#deliver(this.#rooms.setMembership(from, message.isMember));
+      return undefined;
+    }
+    if (message.type === 'signal') {
+      if (!this.#rooms.has(from)) return 'join first';
+      const delivery = this.#rooms.relay(from, message.to, message.payload);
+      if (delivery?.message.type === 'signal') this.#relayed += 1;
+      delivery?.to.relay(delivery.message);
+      return undefined;
+    }
+    if (this.#rooms.has(from) || this.#waiting.has(from)) return 'joined already';
+    this.#join(from, message);
+    return undefined;
+  }
+
+  /** Removes a socket from its room, if it has one. */
+  leave(socket: Socket): void {
+    this.#deliver(this.#rooms.leave(socket, this.#host.now()));
+  }
+
+  #join(from: Socket, message: Join): void {
+    const { room, id, instance, token, isMember = true, isKept = false } = message;
+    const proof = token === undefined ? undefined : bytesToHex(sha256(utf8ToBytes(token)));
+    const joining = { peer: { id, instance }, proof, isMember, isKept };
+    const joined = this.#rooms.join(from, room, joining, this.#host.now());
+    if (joined.ok) {
+      this.#joins += 1;
+      from.joined();
+      joined.replaced?.end('replaced', closeCodes.replaced, 'replaced');
+      this.#deliver(joined.deliveries.map((delivery) => this.#withHostFields(delivery)));
+    } else if (joined.why === 'full') {
+      from.end('busy', closeCodes.busy, 'try again later');
+    } else if (joined.holder === undefined) {
+      from.end('taken', closeCodes.taken, 'taken');
+    } else {
+      void this.#resolveIdConflict(joined.holder, from, message);
+    }
+  }
+
+  #withHostFields(delivery: Delivery<Socket>): Delivery<Socket> {
+    const { to, message, id } = delivery;
+    if (id === undefined || message.type !== 'welcome') return delivery;
+    return { to, message: { ...message, ...this.#host.welcomeFields(to, id) } };
+  }
+
+  /**
+   * A socket may be dead and still open. So the server asks the holder of an id before it refuses another client for
+   * it.
+   */
+  async #resolveIdConflict(holder: Socket, from: Socket, message: Join): Promise<void> {
+    this.#waiting.add(from);
+    const isThere = await holder.probe();
+    this.#waiting.delete(from);
+    if (!from.open) return;
+    if (isThere) return from.end('taken', closeCodes.taken, 'taken');
+    holder.cut();
+    this.leave(holder);
+    this.#join(from, message);
+  }
+
+  /** A message to many clients is serialized once. */
+  #deliver(deliveries: readonly Delivery<Socket>[]): void {
+    const texts = new Map<ServerMessage, string>();
+    for (const { to, message } of deliveries) {
+      const text = texts.get(message) ?? JSON.stringify(message);
+      texts.set(message, text);
+      to.sendText(text);
+    }
+  }
+}
