@@ -1,5 +1,6 @@
 /** The proxies of docs/OPERATION.md, with real programs in front of two signaling servers. */
 import { afterEach, expect, test } from 'vitest';
+import { freePort } from '../e2e/support/free-port.ts';
 import { ask, lackOf, type ProxyName, startProxy } from '../e2e/support/proxies.ts';
 import { type RunningServer, startServer } from '../signaling-server/server.ts';
 import { TestClient } from '../signaling-server/test-client.ts';
@@ -10,7 +11,8 @@ afterEach(async () => {
   for (const server of servers.splice(0)) await server.close();
 });
 
-const rooms = Array.from({ length: 12 }, (_, room) => `room ${room}`);
+const rooms = Array.from({ length: 20 }, (_, room) => `room ${room}`);
+const label = (room: number) => `/?room=${(room * 211).toString(16).padStart(3, '0')}`;
 const ids = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'] as const;
 
 /** Two tabs join each room, one after the other. Returns the tabs that the second one finds. */
@@ -48,7 +50,6 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
     await using proxy = await startProxy(name, [`127.0.0.1:${first.port}`, `127.0.0.1:${second.port}`]);
     expect((await ask(`${proxy.url}/metrics`)).status).toBe(403);
 
-    const label = (room: number) => `/?room=${(room * 337).toString(16).padStart(3, '0')}`;
     expect(await meetings(proxy.url, label)).toEqual(met);
     for (const server of [first, second]) expect(await joinsAt(server)).toBeGreaterThan(0);
     // Like tabs of earlier builds, which send no label.
@@ -58,3 +59,18 @@ for (const name of ['nginx', 'caddy'] satisfies ProxyName[]) {
     expect(await meetings(proxy.url, label)).toEqual(met);
   });
 }
+
+test('[SIG-6] nginx keeps each room together as soon as a failed server is back', async ({ skip }) => {
+  const lack = lackOf('nginx');
+  if (lack !== undefined) return skip(lack);
+  const away = await freePort();
+  const other = await startServer({ proxies: ['127.0.0.1'] });
+  servers.push(other);
+  await using proxy = await startProxy('nginx', [`127.0.0.1:${away}`, `127.0.0.1:${other.port}`]);
+  expect(await meetings(proxy.url, label)).toEqual(met);
+
+  const back = await startServer({ port: away, proxies: ['127.0.0.1'] });
+  servers.push(back);
+  expect(await meetings(proxy.url, label)).toEqual(met);
+  expect(await joinsAt(back)).toBeGreaterThan(0);
+});

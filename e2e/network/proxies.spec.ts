@@ -92,7 +92,6 @@ test('[SIG-6] behind nginx, rooms move from a killed server to the other one and
     expect(cluster.errors).toEqual([]);
 
     await dying.start();
-    // nginx tries it again after 10 s.
     await expect.poll(async () => (await fetch(`http://${dying.address}/healthz`)).status).toBe(200);
     await expect.poll(() => dying.tabs(), { timeout: 120_000 }).toBe(2);
     expect(await other.tabs()).toBe(0);
