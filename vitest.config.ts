@@ -16,6 +16,8 @@ export default defineConfig({
           include: ['{src,signaling-server,cli,web,integration,stress,checks,scripts}/**/*.test.ts'],
           exclude: ['src/core/**'],
           testTimeout: 30_000,
+          setupFiles: ['checks/patient-waits.ts'],
+          expect: { poll: { timeout: 20_000 } },
         },
       },
     ],

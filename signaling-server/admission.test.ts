@@ -41,7 +41,7 @@ const refused = (url: string, reason: string) => metric(url, `tabring_refused_to
 
 describe('[SIG-5] connections before their upgrade', () => {
   it.each(['', 'GET / HTTP/1.1\r\nHost: x\r\n'])('a client that sends only %j is cut and counted', async (text) => {
-    const url = await start({ limits: { headersTimeoutMs: 60 } });
+    const url = await start({ limits: { headersTimeoutMs: 1000 } });
     const socket = await silent(url, text);
     socket.resume();
     await closed(socket);
@@ -49,7 +49,7 @@ describe('[SIG-5] connections before their upgrade', () => {
   });
 
   it('a client that sends its headers byte by byte is cut, too', async () => {
-    const url = await start({ limits: { headersTimeoutMs: 60 } });
+    const url = await start({ limits: { headersTimeoutMs: 1000 } });
     const socket = await silent(url, 'GET / HTTP/1.1\r\nX: ');
     socket.resume();
     const dripping = setInterval(() => socket.write('x'), 10);

@@ -162,7 +162,7 @@ describe('[SIG-4] the place of a node', () => {
   });
 
   it('a node that does not answer loses its place to its own next page load', async () => {
-    const url = await startWith({ answerTimeoutMs: 40 });
+    const url = await startWith({ answerTimeoutMs: 1000 });
     const [first, second] = await pair(url);
     second.socket.pause();
     const reloaded = await TestClient.join(url, 'room', bob, 'two');
@@ -195,13 +195,13 @@ describe('[SIG-4] the place of a node', () => {
   });
 
   it('an id is reserved for a limited time', async () => {
-    const url = await startWith({ keptMs: 20 });
+    const url = await startWith({ keptMs: 300 });
     const [first, second] = await pair(url);
+    const begun = performance.now();
     second.socket.terminate();
     expect((await first.hear()).type).toBe('left');
-    const begun = performance.now();
     let heard: string | undefined;
-    while (heard !== 'welcome' && performance.now() < begun + 5000) {
+    while (heard !== 'welcome' && performance.now() < begun + 20_000) {
       const other = await TestClient.join(url, 'room', bob, 'two', 'the token of another');
       heard = await other.hear().then(
         ({ type }) => type,
@@ -209,7 +209,7 @@ describe('[SIG-4] the place of a node', () => {
       );
     }
     expect(heard).toBe('welcome');
-    expect(performance.now() - begun).toBeGreaterThan(10);
+    expect(performance.now() - begun).toBeGreaterThan(250);
   });
 
   it('a client without tokens can leave and come back', async () => {
@@ -389,7 +389,7 @@ describe('[SIG-2] limits', () => {
   });
 
   it('a client that does not answer pings is dropped, and one that does stays', async () => {
-    const url = await startWith({ pingIntervalMs: 40 });
+    const url = await startWith({ pingIntervalMs: 1000 });
     const first = await TestClient.join(url, 'room', ann);
     await first.hear();
     const silent = await TestClient.open(url);

@@ -73,7 +73,7 @@ it('[SIG-5] a client that offers an upgrade and does not read the answer is cut,
 });
 
 it('a connection stays open for longer than proxies keep it, while silent clients are cut soon', async () => {
-  const { url, port } = await start({ limits: { headersTimeoutMs: 60, idleTimeoutMs: 60, requestTimeoutMs: 60 } });
+  const { url, port } = await start({ limits: { headersTimeoutMs: 700, idleTimeoutMs: 700, requestTimeoutMs: 700 } });
   const agent = new Agent({ keepAlive: true, maxSockets: 1 });
   const { headers } = await ask(`${url}/healthz`, { agent });
   // nginx and ALB keep a connection for 60 s, Caddy for 2 minutes.

@@ -13,5 +13,5 @@ test('npm run sim:steps measures each kind of work, and comes to an end', async 
   process.argv = ['node', 'main.ts', '200'];
   await import('./main.ts');
   const told = write.mock.calls.map(([line]) => String(line)).filter((line) => / ms\n$/.test(line));
-  expect(told).toHaveLength(5);
+  expect(told).toHaveLength(8);
 });

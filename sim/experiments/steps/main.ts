@@ -5,9 +5,10 @@
  *   npm run sim:steps -- 20000       so many
  *
  * Each kind of work is done five times, and the shortest time of each step counts. Exits with 1 if a step took longer
- * than 10 ms, with 2 if the number makes no sense.
+ * than 10 ms, with 2 if the number makes no sense. The times of folding a whole history follow, which have no bound.
  */
 import { kinds, type ManyKeys, manyKeys, peer, self } from '../../world/many-keys.ts';
+import { folds, timeOf } from './folds.ts';
 
 type Run = ReturnType<typeof manyKeys>;
 
@@ -89,12 +90,20 @@ function longest(kind: Kind, keys: number): number {
   return least.reduce((most, ms) => Math.max(most, ms), 0);
 }
 
+function print(name: string, ms: number): void {
+  process.stdout.write(`${name.padEnd(44)}${ms.toFixed(1).padStart(8)} ms\n`);
+}
+
 const keys = Number(process.argv[2] ?? 100_000);
 if (Number.isSafeInteger(keys) && keys > 0) {
   for (const kind of works) {
     const ms = longest(kind, keys);
-    process.stdout.write(`${kind.name.padEnd(28)}${ms.toFixed(1).padStart(8)} ms\n`);
+    print(kind.name, ms);
     if (ms > bound) process.exitCode = 1;
+  }
+  for (const fold of folds) {
+    const ms = Math.min(...Array.from({ length: runs }, () => timeOf(fold)));
+    print(`folding ${fold.joins} joins, ${fold.partitions} partitions, N = ${fold.n}`, ms);
   }
 } else {
   process.stderr.write('the number of keys must be a whole number, at least 1\n');

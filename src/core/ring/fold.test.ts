@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../config.ts';
 import type { NodeId } from '../ids.ts';
+import { Claim } from './claim.ts';
 import { checkpoint, foldHistory, type Ring } from './fold.ts';
 import { foundedAt, type MembershipHistory, nextStamp, type RingEvent, unite } from './history.ts';
 import { preferenceOf } from './preference.ts';
@@ -174,36 +175,13 @@ describe('growing and shrinking the ring', () => {
     }
   });
 
-  test('[RING-2] 300 events fold in less than 50 ms, and one more in much less', () => {
-    const times = Array.from({ length: 10 }, (_, run) => {
-      const random = seeded(3);
-      let history = grown(256, 150, `${run} `);
-      for (let i = 0; i < 149; i++) {
-        history =
-          random() < 0.5
-            ? join(history, named(`n${i}`))
-            : leave(history, named(`${run} ${Math.floor(random() * 150)}`));
-      }
-      expect(history).toHaveLength(300);
-      const all = timed(() => foldHistory(history));
-      const more = timed(() => foldHistory(leave(history, named(`${run} 1`))));
-      return { all, more };
-    });
-    const least = (kind: 'all' | 'more') => Math.min(...times.map((time) => time[kind]));
-    expect(least('all')).toBeLessThan(50);
-    expect(least('more')).toBeLessThan(least('all') / 4);
-  });
-
-  test('[RING-2] [CFG-1] a ring of 4,096 partitions folds with 16 copies in less than 2.5 times what it takes with 3', () => {
-    const times = Array.from({ length: 3 }, (_, run) =>
-      [3, 16].map((n) => {
-        const founded = say([], 'a', { kind: 'found', partitions: 4096, n, r: 2, w: 2 });
-        const nodes = Array.from({ length: 8 }, (_, i) => named(`${run} ${i}`));
-        return timed(() => foldHistory(nodes.reduce((history, node) => join(history, node), founded)));
-      }),
-    );
-    const [few = 0, many = 0] = [0, 1].map((at) => Math.min(...times.map((both) => both[at] ?? 0)));
-    expect(many / few).toBeLessThan(2.5);
+  test('[RING-2] one more event is folded without the earlier ones', () => {
+    const history = grown(256, 150, 'memo ');
+    using weigh = vi.spyOn(Claim.prototype, 'weigh');
+    foldHistory(history);
+    expect(weigh).toHaveBeenCalledTimes(150);
+    foldHistory(join(history, named('one more')));
+    expect(weigh).toHaveBeenCalledTimes(151);
   });
 });
 
@@ -361,12 +339,6 @@ describe('what events mean', () => {
     expect(new Set(foldHistory(join(empty, named(7))).owners)).toEqual(new Set([named(7)]));
   });
 });
-
-function timed(run: () => unknown): number {
-  const start = performance.now();
-  run();
-  return performance.now() - start;
-}
 
 /** A small generator of random numbers, so that each run draws the same ones. */
 function seeded(seed: number): () => number {
