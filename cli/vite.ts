@@ -5,7 +5,7 @@
  * @module
  */
 import { EventEmitter } from 'node:events';
-import type { IncomingMessage } from 'node:http';
+import { type IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { iceServersFor } from '../signaling-server/ice-servers.ts';
 import { limitsFromEnvironment } from '../signaling-server/limits.ts';
@@ -55,10 +55,12 @@ export function tabring(): TabringPlugin {
     apply: 'serve',
     enforce: 'post',
     configureServer(vite) {
+      markAnswers(vite);
       if (vite.httpServer === null) introduceAsMiddleware(vite, borrowed);
       else introduce(vite.httpServer, vite, vite.config.server?.allowedHosts);
     },
     configurePreviewServer(vite) {
+      markAnswers(vite);
       if (vite.httpServer !== null) introduce(vite.httpServer, vite, vite.config.preview?.allowedHosts);
     },
     // Vite calls this when it closes or restarts. The application's server lives on.
@@ -69,6 +71,15 @@ export function tabring(): TabringPlugin {
     transform: (code, id, { ssr = false } = {}) =>
       ssr || id.includes('/node_modules/') || !opensStores.test(code) ? undefined : { code: once + code, map: null },
   };
+}
+
+/** By this header, a tab that gets no socket tells a signaling server from a plain file server ([SIG-32]). */
+function markAnswers(vite: ViteServer): void {
+  vite.middlewares?.use((request, response, next) => {
+    if (memberOf(request, 'method') === 'HEAD' && response instanceof ServerResponse)
+      response.setHeader('Cross-Origin-Resource-Policy', 'cross-origin');
+    next();
+  });
 }
 
 /** Vite has no server of its own. The configuration may name the application's; else the request for the page shows it. */

@@ -51,8 +51,11 @@ export interface StoreOptions<T> {
   /**
    * The `ws://` or `wss://` address of the signaling server ([SIG-1]); default: the root of the page's own server. Stored data belongs to
    * the room at this host and path. With another address, the tab is a new node.
+   *
+   * With `false`, the store contacts no server, and the room has the tabs of this browser profile alone ([SIG-30]). If the page later
+   * opens that room with a server, its data joins the room there ([SIG-31]).
    */
-  signaling?: string | URL;
+  signaling?: string | URL | false;
   /**
    * Admits only tabs that have the same secret ([SEC-1]). `createSecret()` makes one, 43 characters long. Without a secret, everybody
    * who knows the room's name can join. Each secret has a room of its own, with its own data.

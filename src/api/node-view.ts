@@ -101,8 +101,8 @@ export interface NodeView {
    * are up are reached directly. Left out if there is no such peer.
    */
   relayed?: { peer: NodeId; via: NodeId }[];
-  /** The connection to the signaling server. */
-  signaling: 'open' | 'connecting' | 'closed';
+  /** The connection to the signaling server. 'off': the store was opened with `signaling: false`. */
+  signaling: 'open' | 'connecting' | 'closed' | 'off';
   /** Copies that this node keeps for owners out of reach. */
   hints: { held: number; bytes: number };
   /** Comparisons with other replicas, and keys sent after them. */

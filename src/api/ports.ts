@@ -63,8 +63,11 @@ export interface TransportPort {
   sendPayload?(peer: NodeId, payload: Uint8Array): void;
   /** Every peer ever dialled or met, with the state of its link. */
   links(): readonly KnownLink[];
-  /** 'open' once the introducer has said who is in the room. Until that first happens, a node alone meets no quorum ([PUT-15]). */
-  signaling(): 'open' | 'connecting' | 'closed';
+  /**
+   * 'open' once the introducer has said who is in the room. Until that first happens, a node alone meets no quorum ([PUT-15]).
+   * 'off' if the room has no introducer, and so no peers but those that the transport meets by itself ([SIG-30]).
+   */
+  signaling(): 'open' | 'connecting' | 'closed' | 'off';
   /** Those of whom the introducer says that they are in the room, and to whom there is no link ([PUT-4]). */
   unlinked?(): readonly NodeId[];
   /** Whether the room has so many tabs that the introducer names only some ([SIG-13]). */
@@ -87,6 +90,12 @@ export interface TransportPort {
   rotate?(secret: string): Promise<void>;
   /** Says goodbye and ends all links ([NET-2]); without a word if it is to look as if the tab had died. */
   stop(isDeath?: boolean): void;
+}
+
+/** Whether the transport can meet all peers that are in the room now. */
+export function reachesRoom(transport: Pick<TransportPort, 'signaling'>): boolean {
+  const state = transport.signaling();
+  return state === 'open' || state === 'off';
 }
 
 /** The functions that a transport calls. */

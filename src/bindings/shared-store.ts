@@ -52,7 +52,8 @@ export function nameOf(options: Options): string {
 }
 
 /** If the address is wrong, `openStore` says so. */
-function serverOf(signaling: string | URL): string {
+function serverOf(signaling: string | URL | false): string | false {
+  if (signaling === false) return false;
   try {
     const { host, pathname } = new URL(signaling, globalThis.location?.href);
     return host + pathname;

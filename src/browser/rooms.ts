@@ -1,4 +1,5 @@
 /** Chooses between rooms with and without a secret. */
+import { serverlessPrefixes, withFormer } from './identity/former-namespaces.ts';
 import { namespaceOf } from './identity/namespace.ts';
 import type { RoomOptions, Rooms } from './room.ts';
 import { SecretRooms } from './secret-rooms.ts';
@@ -6,7 +7,7 @@ import { WebRtcTransport } from './webrtc/transport.ts';
 
 const openRooms: Rooms = {
   find: async (options) => ({
-    namespace: namespaceOf(options),
+    namespace: withFormer(namespaceOf(options), await serverlessPrefixes(options)),
     transport: (token) => openRooms.transportOf(options, token),
   }),
   transportOf: (options, token) => new WebRtcTransport({ ...options, ...namespaceOf(options), token }),

@@ -4,7 +4,13 @@ import { callListener } from '../async/call-listener.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { SecretGate } from '../secret/gate.ts';
 import { keysOf } from '../secret/keys.ts';
-import { announceNamespace, findNamespace, noteNamespace, withFormer } from './identity/former-namespaces.ts';
+import {
+  announceNamespace,
+  findNamespace,
+  noteNamespace,
+  serverlessPrefixes,
+  withFormer,
+} from './identity/former-namespaces.ts';
 import { type Namespace, namespaceOf } from './identity/namespace.ts';
 import type { Room, RoomOptions, Rooms, Token } from './room.ts';
 import { type MakeSecretTransport, RotatingTransport, type RotationHooks } from './webrtc/rotating-transport.ts';
@@ -16,6 +22,7 @@ const noteMs = 3000;
 export class SecretRooms implements Rooms {
   async find(given: RoomOptions): Promise<Room> {
     let { namespace, options } = await findNamespace(given);
+    namespace = withFormer(namespace, await serverlessPrefixes(options));
     let noted = Promise.resolve();
     const namespaceWith = (secret: string): Namespace =>
       withFormer(namespaceOf({ ...given, secret }), namespace.prefixes);

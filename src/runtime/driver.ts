@@ -3,7 +3,7 @@
  * invariant: a message with `after` leaves only once storage has completed that write; nothing else waits.
  */
 import { ClosedError } from '../api/errors.ts';
-import type { Ports, Stored, TransportHandlers, TransportPort } from '../api/ports.ts';
+import { type Ports, reachesRoom, type Stored, type TransportHandlers, type TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import type { ClientReply, ClientRequest } from '../core/client-requests.ts';
@@ -124,7 +124,7 @@ export class Driver {
     this.#inputs.begin();
     this.#watchClaim();
     if (this.#newNode === undefined) this.#startTransport(self);
-    if (this.#transport.signaling() !== 'open') {
+    if (!reachesRoom(this.#transport)) {
       this.#isIntroduced = false;
       this.#inputs.feed({ type: 'unlinked', peers: this.#unlinked, isUnknown: true });
     }
@@ -262,7 +262,7 @@ export class Driver {
   /** Tells the core what has changed in the introducer's list of the room. */
   #reportUnlinked(): void {
     const peers = this.#transport.unlinked?.() ?? [];
-    const isIntroduced = this.#isIntroduced || this.#transport.signaling() === 'open';
+    const isIntroduced = this.#isIntroduced || reachesRoom(this.#transport);
     if (isIntroduced === this.#isIntroduced && peers.join() === this.#unlinked.join()) return;
     this.#unlinked = peers;
     this.#isIntroduced = isIntroduced;

@@ -7,6 +7,7 @@
  *
  * The invariant: a tab that is opened again in time gets its node back.
  */
+import { reachesRoom } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { Orphans, StoreHost } from './host.ts';
@@ -95,4 +96,4 @@ export const orphanHandoffOf = (
   { orphans, ports }: StoreHost,
   rest: Omit<OrphanHandoffHost, 'orphans' | 'isConnected'>,
 ): OrphanHandoff | undefined =>
-  orphans && new OrphanHandoff({ ...rest, orphans, isConnected: () => ports.transport.signaling() === 'open' });
+  orphans && new OrphanHandoff({ ...rest, orphans, isConnected: () => reachesRoom(ports.transport) });

@@ -59,8 +59,9 @@ test('the introducer is the root of the server that the page came from, unless a
     expect(asGiven(good)).toMatchObject(good);
   }
   // The origin of a page that was opened from a file.
-  vi.stubGlobal('location', { origin: 'null' });
-  expect(() => asGiven({ room: 'r' })).toThrow('signaling');
+  vi.stubGlobal('location', { origin: 'null', protocol: 'file:' });
+  expect(() => asGiven({ room: 'r' })).toThrow(/^there is no signaling server .*file:.*three ways out/);
+  expect(asGiven({ room: 'r', signaling: false })).toMatchObject({ signaling: false });
   vi.unstubAllGlobals();
 });
 

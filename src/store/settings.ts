@@ -2,6 +2,7 @@
 import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
 import { iceRefusal, iceServersRule, isIceServers } from '../api/ice-servers.ts';
+import { NoSignalingServer } from '../api/no-signaling-server.ts';
 import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
 import { isStoreId, type NodeId } from '../core/ids.ts';
@@ -66,8 +67,9 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   app: text(0, roomLength),
   // The page's own storage is named after the introducer.
   signaling: [
-    (given, { ports }) => (ports?.transport && ports.storage) !== undefined || isSocketAddress(given),
-    'a ws:// or wss:// address',
+    (given, { ports }) =>
+      (ports?.transport && ports.storage) !== undefined || given === false || isSocketAddress(given),
+    'a ws:// or wss:// address, or false for a room without a server',
   ],
   secret: [isSecret, 'a result of createSecret(), 43 characters: a password would be guessed'],
   onSecret: callable,
@@ -99,14 +101,24 @@ export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
   checkNames('openStore: options', options, Object.keys(rules));
   const entries = Object.keys(rules).flatMap((name) => {
     const value: unknown = optionOf(options, name as keyof StoreOptions<T>);
-    return value === undefined ? [] : [[name, name === 'signaling' ? String(value) : copied(value)]];
+    return value === undefined ? [] : [[name, name === 'signaling' && value !== false ? String(value) : copied(value)]];
   });
   // Without a prototype, an option that was left out is undefined, whatever scripts have added to all objects.
   const given = { __proto__: null, room: '', signaling: serverOfPage(), ...Object.fromEntries(entries) };
   for (const [name, [isSo, must]] of Object.entries(rules))
-    if (name in given && !isSo(Reflect.get(given, name), given)) throw wrong(name, must);
+    if (name in given && !isSo(Reflect.get(given, name), given))
+      throw name === 'signaling' && optionOf(options, name) === undefined ? withoutDefault(must) : wrong(name, must);
   return given;
 }
+
+/** The error for a host that has no default for `signaling`. */
+function withoutDefault(must: string): Error {
+  const protocol = globalThis.location?.protocol;
+  if (protocol === undefined) return wrong('signaling', `${must}${inNode}`);
+  return new NoSignalingServer("this page's address", `no web server has served the page (${protocol})`);
+}
+
+const inNode = '. In Node.js, import openStore from "tabring/node" instead';
 
 /** The page may change its own list, or wipe the passwords in it. The list of a framework may not be one that can be cloned. */
 function copied(value: unknown): unknown {
@@ -136,23 +148,25 @@ function replicationOf(given: { n?: number; r?: number; w?: number }): StoreSett
 }
 
 /** For each port, one of its methods, and the browser features that it replaces. */
-const known = {
-  transport: ['start', 'RTCPeerConnection', 'WebSocket'],
+const portsOf = (signaling: StoreOptions<unknown>['signaling']) => ({
+  transport: signaling === false ? ['start', 'BroadcastChannel'] : ['start', 'RTCPeerConnection', 'WebSocket'],
   storage: ['open', 'indexedDB'],
   clock: ['wakeAt', 'setTimeout'],
-};
+});
 
 /** Otherwise an object that is no port, such as a hub, or a feature that Node lacks, would fail somewhere within. */
-export function checkPorts({ ports = {} }: StoreOptions<unknown>): void {
+export function checkPorts({ ports = {}, signaling }: StoreOptions<unknown>): void {
+  const known = portsOf(signaling);
   checkNames('openStore: ports', ports, [...Object.keys(known), 'random']);
   for (const [name, [method = '', ...natives]] of Object.entries(known)) {
     const port = Reflect.get(ports, name);
     const missing = port === undefined ? missingOf(natives) : undefined;
     if (port === undefined ? missing === undefined : hasMethods(port, method)) continue;
     if (missing !== undefined && 'document' in globalThis) throw lacking(missing);
+    const isInNode = missing !== undefined && 'process' in globalThis;
     throw wrong(
       `ports.${name}`,
-      `an object with ${method}(), as of tabring/testing, or left out where there is ${missing ?? natives[0]}`,
+      `an object with ${method}(), as of tabring/testing, or left out where there is ${missing ?? natives[0]}${isInNode ? inNode : ''}`,
     );
   }
 }

@@ -12,7 +12,7 @@ import type { StoreOptions } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import { changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
-import { type Namespace, namespaceOf } from './namespace.ts';
+import { isServerless, type Namespace, namespaceOf } from './namespace.ts';
 import { type Notes, recall } from './web-storage.ts';
 
 /** In ms. A browser that has not answered by then never will. */
@@ -62,6 +62,15 @@ export const withFormer = (namespace: Namespace, former: readonly string[]): Nam
   prefixes: [...new Set([...namespace.prefixes, ...former])],
 });
 
+/** The prefixes of the room's nodes that began without a server, under this secret or an earlier one ([SIG-31]). */
+export async function serverlessPrefixes(options: StoreOptions<unknown>): Promise<readonly string[]> {
+  const { prefix } = namespaceOf({ ...options, signaling: false });
+  if (options.secret === undefined) return [prefix];
+  const reading = recordOf(prefix).catch(() => undefined);
+  const record = await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent);
+  return [prefix, ...(record?.former ?? [])];
+}
+
 /** Step 1. No other tab has the new secret yet: if this fails, nothing has changed. StorageError if the disk refuses. */
 export async function announceNamespace({ prefix, prefixes }: Namespace): Promise<void> {
   const change = changeRecords([prefix], (record) => ({ ...record, former: union(record.former, prefixes.slice(1)) }));
@@ -75,7 +84,9 @@ export async function announceNamespace({ prefix, prefixes }: Namespace): Promis
 export async function noteNamespace({ prefix, prefixes }: Namespace, secret: string): Promise<void> {
   const [, ...former] = prefixes;
   if (former.length === 0) return;
-  await changeRecords(prefixes, (record, at) =>
+  // A secret that is replaced at a server says nothing about the room without one.
+  const moved = prefixes.filter((each) => isServerless(each) === isServerless(prefix));
+  await changeRecords(moved, (record, at) =>
     at === prefix ? { ...record, former: union(record.former, former) } : { ...record, successor: secret },
   );
 }

@@ -126,7 +126,8 @@ async function claimFree(
   apis: IdentityApis,
 ): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh'>> {
   const existing = await databasesOf(prefixes, apis);
-  const last = recall(apis.session, prefix, nodePattern);
+  // Before a reload, the page may have opened the room without a server.
+  const [last] = prefixes.flatMap((each) => recall(apis.session, each, nodePattern) ?? []);
   const isLast = (database: string): boolean => nodeOf(database) === last;
   const free = (await freeOf(existing, apis)).filter((database) => !isLast(database));
   /** The first one with a history, else the first one with any data. */

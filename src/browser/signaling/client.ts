@@ -9,6 +9,7 @@
  * is welcomed at the first try, the state stays `open`.
  */
 import type { SignalingError } from '../../api/errors.ts';
+import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import { type ClientMessage, type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { onForbidden } from './content-security-policy.ts';
@@ -57,6 +58,8 @@ const mergedBytes = 32_768;
 /** A refusal may pass, as when a tab of a full room closes. It is final only after this number of refusals, over this many ms. */
 const refusalsMin = 3;
 const refusedMs = 6000;
+/** A host counts as having no signaling server after this number of answers in a row. One may come just as a server is back. */
+const missingMin = 2;
 
 type Outgoing = Extract<ClientMessage, { type: 'signal' }>;
 
@@ -122,6 +125,7 @@ export class SignalingClient {
   get refused(): boolean {
     const { count, since } = this.#refusals;
     if (this.#isForbidden) return true;
+    if (this.#trouble instanceof NoSignalingServer) return count >= missingMin;
     return count >= refusalsMin && performance.now() - since >= refusedMs;
   }
 

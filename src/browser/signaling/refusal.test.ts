@@ -7,7 +7,10 @@ afterEach(() => vi.unstubAllGlobals());
 async function told(signaling: string, page: string, origin = new URL(page).origin): Promise<string> {
   const { host, protocol } = new URL(page);
   vi.stubGlobal('location', { host, protocol, origin });
-  vi.stubGlobal('fetch', async () => ({ type: 'basic', status: 200 }));
+  vi.stubGlobal(
+    'fetch',
+    async () => new Response(null, { headers: { 'Cross-Origin-Resource-Policy': 'cross-origin' } }),
+  );
   return (await refusalOf({ kind: 'unopened' }, new URL(signaling)))?.message ?? '';
 }
 

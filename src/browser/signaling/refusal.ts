@@ -3,6 +3,7 @@
  * the code with which a socket was closed, and, if none was opened, whether a server answers there at all.
  */
 import { SignalingError } from '../../api/errors.ts';
+import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import { closeCodes } from '../../signaling/protocol.ts';
 import { originOf } from './content-security-policy.ts';
 import { lacksLocalNetworkAccess } from './local-network.ts';
@@ -28,7 +29,13 @@ const answerMs = 3000;
 export async function refusalOf(failure: Failure, url: URL): Promise<SignalingError | undefined> {
   const refusal = (reason: SignalingError['reason'], why: string): SignalingError =>
     new SignalingError(reason, `the introducer at ${url.host} ${why}`);
-  if (failure.kind === 'unopened') return (await answers(url)) ? refusal('refused', notOpened(url)) : undefined;
+  if (failure.kind === 'unopened') {
+    const answer = await answerOf(url);
+    if (answer === undefined) return undefined;
+    if (isOfOtherServer(answer))
+      return new NoSignalingServer(url.host, 'a web server answers there, but takes no WebSocket');
+    return refusal('refused', notOpened(url));
+  }
   if (failure.kind === 'policy') return refusal('refused', notAllowed(failure.directive, url));
   if (failure.kind === 'forbidden') return refusal('refused', forbidden(failure.text, url));
   if (failure.kind === 'silent' || wordless.has(failure.code)) return refusal('silent', silent);
@@ -37,6 +44,13 @@ export async function refusalOf(failure: Failure, url: URL): Promise<SignalingEr
   if (passing.has(failure.code)) return undefined;
   return refusal('refused', `refuses this tab (${failure.code} ${failure.text}): ${otherVersion}`);
 }
+
+/** Answers of a proxy that asks for a login, or is busy: a signaling server may be behind it. */
+const undecided: ReadonlySet<number> = new Set([401, 407, 408, 429]);
+
+/** Tabring's servers give each answer to HEAD this header. A page can read it only at its own origin. */
+const isOfOtherServer = ({ type, status, headers }: Response): boolean =>
+  type !== 'opaque' && !undecided.has(status) && headers.get('Cross-Origin-Resource-Policy') !== 'cross-origin';
 
 /**
  * For an introducer that seems to be away: whether the browser itself may be the reason ([SIG-17]). That is no refusal,
@@ -91,16 +105,16 @@ function notOpened({ protocol, host, hostname }: URL): string {
   );
 }
 
-/** Whether a server is there. A page of another origin cannot read its answer, but learns that there is one. */
-async function answers(url: URL): Promise<boolean> {
+/** Undefined if no server is there. A page of another origin cannot read the answer, but learns that there is one. */
+async function answerOf(url: URL): Promise<Response | undefined> {
   const address = new URL(url);
   address.protocol = url.protocol === 'wss:' ? 'https:' : 'http:';
   address.hash = '';
   try {
     const asking = { method: 'HEAD', mode: 'no-cors', cache: 'no-store', credentials: 'omit' } as const;
-    const { type, status } = await fetch(address, { ...asking, signal: AbortSignal.timeout(answerMs) });
-    return type === 'opaque' || status < 500;
+    const answer = await fetch(address, { ...asking, signal: AbortSignal.timeout(answerMs) });
+    return answer.type === 'opaque' || answer.status < 500 ? answer : undefined;
   } catch {
-    return false;
+    return undefined;
   }
 }

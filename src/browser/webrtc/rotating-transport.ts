@@ -9,7 +9,7 @@
  *   new secret           ═══ links ═══╝      the old ones end once all of them have a newer one, or after a while
  */
 import { ClosedError } from '../../api/errors.ts';
-import type { KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
+import { type KnownLink, type Lane, reachesRoom, type TransportHandlers, type TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 
 /** The transport of one secret. */
@@ -126,7 +126,7 @@ export class RotatingTransport implements TransportPort {
     return [...links.values()];
   }
 
-  signaling(): 'open' | 'connecting' | 'closed' {
+  signaling(): ReturnType<TransportPort['signaling']> {
     return this.#newest.transport.signaling();
   }
 
@@ -230,7 +230,7 @@ export class RotatingTransport implements TransportPort {
   /** Without the introducer, no tab can have found another one yet: the old links stay, and `rotate` does not wait for them. */
   #graceOver(): void {
     const wasAway = this.#isIntroducerAway;
-    this.#isIntroducerAway = this.signaling() !== 'open';
+    this.#isIntroducerAway = !reachesRoom(this);
     if (!this.#isIntroducerAway && !wasAway) {
       this.#endOld(true);
       return;

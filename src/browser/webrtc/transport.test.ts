@@ -171,6 +171,35 @@ test.each([
   expect(vi.getTimerCount()).toBe(0);
 });
 
+const ofTabring = { headers: { 'Cross-Origin-Resource-Policy': 'cross-origin' } };
+const noServer = expect.objectContaining({
+  name: 'SignalingError',
+  message: expect.stringMatching(
+    /^there is no signaling server at 127.0.0.1.*signaling: false.*tabring serve.*Workers/,
+  ),
+});
+
+test.each([
+  ['404', [[noServer]], { status: 404 }],
+  ['405', [[noServer]], { status: 405 }],
+  ['its page', [[noServer]], { status: 200 }],
+  ['502', [[[]]], { status: 502 }],
+  ['429', [], { status: 429 }],
+  ['the header of a signaling server', [], ofTabring],
+])(
+  '[SIG-32] within a second, a new tab judges a host that takes no socket and answers with %s',
+  async (_, outcomes, answer) => {
+    vi.useFakeTimers();
+    vi.stubGlobal('location', new URL('http://127.0.0.1/'));
+    vi.stubGlobal('WebSocket', away(true));
+    vi.stubGlobal('fetch', async () => new Response(null, answer));
+    const { transport, introduced } = tabOf('a');
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(introduced.mock.calls).toEqual(outcomes);
+    transport.stop();
+  },
+);
+
 test('[SIG-7] a new node outside of a browser waits for an introducer that is away', async () => {
   vi.useFakeTimers();
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('nobody there')));

@@ -8,6 +8,8 @@
  *
  * The transport decides which links are wanted: those to peers that the core dials, and those to peers that are present
  * (presence.ts). Each PeerLink then makes its link by itself.
+ *
+ * A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
  */
 import type { KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -15,11 +17,12 @@ import { createSecret } from '../../secret/keys.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
 import { newSecretPayload } from '../../secret/rotation.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
-import { addressOf, type Namespace } from '../identity/namespace.ts';
+import { addressOf, type Namespace, serverNameOf } from '../identity/namespace.ts';
 import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
 import { SignalRouter } from '../signaling/signal-router.ts';
 import { TabChannel } from '../signaling/tab-channel.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
+import { channelConnections } from './channel-connection.ts';
 import { type Natives, webRtcConnections } from './connection.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
 import { mayStart, resumeQueued } from './dial-queue.ts';
@@ -32,8 +35,8 @@ import type { SecretTransport } from './rotating-transport.ts';
 export interface WebRtcOptions extends IceOptions, Pick<Namespace, 'room'> {
   /** Given in a room with a secret. */
   readonly gateOf?: (self: NodeId) => Gate;
-  /** ws:// or wss:// */
-  readonly signaling?: string | URL;
+  /** ws:// or wss://, or false for a room without a server. */
+  readonly signaling?: string | URL | false;
   /** The node's own token, which it shows the introducer again after a reload ([SIG-4]); made up if there is none. */
   readonly token?: (() => string | undefined) | undefined;
   /** Called with a secret that replaces this room's ([SEC-3]). */
@@ -75,7 +78,9 @@ export class WebRtcTransport implements SecretTransport {
   #askAgainTimer: ReturnType<typeof setInterval> | undefined;
   /** Undefined before `start`. */
   #running: Running | undefined;
-  /** Both are undefined after `pagehide`, until the page is shown again. */
+  /** False after `stop`, and after `pagehide` until the page is shown again. */
+  #isInRoom = true;
+  /** Undefined in a room without a server. Both are undefined while this tab is not in the room. */
   #signaling: SignalingClient | undefined;
   #tabs: TabChannel | undefined;
 
@@ -113,14 +118,14 @@ export class WebRtcTransport implements SecretTransport {
 
   #joinRoom(self: PeerName): void {
     const { room, token, signaling = '', natives } = this.#options;
+    this.#isInRoom = true;
     this.#signaling ??= this.#connectToIntroducer();
-    this.#signaling.setMember(this.#isMember);
-    this.#signaling.join({ room, ...self, token: token?.() ?? this.#madeUpToken, ...(natives && { isKept: true }) });
+    this.#signaling?.setMember(this.#isMember);
+    this.#signaling?.join({ room, ...self, token: token?.() ?? this.#madeUpToken, ...(natives && { isKept: true }) });
     this.#chooseLinks();
     // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the introducer.
     if (natives !== undefined) return;
-    const { host, pathname } = new URL(signaling);
-    this.#tabs ??= new TabChannel(JSON.stringify(['tabring', host + pathname, room]), self, {
+    this.#tabs ??= new TabChannel(JSON.stringify(['tabring', serverNameOf(signaling), room]), self, {
       joined: (peer) => {
         if (this.#presence.browser.get(peer.id) !== peer.instance) this.#peerJoined(peer, 'browser');
       },
@@ -130,7 +135,9 @@ export class WebRtcTransport implements SecretTransport {
     });
   }
 
-  #connectToIntroducer(): SignalingClient {
+  #connectToIntroducer(): SignalingClient | undefined {
+    const { signaling = '', room, natives } = this.#options;
+    if (signaling === false) return undefined;
     const events: SignalingEvents = {
       welcome: (peers, iceServers, isSample) => this.#welcomed(peers, iceServers, isSample),
       joined: (peer) => this.#peerJoined(peer, 'room'),
@@ -141,7 +148,7 @@ export class WebRtcTransport implements SecretTransport {
       changed: () => this.#signalingChanged(),
       rejected: (reason) => this.#reject(reason),
     };
-    return new SignalingClient(addressOf(this.#options), events, this.#options.natives);
+    return new SignalingClient(addressOf({ signaling, room }), events, natives);
   }
 
   // 2. The introducer and the tabs of this browser say who is present.
@@ -217,7 +224,7 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #chooseLinks(): void {
-    if (this.#signaling === undefined) return;
+    if (!this.#isInRoom) return;
     const present = this.#presence.toLink({
       self: this.#running?.gate.self.id ?? '',
       isMember: this.#isMember,
@@ -261,7 +268,9 @@ export class WebRtcTransport implements SecretTransport {
     });
     return {
       self: gate.self,
-      makeConnection: webRtcConnections(() => this.#connectivity.ice(), gate, this.#options.natives),
+      makeConnection: this.#hasServer
+        ? webRtcConnections(() => this.#connectivity.ice(), gate, this.#options.natives)
+        : channelConnections,
       paths: (to, failures) => router.paths(to, failures),
       post: (to, signal, paths) => {
         this.#connectivity.sent(signal.data);
@@ -302,7 +311,7 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #receiveSignal(from: PeerName, sealed: Signal, path: Path): void {
-    if (this.#signaling === undefined) return;
+    if (!this.#isInRoom) return;
     const signals = this.#running?.gate.open(from, sealed);
     if (signals === undefined) return this.#reject('signal');
     for (const signal of signals) {
@@ -387,7 +396,8 @@ export class WebRtcTransport implements SecretTransport {
     const knowsMembers = this.#knowsMembers;
     const missing = this.unlinked().filter((peer) => !knowsMembers || this.#dialled.has(peer));
     // While the introducer is away, only the tabs of this browser can be met.
-    const isKnown = this.signaling() === 'open' || Boolean(this.#signaling?.isAway && this.#tabs?.isAnswered);
+    const isOnItsOwn = !this.#hasServer || this.#signaling?.isAway;
+    const isKnown = this.signaling() === 'open' || Boolean(isOnItsOwn && this.#tabs?.isAnswered);
     const linked = [...this.#links.values()].filter((link) => link.isOpen).map((link) => link.peer);
     return {
       isKnown,
@@ -432,6 +442,7 @@ export class WebRtcTransport implements SecretTransport {
     }
     const signaling = this.#signaling;
     this.#signaling = undefined;
+    this.#isInRoom = false;
     signaling?.stop();
   }
 
@@ -460,7 +471,12 @@ export class WebRtcTransport implements SecretTransport {
     return [...this.#links.values()].map((link) => ({ peer: link.peer, state: link.status, cut: link.cutDirection }));
   }
 
-  signaling(): 'open' | 'connecting' | 'closed' {
+  get #hasServer(): boolean {
+    return this.#options.signaling !== false;
+  }
+
+  signaling(): ReturnType<TransportPort['signaling']> {
+    if (!this.#hasServer && this.#isInRoom) return 'off';
     return this.#signaling?.state ?? 'closed';
   }
 
