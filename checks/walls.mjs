@@ -33,7 +33,7 @@ const cluster = 'sim/scenarios/cluster.ts';
 export const walls = {
   src: {
     is: 'the public entry of the package',
-    imports: ['src/api', 'src/store', 'src/room-file', 'src/runtime', 'src/reconcile', 'src/secret'],
+    imports: ['src/api', 'src/store', 'src/room-file', 'src/runtime', 'src/reconcile', 'src/presence', 'src/secret'],
     tests: ['src/testing', 'node:fs'],
   },
   'src/api': {
@@ -60,6 +60,11 @@ export const walls = {
       'node:inspector/promises',
       'e2e/builds/recording.ts',
     ],
+  },
+  'src/presence': {
+    is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
+    imports: ['src/api', 'src/async', 'src/core', 'src/runtime/presence-port.ts'],
+    tests: ['src/store/store.fixture.ts', 'src/room-file'],
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
@@ -110,6 +115,10 @@ export const walls = {
   'src/core/relay': {
     is: 'messages through a member, where no direct link is',
     imports: [...ofTheCore, 'src/core/membership', 'src/core/crowd'],
+  },
+  'src/core/presence': {
+    is: 'a small state of each node, carried to all others and never stored',
+    imports: ['src/core', 'src/core/membership', 'src/core/relay'],
   },
   'src/core/coordinator': { is: 'requests, and the nodes that they ask', imports: ofTheCore, tests: [core] },
   'src/core/repair': { is: 'hints, comparing, handing over, forgetting', imports: ofTheCore, tests: [core] },

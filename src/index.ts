@@ -49,6 +49,7 @@ export type {
   RequestOptions,
 } from './api/request-options.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
+export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
 export * as lastWriteWins from './reconcile/last-write-wins.ts';

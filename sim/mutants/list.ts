@@ -4,6 +4,7 @@ import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
 import type { Mutant } from './mutant.ts';
 import { peers } from './peers.ts';
+import { presence } from './presence.ts';
 import { puts } from './puts.ts';
 import { reads } from './reads.ts';
 import { reaped } from './reaped.ts';
@@ -27,5 +28,6 @@ export const mutants: readonly Mutant[] = [
   ...peers,
   ...crowd,
   ...relays,
+  ...presence,
   ...writers,
 ];

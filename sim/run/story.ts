@@ -137,6 +137,8 @@ export class Story implements Observer {
         return `there are ${this.#words.nodes(input.peers)}, says the introducer, and no link`;
       case 'crowd':
         return `the room is ${input.isCrowd ? 'a' : 'no'} crowd, says the introducer`;
+      case 'presence':
+        return input.own ? 'sets its presence' : 'closes its presence';
       case 'hidden':
         return input.hidden ? 'is hidden' : 'is shown';
       case 'wake':

@@ -155,6 +155,7 @@ export class Recorder implements Observer {
       case 'entries':
       case 'unlinked':
       case 'crowd':
+      case 'presence':
       case 'written':
       case 'read':
       case 'wake':

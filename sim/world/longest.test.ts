@@ -136,6 +136,16 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     entries,
   },
   want: { type: 'want', id: longest, keys: all(32, () => [key, dots] as const) },
+  presence: {
+    type: 'presence',
+    has: longest,
+    update: {
+      seq: longest,
+      after: longest,
+      entries: all(5, () => ['aaaaaaaaaaaa', longest, new Uint8Array(limits.presenceBytes)] as const),
+      gone: all(limits.presenceNodes, () => 'aaaaaaaaaaaa'),
+    },
+  },
   synced: { type: 'synced', partitions },
   reaped: {
     type: 'reaped',

@@ -29,6 +29,8 @@ export function describeInput(input: Input): string {
       return `unlinked ${input.peers.map(shortName).join(' ')}`;
     case 'crowd':
       return input.isCrowd ? 'crowd' : 'no crowd';
+    case 'presence':
+      return input.own ? 'presence' : 'no presence';
     case 'hidden':
       return input.hidden ? 'hidden' : 'shown';
     case 'wake':

@@ -258,6 +258,8 @@ export class Vocabulary {
       }
       case 'want':
         return `please send ${message.keys.map(([key]) => key).join(' ')}`;
+      case 'presence':
+        return message.update === undefined ? 'tell me who is here' : 'who is here';
       case 'synced':
         return 'now you lack nothing';
       case 'reaped':

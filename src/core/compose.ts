@@ -20,6 +20,7 @@ import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
+import { PresenceExchange } from './presence/presence-exchange.ts';
 import { DirectLinks } from './relay/direct-links.ts';
 import { Relay } from './relay/relay.ts';
 import { RelayRole } from './relay/relay-role.ts';
@@ -98,6 +99,7 @@ export function compose(options: NodeOptions) {
     listings,
     watches,
     topics: new Topics(env, watches, replica),
+    presence: new PresenceExchange(env, peers.detector, peers.directLinks),
     forgetting,
     reapedSync: new ReapedSync(env, replica, forgetting),
     hints,

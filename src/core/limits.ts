@@ -70,6 +70,9 @@ export const limits = {
   /** [CROWD-6] A crowd has one member for this many visitors, and at most this many members. */
   visitorsEach: 16,
   membersMax: 16,
+  /** [PRES-6] Bytes of a node's presence, and the most nodes whose presence one peer may pass on: twice the largest room. */
+  presenceBytes: 4096,
+  presenceNodes: 2000,
   /** Bytes of values kept in memory by the replica ([STO-3]). */
   cacheBytes: 33_554_432,
   /** Bytes of hints kept for other coordinators ([HINT-1]). */

@@ -71,6 +71,17 @@ export interface VisitorStatus {
   readonly joins?: 'stayed' | 'early';
 }
 
+/** The presence of one node. Its version grows with each state that the node sets. */
+export type PresenceEntry = readonly [node: NodeId, version: number, state: Uint8Array];
+
+/** The changes of a node's offer since its update of the number `after`. If that is 0, they replace all earlier ones. */
+export interface PresenceUpdate {
+  readonly seq: number;
+  readonly after: number;
+  readonly entries: readonly PresenceEntry[];
+  readonly gone: readonly NodeId[];
+}
+
 /** The requests and answers that a visitor in a crowd exchanges with members through a gateway ([CROWD-3]). */
 const visitorTypes = [
   'store',
@@ -187,6 +198,9 @@ export type Relayed =
       /** From a gateway: the number of this state. */
       readonly shared?: number;
     }
+  // Presence [PRES-1]
+  /** `has`: the sender subscribes to the receiver's offer, and has taken the update of this number; 0: none. */
+  | { readonly type: 'presence'; readonly has?: number; readonly update?: PresenceUpdate }
   // Membership and failure detection
   | {
       readonly type: 'status';

@@ -92,6 +92,8 @@ export class RingNode {
         return;
       case 'crowd':
         return this.#reactions.announced(input.isCrowd);
+      case 'presence':
+        return this.#parts.presence.setOwn(input.own);
       case 'hidden':
         membership.announce(input.hidden);
         return;
@@ -192,6 +194,8 @@ export class RingNode {
         return (env.calls.purpose(message.id) === 'list' ? listings : sync).receive(from, message);
       case 'leaves':
         return sync.receive(from, message);
+      case 'presence':
+        return this.#parts.presence.receive(from, message);
       case 'reaped':
       case 'reaped-ack':
         return this.#parts.reapedSync.receive(from, message);
@@ -257,6 +261,8 @@ export class RingNode {
         return waiting[timer.of].end(timer.id);
       case 'lease':
         return watches.tick();
+      case 'presence':
+        return this.#parts.presence.round();
       case 'hints':
         again(env.times.hintScan);
         return hints.scan();

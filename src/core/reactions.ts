@@ -116,6 +116,7 @@ export class Reactions {
     const { env, membership, hints, sync, watches } = this.#parts;
     membership.greet(peer);
     env.out.notice({ kind: 'membership' });
+    this.#parts.presence.check();
     if (env.crowd.isGuest(peer)) return;
     this.#linksMayHaveChanged();
     this.#parts.reapedSync.offer();
@@ -165,6 +166,7 @@ export class Reactions {
   #peerSuspected(peer: NodeId): void {
     const { env, watches } = this.#parts;
     const isGuest = env.crowd.isGuest(peer);
+    this.#parts.presence.check();
     if (!isGuest) this.#linksMayHaveChanged();
     this.#outOfReach(peer);
     if (!isGuest) watches.renew();
@@ -272,6 +274,7 @@ export class Reactions {
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
     watches.remind();
+    this.#parts.presence.check();
     membership.tick();
     forgetting.catchUp();
     this.#parts.reapedSync.offer();

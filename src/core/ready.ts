@@ -17,6 +17,12 @@ import type { Dot, NodeId } from './ids.ts';
 import type { Message } from './message.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from './storage.ts';
 
+/** The presence of a client: its state, if it has one, and the wall time in ms. */
+export interface OwnPresence {
+  readonly state: Uint8Array | undefined;
+  readonly time: number;
+}
+
 /** One input of `step`. */
 export type Input =
   /** Storage was opened, for the first time or after it was lost. All stored entries are here, or `more` follow ([STO-7]). */
@@ -39,6 +45,8 @@ export type Input =
   | { readonly type: 'unlinked'; readonly peers: readonly NodeId[]; readonly isUnknown?: boolean }
   /** The introducer has said whether the room is a crowd ([SIG-13]). */
   | { readonly type: 'crowd'; readonly isCrowd: boolean }
+  /** The client's presence; undefined if it has closed it ([PRES-1]). */
+  | { readonly type: 'presence'; readonly own: OwnPresence | undefined }
   /** The page was hidden, or was shown ([MEM-4]). */
   | { readonly type: 'hidden'; readonly hidden: boolean }
   /** `wall`: the wall time in ms. The node's clock may stand still while its machine sleeps ([DEL-3]). */
@@ -55,6 +63,8 @@ export interface Send {
 export type Notice =
   | { readonly kind: 'changed'; readonly key: string }
   | { readonly kind: 'membership' }
+  /** The states of all other nodes, while the client's presence is open. */
+  | { readonly kind: 'presence'; readonly states: ReadonlyMap<NodeId, Uint8Array> }
   /** The write of this client request has got this name. `time`: wall time in ms. `date`: in seconds of the room ([VER-22]). */
   | {
       readonly kind: 'named';

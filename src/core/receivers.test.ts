@@ -13,6 +13,7 @@ import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
 import type { Message, MessageType } from './message.ts';
 import { RingNode } from './node.ts';
+import { PresenceExchange } from './presence/presence-exchange.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
 import { Hints } from './repair/hints.ts';
@@ -40,6 +41,7 @@ const receivers: {
     { type: 'status', digest: '', stored: true, extras: [], hints: [], hidden: false, leaves: false, uptime: 0 },
     'Membership',
   ],
+  presence: [{ type: 'presence', has: 0 }, 'PresenceExchange'],
   history: [{ type: 'history', events: [] }, 'Membership'],
   news: [{ type: 'news', events: [], after: '', digest: '' }, 'Membership'],
   ping: [{ type: 'ping', seq: 1 }, 'Detector'],
@@ -86,6 +88,7 @@ beforeEach(() => {
   vi.restoreAllMocks();
   taken = [];
   for (const part of messageParts) vi.spyOn(part.prototype, 'receive').mockImplementation(note(`${part.name}`));
+  vi.spyOn(PresenceExchange.prototype, 'receive').mockImplementation(note('PresenceExchange'));
   vi.spyOn(RelayRole.prototype, 'requested').mockImplementation(note('RelayRole'));
   vi.spyOn(RelayedLinks.prototype, 'offered').mockImplementation(() => note('RelayedLinks')() || []);
   for (const part of Object.values(callers))

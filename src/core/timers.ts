@@ -21,6 +21,7 @@ export type Timer =
     }
   | { readonly kind: 'lease' }
   | { readonly kind: 'hints' }
+  | { readonly kind: 'presence' }
   | { readonly kind: 'sync' }
   | { readonly kind: 'alive' }
   | { readonly kind: 'scrub' }

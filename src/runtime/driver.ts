@@ -11,7 +11,7 @@ import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
-import type { Input, Notice, Ready, Send } from '../core/ready.ts';
+import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
 import { protocols } from '../wire/version.ts';
@@ -195,6 +195,11 @@ export class Driver {
       if (this.requests.unwatch(watch))
         this.#inputs.feed({ type: 'request', id: watch, request: { kind: 'unwatch', watch } });
     };
+  }
+
+  /** The client has opened presence, set its state, or closed it ([PRES-1]). */
+  presence(own: OwnPresence | undefined): void {
+    this.#inputs.feed({ type: 'presence', own });
   }
 
   /** The page was hidden, or is shown again ([MEM-4]). */

@@ -30,6 +30,7 @@ import { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import { type OrphanHandoff, type OrphanHandoffHost, orphanHandoffOf } from '../runtime/orphan-handoff.ts';
 import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
+import { PresencePort, presencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import { AlarmTimes } from './alarm-times.ts';
 import {
@@ -93,6 +94,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #changeEvents: ChangeEvents;
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
+  readonly [presencePort] = new PresencePort((own) => this.#driver.presence(own));
   #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
 
@@ -444,6 +446,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   #notice(notice: Notice): void {
     if (notice.kind === 'changed') this.emit('change', { key: notice.key });
+    else if (notice.kind === 'presence') this[presencePort].heard(notice.states);
     else if (notice.kind === 'membership') this.#changeEvents.membership();
   }
 }

@@ -306,6 +306,19 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     { requiredKeys: ['type', 'id', 'partition', 'entries', 'more'] },
   ),
   want: fc.record({ type: type('want'), id: counter, keys: fc.array(fc.tuple(keyArbitrary, dots), { maxLength: 5 }) }),
+  presence: fc.record(
+    {
+      type: type('presence'),
+      has: counter,
+      update: fc.record({
+        seq: counter,
+        after: counter,
+        entries: fc.array(fc.tuple(name, counter, bytes), { maxLength: 4 }),
+        gone: fc.array(name, { maxLength: 4 }),
+      }),
+    },
+    { requiredKeys: ['type'] },
+  ),
   synced: fc.record({ type: type('synced'), partitions }),
   reaped: fc.record({
     type: type('reaped'),

@@ -30,6 +30,7 @@ import {
   siblings,
   told,
   uptime,
+  value,
   versions,
 } from './schema-parts.ts';
 
@@ -45,6 +46,8 @@ const keyOrNone = v.union([v.literal(''), key]);
 /** No page has more links. */
 const links = v.pipe(counter, v.maxValue(4096));
 const hosted = v.strictTuple([nodeId, links, links]);
+
+const presenceEntry = v.strictTuple([nodeId, counter, v.pipe(value, v.maxLength(limits.presenceBytes))]);
 
 const direct = {
   store: v.pipe(
@@ -99,6 +102,17 @@ const direct = {
     }),
     v.check((told) => told.all !== undefined || isSound(told)),
   ),
+  presence: message('presence', {
+    has: v.exactOptional(counter),
+    update: v.exactOptional(
+      v.object({
+        seq: counter,
+        after: counter,
+        entries: listOf(presenceEntry, limits.presenceNodes),
+        gone: listOf(nodeId, limits.presenceNodes),
+      }),
+    ),
+  }),
   status: message('status', {
     digest,
     stored: v.boolean(),

@@ -7,7 +7,7 @@
  *                                                    the core ──────┘ `dial`: the members that it needs
  *
  * The transport decides which links are wanted: those to peers that the core dials, and those to peers that are present
- * (presence.ts). Each PeerLink then makes its link by itself.
+ * (roster.ts). Each PeerLink then makes its link by itself.
  *
  * A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
  */
@@ -29,7 +29,7 @@ import { mayStart, resumeQueued } from './dial-queue.ts';
 import { goodbye, hangingUp, healing } from './link-payloads.ts';
 import type { DirectPath, LinkHost, Path } from './link-state.ts';
 import { PeerLink } from './peer-link.ts';
-import { Presence } from './presence.ts';
+import { Roster } from './roster.ts';
 import type { SecretTransport } from './rotating-transport.ts';
 
 export interface WebRtcOptions extends IceOptions, Pick<Namespace, 'room'> {
@@ -63,7 +63,7 @@ interface Running {
 export class WebRtcTransport implements SecretTransport {
   readonly #options: WebRtcOptions;
   readonly #links = new Map<NodeId, PeerLink>();
-  readonly #presence = new Presence();
+  readonly #roster = new Roster();
   readonly #bootstrap = new Bootstrap(() => this.#contacts());
   readonly #connectivity: Connectivity;
   /** How often malformed input was dropped, by reason. */
@@ -127,7 +127,7 @@ export class WebRtcTransport implements SecretTransport {
     if (natives !== undefined) return;
     this.#tabs ??= new TabChannel(JSON.stringify(['tabring', serverNameOf(signaling), room]), self, {
       joined: (peer) => {
-        if (this.#presence.browser.get(peer.id) !== peer.instance) this.#peerJoined(peer, 'browser');
+        if (this.#roster.browser.get(peer.id) !== peer.instance) this.#peerJoined(peer, 'browser');
       },
       signal: (from, signal) => this.#receiveSignal(from, signal, 'browser'),
       answered: () => this.#bootstrap.changed(),
@@ -142,7 +142,7 @@ export class WebRtcTransport implements SecretTransport {
       welcome: (peers, iceServers, isSample) => this.#welcomed(peers, iceServers, isSample),
       joined: (peer) => this.#peerJoined(peer, 'room'),
       left: ({ id, instance }) => {
-        if (this.#presence.room.get(id) === instance) this.#peerLeft(id, 'room');
+        if (this.#roster.room.get(id) === instance) this.#peerLeft(id, 'room');
       },
       signal: (from, signal) => this.#receiveSignal(from, signal, 'room'),
       changed: () => this.#signalingChanged(),
@@ -154,10 +154,10 @@ export class WebRtcTransport implements SecretTransport {
   // 2. The introducer and the tabs of this browser say who is present.
 
   #welcomed(peers: readonly PeerName[], iceServers: unknown, isSample: boolean): void {
-    this.#presence.isSample = isSample;
+    this.#roster.isSample = isSample;
     this.#connectivity.offer(iceServers);
     // This may be another server, which some peers have yet to join ([SIG-6]).
-    for (const id of this.#presence.room.keys()) {
+    for (const id of this.#roster.room.keys()) {
       if (!peers.some((peer) => peer.id === id)) this.#peerLeft(id, 'room');
     }
     for (const peer of peers) this.#peerJoined(peer, 'room');
@@ -169,14 +169,14 @@ export class WebRtcTransport implements SecretTransport {
     if (!this.#running?.gate.mayBeIn(peer)) return this.#reject('presence');
     const link = this.#linkTo(peer.id);
     if (link === undefined) return;
-    this.#presence[path].set(peer.id, peer.instance);
+    this.#roster[path].set(peer.id, peer.instance);
     link.introduced(peer.instance, path === 'browser');
     this.#chooseLinks();
     this.#reportChange();
   }
 
   #peerLeft(peer: NodeId, path: DirectPath): void {
-    if (!this.#presence[path].delete(peer)) return;
+    if (!this.#roster[path].delete(peer)) return;
     this.#links.get(peer)?.leftRoom();
     this.#chooseLinks();
     this.#reportChange();
@@ -185,7 +185,7 @@ export class WebRtcTransport implements SecretTransport {
 
   #signalingChanged(): void {
     // The loss of the introducer harms no link. Only the list of peers in the room is unknown after it.
-    this.#presence.room.clear();
+    this.#roster.room.clear();
     this.#chooseLinks();
     const { trouble, refused = false, isAway = false } = this.#signaling ?? {};
     if (refused && trouble !== undefined) this.#bootstrap.refuse(trouble);
@@ -225,7 +225,7 @@ export class WebRtcTransport implements SecretTransport {
 
   #chooseLinks(): void {
     if (!this.#isInRoom) return;
-    const present = this.#presence.toLink({
+    const present = this.#roster.toLink({
       self: this.#running?.gate.self.id ?? '',
       isMember: this.#isMember,
       isAlone: this.#neighbours().length === 0,
@@ -292,8 +292,8 @@ export class WebRtcTransport implements SecretTransport {
 
   /** The quickest first. In a crowd, the introducer also passes signals to peers that it has not listed. */
   #directPaths(peer: NodeId): readonly DirectPath[] {
-    const paths = this.#presence.pathsTo(peer);
-    const mayBeUnlisted = this.#presence.isSample && this.#dialled.has(peer) && this.signaling() === 'open';
+    const paths = this.#roster.pathsTo(peer);
+    const mayBeUnlisted = this.#roster.isSample && this.#dialled.has(peer) && this.signaling() === 'open';
     if (mayBeUnlisted && !paths.includes('room')) paths.push('room');
     return paths;
   }
@@ -307,7 +307,7 @@ export class WebRtcTransport implements SecretTransport {
   #relays(): readonly PeerLink[] {
     const neighbours = this.#neighbours();
     const dialled = neighbours.filter(({ peer }) => this.#dialled.has(peer));
-    return this.#presence.isCrowd && dialled.length > 0 ? dialled : neighbours;
+    return this.#roster.isCrowd && dialled.length > 0 ? dialled : neighbours;
   }
 
   #receiveSignal(from: PeerName, sealed: Signal, path: Path): void {
@@ -356,7 +356,7 @@ export class WebRtcTransport implements SecretTransport {
     // Later, because the link is in the middle of its change.
     queueMicrotask(() => {
       // A newcomer in a crowd tries other peers if some do not answer, until it has enough links.
-      if (this.#presence.isCrowd) this.#chooseLinks();
+      if (this.#roster.isCrowd) this.#chooseLinks();
       resumeQueued([...this.#links.values()]);
     });
     this.#reportChange();
@@ -366,7 +366,7 @@ export class WebRtcTransport implements SecretTransport {
   #reportChange(): void {
     if (this.#stopped.signal.aborted) return;
     // A peer that was cut off on purpose says nothing about the network.
-    const expected = this.#presence.all.filter((peer) => this.#links.get(peer)?.status !== 'cut');
+    const expected = this.#roster.all.filter((peer) => this.#links.get(peer)?.status !== 'cut');
     this.#connectivity.update(expected.length, this.#neighbours().length);
     this.#askAgainIfAlone();
     this.#running?.handlers.changed();
@@ -374,7 +374,7 @@ export class WebRtcTransport implements SecretTransport {
 
   /** All members that this node knows may be gone ([CROWD-8]), or out of its reach ([CROWD-12]). */
   #askAgainIfAlone(): void {
-    const isAlone = this.#presence.isSample && this.#neighbours().length === 0;
+    const isAlone = this.#roster.isSample && this.#neighbours().length === 0;
     if (isAlone && !this.#stopped.signal.aborted) {
       const ms = this.#dialled.size > 0 ? askAgainMs.known : askAgainMs.newcomer;
       this.#askAgainTimer ??= setInterval(() => this.#signaling?.renew(), ms);
@@ -403,7 +403,7 @@ export class WebRtcTransport implements SecretTransport {
       isKnown,
       missing: missing.length,
       links: this.#neighbours().length,
-      peers: [...new Set([...this.#presence.all, ...linked])],
+      peers: [...new Set([...this.#roster.all, ...linked])],
     };
   }
 
@@ -434,7 +434,7 @@ export class WebRtcTransport implements SecretTransport {
   #leaveRoom(isDeath = false): void {
     this.#tabs?.stop();
     this.#tabs = undefined;
-    this.#presence.browser.clear();
+    this.#roster.browser.clear();
     for (const link of this.#links.values()) {
       link.want(false);
       if (!isDeath) link.sendPayload(goodbye);
@@ -481,14 +481,14 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   unlinked(): readonly NodeId[] {
-    return this.#presence.all.filter((peer) => {
+    return this.#roster.all.filter((peer) => {
       const link = this.#links.get(peer);
       return link?.isWanted && !link.isOpen;
     });
   }
 
   isCrowd(): boolean {
-    return this.#presence.isSample;
+    return this.#roster.isSample;
   }
 
   troubles(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined } {

@@ -4,10 +4,13 @@ import type { NodeId } from '../ids.ts';
 
 /** The first protocol that has relayed links. */
 const FIRST_PROTOCOL = 5;
+/** The first protocol that has presence. */
+const FIRST_WITH_PRESENCE = 6;
 
 interface DirectLink {
   readonly openedAt: number;
   readonly isOlder: boolean;
+  readonly hasPresence: boolean;
 }
 
 export class DirectLinks {
@@ -21,7 +24,8 @@ export class DirectLinks {
   /** `protocol`: the peer's, if it is older than this node's. */
   up(peer: NodeId, protocol: number | undefined): void {
     const isOlder = protocol !== undefined && protocol < FIRST_PROTOCOL;
-    this.#links.set(peer, { openedAt: this.#env.now, isOlder });
+    const hasPresence = protocol === undefined || protocol >= FIRST_WITH_PRESENCE;
+    this.#links.set(peer, { openedAt: this.#env.now, isOlder, hasPresence });
   }
 
   down(peer: NodeId): void {
@@ -41,5 +45,10 @@ export class DirectLinks {
   /** Whether the peer is linked, and knows relayed links. An older build would count their messages as malformed ([RELAY-6]). */
   knowsRelays(peer: NodeId): boolean {
     return this.#links.get(peer)?.isOlder === false;
+  }
+
+  /** Whether the peer is linked, and knows the messages of presence ([PRES-8]). */
+  knowsPresence(peer: NodeId): boolean {
+    return this.#links.get(peer)?.hasPresence === true;
   }
 }

@@ -43,6 +43,8 @@ export class RelayRole {
 
   /** Passes a message on. A visitor of a crowd needs no offer for that ([CROWD-3]). */
   forward(from: NodeId, to: NodeId, message: Relayed): void {
+    // An older build ignores an unknown message, but counts it as malformed within a relay's envelope ([PRES-8]).
+    if (message.type === 'presence' && !this.#direct.knowsPresence(to)) return;
     const mayPass = isVisitorMessage(message) ? this.#direct.has(to) : this.#offered.get(from)?.has(to);
     if (mayPass) this.#env.out.send(to, { type: 'relay', from, message });
     // The sender believes in an offer that does not hold.

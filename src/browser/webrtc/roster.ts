@@ -17,7 +17,7 @@ export interface Chooser {
   link(peer: NodeId): { readonly isHungUp: boolean; readonly failures: number } | undefined;
 }
 
-export class Presence {
+export class Roster {
   /** The instance of each tab of this browser that has announced itself. */
   readonly browser = new Map<NodeId, string>();
   /** The instance of each peer that the introducer lists. It is empty while the introducer is away. */

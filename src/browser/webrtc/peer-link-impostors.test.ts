@@ -1,4 +1,4 @@
-/** Presences that claim to be a peer, or that never answer. */
+/** Listed tabs that claim to be a peer, or that never answer. */
 import { describe, expect, test, vi } from 'vitest';
 import type { PeerName } from '../../signaling/protocol.ts';
 import { ping, pong } from './link-payloads.ts';
@@ -60,7 +60,7 @@ describe('[SIG-4] a claim never ends a link that answers', () => {
   });
 });
 
-describe('[MEM-8] presences that never answer', () => {
+describe('[MEM-8] listed tabs that never answer', () => {
   const count = async (side: Side, ms: number): Promise<number> => {
     side.take();
     await vi.advanceTimersByTimeAsync(ms);

@@ -1,0 +1,177 @@
+/**
+ * Carries presence: one small state for each node, which lives in memory only ([PRES-1]). A node with an open presence
+ * subscribes to each peer that it reaches (subscription.ts), and that peer keeps it up to date (subscriber.ts).
+ *
+ *   small room   node ──► node                                   each node tells only its own state
+ *   crowd        visitor ──► gateway ──► member ──► visitor      gateways pass states on ([PRES-4])
+ *
+ * The invariants: a node shows only states that a usable peer offers now, so no state needs a tombstone or an expiry.
+ * All messages leave in rounds, whose pauses bound the traffic ([PRES-5]). Without an open presence, a room sends nothing.
+ * Scenarios: sim/scenarios/presence.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Detector } from '../membership/detector.ts';
+import type { MessageOf, PresenceEntry } from '../message.ts';
+import type { OwnPresence } from '../ready.ts';
+import type { DirectLinks } from '../relay/direct-links.ts';
+import { bytesOfEntry, Subscriber } from './subscriber.ts';
+import { Subscription } from './subscription.ts';
+
+/** The pause after a round is the longest of these three. */
+const PACE = {
+  leastMs: 50,
+  msPerMessage: 5,
+  bytesPerMs: 500,
+};
+
+type Entries = ReadonlyMap<NodeId, PresenceEntry>;
+
+export class PresenceExchange {
+  readonly #env: Environment;
+  readonly #detector: Detector;
+  readonly #direct: DirectLinks;
+  readonly #subscriptions = new Map<NodeId, Subscription>();
+  readonly #subscribers = new Map<NodeId, Subscriber>();
+  #isOpen = false;
+  #own: PresenceEntry | undefined;
+  #version = 0;
+  /** This node's offers: to its visitors in a crowd, and to all other peers. Each change makes new maps. */
+  #offers: { readonly guests: Entries; readonly peers: Entries } = { guests: new Map(), peers: new Map() };
+  /** The states of other nodes, as the client was last told. */
+  #shown: Entries = new Map();
+  /** Whether the offers must be made again. */
+  #isStale = false;
+  /** The ring and the crowd for which the offers were made, as a text to compare. */
+  #roles = '';
+  #isScheduled = false;
+  #pausedUntil = 0;
+
+  constructor(env: Environment, detector: Detector, direct: DirectLinks) {
+    this.#env = env;
+    this.#detector = detector;
+    this.#direct = direct;
+  }
+
+  /** The client has opened presence or set its state; undefined if it has closed presence. */
+  setOwn(own: OwnPresence | undefined): void {
+    this.#isOpen = own !== undefined;
+    // Versions follow the wall clock, so that those of a reloaded page are higher than those that gateways still pass on.
+    this.#version = Math.max(this.#version + 1, own?.time ?? 0);
+    this.#own = own?.state && [this.#env.self, this.#version, own.state];
+    // A client that opens presence again begins with nothing.
+    if (own === undefined) this.#shown = new Map();
+    this.#isStale = true;
+    this.#schedule();
+  }
+
+  receive(from: NodeId, { has, update }: MessageOf<'presence'>): void {
+    if (has !== undefined) {
+      const subscriber = this.#subscribers.get(from) ?? new Subscriber(this.#env, from);
+      this.#subscribers.set(from, subscriber);
+      subscriber.heard(has);
+    }
+    if (update !== undefined && this.#subscriptions.get(from)?.take(update)) this.#isStale = true;
+    this.#schedule();
+  }
+
+  /** Time has passed, or a peer has come or gone. */
+  check(): void {
+    if (this.#isOpen || this.#subscribers.size + this.#subscriptions.size > 0) this.#schedule();
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    this.#env.timers.at(Math.max(this.#env.now, this.#pausedUntil), { kind: 'presence' });
+  }
+
+  /** Sends each peer at most one message, with all that is due to it. */
+  round(): void {
+    const { now, out, crowd } = this.#env;
+    this.#isScheduled = false;
+    const peers = this.#env.linked().filter((peer) => this.#talksWith(peer));
+    this.#subscribe(peers);
+    this.#makeOffers();
+    let messages = 0;
+    let bytes = 0;
+    for (const peer of peers) {
+      const offer = crowd.isGuest(peer) ? this.#offers.guests : this.#offers.peers;
+      const update = this.#subscribers.get(peer)?.next(offer);
+      const subscription = this.#subscriptions.get(peer);
+      if (update === undefined && !subscription?.isDue) continue;
+      out.send(peer, { type: 'presence', ...(subscription && { has: subscription.ask() }), ...(update && { update }) });
+      messages += 1;
+      for (const entry of update?.entries ?? []) bytes += bytesOfEntry(entry);
+    }
+    if (messages === 0) return;
+    this.#pausedUntil = now + Math.ceil(Math.max(PACE.leastMs, messages * PACE.msPerMessage, bytes / PACE.bytesPerMs));
+  }
+
+  /** An older build has no presence. As a relay, it would count the message as malformed ([PRES-8]). */
+  #talksWith(peer: NodeId): boolean {
+    return this.#detector.usable(peer) && this.#direct.knowsPresence(this.#detector.via(peer) ?? peer);
+  }
+
+  /** Keeps a subscription to each of these peers whose states this node needs, for its client or for its visitors. */
+  #subscribe(peers: readonly NodeId[]): void {
+    const { crowd } = this.#env;
+    for (const [peer, subscriber] of this.#subscribers) if (subscriber.hasExpired) this.#subscribers.delete(peer);
+    const guests = peers.filter((peer) => crowd.isGuest(peer) && this.#subscribers.has(peer));
+    const others = this.#isOpen || guests.length > 0 ? peers.filter((peer) => !crowd.isGuest(peer)) : [];
+    const needed = new Set([...guests, ...others]);
+    for (const peer of this.#subscriptions.keys()) {
+      if (needed.has(peer)) continue;
+      this.#subscriptions.delete(peer);
+      this.#isStale = true;
+    }
+    for (const peer of needed) {
+      if (!this.#subscriptions.has(peer)) this.#subscriptions.set(peer, new Subscription(this.#env));
+    }
+  }
+
+  /** A member passes on to members only what its visitors say of themselves. So no state travels in a circle. */
+  #makeOffers(): void {
+    const { self, ring, crowd } = this.#env;
+    const roles = `${crowd.isOn} ${ring.hash}`;
+    if (!this.#isStale && roles === this.#roles) return;
+    this.#isStale = false;
+    this.#roles = roles;
+    const known = this.#known();
+    const own = this.#own ? [[self, this.#own] as const] : [];
+    const ofGuests = [...known].filter(([node]) => crowd.isGuest(node) && this.#firstHand(node) !== undefined);
+    this.#offers = { guests: new Map([...own, ...known]), peers: new Map([...own, ...ofGuests]) };
+    if (this.#isOpen) this.#show(known);
+  }
+
+  /** The state of each other node: what it says itself, or else the newest one that a member passes on ([PRES-7]). */
+  #known(): Entries {
+    const { self, ring } = this.#env;
+    const known = new Map<NodeId, PresenceEntry>();
+    for (const [peer, { entries }] of this.#subscriptions) {
+      if (!ring.members.has(peer)) continue;
+      for (const [node, entry] of entries) {
+        const [, version] = entry;
+        if (node !== self && version > (known.get(node)?.[1] ?? -1)) known.set(node, entry);
+      }
+    }
+    for (const [peer, { hasBegun }] of this.#subscriptions) {
+      const entry = this.#firstHand(peer);
+      if (entry !== undefined) known.set(peer, entry);
+      else if (hasBegun) known.delete(peer);
+    }
+    return known;
+  }
+
+  #firstHand(node: NodeId): PresenceEntry | undefined {
+    return this.#subscriptions.get(node)?.entries.get(node);
+  }
+
+  #show(known: Entries): void {
+    const shown = this.#shown;
+    if (known.size === shown.size && [...known].every(([node, entry]) => shown.get(node) === entry)) return;
+    this.#shown = known;
+    const states = new Map([...known.values()].map(([node, , state]) => [node, state]));
+    this.#env.out.notice({ kind: 'presence', states });
+  }
+}

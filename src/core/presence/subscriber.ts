@@ -1,0 +1,95 @@
+/**
+ * The sending end of presence on one link. The invariant: one update is under way at a time, and is repeated until the peer
+ * confirms it. The next update has the newest states, so a slow peer skips states and never misses the last one ([PRES-3]).
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { PresenceEntry, PresenceUpdate } from '../message.ts';
+import { RENEW_AFTER } from './subscription.ts';
+
+/** In gossip intervals: a subscriber that was silent for so long has ended its subscription. */
+const LEASE = 3.5 * RENEW_AFTER;
+/** In gossip intervals: the longest wait before an update is repeated. */
+const PATIENCE_MAX = 4;
+/** An update takes no further entry once it has so many bytes. The others follow in the next one. */
+const UPDATE_BYTES = 16_384;
+
+/** With the node's id and the version. */
+export const bytesOfEntry = ([, , state]: PresenceEntry): number => state.length + 25;
+
+type Offer = ReadonlyMap<NodeId, PresenceEntry>;
+
+export class Subscriber {
+  readonly #env: Environment;
+  readonly #peer: NodeId;
+  /** The versions that the peer has once it has taken `#last`. The node that was told longest ago is first. */
+  readonly #told = new Map<NodeId, number>();
+  /** The offer of which the peer was told everything. */
+  #toldAllOf: Offer | undefined;
+  #last: PresenceUpdate | undefined;
+  /** The number of the update that the peer has confirmed last. */
+  #has = 0;
+  #heardAt = 0;
+  #repeatsAt = 0;
+  #patience = 1;
+
+  constructor(env: Environment, peer: NodeId) {
+    this.#env = env;
+    this.#peer = peer;
+  }
+
+  get hasExpired(): boolean {
+    return this.#env.now - this.#heardAt > LEASE * this.#env.times.gossip;
+  }
+
+  heard(has: number): void {
+    // The peer had confirmed all, and has lost it since: no answer is under way that would be worth waiting for.
+    if (has === 0 && this.#has === this.#last?.seq) this.#repeatsAt = 0;
+    this.#has = has;
+    this.#heardAt = this.#env.now;
+  }
+
+  /** The update to send now, if any. */
+  next(offer: Offer): PresenceUpdate | undefined {
+    const last = this.#last;
+    if (last?.seq === this.#has) {
+      const update = offer === this.#toldAllOf ? undefined : this.#changes(offer, last.seq);
+      return update && update.entries.length + update.gone.length > 0 ? this.#sent(update, 1) : undefined;
+    }
+    if (this.#env.now < this.#repeatsAt) return undefined;
+    if (last !== undefined && (last.after === 0 || last.after === this.#has))
+      return this.#sent(last, Math.min(PATIENCE_MAX, 2 * this.#patience));
+    // The peer is new, or has a copy on which no update can build.
+    this.#told.clear();
+    return this.#sent(this.#changes(offer, 0), 1);
+  }
+
+  #sent(update: PresenceUpdate, patience: number): PresenceUpdate {
+    this.#last = update;
+    this.#patience = patience;
+    this.#repeatsAt = this.#env.now + patience * this.#env.times.gossip;
+    return update;
+  }
+
+  /** The difference between the offer and what the peer was told. Nodes take turns, so that busy ones crowd out no other. */
+  #changes(offer: Offer, after: number): PresenceUpdate {
+    const told = this.#told;
+    const gone = [...told.keys()].filter((node) => !offer.has(node)).slice(0, this.#env.limits.presenceNodes);
+    for (const node of gone) told.delete(node);
+    const untold = [...offer.keys()].filter((node) => !told.has(node) && node !== this.#peer);
+    const entries: PresenceEntry[] = [];
+    let bytes = 0;
+    for (const node of [...untold, ...told.keys()]) {
+      const entry = offer.get(node);
+      if (entry === undefined || entry[1] === told.get(node)) continue;
+      entries.push(entry);
+      told.delete(node);
+      told.set(node, entry[1]);
+      bytes += bytesOfEntry(entry);
+      if (bytes >= UPDATE_BYTES) break;
+    }
+    this.#toldAllOf = bytes < UPDATE_BYTES ? offer : undefined;
+    // The numbers of calls differ from those of an earlier process of this node. 0 is no update.
+    return { seq: this.#env.calls.nextId() + 1, after, entries, gone };
+  }
+}

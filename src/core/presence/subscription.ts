@@ -1,0 +1,55 @@
+/**
+ * The receiving end of presence on one link: a copy of the states that the peer offers. The invariant: the copy is the
+ * peer's offer as of the update `#has`, since an update is taken only on top of the one before it.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { PresenceEntry, PresenceUpdate } from '../message.ts';
+
+/** In gossip intervals: a quiet subscription is renewed so often. That also mends one which the peer has forgotten. */
+export const RENEW_AFTER = 10;
+
+export class Subscription {
+  readonly entries = new Map<NodeId, PresenceEntry>();
+  readonly #env: Environment;
+  /** The number of the last update that was taken; 0 before the first. */
+  #has = 0;
+  #dueAt = 0;
+  /** In gossip intervals: the wait for the first update. It doubles, since a peer behind a relay may have no presence. */
+  #patience = 1;
+
+  constructor(env: Environment) {
+    this.#env = env;
+  }
+
+  get hasBegun(): boolean {
+    return this.#has !== 0;
+  }
+
+  /** Whether the peer must hear from this node, even if there is no update for it. */
+  get isDue(): boolean {
+    return this.#env.now >= this.#dueAt;
+  }
+
+  /** Returns the number that confirms the last update, and asks for the next one. */
+  ask(): number {
+    const { now, times } = this.#env;
+    if (this.isDue) this.#patience = Math.min(RENEW_AFTER, 2 * this.#patience);
+    this.#dueAt = now + (this.hasBegun ? RENEW_AFTER : this.#patience / 2) * times.gossip;
+    return this.#has;
+  }
+
+  /** Returns whether the update was taken. The peer gets an answer in any case: the last one may have been lost. */
+  take({ seq, after, entries, gone }: PresenceUpdate): boolean {
+    this.#dueAt = 0;
+    if (seq === this.#has || (after !== 0 && after !== this.#has)) return false;
+    this.#has = seq;
+    if (after === 0) this.entries.clear();
+    for (const node of gone) this.entries.delete(node);
+    for (const entry of entries) {
+      const [node] = entry;
+      if (this.entries.has(node) || this.entries.size < this.#env.limits.presenceNodes) this.entries.set(node, entry);
+    }
+    return true;
+  }
+}
