@@ -2,6 +2,7 @@
 import { claims } from './claims.ts';
 import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
+import { kept } from './kept.ts';
 import type { Mutant } from './mutant.ts';
 import { peers } from './peers.ts';
 import { presence } from './presence.ts';
@@ -30,4 +31,5 @@ export const mutants: readonly Mutant[] = [
   ...relays,
   ...presence,
   ...writers,
+  ...kept,
 ];

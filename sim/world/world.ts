@@ -204,14 +204,14 @@ export class World {
     else this.network.send(from, to, passed);
   }
 
-  /** Adds a node, not yet started, with which all others can link. It joins at once. */
-  addKeptNode(): Host {
+  /** Adds a node, not yet started, with which all others can link. It joins at once. With a kept zone, it owns all keys. */
+  addKeptNode(zone?: string): Host {
     this.mesh.kept.add(nodeName(this.hosts.length));
-    return this.addHost();
+    return this.addHost(zone === undefined ? undefined : { zone });
   }
 
   /** Adds a node, not yet started, in its own zone. With `beside`, it is another tab of that node's profile. */
-  addHost(beside?: Host): Host {
+  addHost(beside?: Pick<Host, 'zone'>): Host {
     const index = this.hosts.length;
     const { plan, mesh } = this;
     if (index === 0 && mesh.isPartial) mesh.kept.add(nodeName(index));

@@ -139,6 +139,8 @@ export interface Receipt {
   quorum: 'met' | 'under';
   /** How many owners have committed it to disk. */
   durable: number;
+  /** Set if a kept node has committed the write, so that it outlives all tabs ([KEEP-2]). */
+  kept?: true;
 }
 
 /** The events of a store, for `addEventListener`. */

@@ -9,6 +9,7 @@ import type { Limits } from './limits.ts';
 import { Outbox } from './outbox.ts';
 import { Random } from './random.ts';
 import type { Ring } from './ring/fold.ts';
+import { isKeptZone, keptNodesOf } from './ring/kept.ts';
 import { type Preference, preferenceOf } from './ring/preference.ts';
 import { Slices } from './slices.ts';
 import type { Found, Read } from './storage.ts';
@@ -176,6 +177,12 @@ export class Environment {
   /** Whether this node is a primary of the partition. */
   owns(partition: Partition): boolean {
     return this.preference(partition).primaries.includes(this.self);
+  }
+
+  /** Whether the node owns every partition ([KEEP-1]). This node knows that of itself also while it is out. */
+  isKept(node: NodeId): boolean {
+    if (node === this.self) return isKeptZone(this.options.zone) && !this.leaves;
+    return keptNodesOf(this.ring).includes(node);
   }
 
   /** Whether a request sent now will likely be answered. */

@@ -22,6 +22,8 @@ export type PutOutcome =
       readonly quorum: 'met' | 'under';
       /** How many primaries have committed it strictly. */
       readonly durable: number;
+      /** Set if a kept node is among `acks` ([KEEP-2]). */
+      readonly kept?: true;
       /** How many acks meet the quorum. */
       readonly needed: number;
     }

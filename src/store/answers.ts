@@ -76,13 +76,14 @@ export class TooManySiblingsError extends OverloadedError {}
 /** Throws the named error if the put was refused. */
 export function receiptOf(key: string, outcome: PutOutcome): Receipt {
   if (!outcome.ok) throw refusal(key, outcome);
-  const { context, acks, hinted, quorum, durable } = outcome;
+  const { context, acks, hinted, quorum, durable, kept } = outcome;
   return {
     context: encodeToken(key, context),
     acks: [...acks],
     hinted: hinted.map((hint) => ({ for: hint.for, by: hint.by })),
     quorum,
     durable,
+    ...(kept && { kept }),
   };
 }
 

@@ -6,8 +6,8 @@
  *                ├ an owner may lack data: the other owners and the old owners are asked
  *                └ the answers lack what the session has seen: the whole preference list is asked
  *
- * The invariant: a client gets one reply. It says `met` only if R answers count, and they have all that the session has seen.
- * answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts.
+ * The invariant: a client gets one reply. It says `met` only if R answers count, or that of a kept node, and they have all that
+ * the session has seen. answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest, GetOutcome } from '../client-requests.ts';
@@ -36,6 +36,10 @@ interface Get {
   readonly answers: Answers;
   /** R. */
   readonly needed: number;
+  /** Whether the client has named R. Then a kept node does not stand for absent owners. */
+  readonly isExplicit: boolean;
+  /** Whether a kept node that has the partition has answered ([KEEP-3]). */
+  hasKeptAnswer: boolean;
   /** How many answers count towards R. */
   counted: number;
   /**
@@ -83,6 +87,8 @@ export class Gets implements CallOwner {
       askedAt: new Map(),
       answers: new Answers(session),
       needed,
+      isExplicit: r > 0,
+      hasKeptAnswer: false,
       counted: 0,
       stage: 'asking',
       isUnsettled: false,
@@ -133,6 +139,7 @@ export class Gets implements CallOwner {
       this.#askOldOwners(get, answer.holders ?? []);
     }
     if (countsTowardsR(target, finding)) get.counted += 1;
+    if (this.#env.isKept(from) && answer.settled && !answer.lost) get.hasKeptAnswer = true;
     this.#settle(get);
   }
 
@@ -186,7 +193,8 @@ export class Gets implements CallOwner {
       return;
     }
     const { coversSession } = get.answers;
-    const isMet = get.counted >= get.needed && !this.#awaitsOwners(get) && coversSession;
+    const isEnough = get.counted >= get.needed || (get.hasKeptAnswer && !get.isExplicit && !isWaiting);
+    const isMet = isEnough && !this.#awaitsOwners(get) && coversSession;
     // A miss is not certain while the room may have nodes that this ring has not met: they may have the key ([PUT-15]).
     if (isMet) return this.#conclude(get, get.answers.isMiss && this.#env.mayBeApart ? 'under' : 'met');
     if (isWaiting) return;

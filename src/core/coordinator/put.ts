@@ -13,6 +13,7 @@ import { lateAfter, mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PutOutcome } from '../message.ts';
+import { keptNodesOf } from '../ring/kept.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { dateAfter } from '../version/writer-limit.ts';
@@ -233,9 +234,20 @@ export class Puts implements CallOwner {
     }
   }
 
-  /** Whether W owners may soon have the write, though stand-ins were faster. */
-  #awaitsOwners({ isLate, tally, fanout }: Put): boolean {
-    return !isLate && tally.owners < tally.needed && fanout.waiting.some(({ primary }) => primary);
+  /** Whether a kept node may soon have the write ([KEEP-2]), or W owners, though stand-ins were faster. */
+  #awaitsOwners(put: Put): boolean {
+    const { isLate, tally, fanout } = put;
+    if (isLate) return false;
+    if (fanout.waiting.some(({ node }) => this.#env.isKept(node))) return true;
+    return this.#ownersAmongN(put) < tally.needed && fanout.waiting.some(({ primary }) => primary);
+  }
+
+  /** A kept node beyond the first N does not count: R of the N must meet W of the N. */
+  #ownersAmongN({ key, tally }: Put): number {
+    const { ring } = this.#env;
+    if (keptNodesOf(ring).length === 0) return tally.owners;
+    const beyond = this.#env.preferenceOf(key).primaries.slice(ring.n);
+    return tally.owners - beyond.filter((node) => tally.acks.includes(node)).length;
   }
 
   #conclude(put: Put): void {
@@ -251,7 +263,8 @@ export class Puts implements CallOwner {
     const hinted = fanout.hinted(acks);
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
-    this.#reply(client, { ok: true, context: contextOf(write), acks, hinted, quorum, durable, needed });
+    const kept = acks.some((node) => this.#env.isKept(node)) && { kept: true as const };
+    this.#reply(client, { ok: true, context: contextOf(write), acks, hinted, quorum, durable, needed, ...kept });
   }
 
   #reply(client: number, outcome: PutOutcome): void {

@@ -21,8 +21,18 @@ export interface WatchSources {
 /** `met` if a get with these answers would be. */
 export function quorumOf(env: Environment, key: string, sources: WatchSources): GetOutcome['quorum'] {
   const isMiss = [...sources.told.values()].every(({ seen }) => seen.length === 0);
+  if (hasKeptAnswer(env, key, sources) && !(isMiss && env.mayBeApart)) return 'met';
   if (isMiss) return haveAllAgreed(env, key, sources) ? 'met' : 'under';
   return countOf(env, key, sources) >= neededBy(env) ? 'met' : 'under';
+}
+
+/** Whether all nodes with a lease have sent their state, and one is a kept node that has the partition ([KEEP-3]). */
+function hasKeptAnswer(env: Environment, key: string, { leases, told, home }: WatchSources): boolean {
+  // The home stands for the owners that it reaches.
+  const isWhole = (node: NodeId): boolean => told.get(home?.node ?? node)?.settled === true;
+  const isAsked = (node: NodeId): boolean => (home ? env.isUsable(node) : leases.includes(node));
+  const kept = env.preferenceOf(key).primaries.filter((node) => env.isKept(node));
+  return kept.some((node) => isAsked(node) && isWhole(node)) && leases.every((node) => told.has(node));
 }
 
 /** Whether all nodes with a lease have sent their state, and R of them are owners that lack nothing. Then no other version exists. */

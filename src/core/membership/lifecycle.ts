@@ -287,7 +287,8 @@ export class Lifecycle {
   /** How many ms a node that is out waits before it joins again: none the first time, then twice as long each time. */
   #pause(): number {
     const { self, ring, times } = this.#env;
-    if (!ring.out.has(self)) return 0;
+    // A kept node that paused would hand its data over, and drop it.
+    if (!ring.out.has(self) || this.#env.isKept(self)) return 0;
     const outs = this.#membership.history.filter((event) => event.kind === 'out' && event.node === self).length;
     return outs < 2 ? 0 : Math.min(longestPause, times.outAfter * 2 ** (outs - 2));
   }

@@ -7,6 +7,9 @@
  *
  * The invariant: a node drops its copies of a partition that it does not own only when every primary has
  * committed all of it. If the node is leaving, every primary within reach is enough, and at least W of them.
+ *
+ * A kept node is whole once it has learnt all from the nodes within reach, and stays so while it is away ([KEEP-3]). It is in a
+ * room for the time when its tabs are gone for good, so it does not wait for them.
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
@@ -103,6 +106,8 @@ export class HandOff {
       if (partitions !== this.#partitions || this.#env.owns(partition)) this.#wereWhole.delete(partition);
     for (const known of [this.#learnt, this.#whole, this.#had]) {
       if (partitions !== this.#partitions) known.clear();
+      // A kept node that is out joins again in the same step, with all its data.
+      if (this.#isKept) continue;
       for (const partition of known.keys()) if (!this.#env.owns(partition)) known.delete(partition);
     }
     this.#partitions = partitions;
@@ -146,13 +151,20 @@ export class HandOff {
 
   /** Whether a miss at this node proves that there is nothing: all owners may have changed while none was there ([GET-1]). */
   isWhole(partition: Partition): boolean {
+    const isWholeForGood = this.#isKept && (this.#whole.has(partition) || this.#had.has(partition));
+    if (isWholeForGood && this.#replica.losses.of(partition) === 0) return true;
     if (!this.#hasLearntAll(partition)) return false;
     if (!this.#whole.has(partition) && !this.#isMissed(partition)) this.#whole.add(partition);
     return this.#whole.has(partition);
   }
 
+  get #isKept(): boolean {
+    return this.#env.isKept(this.#env.self);
+  }
+
   /** Whether there may be acknowledged writes of the partition that only absent nodes have. */
   #isMissed(partition: Partition): boolean {
+    if (this.#isKept && this.#env.owns(partition) && this.#learnt.get(partition)?.from === 'all') return false;
     // A new owner may not know who had the partition before it came: any node may have, unless it has said otherwise.
     if (!this.#had.has(partition)) return this.#env.missing(partition, true).length > 0;
     const missing = this.#env.missing(partition, this.#partial.has(partition));
@@ -227,7 +239,9 @@ export class HandOff {
    */
   toCompare(peer: NodeId): Partition[] {
     const { self, ring } = this.#env;
-    const begins = this.#unaware.delete(peer) || self < peer;
+    // A kept node always begins: a peer of an earlier protocol does not know that it owns every partition.
+    const isFirst = this.#isKept === this.#env.isKept(peer) ? self < peer : this.#isKept;
+    const begins = this.#unaware.delete(peer) || isFirst;
     return partitionsOf(ring, peer).filter((partition) => {
       if (this.#env.owns(partition)) return begins;
       // Also what the peer had already: its storage may have lost some of it since.

@@ -3,6 +3,8 @@
  * primaries, which mostly have the write already. The absent owner gets it from them later,
  * since primaries compare all that they share when a link between them comes up ([AE-1]).
  *
+ * Each hint also goes to the kept nodes, since its owners may never come back ([KEEP-1]).
+ *
  * The invariant: a hint is deleted only after all nodes that it is for have committed exactly its state, and an old one is for at
  * least W nodes. So a write that W nodes had on disk reaches W owners, and a put that asked for more than W reaches most owners.
  * Scenarios: sim/scenarios/hints.test.ts.
@@ -12,7 +14,10 @@ import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
+import { keptNodesOf } from '../ring/kept.ts';
 import type { SlicedWork } from '../slices.ts';
+import type { Entry } from '../storage.ts';
+import type { Seen } from '../version/seen.ts';
 import { merge } from '../version/state.ts';
 import type { Backoff } from './backoff.ts';
 import { type SentCopy, WindowedSender } from './windowed-sender.ts';
@@ -35,6 +40,8 @@ export class Hints implements CallOwner {
   readonly #cursors = new Map<NodeId, Iterator<string>>();
   /** Since when each owner has hints here and has taken none, by `awake`: a sleep makes no hint old. */
   #since = new Map<NodeId, number>();
+  /** The kept nodes that have committed a hint, by its `seen`, which each further write replaces. */
+  readonly #keptBy = new WeakMap<Seen, readonly NodeId[]>();
   stranded: Stranded = { count: 0, owners: new Set() };
 
   constructor(env: Environment, replica: Replica, sender: StateSender, backoff: Backoff) {
@@ -89,15 +96,16 @@ export class Hints implements CallOwner {
     const entry = this.#replica.held(key)?.entry;
     // A value that was lost may be back by now. The scan sends the hint again.
     if (entry?.hintFor.includes(owner) && !lacksValue) {
-      if (merge(state, entry) === state) this.#delivered(key, owner, entry.hintFor);
+      if (merge(state, entry) === state) this.#delivered(key, owner, entry);
       // The hint has changed meanwhile, if only in its dates: by the earlier ones the owner would forget too soon ([DEL-2]).
       else this.#sender.send(key, owner, true);
     }
     this.#pump(owner);
   }
 
-  #delivered(key: string, owner: NodeId, hintFor: readonly NodeId[]): void {
+  #delivered(key: string, owner: NodeId, { hintFor, seen }: Entry): void {
     this.#env.out.mark('hint-delivered');
+    if (this.#env.isKept(owner)) this.#keptBy.set(seen, [...(this.#keptBy.get(seen) ?? []), owner]);
     this.#since.delete(owner);
     const rest = hintFor.filter((other) => other !== owner);
     if (rest.length > 0) this.#replica.setHintFor(key, rest);
@@ -142,11 +150,18 @@ export class Hints implements CallOwner {
   #reassign(key: string): boolean {
     const held = this.#replica.held(key);
     if (held === undefined || held.entry.hintFor.length === 0) return false;
-    const { hintFor } = held.entry;
-    const now = this.#addressees(hintFor, held.partition);
+    const { hintFor, seen } = held.entry;
+    const now = this.#withKeptNodes(this.#addressees(hintFor, held.partition), seen);
     if (now === hintFor) return false;
     this.#replica.setHintFor(key, now);
     return true;
+  }
+
+  /** Adds the kept nodes that are there, and have not committed this state. */
+  #withKeptNodes(hintFor: readonly NodeId[], seen: Seen): readonly NodeId[] {
+    const lacks = (node: NodeId): boolean => !hintFor.includes(node) && !this.#keptBy.get(seen)?.includes(node);
+    const lacking = keptNodesOf(this.#env.ring).filter((node) => lacks(node) && this.#takes(node));
+    return hintFor.length === 0 || lacking.length === 0 ? hintFor : [...hintFor, ...lacking];
   }
 
   /** None, if the hint is a plain copy. If one of its owners is late: all primaries that are there, if they are enough. */

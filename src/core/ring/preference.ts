@@ -1,10 +1,12 @@
 /**
  * The preference list of a partition ([RING-3]): its owner, then the other owners clockwise, each node
  * once. Members on probation come last ([MEM-7]). The first N, the primaries, are in distinct zones as
- * far as there are zones. The invariant: every member is exactly once a primary or a fallback.
+ * far as there are zones. Kept nodes are primaries too, wherever they stand ([KEEP-1]).
+ * The invariant: every member is exactly once a primary or a fallback.
  */
 import type { NodeId, Partition } from '../ids.ts';
 import type { Ring } from './fold.ts';
+import { keptNodesOf } from './kept.ts';
 
 /** A node that the walk of a key meets, and its role. */
 export interface WalkStep {
@@ -16,6 +18,7 @@ export interface WalkStep {
 
 /** The nodes of a partition: owners, then stand-ins. */
 export interface Preference {
+  /** The first N of the walk, then the kept nodes that are not among them. */
   readonly primaries: readonly NodeId[];
   readonly fallbacks: readonly NodeId[];
 }
@@ -129,9 +132,17 @@ function goRound(ring: Ring, from: Partition, isDone: () => boolean, stop: (node
 
 /**
  * The preference list of a partition, step by step. Until the primaries are found, it also lists the nodes that it skips,
- * and why. Consecutive partitions of one node are one stop. With `primariesOnly`, it ends at the last primary.
+ * and why. Consecutive partitions of one node are one stop. With `primariesOnly`, it may end at the last primary.
  */
 export function walk(ring: Ring, partition: Partition, primariesOnly = false): readonly WalkStep[] {
+  const kept = keptNodesOf(ring);
+  if (kept.length === 0) return walkClockwise(ring, partition, primariesOnly);
+  return walkClockwise(ring, partition, false).map((step) =>
+    step.role === 'fallback' && kept.includes(step.node) ? { node: step.node, role: 'primary' } : step,
+  );
+}
+
+function walkClockwise(ring: Ring, partition: Partition, primariesOnly: boolean): readonly WalkStep[] {
   if (ring.members.size === 0) return [];
   const wanted = Math.min(ring.n, ring.members.size);
   const steps: WalkStep[] = [];

@@ -1,0 +1,37 @@
+/** Bugs of kept nodes ([KEEP-1] to [KEEP-3]). */
+import type { Change, Mutant } from './mutant.ts';
+
+const changes: readonly Change[] = [
+  {
+    name: 'a kept node owns only its share of the partitions',
+    file: 'ring/preference.ts',
+    find: "step.role === 'fallback' && kept.includes(step.node)",
+    replace: 'kept.length < 0',
+  },
+  {
+    name: 'a put does not wait for the kept node',
+    file: 'coordinator/put.ts',
+    find: 'if (fanout.waiting.some(({ node }) => this.#env.isKept(node))) return true;',
+    replace: '',
+  },
+  {
+    name: 'a kept node counts as one of the N for W',
+    file: 'coordinator/put.ts',
+    find: 'primaries.slice(ring.n);',
+    replace: 'primaries.slice(0, 0);',
+  },
+  {
+    name: 'a hint for an absent owner does not reach the kept node',
+    file: 'repair/hints.ts',
+    find: 'lacks(node) && this.#takes(node)',
+    replace: 'lacks(node) && node === this.#env.self',
+  },
+  {
+    name: 'a kept node that starts again waits for absent owners',
+    file: 'repair/hand-off.ts',
+    find: '(this.#whole.has(partition) || this.#had.has(partition));',
+    replace: 'this.#whole.has(partition);',
+  },
+];
+
+export const kept: readonly Mutant[] = changes.map((change) => ({ ...change, test: 'sim/scenarios/kept.test.ts' }));

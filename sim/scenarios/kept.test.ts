@@ -1,0 +1,153 @@
+import { expect, test } from 'vitest';
+import { keptZone } from '../../src/core/ring/kept.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
+import { SmallCrowd } from './crowd.fixture.ts';
+
+const keys = Array.from({ length: 40 }, (_, at) => `key${at}`);
+
+function addKeptNode(cluster: Cluster): Host {
+  const kept = cluster.world.addKeptNode(keptZone('server'));
+  cluster.world.start(kept);
+  const isKnown = (host: Host): boolean => cluster.status(host, kept) === 'up';
+  cluster.until(() => kept.joined && cluster.world.live().every(isKnown), 'all nodes to know the kept node');
+  return kept;
+}
+
+function untilKept(cluster: Cluster, kept: Host, wanted: readonly string[]): void {
+  cluster.until(() => wanted.every((key) => cluster.onDisk(kept, key).length > 0), 'the kept node to have the keys');
+}
+
+/** A room in which the kept node is an owner of `key` only because it is kept. */
+function roomOf(tabs: number, setup: Setup = {}) {
+  const cluster = new Cluster(tabs, setup);
+  const kept = addKeptNode(cluster);
+  cluster.wait(3000);
+  const key = cluster.keyOwnedBy((owners) => owners.length === 4);
+  const owners = cluster.owners(key).filter((owner) => owner !== kept);
+  return { cluster, kept, key, owners, other: must(cluster.others(key).at(-1), 'a node that is no owner') };
+}
+
+/** Closes all nodes, and starts the kept one again with a tab that has nothing. */
+function freshTabAfterAllHaveGone(cluster: Cluster, kept: Host): Host {
+  for (const host of cluster.world.live()) cluster.world.stop(host, 'crash');
+  cluster.world.start(kept);
+  cluster.until(() => kept.joined, 'the kept node to open');
+  const fresh = cluster.world.addHost();
+  cluster.world.start(fresh);
+  cluster.until(() => fresh.joined && cluster.status(fresh, kept) === 'up', 'the fresh tab to meet the kept node');
+  return fresh;
+}
+
+function coverageAt(cluster: Cluster, host: Host): number {
+  const reply = cluster.answer(host, { kind: 'keys', prefix: '', after: '' });
+  return reply.kind === 'keys' ? reply.coverage : Number.NaN;
+}
+
+test.each([1, 3])('[KEEP-1] [KEEP-3] with 16 members and N = %i, a fresh tab finds the room in the kept node', (n) => {
+  const quorum = Math.min(n, 2);
+  const cluster = new Cluster(0, { join: 'auto', times: { probation: 0 }, replication: { n, r: quorum, w: quorum } });
+  for (let i = 0; i < 12; i++) cluster.join();
+  const writer = cluster.host(0);
+  for (const key of keys.slice(0, 20)) cluster.put(writer, key, key);
+  const kept = addKeptNode(cluster);
+  // The ring changes while the kept node fills.
+  for (let i = 0; i < 4; i++) cluster.world.start(cluster.world.addKeptNode());
+  cluster.until(() => cluster.agreed() && cluster.hosts.every(({ isMember }) => isMember), '17 members');
+  for (const key of keys.slice(20)) expect(cluster.put(writer, key, key).kept).toBe(true);
+  untilKept(cluster, kept, keys);
+  cluster.wait(3000);
+  cluster.put(writer, 'key0', undefined, cluster.get(writer, 'key0'));
+
+  const fresh = freshTabAfterAllHaveGone(cluster, kept);
+  for (const key of [...keys, 'never written']) {
+    const { siblings, quorum } = cluster.get(fresh, key);
+    const isThere = key !== 'key0' && key !== 'never written';
+    expect([valuesOf(siblings), quorum], key).toEqual([isThere ? [key] : [], 'met']);
+  }
+  expect(coverageAt(cluster, fresh)).toBe(1);
+  for (const key of ['key1', 'never written']) {
+    const { replies } = cluster.ask(fresh, { kind: 'watch', key });
+    const isMet = () => replies.some((reply) => reply.kind === 'watch' && reply.outcome.quorum === 'met');
+    cluster.until(isMet, `a watch of ${key} to meet its quorum`, 500);
+  }
+  expect(cluster.view(fresh).members.filter(({ status }) => status === 'out')).toEqual([]);
+});
+
+test('[KEEP-1] a kept node joins a full crowd, and has the writes of its visitors', () => {
+  const crowd = new SmallCrowd(6);
+  const kept = addKeptNode(crowd);
+  crowd.wait(10_000);
+  for (const key of keys) expect(crowd.put(crowd.visitor, key, key).acks).toContain(kept.id);
+  expect(kept.isMember).toBe(true);
+});
+
+test('[KEEP-1] a hint for an absent owner reaches the kept node, which the writer could not reach', () => {
+  const { cluster, kept, key, owners } = roomOf(7, { times: { outAfter: 0 } });
+  const standIn = must(cluster.others(key)[0], 'a stand-in');
+  for (const host of [kept, ...owners]) cluster.crash(host);
+  cluster.put(standIn, key, 'apple');
+  // This stand-in alone stays, and its hint is for a tab.
+  expect(standIn.disk.entry(key)?.hintFor).not.toContain(kept.id);
+  for (const host of cluster.world.live()) if (host !== standIn) cluster.world.stop(host, 'crash');
+  cluster.restart(kept);
+  untilKept(cluster, kept, [key]);
+  cluster.wait(3000);
+  const since = cluster.world.now;
+  cluster.wait(10_000);
+  expect([cluster.role(standIn, key), cluster.sends('store', since)]).toEqual(['hint', []]);
+});
+
+test('[KEEP-1] a kept node compares with every tab by itself, as tabs of earlier protocols need', () => {
+  const { cluster, kept } = roomOf(5);
+  const since = cluster.world.now;
+  cluster.wait(11_000);
+  const asked = cluster.sends('compare', since).flatMap(({ from, to }) => (from === kept.id ? [to] : []));
+  expect(new Set(asked)).toEqual(new Set(cluster.except(kept).map(({ id }) => id)));
+});
+
+test('[KEEP-2] a put waits for a slow kept node, so that the last tabs may close at once', () => {
+  const { cluster, kept, key, other } = roomOf(5);
+  kept.disk.latency = 100;
+  expect(cluster.put(other, key, 'apple')).toMatchObject({ kept: true, quorum: 'met' });
+  expect(cluster.read(freshTabAfterAllHaveGone(cluster, kept), key)).toEqual(['apple']);
+});
+
+test('[KEEP-2] a put goes on without a kept node that does not answer, and its receipt says so', () => {
+  const { cluster, kept, key, other } = roomOf(5);
+  cluster.freeze(kept);
+  const outcome = cluster.put(other, key, 'apple');
+  expect([outcome.quorum, outcome.kept]).toEqual(['met', undefined]);
+});
+
+test('[KEEP-2] a kept node does not take the place of one of the W owners', () => {
+  const { cluster, key, owners, other } = roomOf(5);
+  for (const owner of owners.slice(1)) owner.disk.latency = 100;
+  const { acks } = cluster.put(other, key, 'apple');
+  expect(owners.filter(({ id }) => acks.includes(id)).length).toBeGreaterThanOrEqual(2);
+});
+
+test('[KEEP-3] a kept node does not meet an R that the client has named', () => {
+  const { cluster, kept, key, other } = roomOf(5, { join: 'auto', times: { probation: 0 } });
+  cluster.put(other, key, 'apple');
+  expect(cluster.get(freshTabAfterAllHaveGone(cluster, kept), key, 3).quorum).toBe('under');
+});
+
+test('[KEEP-3] a kept node that is out again and again keeps its data, and learns the deletes of that time', () => {
+  const { cluster, kept, other } = roomOf(5, { times: { outAfter: 3000 } });
+  for (const key of keys) cluster.put(other, key, key);
+  for (const key of keys.slice(0, 3)) {
+    cluster.world.stop(kept, 'crash');
+    cluster.until(() => cluster.status(other, kept) === 'out', 'the kept node to be out');
+    cluster.put(other, key, undefined, cluster.get(other, key));
+    const since = cluster.committed.length;
+    cluster.restart(kept);
+    expect(kept.isMember).toBe(true);
+    cluster.until(() => cluster.onDisk(kept, key).length === 0, 'the delete to arrive');
+    const writes = cluster.committed.slice(since).flatMap(({ node, batch }) => (node === kept.id ? batch.writes : []));
+    expect(writes.filter((write) => write.kind === 'key' && write.entry === undefined)).toEqual([]);
+  }
+  const fresh = freshTabAfterAllHaveGone(cluster, kept);
+  expect(keys.flatMap((key) => cluster.read(fresh, key))).toEqual(keys.slice(3));
+  expect(coverageAt(cluster, fresh)).toBe(1);
+});

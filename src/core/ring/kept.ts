@@ -1,0 +1,27 @@
+/**
+ * Kept nodes: members that own every partition, beside its N owners ([KEEP-1]). A member is one by the name of its zone.
+ * So a history has no new kind of event, and nodes of earlier protocols store it, pass it on, and compute the same table.
+ */
+import type { NodeId } from '../ids.ts';
+import type { Ring } from './fold.ts';
+
+const zonePrefix = 'tabring-kept:';
+
+/** The zone of a kept node in this failure domain. */
+export const keptZone = (domain: string): string => zonePrefix + domain;
+
+export const isKeptZone = (zone: string): boolean => zone.startsWith(zonePrefix);
+
+/** The zone of the nodes of `tabring serve --keep`. */
+export const keeperZone = keptZone('keeper');
+
+const memo = new WeakMap<Ring, readonly NodeId[]>();
+
+/** In the order of their ids. */
+export function keptNodesOf(ring: Ring): readonly NodeId[] {
+  const known = memo.get(ring);
+  if (known) return known;
+  const kept = [...ring.members].flatMap(([node, { zone }]) => (isKeptZone(zone) ? [node] : []));
+  memo.set(ring, kept);
+  return kept;
+}
