@@ -1,6 +1,9 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { json, openStore } from '../../src/index.ts';
+import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
-import { People, peopleKey } from './people.ts';
+import { People } from './people.ts';
+import { peopleKey } from './stored-names.ts';
 
 const a = 'fixtureaaaaa';
 const b = 'fixturebbbbb';
@@ -15,10 +18,10 @@ async function opened(...siblings: unknown[]) {
   const people = new People(store, changed);
   await vi.waitFor(() => expect(changed).toHaveBeenCalled());
   const stored = async () => (await store.get(peopleKey)).values;
-  return { people, stored, names: () => Object.fromEntries(people.names(store.view())) };
+  return { stored, names: () => Object.fromEntries(people.names(store.view())) };
 }
 
-test('the latest name of a tab holds, and a tab that is gone has none', async () => {
+test('of the names that earlier pages have stored, the latest of a tab holds, and a tab that is gone has none', async () => {
   const { names } = await opened([[b, 'Later', 2]], [[b, 'Earlier', 1]], [[c, 'Gone', 1]]);
   expect(names()).toEqual({ [b]: 'Later' });
 });
@@ -28,21 +31,33 @@ test('a name from another tab is one short line, and other values are left out',
   expect(names()).toEqual({ [b]: `A ${'x'.repeat(14)}` });
 });
 
-test('a tab that resumes a node takes back the name of the tab before', async () => {
+test('a tab that resumes a node takes back the stored name of the tab before', async () => {
   const { names, stored } = await opened([[a, 'Before', 9e15]]);
   expect(names()).toEqual({});
   await vi.waitFor(async () => expect(await stored()).toEqual([[[a, '', 9e15 + 1]]]));
 });
 
-test('a new name keeps those of the latest other tabs', async () => {
-  const { people, stored } = await opened(Array.from({ length: 600 }, (_, at) => [`node${at}`, 'Name', at]));
-  people.rename(' Ada ');
-  const [namings] = await stored();
-  expect(namings).toHaveLength(500);
-  expect(namings).toEqual(
-    expect.arrayContaining([
-      [a, 'Ada', expect.any(Number)],
-      ['node599', 'Name', 599],
-    ]),
-  );
+test('a name reaches other tabs without being stored, and they remember it when its tab has closed', async () => {
+  const hub = new MemoryHub();
+  const open = async () => {
+    const ports = { transport: hub.transport(), storage: new MemoryStorage() };
+    const store = await openStore({ room: 'kitchen', signaling: '', codec: json(), ports });
+    const changed = vi.fn();
+    onTestFinished(() => store.close());
+    return { store, changed, people: new People(store, changed) };
+  };
+  const [one, other] = [await open(), await open()];
+  const names = () => [...other.people.names(other.store.view()).values()];
+  const timeout = 20_000;
+  one.people.rename(' Ada ');
+  await expect.poll(names, { timeout }).toEqual(['Ada']);
+  one.people.rename('');
+  await expect.poll(names, { timeout }).toEqual([]);
+  one.people.rename('Ben');
+  await expect.poll(names, { timeout }).toEqual(['Ben']);
+  expect((await other.store.get(peopleKey)).found).toBe('never');
+  other.changed.mockClear();
+  await one.store.close();
+  await vi.waitFor(() => expect(other.changed).toHaveBeenCalled(), { timeout });
+  expect(names()).toEqual(['Ben']);
 });

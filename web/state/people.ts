@@ -1,89 +1,64 @@
 /**
- * The names that people have given to their tabs. To the store they are the value of one key, like any other. Invariant: each tab
- * writes only its own name, and of several names of a node the latest holds.
+ * The names that people have given to their tabs. They travel by presence, so no disk has them. Invariant: a tab keeps the
+ * last name that it has heard of each node, since the cart and the ring also name tabs that are closed or cut off.
  */
-import type { NodeId, NodeView, Store } from '../../src/index.ts';
+import { type NodeId, type NodeView, openPresence, type Presence, type Store } from '../../src/index.ts';
 import { asName, keepName, ownName } from '../own-name.ts';
 import { isPresent } from './reachability.ts';
-import { commandKeys } from './room-commands.ts';
+import { watchStoredNames } from './stored-names.ts';
 
-export const peopleKey = `${commandKeys}people`;
-
-/** An empty name takes an earlier one back. `at` is wall time. */
-type Naming = readonly [node: NodeId, name: string, at: number];
-
-/** Older names are dropped, so that the value stays small. A room has no more tabs by default. */
+/** Older names are forgotten. A room has no more tabs by default. */
 const mostNames = 500;
 
 export class People {
   /** The name of this tab; '' if it has none. */
   own = ownName();
-  readonly #store: Store<unknown>;
+  readonly #presence: Presence<{ name: string }>;
   readonly #changed: () => void;
   readonly #closing = new AbortController();
-  #heard: readonly Naming[] = [];
+  /** The node that was heard longest ago is first. */
+  readonly #heard = new Map<NodeId, string>();
+  #stored: ReadonlyMap<NodeId, string> = new Map();
 
   constructor(store: Store<unknown>, changed: () => void) {
-    this.#store = store;
     this.#changed = changed;
-    // If the names cannot be read, tabs go by their animals.
-    this.#listen().catch(() => undefined);
+    this.#presence = openPresence(store, { name: 'people', accepts: ({ name }) => typeof name === 'string' });
+    // An empty name counts, too: this node may have been another tab before, with a name.
+    this.#presence.set({ name: this.own });
+    this.#presence.subscribe(() => this.#hear());
+    // If the stored names cannot be read, those tabs go by their animals.
+    watchStoredNames(store, this.#closing.signal, (names) => {
+      this.#stored = names;
+      changed();
+    }).catch(() => undefined);
   }
 
-  names(view: NodeView): ReadonlyMap<NodeId, string> {
-    const names = new Map(ofPresent(this.#heard, view).map(([node, name]) => [node, name])).set(view.self.id, this.own);
-    return new Map([...names].filter(([, name]) => name !== ''));
+  names({ self, members }: NodeView): ReadonlyMap<NodeId, string> {
+    const names = new Map([...this.#stored, ...this.#heard]);
+    for (const member of members) if (!isPresent(member)) names.delete(member.id);
+    return new Map([...names.set(self.id, this.own)].filter(([, name]) => name !== ''));
   }
 
   rename(text: string): void {
     this.own = asName(text);
     keepName(this.own);
-    this.#tell();
+    // The presence ends with its store, and then has no state.
+    if (this.#presence.snapshot().size > 0) this.#presence.set({ name: this.own });
     this.#changed();
   }
 
   dispose(): void {
     this.#closing.abort();
+    this.#presence.close();
   }
 
-  /** If this fails, the tab tells its name when it next opens the room. */
-  #tell(): void {
-    const change = (siblings: unknown[]): Naming[] => {
-      const view = this.#store.view();
-      const known = latestOf(siblings);
-      const before = known.find(([node]) => node === view.self.id)?.[2] ?? 0;
-      const own: Naming = [view.self.id, this.own, Math.max(Date.now(), before + 1)];
-      return latestOf([[own], ofPresent(known, view)]);
-    };
-    this.#store.update(peopleKey, change, { signal: this.#closing.signal }).catch(() => undefined);
-  }
-
-  async #listen(): Promise<void> {
-    const { id } = this.#store.view().self;
-    let hasTold = false;
-    for await (const { values } of this.#store.watch(peopleKey, { signal: this.#closing.signal })) {
-      this.#heard = latestOf(values);
-      this.#changed();
-      // This node may have been another tab before, with another name.
-      if (hasTold || (this.#heard.find(([node]) => node === id)?.[1] ?? '') === this.own) continue;
-      hasTold = true;
-      this.#tell();
+  #hear(): void {
+    if (this.#closing.signal.aborted) return;
+    for (const [node, { name }] of this.#presence.snapshot()) {
+      this.#heard.delete(node);
+      this.#heard.set(node, asName(name));
     }
+    for (const node of [...this.#heard.keys()].slice(0, -mostNames)) this.#heard.delete(node);
+    this.#changed();
   }
 }
-
-const ofPresent = (namings: readonly Naming[], { members }: NodeView): Naming[] =>
-  namings.filter(([node]) => members.every((member) => member.id !== node || isPresent(member)));
-
-/** Any program in the room may write the key, so this keeps only well-formed entries. */
-function latestOf(values: readonly unknown[]): Naming[] {
-  const all = values.flatMap((value) => (Array.isArray(value) ? value.filter(isNaming) : []));
-  const latest = new Map(all.toSorted((a, b) => a[2] - b[2]).map((naming) => [naming[0], naming]));
-  return [...latest.values()]
-    .toSorted((a, b) => b[2] - a[2])
-    .slice(0, mostNames)
-    .map(([node, name, at]) => [node, asName(name), at]);
-}
-
-const isNaming = (value: unknown): value is Naming =>
-  Array.isArray(value) && typeof value[0] === 'string' && typeof value[1] === 'string' && typeof value[2] === 'number';
