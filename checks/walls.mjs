@@ -68,7 +68,7 @@ export const walls = {
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
-    imports: ['src/api', 'src/async', 'src/store/{open-store,store,answers,settings}.ts'],
+    imports: ['src/api', 'src/async', 'src/store/{open-store,store,answers,settings,validation}.ts'],
     tests: ['src/bindings/{react,lit}.ts', 'src/reconcile', 'src/store', 'src/testing', 'lit', 'react', 'react-dom'],
   },
   'src/bindings/{react,lit}.ts': {
@@ -316,7 +316,7 @@ export const walls = {
   'web/state': {
     is: "the page's view of the store",
     imports: ['src/index.ts', 'web', 'lit', '@lit/localize'],
-    tests: ['web/fixtures'],
+    tests: ['web/fixtures', 'src/testing'],
   },
   'web/shell': {
     is: 'the frame of the page: alarms, invitation, theme',

@@ -137,7 +137,12 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
     return this.#watched.now().error;
   }
 
-  /** Updates the key, as `Store.update` does. */
+  /** Why the last edit of the key has failed and was taken back. The next edit clears it. */
+  get editError(): unknown {
+    return this.#watched.now().editError;
+  }
+
+  /** Updates the key, as `Store.update` does. The result shows at once, and edits in quick succession share a put. */
   readonly update: WatchedKey<T>['update'] = (change, options) => this.#watched.update(change, options);
 
   /** Deletes the key, as `Store.delete` does. */

@@ -421,3 +421,39 @@ test('[BIND-4] more components than a store has watchers can use one key', async
   await render(() => Array.from({ length: 1100 }, (_, at) => createElement(row, { key: at, at })), {});
   await expect.poll(() => act(async () => new Set(states)), { timeout: 20_000 }).toEqual(new Set(['ready']));
 }, 30_000);
+
+test('[BIND-1] [BIND-6] a text field keeps each letter, and its last ones are written after it has gone', async () => {
+  const other = await opener.openStore({ room: 'kitchen', signaling, codec: json<string>(), ports: portsOf() });
+  onTestFinished(() => other.close());
+  const ports = portsOf();
+  const app = using(() => {
+    const { store } = useStore({ room: 'kitchen', signaling, codec: json<string>(), ports });
+    return { store, ...useKey(store, 'title', (all) => all.at(-1) ?? '') };
+  });
+  const { unmount } = await render(app.component, {});
+  await until(() => expect(app.now().state).toBe('ready'));
+  const store = opened(app.now());
+  delayMessages(ports.transport);
+  const receipts: Promise<unknown>[] = [];
+  for (const typed of ['t', 'te', 'tea']) {
+    act(() => void receipts.push(app.now().update(() => typed)));
+    expect(app.now().value).toBe(typed);
+  }
+  await unmount();
+  await Promise.all(receipts);
+  expect((await other.get('title')).values).toEqual(['tea']);
+  await vi.waitFor(() => expect(store.closed.aborted).toBe(true), { timeout: 5000 });
+});
+
+test('[BIND-6] an update of a key that the codec cannot read fails with a context that replaces it', async () => {
+  const ports = portsOf();
+  const bytes = using(() => useStore({ room: 'kitchen', signaling, ports }));
+  const text = using(() => useKey(useStore({ room: 'kitchen', signaling, codec: json(), ports }).store, 'key'));
+  await render(bytes.component, {});
+  await render(text.component, {});
+  await until(() => opened(bytes.now()));
+  await act(() => opened(bytes.now()).put('key', Uint8Array.of(0xff)));
+  const error = await act(() => text.now().update(String).catch(Object));
+  expect(error).toBeInstanceOf(DecodeError);
+  expect(error.context).toBe((await opened(bytes.now()).get('key')).context);
+});

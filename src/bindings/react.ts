@@ -12,7 +12,10 @@ import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
 export type { KeyValues, Opening, SharedStoreOptions };
 
-/** The result of `useKey`. `update` and `delete` are those of the store, for this key. They change only with the key or the store. */
+/**
+ * The result of `useKey`. `update` and `delete` are those of the store, for this key, and show their result at once.
+ * They change only with the key or the store.
+ */
 export type UsedKey<T> = KeyValues<T> & Pick<WatchedKey<T>, 'update' | 'delete'>;
 
 /**

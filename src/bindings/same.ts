@@ -17,6 +17,15 @@ export function isSame(a: unknown, b: unknown, areAlike?: (a: object, b: object)
   return areAlike !== undefined && isObject(a) && isObject(b) && areAlike(a, b);
 }
 
+/** A copy of plain data and bytes. Objects of a class are not copied. */
+export function copyOf(value: unknown): unknown {
+  if (value instanceof Uint8Array) return Uint8Array.prototype.slice.call(value);
+  if (Array.isArray(value)) return value.map(copyOf);
+  if (!isRecord(value)) return value;
+  const copy = Object.fromEntries(Object.entries(value).map(([name, field]) => [name, copyOf(field)]));
+  return Object.setPrototypeOf(copy, Object.getPrototypeOf(value));
+}
+
 /** Functions are objects, too. */
 const isObject = (value: unknown): value is object => Object(value) === value;
 

@@ -1,9 +1,10 @@
 /**
  * One watcher for all components that use a key of a store ([BIND-4]). The invariant: it runs while it has a listener,
- * and begins again after an error that another tab can mend.
+ * and begins again after an error that another tab can mend. Listeners get its readings with the edits of all components.
  */
-import type { Context, Store, Versions } from '../api/api.ts';
+import type { Context, Receipt, Store, Versions } from '../api/api.ts';
 import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
+import { type Edit, KeyEdits } from './key-edits.ts';
 
 /** Milliseconds until a key is read again that could not be read, or was out of reach. */
 const retryMs = 3000;
@@ -14,42 +15,63 @@ export type Reading =
   /** `values`: those that could be read, or else the last known ones. */
   | { readonly state: 'failed'; readonly values: unknown[]; readonly error: unknown };
 
-type Listener = (reading: Reading) => void;
+/** `editError`: why the last edit was taken back. */
+type Listener = (reading: Reading, editError: unknown) => void;
 
 const watches = new WeakMap<Store<unknown>, Map<string, SharedWatch>>();
 
 /** Calls the listener with each reading, and at once if there is one already. Returns a function that ends this. */
 export function listenToKey(store: Store<unknown>, key: string, listener: Listener): () => void {
-  const byKey = watches.get(store) ?? new Map<string, SharedWatch>();
-  watches.set(store, byKey);
-  const watch = byKey.get(key) ?? new SharedWatch(store, key);
-  byKey.set(key, watch);
+  const watch = watchOf(store, key);
   watch.listeners.add(listener);
-  if (watch.reading !== undefined) listener(watch.reading);
+  if (watch.reading !== undefined) listener(watch.withEdits(watch.reading), watch.edits.error);
   return () => {
     if (!watch.listeners.delete(listener) || watch.listeners.size > 0) return;
-    byKey.delete(key);
+    watches.get(store)?.delete(key);
     watch.stop();
   };
+}
+
+/** Shows the edit to all listeners of the key at once, and writes it. */
+export function editKey(store: Store<unknown>, key: string, edit: Edit): Promise<Receipt> {
+  // An edit outlasts its component, and the next component must find it.
+  const stop = listenToKey(store, key, () => undefined);
+  return watchOf(store, key).edits.add(edit).finally(stop);
+}
+
+function watchOf(store: Store<unknown>, key: string): SharedWatch {
+  const byKey = watches.get(store) ?? new Map<string, SharedWatch>();
+  const watch = byKey.get(key) ?? new SharedWatch(store, key);
+  watches.set(store, byKey.set(key, watch));
+  return watch;
 }
 
 class SharedWatch {
   readonly listeners = new Set<Listener>();
   reading: Reading | undefined;
+  readonly edits: KeyEdits;
   readonly #store: Store<unknown>;
   readonly #key: string;
   readonly #end = new AbortController();
   #retry: ReturnType<typeof setTimeout> | undefined;
+  #editCheck: ReturnType<typeof setTimeout> | undefined;
 
   constructor(store: Store<unknown>, key: string) {
     this.#store = store;
     this.#key = key;
+    this.edits = new KeyEdits(store, key, () => this.#tell());
     void this.#watch();
   }
 
   stop(): void {
     this.#end.abort();
     clearTimeout(this.#retry);
+    clearTimeout(this.#editCheck);
+  }
+
+  withEdits(reading: Reading): Reading {
+    const { values } = this.edits;
+    return values === undefined ? reading : { ...reading, values };
   }
 
   async #watch(): Promise<void> {
@@ -85,6 +107,27 @@ class SharedWatch {
     clearTimeout(this.#retry);
     if (retry !== undefined) this.#retry = setTimeout(retry, retryMs);
     this.reading = reading;
-    for (const listener of this.listeners) listener(reading);
+    this.edits.read(reading);
+    this.#tell();
+  }
+
+  #tell(): void {
+    const { reading, edits } = this;
+    if (this.#end.signal.aborted) return;
+    clearTimeout(this.#editCheck);
+    if (edits.awaitsReading) this.#editCheck = setTimeout(() => this.#readEdits(), retryMs);
+    if (reading === undefined) return;
+    // A listener may make an edit.
+    for (const listener of this.listeners) listener(this.withEdits(reading), edits.error);
+  }
+
+  /** The watcher may never tell of a write, as when another tab has deleted it at once. A get then says what has become of it. */
+  async #readEdits(): Promise<void> {
+    const check = this.#editCheck;
+    const versions = await this.#store.get(this.#key, { signal: this.#end.signal }).catch(() => undefined);
+    if (check !== this.#editCheck || !this.edits.awaitsReading) return;
+    this.edits.forgetWritten();
+    if (versions === undefined) this.#tell();
+    else this.#read(versions);
   }
 }

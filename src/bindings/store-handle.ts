@@ -11,6 +11,7 @@ import type { PendingCalls } from './pending-calls.ts';
 export interface HandleParts {
   readonly store: Store<unknown>;
   readonly slot: CodecSlot;
+  readonly calls: PendingCalls;
 }
 
 const parts = new WeakMap<object, HandleParts>();
@@ -43,6 +44,6 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
     [Symbol.asyncDispose]: () => store.close(),
   };
   const handle: Store<unknown> = Object.assign(Object.create(Object.getPrototypeOf(store)), store, methods);
-  parts.set(handle, { store, slot });
+  parts.set(handle, { store, slot, calls });
   return handle;
 }

@@ -1,16 +1,19 @@
 /** A key as a component shows it. The invariant: an unchanged value stays the same object, so that nothing is painted again. */
-import type { Codec, Receipt, RequestOptions, Store } from '../api/api.ts';
-import { ClosedError } from '../api/errors.ts';
+import type { Codec, Receipt, Store } from '../api/api.ts';
+import { ClosedError, DecodeError } from '../api/errors.ts';
+import { decoded } from '../store/answers.ts';
+import { encodedBy } from '../store/validation.ts';
 import { decodeReading, readsDifferently } from './decoded-reading.ts';
+import type { Edit, WriteOptions } from './key-edits.ts';
 import { isSame } from './same.ts';
-import { listenToKey, type Reading } from './shared-watch.ts';
+import { editKey, listenToKey, type Reading } from './shared-watch.ts';
 import { type HandleParts, partsOf } from './store-handle.ts';
 
 /** The state of a key in a component. */
 export interface KeyValues<T> {
   /** 'failed': `error` says why, and `values` has the versions that could be read. */
   readonly state: 'loading' | 'ready' | 'failed';
-  /** All versions that no other version has replaced. Empty while the key loads, and if no version was found. */
+  /** All versions that no other version has replaced, with this tab's edits. Empty while the key loads, and if no version was found. */
   readonly values: T[];
   /** Why the key could not be read. */
   readonly error: unknown;
@@ -19,9 +22,9 @@ export interface KeyValues<T> {
    * out of reach, and may have versions that `values` lacks ([BIND-5]).
    */
   readonly quorum?: 'met' | 'under' | undefined;
+  /** Why the last edit of the key has failed and was taken back. The next edit clears it ([BIND-6]). */
+  readonly editError?: unknown;
 }
-
-type WriteOptions = RequestOptions & { w?: number };
 
 /** Also the state that a server renders. */
 export const loading: KeyValues<never> = { state: 'loading', values: [], error: undefined };
@@ -49,8 +52,8 @@ export class WatchedKey<T> {
   /** Calls `changed` when there is news. Returns a function that ends this. */
   readonly follow = (changed: () => void): (() => void) => {
     if (this.#store === undefined) return () => undefined;
-    const show = (reading: Reading): void => {
-      const now = this.#shown(reading);
+    const show = (reading: Reading, editError: unknown): void => {
+      const now = { ...this.#shown(reading), ...(editError !== undefined && { editError }) };
       if (isSame(now, this.#now)) return;
       this.#now = now;
       changed();
@@ -60,15 +63,16 @@ export class WatchedKey<T> {
   };
 
   /** Components with different codecs share a watcher of the bytes, and each decodes them. */
-  #followBytes({ store, slot }: HandleParts, show: (reading: Reading) => void): () => void {
+  #followBytes({ store, slot }: HandleParts, show: (reading: Reading, editError: unknown) => void): () => void {
     const key = this.#key;
     let last: { readonly bytes: Reading; readonly codec: Codec<unknown> } | undefined;
-    const decode = (bytes: Reading): void => {
+    const decode = (bytes: Reading, editError: unknown): void => {
       last = { bytes, codec: slot.codec };
-      show(decodeReading(key, bytes, slot.codec));
+      show(decodeReading(key, bytes, slot.codec), editError);
     };
     const codecChanged = (): void => {
-      if (last !== undefined && readsDifferently(key, last.bytes, last.codec, slot.codec)) decode(last.bytes);
+      if (last !== undefined && readsDifferently(key, last.bytes, last.codec, slot.codec))
+        decode(last.bytes, this.#now.editError);
     };
     slot.listeners.add(codecChanged);
     const stop = listenToKey(store, key, decode);
@@ -78,10 +82,38 @@ export class WatchedKey<T> {
     };
   }
 
-  readonly update = async (change: (siblings: T[]) => T, options?: WriteOptions): Promise<Receipt> =>
-    this.#opened().update(this.#key, change, options);
+  /**
+   * As `Store.update`, but the result shows at once, and edits in quick succession share a put. `change` is called again if the
+   * key turns out to have other versions than were shown. If the write fails, the edit is taken back.
+   */
+  readonly update = async (change: (siblings: T[]) => T, options?: WriteOptions): Promise<Receipt> => {
+    const key = this.#key;
+    const store = this.#opened();
+    const codec = partsOf(store)?.slot.codec as Codec<T> | undefined;
+    // The store says what is wrong with it.
+    if (typeof change !== 'function') return store.update(key, change, options);
+    if (codec === undefined) return this.#edit({ change: (siblings) => change(siblings as T[]), options });
+    const changeBytes = (siblings: unknown[]): Uint8Array => {
+      const versions = (siblings as Uint8Array[]).map((value) => ({ value }));
+      return encodedBy(codec, key, change(decoded(key, versions, codec, '')));
+    };
+    return this.#edit({ change: changeBytes, options }).catch((error: unknown) => {
+      if (!(error instanceof DecodeError)) throw error;
+      // The store's own error has the context with which the caller can replace the versions.
+      return store.update(key, change, options);
+    });
+  };
 
-  readonly delete = async (options?: WriteOptions): Promise<Receipt> => this.#opened().delete(this.#key, options);
+  /** As `Store.delete`, but the key shows no value at once. */
+  readonly delete = async (options?: WriteOptions): Promise<Receipt> => this.#edit({ change: undefined, options });
+
+  /** A shared store stays open until the edit is written ([BIND-1]). */
+  #edit(edit: Edit): Promise<Receipt> {
+    const store = this.#opened();
+    const parts = partsOf(store);
+    if (parts === undefined) return editKey(store, this.#key, edit);
+    return parts.calls.promise(editKey(parts.store, this.#key, edit));
+  }
 
   /** The values as one. `merge` may sort its list. */
   merged<V>(merge: (siblings: T[]) => V): V {

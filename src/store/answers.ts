@@ -13,7 +13,7 @@ import type { Context } from '../api/request-options.ts';
 import type { ClientReply, GetOutcome, ReplicaVersions } from '../core/client-requests.ts';
 import { dotName } from '../core/ids.ts';
 import type { PutOutcome } from '../core/message.ts';
-import type { Seen } from '../core/version/seen.ts';
+import { includes, type Seen } from '../core/version/seen.ts';
 import { type KeyContext, merge, nothing, type Version } from '../core/version/state.ts';
 import { failure } from '../runtime/pending-requests.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
@@ -184,4 +184,10 @@ export function seenIn(context: Context | undefined, key: string): KeyContext {
       `this context was not returned for ${JSON.stringify(key)}: pass one that its get or put gave, or none`,
     );
   return seen;
+}
+
+/** Whether the first context has seen all writes of the second. A store that is only made up has contexts of its own: they count as seen. */
+export function hasSeen(key: string, context: Context, other: Context): boolean {
+  const [one, two] = [decodeToken(context, key), decodeToken(other, key)];
+  return one === undefined || two === undefined || includes(one.seen, two.seen);
 }
