@@ -200,15 +200,17 @@ export const walls = {
   },
   'src/invitations': { is: 'invitations as people pass them on, and the room of a link', imports: [] },
   'src/node': {
-    is: 'a node outside of a browser: ports that Node lacks',
+    is: 'a node outside of a browser: the entry `tabring/node`, and ports that Node lacks',
     imports: [
+      'src/index.ts',
+      'src/async',
       'src/invitations',
       'src/api',
       'src/runtime',
       'src/signaling/ice-url.ts',
       'src/browser/rooms.ts',
       'src/browser/webrtc/connection.ts',
-      'src/store/open-store.ts',
+      'src/store/{open-store,settings,shutdown,validation}.ts',
       'src/browser/indexeddb/version.ts',
       'src/core',
       'src/testing/memory-storage.ts',
@@ -216,7 +218,7 @@ export const walls = {
       'ws',
       'node:*',
     ],
-    tests: ['src/index.ts', 'src/testing', 'signaling-server/server.ts', 'scripts/newer-node.mjs'],
+    tests: ['src/testing', 'signaling-server/server.ts', 'scripts/newer-node.mjs'],
   },
   'src/testing': {
     is: 'ports in memory, and the contracts that every port must keep',

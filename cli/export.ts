@@ -1,7 +1,7 @@
 /** `tabring export`: all keys of a room, as lines in a file or on standard output. */
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { exportRoom, type RoomExport } from '../src/index.ts';
+import { exportRoom, type RoomExport } from '../src/node/index.ts';
 import { readArguments, unusedArgument } from './arguments.ts';
 import { counted, escaped, progress } from './output.ts';
 import { checkWritable, replaceFile } from './replace-file.ts';

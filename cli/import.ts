@@ -1,7 +1,7 @@
 /** `tabring import`: merges the lines that `tabring export` wrote into a room, or restores them. */
 import { createReadStream } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
-import { importRoom } from '../src/index.ts';
+import { importRoom } from '../src/node/index.ts';
 import { readArguments } from './arguments.ts';
 import { ImportReport } from './import-report.ts';
 import { fileError } from './output.ts';

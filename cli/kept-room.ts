@@ -1,7 +1,7 @@
 /** One room of `tabring keep`: holds its node open, and reports its status to the log and to a file. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { type NodeView, SignalingError } from '../src/index.ts';
 import { nameOfRoom } from '../src/invitations/invitation-url.ts';
+import { type NodeView, SignalingError } from '../src/node/index.ts';
 import { readInvitation } from '../src/node/invitation.ts';
 import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/keep-room.ts';
 import { isOfSameRing, type Predecessor } from '../src/node/predecessors.ts';

@@ -1,6 +1,5 @@
 /** Shared by `export` and `import`: a visit to the room of an invitation. */
-import type { Store, WaitsFor } from '../src/index.ts';
-import { openNode } from '../src/node/open-node.ts';
+import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
 import { iceServersOfEnvironment, unusedArgument } from './arguments.ts';
 
 export const visitHelp = `  --app NAME        the option "app" of your application's openStore, if it has one
@@ -53,11 +52,11 @@ export async function visit(
     awaited = waits[what];
   };
   try {
-    await using store = await openNode(link, { ...room, join: 'visit', onWaiting });
+    const signalingTimeoutMs = Number.POSITIVE_INFINITY;
+    const store = await openStore(link, { ...room, whenAlone: 'reject', signalingTimeoutMs, onWaiting });
     clearTimeout(slow);
-    if (!store.view().links.some(({ state }) => state === 'open'))
-      throw new Error('nobody is in this room now: open a tab of it, or keep a node there, and try again');
-    await use(store);
+    // The report of an import has already named the keys that no other node has taken.
+    await use(store).finally(() => store.close().catch(() => undefined));
   } finally {
     // The process need not wait some seconds until all links have closed. But first it prints the rest of its output.
     process.stdout.write('', () => setTimeout(() => process.exit(), 1));

@@ -4,6 +4,7 @@
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { FaultInjection } from './faults.ts';
+import type { EventWith, IceServer, Listener, ListenerOptions } from './host-types.ts';
 import type { NodeDigest } from './node-digest.ts';
 import type { Latency, NodeView, Placement, RingConfig } from './node-view.ts';
 import type { Ports } from './ports.ts';
@@ -91,7 +92,7 @@ export interface StoreOptions<T> {
    * STUN and TURN servers; default: those that the signaling server names. A function is called for each connection attempt, since
    * credentials expire.
    */
-  iceServers?: RTCIceServer[] | (() => RTCIceServer[] | Promise<RTCIceServer[]>);
+  iceServers?: IceServer[] | (() => IceServer[] | Promise<IceServer[]>);
   /** 'relay' connects by TURN servers alone, so that tabs do not learn each other's addresses; default 'all'. */
   iceTransportPolicy?: 'all' | 'relay';
   /** Aborts the opening. Once the store is open, it closes the store. */
@@ -146,11 +147,11 @@ export interface Receipt {
 /** The events of a store, for `addEventListener`. */
 export interface StoreEvents {
   /** A key that this node stores has changed. */
-  change: CustomEvent<{ key: string }>;
+  change: EventWith<{ key: string }>;
   /** Members, links, signaling or hints have changed. `view()` has the new state. */
-  membership: CustomEvent<undefined>;
+  membership: EventWith<undefined>;
   /** A problem has begun. */
-  alarm: CustomEvent<{ code: AlarmCode; message: string; since: number }>;
+  alarm: EventWith<{ code: AlarmCode; message: string; since: number }>;
 }
 
 /**
@@ -285,11 +286,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   addEventListener<K extends keyof StoreEvents>(
     type: K,
     listener: (event: StoreEvents[K]) => void,
-    options?: boolean | AddEventListenerOptions,
+    options?: ListenerOptions,
   ): void;
-  addEventListener(
-    type: string,
-    listener: EventListenerOrEventListenerObject | null,
-    options?: boolean | AddEventListenerOptions,
-  ): void;
+  addEventListener(type: string, listener: Listener, options?: ListenerOptions): void;
 }

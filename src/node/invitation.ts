@@ -22,7 +22,8 @@ const problems: Readonly<Record<WrongRoom, string>> = {
 };
 
 /** Throws a TypeError that says what is wrong with the link. It never quotes the link, which may have a secret. */
-export function readInvitation(text: string): Invitation {
+export function readInvitation(text: string | Invitation): Invitation {
+  if (typeof text !== 'string') return text;
   if (text.trim() === '') throw new TypeError('there is no link');
   const begins = text.search(/#|%(?:25)*23/i);
   const page = pageIn(begins < 0 ? text : text.slice(0, begins));

@@ -4,21 +4,22 @@
  */
 import { basename } from 'node:path';
 import type { Store } from '../api/api.ts';
-import { readInvitation } from './invitation.ts';
+import { callListener } from '../async/call-listener.ts';
+import { type Invitation, readInvitation } from './invitation.ts';
 import { addAlias, findFile, nameFor } from './kept-files.ts';
 import { type OpenNodeOptions, openNode } from './open-node.ts';
 import { findPredecessors, type Predecessor } from './predecessors.ts';
 import { sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 
-export interface KeepOptions extends Omit<OpenNodeOptions<Uint8Array>, 'storage' | 'token' | 'secret' | 'onSecret'> {
+export interface KeepOptions<T = Uint8Array> extends Omit<OpenNodeOptions<T>, 'storage' | 'token' | 'secret'> {
   readonly folder: string;
   /** The files of the other rooms of this process. */
   readonly filesInUse: readonly string[];
 }
 
-export interface KeptNode extends AsyncDisposable {
-  readonly store: Store<Uint8Array>;
+export interface KeptNode<T = Uint8Array> extends AsyncDisposable {
+  readonly store: Store<T>;
   /** 'followed': the room has a newer secret than the link, and the file has it. 'unsaved': the disk has refused that secret. */
   readonly link: 'as given' | 'followed' | 'unsaved';
   /** Stopped nodes of this folder that may have been in this room before its secret was replaced. */
@@ -28,12 +29,15 @@ export interface KeptNode extends AsyncDisposable {
 }
 
 /** Path of the file of the link's room. Earlier links of the room lead to the same one. TypeError for anything but a link. */
-export function fileOf(link: string, { folder, app = '' }: Pick<KeepOptions, 'folder' | 'app'>): string {
+export function fileOf(link: string | Invitation, { folder, app = '' }: Pick<KeepOptions, 'folder' | 'app'>): string {
   return findFile(folder, nameFor(readInvitation(link), app));
 }
 
 /** Rejects as `openNode` does, and with a StorageFailure if the file cannot be used. */
-export async function keepRoom(link: string, { folder, filesInUse, ...options }: KeepOptions): Promise<KeptNode> {
+export async function keepRoom<T = Uint8Array>(
+  link: string | Invitation,
+  { folder, filesInUse, ...options }: KeepOptions<T>,
+): Promise<KeptNode<T>> {
   const invitation = readInvitation(link);
   const { app = '' } = options;
   const file = fileOf(link, { folder, app });
@@ -50,9 +54,10 @@ export async function keepRoom(link: string, { folder, filesInUse, ...options }:
     } catch {
       isSaved = false;
     }
+    callListener(options.onSecret, successor);
   }
 
-  async function open(own: SqliteStorage, more: OpenNodeOptions<Uint8Array>): Promise<Store<Uint8Array>> {
+  async function open(own: SqliteStorage, more: OpenNodeOptions<T>): Promise<Store<T>> {
     const closed = secret === undefined ? {} : { secret };
     try {
       return await openNode(link, {
@@ -71,6 +76,7 @@ export async function keepRoom(link: string, { folder, filesInUse, ...options }:
 
   const predecessors = secret === undefined ? [] : findPredecessors(file, filesInUse);
   const store = await open(storage, secret === undefined ? {} : { onSecret });
+  if (secret !== undefined && secret !== invitation.secret) callListener(options.onSecret, secret);
   return {
     store,
     predecessors,

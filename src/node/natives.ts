@@ -3,10 +3,14 @@
  * come from. The signaling server lets clients in by that page ([SIG-5]), and a node comes from the page of its invitation.
  */
 import { WebSocket } from 'ws';
+import { UnsupportedError } from '../api/errors.ts';
 import type { Natives } from '../browser/webrtc/connection.ts';
 import { nodeIceConfig, type PortRange } from './ice-config.ts';
 
 const library = 'node-datachannel';
+
+/** In ms. */
+const closeMs = 1000;
 
 const missing = `a node outside of a browser reaches tabs by the package ${library}: run "npm install ${library}" where Tabring is installed`;
 
@@ -25,7 +29,10 @@ export async function nativesOf(page: URL, udpPorts?: PortRange): Promise<Native
     (error: unknown) => {
       const { code, message }: { code?: unknown; message?: unknown } = Object(error);
       const isMissing = code === 'ERR_MODULE_NOT_FOUND' && String(message).includes(`'${library}'`);
-      throw new Error(isMissing ? missing : `the package ${library} does not load: install it again (${message})`);
+      throw new UnsupportedError(
+        library,
+        isMissing ? missing : `the package ${library} does not load: install it again (${message})`,
+      );
     },
   );
 
@@ -57,6 +64,12 @@ export async function nativesOf(page: URL, udpPorts?: PortRange): Promise<Native
     constructor(url: URL) {
       super(url, { origin: originOf(page) });
       this.on('error', () => undefined);
+    }
+
+    /** The library waits 30 s for a server that does not answer the close, and the process with it. */
+    override close(): void {
+      super.close();
+      setTimeout(() => this.terminate(), closeMs).unref();
     }
   }
 

@@ -3,18 +3,26 @@
  * Without a storage of its own, it keeps its data in memory, and loses them with its process.
  */
 import { hostname } from 'node:os';
-import type { Store, StoreOptions } from '../api/api.ts';
-import type { StoragePort } from '../api/ports.ts';
+import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
+import { SignalingError } from '../api/errors.ts';
+import type { StoragePort, TransportPort } from '../api/ports.ts';
+import { onAbort } from '../async/on-abort.ts';
 import { roomsOf } from '../browser/rooms.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import type { PortRange } from './ice-config.ts';
-import { readInvitation } from './invitation.ts';
+import { type Invitation, readInvitation } from './invitation.ts';
 import { nativesOf } from './natives.ts';
+import { readServer, serverOf } from './server-address.ts';
 
 /** Room, secret and signaling server are those of the link, unless they are given. */
-export interface OpenNodeOptions<T> extends Partial<Omit<StoreOptions<T>, 'room' | 'ports'>> {
+export interface OpenNodeOptions<T> extends Partial<Omit<StoreOptions<T>, 'room' | 'ports' | 'signaling'>> {
+  signaling?: string | URL;
+  /** How long a new node waits for the signaling server; default: for ever. */
+  signalingTimeoutMs?: number;
+  /** The page that the node names to the signaling server; default: that of the link. */
+  origin?: string;
   storage?: StoragePort;
   /** The UDP ports of its links, for a firewall. By default, the system chooses a port for each link. */
   udpPorts?: PortRange;
@@ -26,42 +34,66 @@ export interface OpenNodeOptions<T> extends Partial<Omit<StoreOptions<T>, 'room'
 }
 
 /** Rejects as `openStore` does, and with an Error that says what is wrong with the link, or which package is missing. */
-export async function openNode<T = Uint8Array>(link: string, options: OpenNodeOptions<T> = {}): Promise<Store<T>> {
+export async function openNode<T = Uint8Array>(
+  link: string | Invitation,
+  options: OpenNodeOptions<T> = {},
+): Promise<Store<T>> {
   const { page, ...invited } = readInvitation(link);
   const {
     storage = new MemoryStorage(),
     token = madeUp(),
     secret = invited.secret,
-    signaling = serverOf(page),
+    signalingTimeoutMs = Number.POSITIVE_INFINITY,
+    origin,
     udpPorts,
     ...rest
   } = options;
-  const natives = await nativesOf(page, udpPorts);
+  const signaling = rest.signaling === undefined ? serverOf(page) : readServer(rest.signaling);
+  const natives = await nativesOf(origin === undefined ? page : new URL(origin), udpPorts);
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // The store takes no secret beside a transport, which has it.
   const linked = { ...room, ...(secret !== undefined && { secret }), natives };
   const transport = roomsOf(linked).transportOf(linked, token);
+  const ending = new AbortController();
+  const stopFollowing = onAbort([rest.signal], (reason) => ending.abort(reason));
+  let timer: NodeJS.Timeout | undefined;
+  const giveUp = (): void => {
+    if (transport.signaling() !== 'open') ending.abort(unanswered(transport, signaling, signalingTimeoutMs));
+  };
+  const onWaiting = (what: WaitsFor): void => {
+    clearTimeout(timer);
+    if (what === 'introducer' && signalingTimeoutMs <= longestTimerMs) timer = setTimeout(giveUp, signalingTimeoutMs);
+    rest.onWaiting?.(what);
+  };
   try {
-    return await openStore<T>({ ...room, ports: { transport, storage } });
+    const store = await openStore<T>({ ...room, signal: ending.signal, onWaiting, ports: { transport, storage } });
+    onAbort([store.closed], stopFollowing);
+    return store;
   } catch (error) {
+    stopFollowing();
     transport.stop();
     throw error;
+  } finally {
+    clearTimeout(timer);
   }
+}
+
+const longestTimerMs = 2 ** 31 - 1;
+
+function unanswered(transport: TransportPort, server: URL, ms: number): SignalingError {
+  const refusal = transport.troubles?.().signaling;
+  if (refusal !== undefined) return new SignalingError('refused', refusal);
+  const certificate =
+    server.protocol === 'wss:' ? ', and that Node.js trusts its certificate (NODE_EXTRA_CA_CERTS)' : '';
+  return new SignalingError(
+    'silent',
+    `the signaling server at ${server.protocol}//${server.host} has not answered within ${ms / 1000} s: check the address, and that the server runs${certificate}`,
+  );
 }
 
 /** A token for a node that never comes back. The server takes none that is easily guessed. */
 function madeUp(): () => string {
   const token = randomId() + randomId();
   return () => token;
-}
-
-/** Finds the server as the page itself does. */
-function serverOf(page: URL): URL {
-  if (!/^https?:$/.test(page.protocol))
-    throw new TypeError(`a page at ${page.protocol}// has no signaling server of its own: say which one it uses`);
-  const server = new URL('.', page);
-  server.protocol = page.protocol === 'https:' ? 'wss:' : 'ws:';
-  server.search = '';
-  return server;
 }

@@ -1,5 +1,7 @@
 /** SQLite as Node.js has it. Earlier versions have none, and tell their users so. */
 
+import { UnsupportedError } from '../api/errors.ts';
+
 export interface Statement {
   run(...values: unknown[]): unknown;
   get(...values: unknown[]): unknown;
@@ -15,13 +17,13 @@ export interface Sqlite {
 export type OpenSqlite = (path: string) => Sqlite;
 
 const lacking =
-  `"tabring keep" has its data in SQLite, which Node.js has from version 22.13 on, and this is ${process.versions.node}: ` +
+  `a node with a folder has its data in SQLite, which Node.js has from version 22.13 on, and this is ${process.versions.node}: ` +
   'install a newer one, as from https://nodejs.org';
 
-/** Throws an Error that says which version of Node.js is needed. */
+/** Throws an UnsupportedError that says which version of Node.js is needed. */
 export function sqliteOfNode(): OpenSqlite {
   const Database: unknown = Reflect.get(Object(quietly(() => process.getBuiltinModule('node:sqlite'))), 'DatabaseSync');
-  if (typeof Database !== 'function') throw new Error(lacking);
+  if (typeof Database !== 'function') throw new UnsupportedError('node:sqlite', lacking);
   return (path) => Reflect.construct(Database, [path]);
 }
 

@@ -93,13 +93,15 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   ports: [isObject, 'an object'],
 };
 
+export const optionNames: readonly string[] = Object.keys(rules);
+
 /**
  * Copies the options: the page may reuse the object for another room, and the object may inherit
  * or compute them. Throws a TypeError that names a wrong option, and says what it must be.
  */
 export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
-  checkNames('openStore: options', options, Object.keys(rules));
-  const entries = Object.keys(rules).flatMap((name) => {
+  checkNames('openStore: options', options, optionNames);
+  const entries = optionNames.flatMap((name) => {
     const value: unknown = optionOf(options, name as keyof StoreOptions<T>);
     return value === undefined ? [] : [[name, name === 'signaling' && value !== false ? String(value) : copied(value)]];
   });

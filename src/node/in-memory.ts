@@ -1,0 +1,101 @@
+/**
+ * A script's node in memory ([HOST-32]). It is a visitor, and mostly holds no data. But it keeps the writes that no other node could
+ * take, and it is a member if the room had none. It never comes back, so `close` hands that data over, and takes the node out of the ring.
+ *
+ * The invariant: data that may be on no other node never ends with the store, or with the process, without a warning or an error.
+ */
+import type { NodeView, Store } from '../api/api.ts';
+import { UnreachableError } from '../api/errors.ts';
+import { onAbort } from '../async/on-abort.ts';
+import { withTimeout } from '../async/timeout.ts';
+import { openNode } from './open-node.ts';
+import type { Opening } from './read-arguments.ts';
+
+/** In ms. A hand-over is given up when it has not advanced for this long. A request to another node takes less. */
+const stalledMs = 5000;
+
+/** The stores that are open. */
+const open = new Set<Store<unknown>>();
+
+export async function openInMemory<T>({ invitation, whenAlone, options }: Opening<T>): Promise<Store<T>> {
+  const { signal, ...rest } = options;
+  // The signal ends the opening. Later it closes the store, as `close` does.
+  const opening = new AbortController();
+  const stopAborting = onAbort([signal], (reason) => opening.abort(reason));
+  const store = await openNode(invitation, { join: 'visit', ...rest, signal: opening.signal }).finally(stopAborting);
+
+  const closeAtOnce = store.close;
+  let closing: Promise<void> | undefined;
+  store.close = () => {
+    closing ??= handOverAndClose(store, closeAtOnce, whenAlone);
+    return closing;
+  };
+  if (whenAlone === 'reject' && !store.view().links.some(({ state }) => state === 'open')) {
+    await store.close();
+    throw new UnreachableError('nobody is in this room now: open a tab of it, or keep a node there, and try again');
+  }
+
+  if (open.size === 0) process.on('exit', warnOfOpenStores);
+  open.add(store);
+  const stopClosing = onAbort([signal], () => void store.close().catch((error: Error) => warn(error.message)));
+  onAbort([store.closed], () => {
+    stopClosing();
+    open.delete(store);
+    if (open.size === 0) process.off('exit', warnOfOpenStores);
+  });
+  return store;
+}
+
+async function handOverAndClose(
+  store: Store<unknown>,
+  closeAtOnce: () => Promise<void>,
+  whenAlone: 'warn' | 'reject',
+): Promise<void> {
+  // After `leave`, or a crash.
+  if (store.closed.aborted) return closeAtOnce();
+  const before = store.view();
+  const isIdleVisitor = before.self.visits && before.keys === 0;
+  // Without data, only nodes within reach need to hear that this member is gone.
+  const isUnmissed = before.keys === 0 && !before.links.some(({ state }) => state === 'open');
+  if (isIdleVisitor || isUnmissed) return closeAtOnce();
+
+  const hasLeft = await leaveWhileAdvancing(store);
+  const after = store.view();
+  await closeAtOnce();
+  // The last member leaves with its data.
+  const isHandedOver = hasLeft && after.members.some(({ id, status }) => id !== after.self.id && status !== 'left');
+  if (isHandedOver || after.keys === 0) return;
+  const message = lossOf('this store was closed', after);
+  if (whenAlone === 'reject') throw new UnreachableError(message);
+  warn(message);
+}
+
+/** Returns whether the node has left. */
+async function leaveWhileAdvancing(store: Store<unknown>): Promise<boolean> {
+  const leaving = store.leave().then(
+    () => true,
+    () => false,
+  );
+  let fewest = store.view().keys;
+  for (;;) {
+    const hasLeft = await withTimeout<boolean | undefined>(stalledMs, leaving, () => undefined);
+    if (hasLeft !== undefined) return hasLeft;
+    const { keys } = store.view();
+    if (keys >= fewest) return false;
+    fewest = keys;
+  }
+}
+
+function warnOfOpenStores(): void {
+  for (const store of open) {
+    const view = store.view();
+    const hasCopies = view.members.some(({ id, status }) => id !== view.self.id && status === 'up');
+    if (view.hints.held > 0 || (view.keys > 0 && !hasCopies)) warn(lossOf('the process ends with an open store', view));
+  }
+}
+
+const lossOf = (event: string, { keys }: NodeView): string =>
+  `${event}, and no other node has taken over the ${keys === 1 ? 'key' : `${keys} keys`} in its memory: writes that only this ` +
+  'node had are lost. Pass "folder" to openStore, or keep a tab or a kept node in the room';
+
+const warn = (message: string): void => console.warn(`tabring: ${message}.`);
