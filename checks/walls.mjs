@@ -444,6 +444,7 @@ export const walls = {
       'mrmime',
       'ipaddr.js',
       'node-forge',
+      hashes,
       'src/schema',
     ],
     tests: ['@vitejs/plugin-basic-ssl'],
@@ -451,6 +452,16 @@ export const walls = {
   [roomLogic]: {
     is: 'the room logic of signaling, for any host',
     imports: ['src/signaling', hashes],
+  },
+  'signaling-server/cloudflare': {
+    is: 'the host of the room logic on Cloudflare Workers: the entry `tabring/cloudflare`',
+    imports: [
+      roomLogic,
+      'signaling-server/{address-limiter,encoded-fragment,ice-servers,limits,origins,proxies,turn}.ts',
+      'signaling-server/stun/settings.ts',
+      'src/signaling',
+      hashes,
+    ],
   },
   'signaling-server/stun': {
     is: 'STUN: its messages, and the answers from which tabs learn their public addresses',

@@ -4,8 +4,9 @@
  * imports it by a relative path: an import map needs no entry for it.
  */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { buildSync } from 'esbuild';
 import { buildCli } from './build-cli.mjs';
 import { buildSimplePeer, simplePeer } from './simple-peer/build.mjs';
 
@@ -23,7 +24,20 @@ const parts = readFileSync(user, 'utf8').split(`'${simplePeer}'`);
 if (parts.length !== 2) throw new Error(`${user} does not import ${simplePeer} once`);
 writeFileSync(user, parts.join(`'../simple-peer.js'`));
 
-// The plugin's code is in its bundle, so only its types stay.
-rmSync('lib/signaling-server', { recursive: true });
+// The plugin's code is in its bundle, so only its types stay. Of the server's modules, those stay that the Worker imports.
+const { metafile } = buildSync({
+  entryPoints: ['lib/signaling-server/cloudflare/index.js'],
+  absWorkingDir: process.cwd(),
+  bundle: true,
+  packages: 'external',
+  metafile: true,
+  write: false,
+});
+for (const name of readdirSync('lib/signaling-server', { recursive: true, encoding: 'utf8' })) {
+  const path = `lib/signaling-server/${name.replaceAll('\\', '/')}`;
+  const module = path.replace(/\.(d\.ts|js\.map)$/, '.js');
+  const isOfWorker = module in metafile.inputs || path.startsWith('lib/signaling-server/cloudflare/');
+  if (module.endsWith('.js') && !isOfWorker) rmSync(path);
+}
 rmSync('lib/cli/vite.js.map');
 buildCli('lib/cli');

@@ -30,14 +30,17 @@ export class AddressLimiter {
 
   /** Admits one connection, which may make one join, or says which limit its address has reached. */
   admit(address: string, now: number): 'busy' | 'rate' | undefined {
-    const { connectionsPerAddress, joinsPerSecond, joinBurst } = this.#bounds;
     this.#sweep(now);
-    const usage = this.#usages.get(address) ?? { open: 0, joins: new TokenBucket(joinsPerSecond, joinBurst, now) };
-    this.#usages.set(address, usage);
-    if (usage.open >= connectionsPerAddress) return 'busy';
+    const usage = this.#usageOf(address, now);
+    if (usage.open >= this.#bounds.connectionsPerAddress) return 'busy';
     if (!usage.joins.take(now)) return 'rate';
     usage.open += 1;
     return undefined;
+  }
+
+  /** Counts a connection that was admitted before the host lost its memory. */
+  restore(address: string, now: number): void {
+    this.#usageOf(address, now).open += 1;
   }
 
   release(address: string): void {
@@ -54,6 +57,13 @@ export class AddressLimiter {
 
   get size(): number {
     return this.#usages.size;
+  }
+
+  #usageOf(address: string, now: number): Usage {
+    const { joinsPerSecond, joinBurst } = this.#bounds;
+    const usage = this.#usages.get(address) ?? { open: 0, joins: new TokenBucket(joinsPerSecond, joinBurst, now) };
+    this.#usages.set(address, usage);
+    return usage;
   }
 
   #sweep(now: number): void {

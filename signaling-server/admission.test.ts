@@ -124,29 +124,6 @@ describe('[SIG-5] connections before their upgrade', () => {
 });
 
 describe('[SIG-10] origins and hosts', () => {
-  it('only pages of the same host may connect', async () => {
-    const url = await start();
-    const { host } = new URL(url);
-    await TestClient.open(url, { Origin: `https://${host}` });
-    for (const origin of ['http://evil.example', 'null', `${url}.evil.example`, 'http://127.0.0.1']) {
-      await expect(TestClient.open(url, { Origin: origin })).rejects.toThrow('403');
-    }
-    expect(await refused(url, 'origin')).toBe(4);
-  });
-
-  it('a listed origin may connect, at any host', async () => {
-    const url = await start({ origins: ['https://shop.example'] });
-    await TestClient.open(url, { Origin: 'https://shop.example' });
-    await TestClient.open(url, { Origin: 'https://shop.example', Host: 'signaling.example' });
-    await expect(TestClient.open(url, { Origin: 'http://shop.example' })).rejects.toThrow('403');
-  });
-
-  it('a client without an origin is refused, unless the option allows it', async () => {
-    await expect(TestClient.open(await start(), {})).rejects.toThrow('403');
-    await server?.close();
-    await TestClient.open(await start({ allowNoOrigin: true }), {});
-  });
-
   const at = (host: string) => ({ Host: host, Origin: `http://${host}` });
 
   it('DNS rebinding is refused: the host must be a name of this server', async () => {

@@ -7,7 +7,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { type ClientMessage, closeCodes, type ServerMessage } from '../src/signaling/protocol.ts';
 import type { Delivery, Rooms } from './rooms.ts';
 
-type Join = Extract<ClientMessage, { type: 'join' }>;
+export type Join = Extract<ClientMessage, { type: 'join' }>;
 
 /** The fields of a welcome that depend on the host and its settings. */
 export type HostFields = Omit<Extract<ServerMessage, { type: 'welcome' }>, 'type' | 'peers' | 'isPart'>;
@@ -23,7 +23,7 @@ export interface ClientSocket {
   /** Passes on another client's message. A receiver that is behind may miss it. */
   relay(message: ServerMessage): void;
   /** The client is in a room, so its deadline for the join is over. */
-  joined(): void;
+  joined(join: Join): void;
   /** Finds out whether the client is still there. */
   probe(): Promise<boolean>;
   /** Ends a client that does not answer. */
@@ -64,6 +64,8 @@ export class Dispatcher<Socket extends ClientSocket> {
 
   /** Returns why the message is not acceptable now; undefined if it is. */
   message(from: Socket, message: ClientMessage): string | undefined {
+    // The host has noted that the client is there.
+    if (message.type === 'pong') return undefined;
     if (message.type === 'ping') {
       this.#deliver([{ to: from, message: { type: 'pong' } }]);
       if (message.isMember !== undefined) this.#deliver(this.#rooms.setMembership(from, message.isMember));
@@ -93,7 +95,7 @@ export class Dispatcher<Socket extends ClientSocket> {
     const joined = this.#rooms.join(from, room, joining, this.#host.now());
     if (joined.ok) {
       this.#joins += 1;
-      from.joined();
+      from.joined(message);
       joined.replaced?.end('replaced', closeCodes.replaced, 'replaced');
       this.#deliver(joined.deliveries.map((delivery) => this.#withHostFields(delivery)));
     } else if (joined.why === 'full') {

@@ -51,6 +51,11 @@ const schema = v.strictObject({
   sendBufferBytes: bound(262_144, 1_024, 16_777_216),
   pingIntervalMs: bound(20_000, 10, 600_000),
   pingMisses: bound(2, 1, 10),
+  /**
+   * A Worker cannot ping, and drops a client that has sent nothing for this long ([EDGE-4]). A browser may let a hidden
+   * tab send only one heartbeat a minute.
+   */
+  silenceMs: bound(150_000, 10, 86_400_000),
   /** How long a closed client may take to answer the close. */
   closeTimeoutMs: bound(1_000, 10, 60_000),
   /** HTTP: time for the headers, for the whole request, and without a byte in either direction. */
@@ -88,5 +93,5 @@ export function limitsFromEnvironment(environment: Readonly<Record<string, strin
   return limitsWith(changes);
 }
 
-const variableName = (name: string): string =>
+export const variableName = (name: string): string =>
   `TABRING_${name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase()}`;

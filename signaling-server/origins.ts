@@ -6,14 +6,12 @@
  * must be a name of this server, unless the origin is on the list. An IP address needs no such check: nobody can make a
  * browser take one address for another.
  */
-import type { IncomingMessage } from 'node:http';
-import { isIP } from 'node:net';
-import { hostname } from 'node:os';
+import { isIpAddress } from './ip-address.ts';
 
 export interface OriginRule {
   /** Further origins, e.g. `https://shop.example`. `moz-extension://` stands for all pages of that scheme. */
   readonly origins: readonly string[];
-  /** Names of this server besides those of this machine, e.g. `shop.example`. */
+  /** Names of this server, e.g. `shop.example`. The Node server adds those of its machine. */
   readonly hosts: readonly string[];
   readonly allowNoOrigin: boolean;
   /** Admits further names of this server, for a host program that has rules of its own. */
@@ -28,7 +26,7 @@ const installedAppOrigins: readonly string[] = ['capacitor://localhost', 'ionic:
 
 /** The reason to refuse the request; undefined if there is none. */
 export function checkOrigin(
-  { headers }: Pick<IncomingMessage, 'headers'>,
+  { headers }: { readonly headers: { readonly host?: string | undefined; readonly origin?: string | undefined } },
   rule: OriginRule,
 ): 'host' | 'origin' | undefined {
   const host = headers.host?.toLowerCase();
@@ -40,16 +38,13 @@ export function checkOrigin(
   return isOwnHost(host, rule) ? undefined : 'host';
 }
 
-const own = hostname().toLowerCase();
-
 function isOwnHost(host: string, rule: OriginRule): boolean {
   const name = nameOf(host);
   if (name === undefined) return false;
-  const isAddress = isIP(name.replace(/^\[(.*)\]$/, '$1')) !== 0;
+  const isAddress = isIpAddress(name.replace(/^\[(.*)\]$/, '$1'));
   const isLoopback = name === 'localhost' || name.endsWith('.localhost');
-  const isMachine = name === own || name === `${own}.local`;
   const isListed = rule.hosts.includes(name) || rule.isAllowedHost?.(name) === true;
-  return isAddress || isLoopback || isMachine || isListed;
+  return isAddress || isLoopback || isListed;
 }
 
 /** Without the port, in small letters. */

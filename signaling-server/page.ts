@@ -3,6 +3,7 @@
  * of a server without a page. Any other page may load what it needs from anywhere, and have its own router.
  */
 import { type IncomingMessage, type RequestListener, type ServerResponse, STATUS_CODES } from 'node:http';
+import { decodeFragment } from './encoded-fragment.ts';
 import type { StaticFiles } from './static-files.ts';
 
 /** Nothing leaves the origin, nothing is inline, and no string becomes code. */
@@ -102,17 +103,6 @@ async function serveFile(
   const isHashed = isDemo && path.startsWith('/assets/');
   response.setHeader('Cache-Control', isHashed ? 'public, max-age=31536000, immutable' : 'no-cache');
   await files.send(file, request, response, (status) => fail(response, status));
-}
-
-/**
- * If the `#` of a link was encoded on its way, the browser asks the server for the part behind it. This is the address
- * that the link meant. It is relative, since a proxy may serve the page from a folder.
- */
-function decodeFragment(url: string): string | undefined {
-  const [, fragment] = /\/%(?:25)*23(.*)$/i.exec(url) ?? [];
-  if (fragment === undefined) return undefined;
-  const folders = fragment.replace(/\?.*/, '').split('/').length - 1;
-  return `${'../'.repeat(folders) || './'}#${fragment}`;
 }
 
 function redirect(response: ServerResponse, status: 301 | 302, location: string): void {

@@ -3,8 +3,8 @@
  * forge the earlier entries of `X-Forwarded-For`. An IPv6 /64 counts as one address, since a customer has at least one.
  */
 import type { IncomingMessage } from 'node:http';
-import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
+import { isIpAddress } from './ip-address.ts';
 
 /** An address and the length of its prefix. IPv4 is mapped into IPv6, so one comparison serves both families. */
 type Subnet = [ipaddr.IPv6, number];
@@ -51,8 +51,7 @@ export function blockOf(text: string): string {
 function parseAddress(text: string): ipaddr.IPv6 | undefined {
   // The zone, as in `fe80::1%eth0`, names an interface of this machine and is no part of the address.
   const [bare = ''] = text.split('%');
-  // ipaddr.js alone would take "10" or "010.1" for an address.
-  if (isIP(bare) === 0 || !ipaddr.isValid(bare)) return undefined;
+  if (!isIpAddress(bare)) return undefined;
   const address = ipaddr.parse(bare);
   return address instanceof ipaddr.IPv4 ? address.toIPv4MappedAddress() : address;
 }

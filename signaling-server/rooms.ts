@@ -67,7 +67,7 @@ export type Joined<Socket> =
    * about a room.
    */
   | { readonly ok: false; readonly why: 'full' }
-  /** Another client has the id. `holder` is its socket, if it is present: a caller that has ended it may try again. */
+  /** Another client has the id. `holder` is its socket, if the join could succeed once that has ended. */
   | { readonly ok: false; readonly why: 'taken'; readonly holder: Socket | undefined };
 
 export interface RoomBounds extends ReservationBounds {
@@ -120,7 +120,11 @@ export class Rooms<Socket> {
     const room = this.#roomNamed(name, now);
     const before = room.clients.get(peer.id);
     const isReconnect = before?.peer.instance === peer.instance && proof !== undefined && before.proof === proof;
-    if (before !== undefined && !isReconnect) return { ok: false, why: 'taken', holder: before.socket };
+    if (before !== undefined && !isReconnect) {
+      // Even a dead holder's id would stay reserved for its token. So a stranger cannot make the server test the holder.
+      const mayTakeOver = before.proof === undefined || before.proof === proof;
+      return { ok: false, why: 'taken', holder: mayTakeOver ? before.socket : undefined };
+    }
     const reservedFor = this.#reservations.proofOf(reservationKey(name, peer.id), now);
     if (reservedFor !== undefined && reservedFor !== proof) return { ok: false, why: 'taken', holder: undefined };
     if (room.clients.size === 0 && this.#rooms.size >= rooms) return { ok: false, why: 'full' };
@@ -147,9 +151,11 @@ export class Rooms<Socket> {
     return { ok: true, replaced: before?.socket, deliveries: [...welcomes, ...told] };
   }
 
-  /** Puts a client back into its room, as it was saved. No client hears of that. */
+  /** Puts a client back into its room, as it was saved, unless another socket has its id by now. No client hears of that. */
   restore(socket: Socket, saved: SavedClient, now: number): void {
-    this.#register(this.#roomNamed(saved.room, now), { ...saved, socket });
+    const room = this.#roomNamed(saved.room, now);
+    if (room.clients.has(saved.peer.id)) return;
+    this.#register(room, { ...saved, socket });
     this.#turns = Math.max(this.#turns, saved.turn);
   }
 

@@ -3,6 +3,7 @@
  * dispatcher ([SIG-1], [SIG-2]). It stores nothing.
  */
 import type { IncomingMessage } from 'node:http';
+import { hostname } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
@@ -33,7 +34,8 @@ export class Signaling {
 
   constructor(limits: Limits, rule: OriginRule, proxies: Proxies, iceServersFor: IceServersFor = () => []) {
     this.#limits = limits;
-    this.#rule = rule;
+    const machine = hostname().toLowerCase();
+    this.#rule = { ...rule, hosts: [...rule.hosts, machine, `${machine}.local`] };
     this.#proxies = proxies;
     this.#addresses = new AddressLimiter(limits);
     this.#rooms = new Rooms(limits);

@@ -16,6 +16,7 @@ export class TestClient {
     socket.on('message', (data) => {
       const message = parseServerMessage(String(data));
       if (message === undefined) throw new Error(`not a message of the server: ${String(data)}`);
+      if (message.type === 'ping') return this.say({ type: 'pong' });
       this.#heard.push(message);
       this.#listener?.();
     });
@@ -23,7 +24,10 @@ export class TestClient {
   }
 
   /** Resolves when the socket is open, rejects with the status if the upgrade was refused. */
-  static async open(url: string, headers: Record<string, string> = { Origin: url }): Promise<TestClient> {
+  static async open(
+    url: string,
+    headers: Record<string, string> = { Origin: new URL(url).origin },
+  ): Promise<TestClient> {
     // The tests use self-signed certificates.
     const client = new TestClient(new WebSocket(url.replace('http', 'ws'), { headers, rejectUnauthorized: false }));
     await new Promise<void>((resolve, reject) => {
@@ -36,7 +40,7 @@ export class TestClient {
   /** Joins as a node with its own token. */
   static async join(url: string, room: string, id: string, instance = 'one', token = tokenOf(id)): Promise<TestClient> {
     const client = await TestClient.open(url);
-    client.say({ type: 'join', room, id, instance, token });
+    client.say({ type: 'join', room, id, instance, token, answersPings: true });
     return client;
   }
 

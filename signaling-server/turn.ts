@@ -2,7 +2,9 @@
  * A TURN server for the tabs of this signaling server ([NET-6]). Each tab gets its own credentials, which expire:
  * coturn calls this scheme `use-auth-secret`. Only this server and the TURN server know the secret.
  */
-import { createHmac } from 'node:crypto';
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha1 } from '@noble/hashes/legacy.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { parseIceUrl } from '../src/signaling/ice-url.ts';
 import { listOf } from './origins.ts';
 
@@ -20,7 +22,7 @@ export interface TurnServer {
   readonly credential: string;
 }
 
-/** A tab gets new credentials every minute, but keeps its last ones while this server is away. */
+/** A tab gets new credentials with each socket, but keeps its last ones while this server is away. */
 const lifetimeSeconds = 24 * 60 * 60;
 
 /**
@@ -53,5 +55,6 @@ export function turnFromEnvironment(
 
 export function credentialsOf({ urls, secret }: TurnOptions, node: string, now = Date.now()): TurnServer {
   const username = `${Math.floor(now / 1000) + lifetimeSeconds}:${node}`;
-  return { urls, username, credential: createHmac('sha1', secret).update(username).digest('base64') };
+  const signature = hmac(sha1, utf8ToBytes(secret), utf8ToBytes(username));
+  return { urls, username, credential: btoa(String.fromCharCode(...signature)) };
 }

@@ -43,7 +43,8 @@ function missingStun(urls: readonly IceUrl[], page: URL): Finding[] {
   if (isLoopback(page.hostname))
     return [{ verdict: 'note', subject: 'STUN', text: 'none is named, and tabs of one machine need none' }];
   const text =
-    'none is named, so tabs in different homes do not link: set TABRING_STUN_PORT=3478, and open that UDP port';
+    'none is named, so tabs in different homes do not link: set TABRING_STUN_PORT=3478, and open that UDP port; ' +
+    'or name a STUN server in TABRING_STUN, as a Worker has to';
   return [{ verdict: 'FAIL', subject: 'STUN', text }];
 }
 

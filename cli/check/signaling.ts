@@ -46,7 +46,9 @@ function explain(outcome: Exclude<Outcome, { kind: 'welcome' }>): string {
   const { status } = outcome;
   if (status === 429 || status === 503)
     return `answers ${status}: the server is full or stopped. Behind a proxy, set TABRING_PROXIES, or all clients share one limit`;
-  if (status >= 500)
+  if (status === 500)
+    return 'answers 500: the server has failed. If it is a Worker, its /healthz names the wrong setting';
+  if (status > 500)
     return `answers ${status}: the proxy does not reach the server. Start it, and compare the ports of both`;
   return `answers ${status} and opens no WebSocket: let the proxy pass on the Upgrade header, or name the signaling server with --signaling URL`;
 }

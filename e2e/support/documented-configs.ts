@@ -6,7 +6,7 @@ const page = readFileSync(new URL('../../docs/OPERATION.md', import.meta.url), '
 /** The code block whose first line names this file. If there are several, `at` chooses one. */
 export function fileInManual(path: string, at = 0): string {
   const blocks = [...page.matchAll(/^```\w*\n(.*?)^```/gms)].map(([, text = '']) => text);
-  const found = blocks.filter((text) => text.startsWith(`# ${path}`))[at];
+  const found = blocks.filter((text) => text.startsWith(`# ${path}`) || text.startsWith(`// ${path}`))[at];
   if (found === undefined) throw new Error(`docs/OPERATION.md shows no ${path}`);
   return found;
 }

@@ -15,6 +15,9 @@ export const closeCodes = {
   busy: 1013,
 } as const;
 
+/** A tab's heartbeat and its answer, as exact texts: Cloudflare's runtime answers only a text that it knows ([EDGE-3]). */
+export const heartbeat = { ping: '{"type":"ping"}', pong: '{"type":"pong"}' } as const;
+
 const id = v.pipe(v.string(), v.regex(/^[a-z2-7]{12}$/));
 const instance = v.pipe(v.string(), v.minLength(1), v.maxLength(32));
 
@@ -33,7 +36,8 @@ const clientMessage = v.variant('type', [
   /**
    * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
    * by it, the introducer recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
-   * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). Earlier builds have none of these.
+   * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). `answersPings`: whether it knows the
+   * introducer's `ping`. Earlier builds have none of these.
    */
   v.object({
     type: v.literal('join'),
@@ -43,27 +47,33 @@ const clientMessage = v.variant('type', [
     token: v.optional(v.pipe(v.string(), v.minLength(16), v.maxLength(64))),
     isMember: v.optional(v.boolean()),
     isKept: v.optional(v.boolean()),
+    answersPings: v.optional(v.boolean()),
   }),
   v.object({ type: v.literal('signal'), to: id, payload: signal }),
-  /** Asks for a `pong`. `isMember`: as in `join`, since it may have changed. */
+  /** Asks for a `pong`. `isMember`: as in `join`, if it may have changed. */
   v.object({ type: v.literal('ping'), isMember: v.optional(v.boolean()) }),
+  v.object({ type: v.literal('pong') }),
 ]);
 
 const serverMessage = v.variant('type', [
   /**
    * Answer to `join`: the peers that are here already, or only some of them (`isPart`, [SIG-13]). `iceServers`: as browsers
    * take them, with credentials that expire ([NET-6]). They are checked where they are used: no tab stays out because of them.
+   * `renewalMs`: after which time the tab is to make a new socket, if that is longer than a minute ([EDGE-3]).
    */
   v.object({
     type: v.literal('welcome'),
     peers: v.pipe(v.array(peerName), v.maxLength(1000)),
     isPart: v.optional(v.boolean()),
     iceServers: v.optional(v.unknown()),
+    renewalMs: v.optional(v.number()),
   }),
   v.object({ type: v.literal('joined'), peer: peerName }),
   v.object({ type: v.literal('left'), peer: peerName }),
   v.object({ type: v.literal('signal'), from: peerName, payload: signal }),
   v.object({ type: v.literal('pong') }),
+  /** Asks for a `pong`. An introducer that cannot send the pings of the WebSocket protocol sends this ([EDGE-4]). */
+  v.object({ type: v.literal('ping') }),
 ]);
 
 /**

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { closeCodes } from '../../signaling/protocol.ts';
+import { closeCodes, heartbeat } from '../../signaling/protocol.ts';
 import { SignalingClient } from './client.ts';
 import { stepsMax } from './negotiation-steps.ts';
 
 const self = { id: 'aaaaaaaaaaaa', instance: 'mine' };
-const joining = { room: 'room', ...self, token: 'known to nobody', isMember: false };
+const joining = { room: 'room', ...self, token: 'known to nobody', isMember: false, answersPings: true };
 const peer = { id: 'bbbbbbbbbbbb', instance: 'theirs' };
 const welcome = { type: 'welcome', peers: [peer] };
 
@@ -114,6 +114,46 @@ describe('[SIG-1] the signaling client', () => {
     last().opens();
     expect(last().sent).toEqual([{ type: 'join', ...joining, isMember: true }]);
     signaling.stop();
+  });
+
+  test('[SIG-13] says after its welcome that its node has become a member since the join', () => {
+    const { signaling } = client();
+    last().opens();
+    signaling.setMember(true);
+    last().says(welcome);
+    expect(last().sent.slice(1)).toEqual([{ type: 'ping', isMember: true }]);
+  });
+
+  test('[EDGE-3] its heartbeat is the exact text that a Worker answers in its sleep', async () => {
+    const { socket } = opened();
+    const send = vi.spyOn(socket, 'send');
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(send.mock.calls).toEqual([[heartbeat.ping]]);
+  });
+
+  test("[EDGE-4] answers the server's ping", () => {
+    const { socket, events } = opened();
+    socket.says({ type: 'ping' });
+    expect(socket.sent.slice(1)).toEqual([{ type: 'pong' }]);
+    expect(events.rejected).not.toHaveBeenCalled();
+  });
+
+  test.each([
+    { renewalMs: 3_600_000, minutes: 60 },
+    { renewalMs: 1, minutes: 1 },
+    { renewalMs: 2 ** 40, minutes: 720 },
+  ])('[EDGE-3] asked to renew its socket after $renewalMs ms, it waits $minutes min', ({ renewalMs, minutes }) => {
+    client();
+    const socket = last();
+    socket.opens();
+    socket.says({ ...welcome, renewalMs });
+    let seconds = 0;
+    for (; last() === socket && seconds < minutes * 60 + 5; seconds += 5) {
+      vi.advanceTimersByTime(5000);
+      socket.says({ type: 'pong' });
+    }
+    expect(seconds).toBeGreaterThanOrEqual(minutes * 45);
+    expect(seconds).toBeLessThanOrEqual(minutes * 60);
   });
 
   test('joins over the open socket once the node is known', () => {

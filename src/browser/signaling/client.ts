@@ -6,7 +6,7 @@
  *
  * A proxy may spread rooms over several servers, and moves a room when a server fails or is back ([SIG-6]). So the client
  * makes a new socket every minute, and leaves the old one when the new one is welcomed. If a socket closes and the next one
- * is welcomed at the first try, the state stays `open`.
+ * is welcomed at the first try, the state stays `open`. An introducer whose rooms never move names a longer time ([EDGE-3]).
  */
 import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
@@ -46,6 +46,8 @@ const hurriedOpening = 4;
 const openState = 1;
 /** In ms. A tab that was opened while the server of its room was away finds the others after this time at the latest. */
 const renewMs = 60_000;
+/** In ms. The longest time that an introducer can name instead: credentials for TURN last a day. */
+const renewMaxMs = 12 * 3_600_000;
 /** Below the limit of the server (20 a second after a burst of 60). */
 const burst = 50;
 const perSecond = 16;
@@ -75,6 +77,10 @@ export class SignalingClient {
   #next: WebSocket | undefined;
   #joining: Joining | undefined;
   #isMember = false;
+  /** The value of `isMember` in the last join. */
+  #joinedAsMember = false;
+  /** After how many ms the introducer wants a new socket. */
+  #renewalMs = renewMs;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #drainTimer: ReturnType<typeof setTimeout> | undefined;
   #waiting: Outgoing[] = [];
@@ -89,7 +95,7 @@ export class SignalingClient {
   /** Whether the page itself forbids the server: waiting is no use. */
   #isForbidden = false;
   readonly #stopped = new AbortController();
-  readonly #heartbeat = new Heartbeat({ ask: () => this.#ping(), lost: () => this.redial() });
+  readonly #heartbeat = new Heartbeat({ ask: () => this.#sendAtOnce({ type: 'ping' }), lost: () => this.redial() });
 
   constructor(url: URL, events: SignalingEvents, natives: Pick<typeof globalThis, 'WebSocket'> = globalThis) {
     this.#natives = natives;
@@ -102,14 +108,16 @@ export class SignalingClient {
   /** Names the joining node, once it is known. The first socket, which takes a few round trips, is on its way before that. */
   join(joining = this.#joining): void {
     this.#joining = joining;
-    if (joining) transmit(this.#next, { type: 'join', ...joining, isMember: this.#isMember });
+    if (joining === undefined) return;
+    this.#joinedAsMember = this.#isMember;
+    transmit(this.#next, { type: 'join', ...joining, isMember: this.#isMember, answersPings: true });
   }
 
   /** Tells the introducer whether the node is a member of its ring. */
   setMember(isMember: boolean): void {
     if (isMember === this.#isMember) return;
     this.#isMember = isMember;
-    if (this.#state === 'open') this.#ping();
+    if (this.#state === 'open') this.#sendAtOnce({ type: 'ping', isMember });
   }
 
   get trouble(): SignalingError | undefined {
@@ -223,6 +231,7 @@ export class SignalingClient {
     const message = typeof data === 'string' ? parseServerMessage(data) : undefined;
     if (message === undefined) return this.#events.rejected('signaling');
     if (message.type === 'welcome') {
+      this.#renewalMs = Math.min(renewMaxMs, Math.max(renewMs, message.renewalMs ?? 0));
       // The server welcomes a client again when its room becomes a crowd.
       if (socket !== this.#socket) this.#adopt(socket);
       this.#events.welcome(message.peers, message.iceServers, message.isPart === true);
@@ -231,6 +240,7 @@ export class SignalingClient {
     else if (message.type === 'left') this.#events.left(message.peer);
     else if (message.type === 'signal') this.#events.signal(message.from, message.payload);
     else if (message.type === 'pong') this.#heartbeat.answered();
+    else if (message.type === 'ping') this.#sendAtOnce({ type: 'pong' });
     else message satisfies never;
   }
 
@@ -244,12 +254,13 @@ export class SignalingClient {
     this.#isForbidden = false;
     this.#trouble = undefined;
     this.#heartbeat.start();
+    if (this.#isMember !== this.#joinedAsMember) this.#sendAtOnce({ type: 'ping', isMember: this.#isMember });
     if (this.#state !== 'open') this.#setState('open');
   }
 
   #renewLater(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.renew(), withJitter(renewMs));
+    this.#timer = setTimeout(() => this.renew(), withJitter(this.#renewalMs));
   }
 
   /** Joins again by a new socket, whose welcome names the peers again. */
@@ -260,9 +271,10 @@ export class SignalingClient {
     this.#connect();
   }
 
-  #ping(): void {
+  /** The message counts for the rate, and does not wait for it. */
+  #sendAtOnce(message: ClientMessage): void {
     this.#bucket.take(performance.now());
-    transmit(this.#socket, { type: 'ping', isMember: this.#isMember });
+    transmit(this.#socket, message);
   }
 
   #drainWaiting(): void {
