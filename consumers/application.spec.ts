@@ -88,14 +88,35 @@ test('npx tabring serve --static serves the build, with its signaling', async ({
   });
 });
 
+async function installWebRtc(application: string): Promise<void> {
+  const { version } = JSON.parse(await readFile(join(root, 'node_modules/node-datachannel/package.json'), 'utf8'));
+  await run(application, 'npm', 'install', '--prefer-offline', `node-datachannel@${version}`);
+}
+
+test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees the answer', async ({
+  application,
+  ring,
+}) => {
+  await installWebRtc(application);
+  await serving(application, ['vite', '--host', '127.0.0.1', '--port', '0'], async (url) => {
+    const [{ page }] = await ring.open(1, { url });
+    const answer = async (): Promise<void> => {
+      await expect(page.locator('li')).toHaveText(['bread']);
+      await page.locator('input').fill('butter');
+      await page.locator('button').click();
+    };
+    const [said] = await Promise.all([run(application, process.execPath, 'add.js', `${url}/#/r/kitchen`), answer()]);
+    expect(said).toMatch(/bread, butter\n$/);
+  });
+});
+
 test('a kept node has the list while every browser is closed, and a file takes it to another room', async ({
   application,
   ring,
 }) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
-  const { version } = JSON.parse(await readFile(join(root, 'node_modules/node-datachannel/package.json'), 'utf8'));
-  await run(application, 'npm', 'install', '--prefer-offline', `node-datachannel@${version}`);
+  await installWebRtc(application);
   await run(application, 'npx', 'vite', 'build');
   const tabring = join(application, 'node_modules/tabring/lib/cli/main.js');
   const keep = async (link: string): Promise<ChildProcess> => {

@@ -66,6 +66,8 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
   await Promise.all([
     compile('esnext', 'bundler', 'types.ts', 'in-lit.ts', 'in-react.tsx', '--jsx', 'react-jsx'),
     compile('nodenext', 'nodenext', 'types.ts', 'cut.spec.ts', ...nodeTypes),
+    // The last --lib counts.
+    compile('nodenext', 'nodenext', 'in-node.ts', '--lib', 'es2022', ...nodeTypes),
   ]);
 });
 

@@ -23,7 +23,7 @@ afterEach(() => vi.restoreAllMocks());
 const linkTo = (room: string): string => `${server.url}/#/r/${room}`;
 const warnings = () => vi.spyOn(console, 'warn').mockReturnValue().mock.calls;
 
-test('[HOST-30] [HOST-31] the entry has all of `tabring`, with the same classes', () => {
+test('[HOST-30] the entry has all of `tabring`, with the same classes', () => {
   expect({ ...forNode }).toEqual({ ...forPages, openStore });
   expect(openStore).not.toBe(forPages.openStore);
 });
