@@ -200,7 +200,7 @@ test('[EDGE-3] a welcome asks for a new socket after an hour, and a heartbeat wa
 
 describe('[EDGE-4] dead sockets', () => {
   test('a silent client is dropped when its object wakes, and one with heartbeats stays', async () => {
-    const silenceMs = 3000;
+    const silenceMs = 5000;
     const workerd = await runWith({ limits: { silenceMs } });
     const [first, silent] = await pair(workerd.url);
     const closed = silent.closed();

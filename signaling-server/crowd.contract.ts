@@ -40,7 +40,8 @@ class Hall {
   /** What the client has heard until now, without the pong that ends it. */
   async heard(id: string): Promise<string[]> {
     const client = this.client(id);
-    client.say({ type: 'ping' });
+    // Not the heartbeat's exact text, which a Worker's runtime answers without the room logic.
+    client.raw('{ "type": "ping" }');
     const heard: ServerMessage[] = [];
     for (let last = await client.hear(); last.type !== 'pong'; last = await client.hear()) heard.push(last);
     return heard.map((message) =>

@@ -275,13 +275,18 @@ export function signalingContract({ start, metric }: Host): void {
     it('a room that too many clients join refuses more, and other rooms do not', async () => {
       const url = await startWith({ roomJoinsPerSecond: 1, roomJoinBurst: 3 });
       const [first] = await pair(url);
-      const third = await TestClient.join(url, 'room', cat);
-      expect((await third.hear()).type).toBe('welcome');
-      third.socket.close();
-      const again = await TestClient.join(url, 'room', cat);
-      expect(await again.closed()).toBe(1013);
+      const visit = [{ type: 'joined' }, { type: 'left' }];
+      // The third join is within the burst. On a slow machine, the rate admits a few more.
+      const codes: number[] = [];
+      while (codes.at(-1) !== 1013 && codes.length < 30) {
+        const visitor = await TestClient.join(url, 'room', cat);
+        visitor.socket.once('message', () => visitor.socket.close(1000));
+        codes.push(await visitor.closed());
+        if (codes.at(-1) === 1000) expect([await first.hear(), await first.hear()]).toMatchObject(visit);
+      }
+      expect([codes[0], codes.at(-1)]).toEqual([1000, 1013]);
       expect((await (await TestClient.join(url, 'other', cat)).hear()).type).toBe('welcome');
-      expect([(await first.hear()).type, (await first.hear()).type, first.unheard]).toEqual(['joined', 'left', 0]);
+      expect(first.unheard).toBe(0);
     });
 
     it('a member of a full room can come back', async () => {

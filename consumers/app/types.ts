@@ -9,6 +9,7 @@ import {
   type Store,
   type StoreOptions,
 } from 'tabring';
+import worker, { type Environment } from 'tabring/cloudflare';
 import { useKey, useStore } from 'tabring/react';
 import { makePlan, type Outcome, type Plan, simulate, type Violation } from 'tabring/sim';
 import { MemoryDisk, MemoryHub, MemoryStorage } from 'tabring/testing';
@@ -47,3 +48,7 @@ export function violationsOf(seed: number): readonly Violation[] {
   const outcome: Outcome = simulate(plan, (line) => console.log(line));
   return outcome.violations;
 }
+
+/** A Worker with a route of its own. */
+export const route = async (request: Request, environment: Environment): Promise<Response> =>
+  request.url.endsWith('/api') ? new Response('mine') : worker.fetch(request, environment);

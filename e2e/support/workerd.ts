@@ -14,7 +14,9 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { fileInManual } from './documented-configs.ts';
 
-const { default: program }: { default: string } = createRequire(import.meta.url)('workerd');
+// The package has no types.
+const require = createRequire(import.meta.url);
+const { default: program }: { default: string } = require('workerd');
 
 /** The value of the first setting in the documented wrangler.toml that follows this text. */
 export function wranglerSetting(name: string): string {

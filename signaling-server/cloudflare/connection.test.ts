@@ -1,0 +1,41 @@
+/** What takes too long on workerd, or cannot be caused there. integration/worker.test.ts has the rest. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { limitsWith } from '../limits.ts';
+import { Connection } from './connection.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** A client of an earlier build, in its room. */
+function connect() {
+  const socket = { send: vi.fn(), close: vi.fn(), serializeAttachment: vi.fn(), deserializeAttachment: () => null };
+  const handlers = { message: () => undefined, flooded: vi.fn(), ended: vi.fn(), heartbeatAt: () => 0 };
+  const attachment = { address: '', heardAt: Date.now(), answersPings: false };
+  const connection = new Connection(socket, attachment, limitsWith({}), handlers);
+  connection.joined({ type: 'join', room: 'room', id: 'aaaaaaaaaaaa', instance: 'one' });
+  return { connection, socket, handlers };
+}
+
+test.each([
+  { silentMs: 10_000, isThere: true },
+  { silentMs: 15_000, isThere: false },
+])('[EDGE-4] a tab of an earlier build after $silentMs ms of silence: $isThere', async ({ silentMs, isThere }) => {
+  const { connection } = connect();
+  vi.advanceTimersByTime(silentMs);
+  const probe = connection.probe();
+  vi.runAllTimers();
+  expect(await probe).toBe(isThere);
+});
+
+test('[SIG-2] a broken socket throws nothing at the sender of a signal, and leaves its room once', () => {
+  const { connection, socket, handlers } = connect();
+  for (const method of [socket.send, socket.close]) {
+    method.mockImplementation(() => {
+      throw new TypeError('the connection is lost');
+    });
+  }
+  connection.relay({ type: 'pong' });
+  connection.cut();
+  connection.close(1000, '');
+  expect(handlers.ended).toHaveBeenCalledOnce();
+});
