@@ -120,7 +120,12 @@ export const walls = {
     is: 'a small state of each node, carried to all others and never stored',
     imports: ['src/core', 'src/core/membership', 'src/core/relay'],
   },
-  'src/core/coordinator': { is: 'requests, and the nodes that they ask', imports: ofTheCore, tests: [core] },
+  'src/core/batching': { is: 'when the drivers of a busy node send and commit', imports: ['src/core'] },
+  'src/core/coordinator': {
+    is: 'requests, and the nodes that they ask',
+    imports: [...ofTheCore, 'src/core/batching'],
+    tests: [core],
+  },
   'src/core/repair': { is: 'hints, comparing, handing over, forgetting', imports: ofTheCore, tests: [core] },
   'src/wire': {
     is: 'bytes ↔ messages, greetings, frames, context tokens; schemas of stored data',

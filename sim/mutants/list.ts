@@ -1,4 +1,5 @@
 /** All planted bugs. */
+import { batching } from './batching.ts';
 import { claims } from './claims.ts';
 import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
@@ -32,4 +33,5 @@ export const mutants: readonly Mutant[] = [
   ...presence,
   ...writers,
   ...kept,
+  ...batching,
 ];

@@ -30,7 +30,15 @@ export interface Needs {
   readonly plan?: Partial<
     Pick<
       Plan,
-      'diskLatency' | 'keysAtOnce' | 'faultEvery' | 'operationEvery' | 'workloads' | 'keys' | 'zones' | 'mixed'
+      | 'diskLatency'
+      | 'keysAtOnce'
+      | 'faultEvery'
+      | 'operationEvery'
+      | 'workloads'
+      | 'keys'
+      | 'zones'
+      | 'mixed'
+      | 'isBusy'
     >
   >;
   readonly node?: Partial<Omit<Plan['node'], 'limits' | 'times'>>;

@@ -46,6 +46,7 @@ export const sometimes: readonly string[] = [
   'list incomplete',
   'anchor out of reach',
   'copy imported',
+  'gathered',
   // Results of faults
   'away for weeks',
   'away longer than the tombstone time',

@@ -3,6 +3,8 @@
  * while the host is up. After a pause, the host handles all waiting inputs in order.
  */
 
+import { Batcher, type Released } from '../../src/core/batching/batcher.ts';
+import { ClientLoad, isBatchable } from '../../src/core/batching/client-load.ts';
 import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../src/core/config.ts';
 import { HeldSends } from '../../src/core/held-sends.ts';
@@ -32,9 +34,11 @@ export interface HostEvents {
   replied(host: Host, id: number, reply: ClientReply): void;
   stepped(host: Host, input: Input, ready: Ready): void;
   committed(host: Host, batch: WriteBatch): void;
+  /** A round has released several writes or messages together ([BATCH-2]). */
+  gathered?(): void;
 }
 
-type DiskOptions = Pick<Plan, 'diskLatency' | 'keysAtOnce'>;
+type HostPlan = Pick<Plan, 'diskLatency' | 'keysAtOnce' | 'isBusy'>;
 
 /** `gone`: the node has left or was removed, and never comes back. */
 export type HostState = 'down' | 'up' | 'paused' | 'gone';
@@ -66,21 +70,29 @@ export class Host {
   #stepMs = 0;
   #draining = false;
   readonly #held = new HeldSends();
+  readonly #isAlwaysBusy: boolean;
+  #load = new ClientLoad();
+  /** The gets and puts that have no reply yet. */
+  readonly #underWay = new Set<number>();
+  #batcher = new Batcher();
+  /** The batcher's deadline for which a timer is set. */
+  #batchAt = Number.POSITIVE_INFINITY;
   #reads = new Map<number, Read>();
   #wakeAt = Number.POSITIVE_INFINITY;
   readonly #keysAtOnce: number;
   /** Counts openings of the disk. Parts of an earlier opening are void. */
   #openings = 0;
 
-  constructor(options: NodeOptions, disk: DiskOptions, create: CreateCore, random: SeededRandom, events: HostEvents) {
+  constructor(options: NodeOptions, plan: HostPlan, create: CreateCore, random: SeededRandom, events: HostEvents) {
     this.id = options.self;
-    this.#keysAtOnce = disk.keysAtOnce;
+    this.#keysAtOnce = plan.keysAtOnce;
+    this.#isAlwaysBusy = plan.isBusy === true;
     this.#options = options;
     this.#create = create;
     this.#random = random;
     this.#events = events;
     this.clock = new HostClock(() => events.now());
-    this.disk = new Disk(random, disk.diskLatency, {
+    this.disk = new Disk(random, plan.diskLatency, {
       now: () => events.now(),
       after: (delay, run) => events.at(events.now() + delay, run),
       committed: (batch) => events.committed(this, batch),
@@ -113,7 +125,7 @@ export class Host {
 
   /** Messages and answers that wait for the end of a write, and inputs that wait for the host. */
   get waiting(): number {
-    return this.#backlog.length + this.#reads.size + this.#held.size;
+    return this.#backlog.length + this.#reads.size + this.#held.size + this.#batcher.size;
   }
 
   /** Mean ms from an input to its step, for a slow processor. 0: at once. */
@@ -128,6 +140,8 @@ export class Host {
     const wakeAt = this.#wakeAt;
     this.#wakeAt = Number.POSITIVE_INFINITY;
     this.#scheduleWake(wakeAt);
+    this.#batchAt = Number.POSITIVE_INFINITY;
+    this.#scheduleBatch();
   }
 
   /** Opens the disk and starts a new process. Returns what the disk has. */
@@ -158,6 +172,10 @@ export class Host {
     this.#backlog = [];
     this.#draining = false;
     this.#held.clear();
+    this.#load = new ClientLoad();
+    this.#underWay.clear();
+    this.#batcher = new Batcher();
+    this.#batchAt = Number.POSITIVE_INFINITY;
     this.#reads = new Map();
     this.#wakeAt = Number.POSITIVE_INFINITY;
   }
@@ -193,11 +211,23 @@ export class Host {
 
   /** Takes one step of the core, at once or after the pause. */
   feed(input: Input): void {
-    this.#whenUp(() => this.#step(input));
+    if (input.type === 'message') this.#load.interrupted();
+    this.#whenUp(() => {
+      if (input.type === 'hidden' && input.hidden) this.flush();
+      this.#step(input);
+    });
   }
 
   request(id: number, request: ClientRequest): void {
-    this.feed({ type: 'request', id, request });
+    const mayWait =
+      isBatchable(request) && (this.#isAlwaysBusy || this.#load.asked(this.localNow, this.#underWay.size));
+    if (isBatchable(request)) this.#underWay.add(id);
+    this.feed({ type: 'request', id, request, ...(mayWait && { mayWait }) });
+  }
+
+  /** Releases the batches, as a page does when it is hidden or closed ([BATCH-4]). */
+  flush(): void {
+    if (this.state === 'up') this.#release(this.#batcher.flush());
   }
 
   /**
@@ -214,6 +244,7 @@ export class Host {
     for (const id of writes) this.#whenUp(() => this.#ended(id, false, true));
     const reopen = this.#later(() => {
       // All requests to the lost database end before the next one is open.
+      this.#batcher.takeWrites();
       for (const id of this.#held.writes()) this.#ended(id, false, true);
       this.#step(this.#inParts(this.#open()));
       for (const read of [...this.#reads.values()]) this.#read(read);
@@ -294,21 +325,16 @@ export class Host {
     const ready = this.#core.step(this.localNow, input);
     // Observers see the step before any node gets an answer from it.
     this.#events.stepped(this, input, ready);
-    this.#perform(ready);
+    this.#perform(input, ready);
     this.#scheduleWake(ready.wakeAt);
+    // A timer may be late. Inputs of one moment stand for one turn, so the batcher is asked only about earlier deadlines.
+    if (this.#batchAt < this.localNow - 1) this.#releaseDue();
+    else this.#scheduleBatch();
   }
 
-  #perform(ready: Ready): void {
-    const { writes } = ready;
-    const leaving = this.#held.take(ready);
-    if (writes !== undefined) {
-      const incarnation = this.incarnation;
-      this.disk.write(writes, (ok) => {
-        if (incarnation === this.incarnation) this.#whenUp(() => this.#ended(writes.id, ok));
-      });
-    }
-    for (const read of ready.reads) this.#read(read);
-    for (const send of leaving) this.#send(send);
+  #perform(input: Input, ready: Ready): void {
+    const { writes, reads } = ready;
+    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#held.take(ready) }), reads);
     if (ready.dial !== undefined) {
       this.dial = new Set(ready.dial);
       const { isMember = false, hangUp = [] } = ready.links ?? {};
@@ -316,7 +342,25 @@ export class Host {
       this.isMember = isMember;
       this.#events.dialled(this, hangUp, hasJoined);
     }
-    for (const { id, reply } of ready.replies) this.#events.replied(this, id, reply);
+    for (const { id, reply } of ready.replies) {
+      if (this.#underWay.delete(id)) this.#load.replied(this.localNow);
+      this.#events.replied(this, id, reply);
+    }
+  }
+
+  #release({ writes, sends }: Released, reads: readonly Read[] = []): void {
+    for (const batch of writes) this.#write(batch);
+    for (const read of reads) this.#read(read);
+    for (const send of sends) this.#send(send);
+  }
+
+  #write(batch: WriteBatch): void {
+    const incarnation = this.incarnation;
+    this.disk.write(batch, (ok) => {
+      if (incarnation !== this.incarnation) return;
+      this.#load.interrupted();
+      this.#whenUp(() => this.#ended(batch.id, ok));
+    });
   }
 
   /** If a loss interrupts the read, it is repeated on the next database. */
@@ -340,7 +384,8 @@ export class Host {
   #ended(id: number, ok: boolean, isClosed = false): void {
     if (!this.#held.isUnderWay(id)) return;
     this.#step(ok ? { type: 'written', id } : { type: 'write-failed', id, isClosed });
-    for (const send of this.#held.release(id, ok)) this.#send(send);
+    this.#release(this.#batcher.ended(this.localNow, id, this.#held.release(id, ok)));
+    this.#scheduleBatch();
   }
 
   #answer(id: number, found: Found): void {
@@ -350,15 +395,36 @@ export class Host {
   #scheduleWake(wakeAt: number): void {
     if (wakeAt === this.#wakeAt || wakeAt === Number.POSITIVE_INFINITY) return;
     this.#wakeAt = wakeAt;
-    const late = this.lateness === 0 ? 0 : this.#random.int(0, this.lateness);
-    // A deadline in the past is due one millisecond later, so that a core cannot stop the clock.
-    const due = Math.max(this.clock.worldTimeOf(wakeAt), this.#events.now() + 1) + late;
-    const time = this.timerGrid === 0 ? due : Math.ceil(due / this.timerGrid) * this.timerGrid;
-    const wake = this.#later(() => {
+    this.#setTimer(wakeAt, () => {
       if (this.#wakeAt !== wakeAt) return;
       this.#wakeAt = Number.POSITIVE_INFINITY;
       this.#step({ type: 'wake', wall: this.clock.wall });
     });
-    this.#events.at(time, wake);
+  }
+
+  #scheduleBatch(): void {
+    const dueAt = Math.max(this.#batcher.dueAt, this.localNow);
+    if (dueAt >= this.#batchAt) return;
+    this.#batchAt = dueAt;
+    this.#setTimer(dueAt, () => {
+      if (this.#batchAt === dueAt) this.#releaseDue();
+    });
+  }
+
+  #releaseDue(): void {
+    this.#batchAt = Number.POSITIVE_INFINITY;
+    const released = this.#batcher.due(this.localNow);
+    if (released.writes.length > 1 || released.sends.length > 1) this.#events.gathered?.();
+    this.#release(released);
+    this.#scheduleBatch();
+  }
+
+  /** `at`: by this host's clock. */
+  #setTimer(at: number, run: () => void): void {
+    const late = this.lateness === 0 ? 0 : this.#random.int(0, this.lateness);
+    // A deadline in the past is due one millisecond later, so that a core cannot stop the clock.
+    const due = Math.max(this.clock.worldTimeOf(at), this.#events.now() + 1) + late;
+    const time = this.timerGrid === 0 ? due : Math.ceil(due / this.timerGrid) * this.timerGrid;
+    this.#events.at(time, this.#later(run));
   }
 }

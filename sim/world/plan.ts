@@ -150,6 +150,8 @@ export interface Plan {
   readonly someOnlyVisit: boolean;
   /** The share of the pairs of tabs that can never link. If it is set, the first node is a kept node (mesh.ts). */
   readonly missingLinks?: number;
+  /** If true, every get and put may wait, as on a node with far more requests than a run has ([BATCH-2]). */
+  readonly isBusy?: boolean;
   /** If set, only these faults and operations take place, counted from 1 in the order of their times. */
   readonly onlyFaults?: readonly number[];
   readonly onlyOperations?: readonly number[];
@@ -244,6 +246,10 @@ export function drawnNodes(seed: number): number {
   if (random.chance(0.05)) return 20;
   return random.chance(0.1) ? 3 : 6;
 }
+
+/** In one run of four, all nodes batch their requests. In the others, a node does so only if its clients happen to keep it busy. */
+export const sometimesBusy = (plan: Plan): Plan =>
+  new SeededRandom(plan.seed + 2_500_000_001).chance(0.25) ? { ...plan, isBusy: true } : plan;
 
 /** Draws the settings of a run from a seed. `without` names faults to leave out. */
 export function makePlan(seed: number, nodes: number, events: number, without: readonly string[] = []): Plan {

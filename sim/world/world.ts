@@ -245,6 +245,7 @@ export class World {
         }
         if (hasJoined) this.discovery.turned(dialling);
       },
+      gathered: () => this.mark('gathered'),
       replied: (asked, id, reply) => this.#replied(asked, id, reply),
       stepped: (stepped, input, ready) => this.#stepped(stepped, input, ready),
       committed: (owner, batch) => this.tell((observer) => observer.committed?.(owner, batch)),
@@ -280,6 +281,7 @@ export class World {
   stop(host: Host, how: 'crash' | 'power-cut' | 'close'): void {
     this.note(`${how} ${shortName(host.id)}`);
     const goodbye = how === 'close' || (how === 'crash' && this.random.chance(this.plan.goodbye));
+    if (how === 'close') host.flush();
     this.network.stop(host.id, goodbye);
     if (how === 'close') host.feed({ type: 'hidden', hidden: true });
     host.stop('down');

@@ -135,6 +135,7 @@ function onHidden(call: (hidden: boolean) => void, signal: AbortSignal): void {
   const report = (): void => call(document.hidden);
   if (document.hidden) report();
   document.addEventListener('visibilitychange', report, { signal });
-  addEventListener('pagehide', () => call(true), { signal });
+  // In the capture phase, the node hears this before the transport ends its links, and can still send its batches ([BATCH-4]).
+  addEventListener('pagehide', () => call(true), { signal, capture: true });
   addEventListener('pageshow', report, { signal });
 }

@@ -140,6 +140,8 @@ export type Relayed =
       readonly copy?: true;
       /** Whether the commit must be strict. */
       readonly strict: boolean;
+      /** Set by a busy coordinator: the receiver may gather this request with others ([BATCH-2]). */
+      readonly mayWait?: true;
     }
   /** Sent only when the write is complete. */
   | { readonly type: 'stored'; readonly id: number; readonly strict: boolean }
@@ -155,6 +157,8 @@ export type Relayed =
       readonly key: string;
       readonly brief?: true;
       readonly knows?: string;
+      /** As in `store`. */
+      readonly mayWait?: true;
     }
   | {
       readonly type: 'fetched';

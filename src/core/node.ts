@@ -71,7 +71,7 @@ export class RingNode {
       case 'message':
         return this.#heard(input.from, input.message);
       case 'request':
-        return this.#request(input.id, input.request);
+        return this.#request(input.id, input.request, input.mayWait === true);
       case 'written':
         return this.#reactions.writeEnded(input.id, true);
       case 'write-failed':
@@ -104,13 +104,13 @@ export class RingNode {
     }
   }
 
-  #request(id: number, request: ClientRequest): void {
+  #request(id: number, request: ClientRequest, mayWait: boolean): void {
     const { gets, puts, inspections, listings, watches, membership } = this.#parts;
     switch (request.kind) {
       case 'get':
-        return gets.request(id, request);
+        return gets.request(id, request, mayWait);
       case 'put':
-        return puts.request(id, request);
+        return puts.request(id, request, mayWait);
       case 'inspect':
         return inspections.request(id, request);
       case 'keys':

@@ -10,6 +10,8 @@
  *    the node itself come back as an input of their own (only ones with `after` are left to you);
  * 3. answer each of `reads`, in any order: from the next storage if this one is lost before;
  * 4. hand `replies` to their askers, keep links to the nodes in `dial`, and call with `wake` at `wakeAt` at the latest.
+ *
+ * Under load, a driver delays some of these writes and messages for a bounded time: see batching/batcher.ts.
  */
 
 import type { ClientReply, ClientRequest } from './client-requests.ts';
@@ -29,7 +31,8 @@ export type Input =
   | { readonly type: 'opened'; readonly opened: Opened; readonly more?: boolean }
   | { readonly type: 'entries'; readonly entries: StoredEntries; readonly more: boolean }
   | { readonly type: 'message'; readonly from: NodeId; readonly message: Message }
-  | { readonly type: 'request'; readonly id: number; readonly request: ClientRequest }
+  /** `mayWait`: the node is busy, so this get or put may be gathered with others ([BATCH-1]). */
+  | { readonly type: 'request'; readonly id: number; readonly request: ClientRequest; readonly mayWait?: boolean }
   | { readonly type: 'written'; readonly id: number }
   /** `isClosed`: the database is closed, and is being opened again. */
   | { readonly type: 'write-failed'; readonly id: number; readonly isClosed?: boolean }

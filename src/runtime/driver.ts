@@ -1,11 +1,14 @@
 /**
  * Drives one node: gathers inputs, steps, and performs each Ready as `core/ready.ts` demands. The
- * invariant: a message with `after` leaves only once storage has completed that write; nothing else waits.
+ * invariant: a message with `after` leaves only once storage has completed that write. Nothing else waits,
+ * except in the Batcher.
  */
 import { ClosedError } from '../api/errors.ts';
 import { type Ports, reachesRoom, type Stored, type TransportHandlers, type TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
+import { Batcher, type Released } from '../core/batching/batcher.ts';
+import { ClientLoad, isBatchable } from '../core/batching/client-load.ts';
 import type { ClientReply, ClientRequest } from '../core/client-requests.ts';
 import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
@@ -62,6 +65,8 @@ export class Driver {
   readonly #newNode: NodeId | undefined;
   readonly #inputs: InputQueue;
   readonly #held = new HeldSends();
+  readonly #load = new ClientLoad();
+  readonly #batcher = new Batcher();
   /** The last message: it is encoded once for all its receivers. */
   #encoded: { readonly message: Message; readonly bytes: Uint8Array } | undefined;
   #node: Pick<RingNode, 'step'> | undefined;
@@ -91,12 +96,16 @@ export class Driver {
     this.#overload = new OverloadDetector(this.deadlines, this.#alarms);
     this.#inputs = new InputQueue(this.deadlines, {
       step: (input) => this.#step(input),
+      turnEnded: () => this.#releaseDue(),
       failed: (error) => this.#crash(error),
     });
     this.#disk = new DriverDisk(ports.storage, this.deadlines, this.#alarms, {
       opened: (stored) => this.#opened(stored),
       entries: (entries, more) => this.#inputs.feed({ type: 'entries', entries, more }),
-      ended: (write, complete, isClosed) => this.#inputs.completed(write, complete, isClosed),
+      ended: (write, complete, isClosed) => {
+        this.#load.interrupted();
+        this.#inputs.completed(write, complete, isClosed);
+      },
       read: (id, found) => this.#inputs.feed({ type: 'read', id, found }),
       cleared: () => events.cleared(),
     });
@@ -147,6 +156,8 @@ export class Driver {
   }
 
   #opened({ rest, ...opened }: Stored): void {
+    // Writes that still wait were meant for the lost database.
+    for (const { id } of this.#batcher.takeWrites()) this.#inputs.completed(id, false, true);
     this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
     if (rest) void this.#disk.readRest(rest);
   }
@@ -183,7 +194,10 @@ export class Driver {
   request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request): Promise<ClientReply> {
     // A transport need not call `changed` when its introducer answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
-    const send = (id: number): void => this.#inputs.feed({ type: 'request', id, request: atTurn() });
+    const { underWay } = this.requests.load;
+    const mayWait = isBatchable(request) && this.#load.asked(this.deadlines.now(), underWay);
+    const send = (id: number): void =>
+      this.#inputs.feed({ type: 'request', id, request: atTurn(), ...(mayWait && { mayWait }) });
     return this.requests.ask(request, send, signal);
   }
 
@@ -205,12 +219,15 @@ export class Driver {
   /** The page was hidden, or is shown again ([MEM-4]). */
   hidden(hidden: boolean): void {
     this.quota.hidden(hidden);
+    // A hidden page may be frozen or closed without another event.
+    if (hidden) this.#flush();
     this.#inputs.feed({ type: 'hidden', hidden });
   }
 
   /** [faults] The node takes no step for `ms`, as in a tab that its browser has frozen: messages and requests wait. */
   pause(ms: number): void {
     if (this.#inputs.isClosed) return;
+    this.#flush();
     this.#inputs.pause();
     this.#alarms.raise('paused', paused);
     this.deadlines.set('pause', this.deadlines.now() + ms, () => {
@@ -223,6 +240,7 @@ export class Driver {
   /** [faults] Ends as if the tab had died, without a goodbye. `close` does the rest. */
   die(): void {
     this.#inputs.close();
+    this.deadlines.clear('batch');
     this.#transport.stop(true);
   }
 
@@ -236,6 +254,7 @@ export class Driver {
 
   async #close(reason: ClosedError): Promise<void> {
     this.#closer.abort(reason);
+    this.#flush();
     this.#inputs.close();
     this.requests.close(reason);
     this.#transport.stop();
@@ -277,6 +296,7 @@ export class Driver {
   /** Returns false if the message was malformed, which counts against the link. */
   #receive(peer: NodeId, bytes: Uint8Array): boolean {
     if (!this.#greetings.isForCore(peer, bytes)) return true;
+    this.#load.interrupted();
     let unsound = 0;
     const message = decode(bytes, (events) => {
       unsound = events;
@@ -294,22 +314,39 @@ export class Driver {
     const now = this.deadlines.now();
     const ready = this.#node.step(now, input);
     this.#overload.stepped(now, input, ready);
-    this.#perform(ready);
+    this.#perform(input, ready);
     if (input.type === 'written' || input.type === 'write-failed') {
       // The messages that waited for this write leave if it is complete, and are dropped if it has failed.
-      for (const send of this.#held.release(input.id, input.type === 'written')) this.#send(send);
+      const acks = this.#held.release(input.id, input.type === 'written');
+      this.#release(this.#batcher.ended(now, input.id, acks));
     }
     return ready.wakeAt;
   }
 
-  #perform(ready: Ready): void {
-    // Messages leave before this node's write begins: another owner needs a round trip besides its commit, so it starts first.
-    for (const send of this.#held.take(ready)) this.#send(send);
-    if (ready.writes !== undefined) this.#disk.write(ready.writes);
+  #perform(input: Input, ready: Ready): void {
+    const { writes, reads } = ready;
+    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#held.take(ready) }));
     for (const read of ready.reads) this.#disk.read(read);
     if (ready.dial !== undefined) this.#transport.dial(ready.dial, ready.links);
     for (const { id, reply } of ready.replies) this.#reply(id, reply);
     for (const notice of ready.notices) this.#events.notice(notice);
+  }
+
+  #release({ writes, sends }: Released): void {
+    // Messages leave before this node's write begins: another owner needs a round trip besides its commit, so it starts first.
+    for (const send of sends) this.#send(send);
+    for (const batch of writes) this.#disk.write(batch);
+  }
+
+  /** Runs after each turn as well as at its deadline, since the timers of a hidden page may be a second late. */
+  readonly #releaseDue = (): void => {
+    this.#release(this.#batcher.due(this.deadlines.now()));
+    this.deadlines.set('batch', this.#batcher.dueAt, this.#releaseDue);
+  };
+
+  /** A node that has died or halted neither sends nor writes. */
+  #flush(): void {
+    if (!this.#inputs.isClosed) this.#release(this.#batcher.flush());
   }
 
   #send({ to, message }: Send): void {
@@ -341,7 +378,9 @@ export class Driver {
     const asked = this.requests.settle(id, reply);
     if (asked?.kind !== 'get' && asked?.kind !== 'put') return;
     const { kind, since, begunAt = since } = asked;
-    const ms = this.deadlines.now() - since;
+    const now = this.deadlines.now();
+    const ms = now - since;
+    this.#load.replied(now);
     this.latencies[kind].record(ms);
     this.#overload.answered(ms, begunAt - since);
   }

@@ -14,7 +14,7 @@ async function begun() {
     steps.push(type);
     return deadlines.now() + 1000;
   };
-  const turns = new InputQueue(deadlines, { step, failed: () => undefined });
+  const turns = new InputQueue(deadlines, { step, turnEnded: () => undefined, failed: () => undefined });
   turns.begin();
   turns.feed({ type: 'hidden', hidden: false });
   await vi.advanceTimersByTimeAsync(0);

@@ -15,6 +15,8 @@ const clockJumpMs = 1000;
 interface Handlers {
   /** One step of the node. Returns its next deadline. */
   step(input: Input): number;
+  /** The steps of a turn are done. */
+  turnEnded(): void;
   /** A step has thrown: the turns are over for good. */
   failed(error: unknown): void;
 }
@@ -108,6 +110,8 @@ export class InputQueue {
         if (input !== undefined) wakeAt = this.#handlers.step(input);
         if (this.isClosed) return;
       }
+      this.#handlers.turnEnded();
+      if (this.isClosed) return;
     } catch (error) {
       return this.#handlers.failed(error);
     }

@@ -3,7 +3,7 @@ import type { NodeId } from '../core/ids.ts';
 import { nothing } from '../core/version/state.ts';
 import { DriverAlarms } from './alarms.ts';
 import { Deadlines } from './deadlines.ts';
-import { ready } from './driver.fixture.ts';
+import { ready, silent } from './driver.fixture.ts';
 import { OverloadDetector } from './overload-detector.ts';
 import { timerClock } from './timer-clock.ts';
 
@@ -15,6 +15,8 @@ interface Takes {
   readonly request: number;
   /** The time that the request waited for its turn. */
   readonly waited?: number;
+  /** Whether the request may wait for a batch. */
+  readonly mayWait?: true;
   readonly late?: number;
   readonly disk?: number;
   readonly read?: number;
@@ -27,13 +29,17 @@ function watched() {
   const pace = new OverloadDetector(deadlines, alarms);
   let id = 0;
   /** A put as its coordinator sees it. */
-  const request = ({ request, waited = 0, late = 0, disk = 1, read, peers = {} }: Takes): void => {
+  const request = ({ request, waited = 0, late = 0, disk = 1, read, peers = {}, mayWait }: Takes): void => {
     const now = deadlines.now();
     id += 1;
     const store = { type: 'store', id, key: 'k', ...nothing, hintFor: [], reason: 'put', strict: true } as const;
     pace.answered(request, waited);
-    const sends = Object.keys(peers).map((to) => ({ to, message: store }));
-    pace.stepped(now, { type: 'wake' }, ready({ sends, writes: { id, writes: [], strict: true }, wakeAt: now + 10 }));
+    const sends = Object.keys(peers).map((to) => ({ to, message: { ...store, ...(mayWait && { mayWait }) } }));
+    pace.stepped(
+      now,
+      { type: 'request', id, request: silent, mayWait: mayWait === true },
+      ready({ sends, writes: { id, writes: [], strict: true }, wakeAt: now + 10 }),
+    );
     pace.stepped(now + 10 + late, { type: 'wake' }, ready());
     pace.stepped(now + disk, { type: 'written', id }, ready());
     if (read !== undefined) {
@@ -82,4 +88,11 @@ test.each<[what: string, takes: Omit<Takes, 'request'>]>([
   const { half } = watched();
   half(200, { request: 500, ...takes });
   expect(half(200, { request: 500, ...takes }).join()).toContain(what);
+});
+
+test('[BATCH-3] the alarm blames neither disk nor peers for the time in which a batch waits', () => {
+  const { half } = watched();
+  const takes = { request: 900, waited: 700, mayWait: true, disk: 110, peers: { ant: 190, bee: 200 } } as const;
+  half(200, takes);
+  expect(half(200, takes).join()).toContain('asks for so much at once');
 });

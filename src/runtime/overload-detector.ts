@@ -3,6 +3,7 @@
  * many at once, this tab's processor, its disk, another tab, or all of them. The invariant: the
  * alarm is raised when two half minutes in a row were slow, and ends with the first that is not.
  */
+import { isPatientRequest, mayWait, NODE_WAIT_MS, ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { DriverAlarms } from './alarms.ts';
@@ -32,7 +33,7 @@ export class OverloadDetector {
   #slowMs = 0;
   #waitedMs = 0;
   #wakeAt = Number.POSITIVE_INFINITY;
-  /** When each write, read or call under way began. */
+  /** When each write, read or call under way began. The time for which batching may hold it back does not count ([BATCH-3]). */
   readonly #began = new Map<string, number>();
   /** How long each part took to answer, and by how much the processor was late. */
   readonly #took = new Map<'processor' | 'writes' | 'reads' | NodeId, Took>();
@@ -61,16 +62,18 @@ export class OverloadDetector {
     if (input.type === 'read') this.#ended(`read ${input.id}`, 'reads', now);
     if (input.type === 'message' && 'id' in input.message)
       this.#ended(`${input.from} ${input.message.id}`, input.from, now);
-    if (writes) this.#began.set(`write ${writes.id}`, now);
+    if (writes) this.#began.set(`write ${writes.id}`, mayWait(input) ? now + NODE_WAIT_MS : now);
     for (const { id } of reads) this.#began.set(`read ${id}`, now);
-    for (const { to, message } of sends)
-      if (message.type === 'store' || message.type === 'fetch') this.#began.set(`${to} ${message.id}`, now);
+    for (const { to, message } of sends) {
+      if (message.type !== 'store' && message.type !== 'fetch') continue;
+      this.#began.set(`${to} ${message.id}`, isPatientRequest(message) ? now + ROUND_TRIP_WAIT_MS : now);
+    }
     this.#wakeAt = wakeAt;
   }
 
   #ended(name: string, part: string, now: number): void {
     const began = this.#began.get(name);
-    if (began !== undefined) this.#add(part, now - began);
+    if (began !== undefined) this.#add(part, Math.max(0, now - began));
     this.#began.delete(name);
   }
 

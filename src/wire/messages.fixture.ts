@@ -164,6 +164,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
         hintFor: names,
         reason: fc.constantFrom('put', 'repair', 'hint', 'sync'),
         strict: fc.boolean(),
+        mayWait: fc.constant(true as const),
       },
       { requiredKeys: ['type', 'id', 'key', 'hintFor', 'reason', 'strict'] },
     ),
@@ -174,7 +175,14 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     { requiredKeys: ['type', 'id'] },
   ),
   fetch: fc.record(
-    { type: type('fetch'), id: counter, key: keyArbitrary, brief: fc.constant(true as const), knows: hash },
+    {
+      type: type('fetch'),
+      id: counter,
+      key: keyArbitrary,
+      brief: fc.constant(true as const),
+      knows: hash,
+      mayWait: fc.constant(true as const),
+    },
     { requiredKeys: ['type', 'id', 'key'] },
   ),
   fetched: both(

@@ -61,12 +61,19 @@ const direct = {
       reason: v.picklist(['put', 'repair', 'hint', 'sync']),
       copy: v.exactOptional(v.literal(true)),
       all: v.exactOptional(digest),
+      mayWait: v.exactOptional(v.literal(true)),
     }),
     v.check((told) => isSound(told)),
   ),
   stored: message('stored', { id, strict: v.boolean() }),
   refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen'])) }),
-  fetch: message('fetch', { id, key, brief: v.exactOptional(v.literal(true)), knows: v.exactOptional(digest) }),
+  fetch: message('fetch', {
+    id,
+    key,
+    brief: v.exactOptional(v.literal(true)),
+    knows: v.exactOptional(digest),
+    mayWait: v.exactOptional(v.literal(true)),
+  }),
   fetched: v.pipe(
     message('fetched', {
       id,

@@ -9,6 +9,7 @@
  * The invariant: a client gets one reply. It says `met` only if R answers count, or that of a kept node, and they have all that
  * the session has seen. answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts.
  */
+import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest, GetOutcome } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
@@ -32,6 +33,7 @@ interface Get {
   /** The dots that the session and this node have seen of the key. Answers need not repeat them ([VER-21]). */
   readonly known: Seen;
   readonly fanout: Fanout;
+  /** When each node was asked. If the request may wait, this is the end of the longest wait: a node is not late for it ([BATCH-3]). */
   readonly askedAt: Map<NodeId, number>;
   readonly answers: Answers;
   /** R. */
@@ -71,7 +73,7 @@ export class Gets implements CallOwner {
     this.#replica = replica;
   }
 
-  request(client: number, { key, r, session }: Extract<ClientRequest, { kind: 'get' }>): void {
+  request(client: number, { key, r, session }: Extract<ClientRequest, { kind: 'get' }>, mayWait = false): void {
     const env = this.#env;
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.copies);
@@ -95,8 +97,9 @@ export class Gets implements CallOwner {
       isWidened: false,
     };
     this.#gets.set(get.id, get);
-    for (const target of fanout.targets) this.#ask(get, target);
-    this.#hedgeLater(get);
+    const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;
+    for (const target of fanout.targets) this.#ask(get, target, gatheredMs);
+    this.#hedgeLater(get, gatheredMs);
     this.#endIn(get, env.times.requestTimeout);
     this.#settle(get);
   }
@@ -108,13 +111,15 @@ export class Gets implements CallOwner {
     return node === this.#env.self ? 0 : 1;
   }
 
-  #ask({ id, key, known, askedAt }: Get, { node }: Target): void {
+  /** `gatheredMs`: how long batching may hold the question and its answer back. Only the first questions of a get may wait. */
+  #ask({ id, key, known, askedAt }: Get, { node }: Target, gatheredMs = 0): void {
     const { calls, out, limits, now, self } = this.#env;
-    askedAt.set(node, now);
+    askedAt.set(node, now + gatheredMs);
     calls.asked(id, node);
     // A long `seen` is sent as a digest. An owner that has the same one leaves it out of its answer ([VER-21]).
     const hasManyWriters = node !== self && known.length > limits.writersTold;
-    out.send(node, { type: 'fetch', id, key, ...(hasManyWriters && { knows: digestOf(known) }) });
+    const knows = hasManyWriters && { knows: digestOf(known) };
+    out.send(node, { type: 'fetch', id, key, ...knows, ...(gatheredMs > 0 && { mayWait: true }) });
   }
 
   answered(from: NodeId, answer: Answer): void {
@@ -130,7 +135,7 @@ export class Gets implements CallOwner {
     const finding = { ...answer, ...this.#replica.withoutReaped(get.key, state) };
     get.answers.add(from, finding);
     this.#writer.hears(get.key, state.seen);
-    this.#latencies.answered(from, now - (get.askedAt.get(from) ?? now));
+    this.#latencies.answered(from, Math.max(0, now - (get.askedAt.get(from) ?? now)));
     const isStandIn = !target.primary && !target.isFormer;
     if (isStandIn && state.seen.length > 0) out.mark('fallback-read');
     if (target.primary && !answer.settled) {
@@ -179,10 +184,10 @@ export class Gets implements CallOwner {
     this.#hedgeLater(get);
   }
 
-  #hedgeLater({ id, fanout }: Get): void {
+  #hedgeLater({ id, fanout }: Get, gatheredMs = 0): void {
     const { timers, now } = this.#env;
     const waiting = fanout.waiting.flatMap(({ node, isFormer }) => (isFormer ? [] : [node]));
-    timers.at(now + this.#latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
+    timers.at(now + gatheredMs + this.#latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
   }
 
   /** Takes the next step after each answer or failure. */

@@ -7,6 +7,7 @@
  * The invariant: a client gets one reply, and it names only nodes that have committed the write.
  * Scenarios: sim/scenarios/puts.test.ts.
  */
+import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
@@ -39,6 +40,8 @@ interface Put {
   readonly tally: Tally;
   /** The target asked for the one strict commit, in mode one-strict. */
   readonly strictAt: NodeId | undefined;
+  /** Whether the nodes may gather this put with others, until it is late ([BATCH-2]). */
+  readonly mayWait: boolean;
   isReplied: boolean;
   /** Whether the owners have had their time. From then on, an ack of a stand-in counts as much as an owner's. */
   isLate: boolean;
@@ -64,7 +67,7 @@ export class Puts implements CallOwner {
     this.#seenHere = seenHere;
   }
 
-  request(client: number, request: Extract<ClientRequest, { kind: 'put' }>): void {
+  request(client: number, request: Extract<ClientRequest, { kind: 'put' }>, mayWait = false): void {
     const env = this.#env;
     const { key, w, context } = request;
     this.#budget.earn();
@@ -90,6 +93,8 @@ export class Puts implements CallOwner {
       fanout,
       tally: new Tally(Math.min(w || env.ring.w, env.copies)),
       strictAt: strictTarget(env, fanout),
+      // A value that fills a frame gains nothing by waiting.
+      mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
       isReplied: false,
       isLate: false,
       isDoubtful: false,
@@ -126,13 +131,14 @@ export class Puts implements CallOwner {
     const { id, key, write, reason, news, toldNews, strictAt } = put;
     const { calls, out, options, self } = this.#env;
     const messages = new Map<string, MessageOf<'store'>>();
+    const patience = put.mayWait && !put.isLate ? { mayWait: true as const } : {};
     for (const { node, hintFor } of targets) {
       const strict = mustBeStrict(options, strictAt === node);
       // A stand-in knows nothing of the key.
       const isNews = !tellsAll && node !== self && hintFor.length === 0;
       if (isNews) toldNews.add(node);
       const told = `${strict} ${hintFor.join()} ${isNews}`;
-      const about = { hintFor, reason, strict, ...(reason === 'repair' && { copy: true as const }) };
+      const about = { hintFor, reason, strict, ...patience, ...(reason === 'repair' && { copy: true as const }) };
       const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
       messages.set(told, message);
       calls.asked(id, node);
@@ -186,9 +192,10 @@ export class Puts implements CallOwner {
   }
 
   /** The delay grows with the value: further copies of a long one would slow down all of them. */
-  #hedgeLater({ id, write }: Put): void {
+  #hedgeLater({ id, write, mayWait, isLate }: Put): void {
     const { timers, now, times } = this.#env;
-    timers.at(now + lateAfter(sizeOf(write.live), times), { kind: 'hedge', of: 'put', id });
+    const gatheredMs = mayWait && !isLate ? ROUND_TRIP_WAIT_MS : 0;
+    timers.at(now + gatheredMs + lateAfter(sizeOf(write.live), times), { kind: 'hedge', of: 'put', id });
   }
 
   end(id: number): void {

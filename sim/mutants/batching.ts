@@ -1,0 +1,26 @@
+/** Bugs that show only while a node is busy ([BATCH-1] to [BATCH-4]). */
+import type { Mutant } from './mutant.ts';
+
+export const batching: readonly Mutant[] = [
+  {
+    name: 'a put that may wait is acked before its commit',
+    file: 'replica/replica-answers.ts',
+    find: "out.send(from, { type: 'stored', id, strict }, write);",
+    replace: "out.send(from, { type: 'stored', id, strict }, message.mayWait ? undefined : write);",
+    needs: { plan: { isBusy: true } },
+  },
+  {
+    name: 'a read overtakes the writes that wait',
+    file: 'batching/batcher.ts',
+    find: 'const mustWrite = reads.length > 0 || (writes !== undefined && !isPatient);',
+    replace: 'const mustWrite = writes !== undefined && !isPatient;',
+    test: 'src/core/batching/batcher.test.ts',
+  },
+  {
+    name: 'an owner is late for the time in which a get may wait',
+    file: 'coordinator/get.ts',
+    find: 'const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;',
+    replace: 'const gatheredMs = 0;',
+    test: 'sim/scenarios/batching.test.ts',
+  },
+];

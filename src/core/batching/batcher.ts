@@ -1,0 +1,138 @@
+/**
+ * Holds back the writes and messages of requests that may wait, so that they share commits and frames ([BATCH-2]). Each commit and
+ * each frame costs a browser far more than its content. Both drivers pass all writes and messages through this.
+ *
+ *   pause ──► the writes go to the disk ──they have ended, or had their time──► the messages leave ──► pause
+ *
+ * The messages follow the commit, so that they share their frames with its acks. On an overloaded machine, commits take longer. So
+ * its rounds are longer as well, and it makes fewer frames and commits.
+ * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is punctual, nothing waits
+ * longer than `NODE_WAIT_MS`.
+ */
+import type { NodeId } from '../ids.ts';
+import type { Message } from '../message.ts';
+import type { Input, Ready, Send } from '../ready.ts';
+import type { WriteBatch } from '../storage.ts';
+
+/** The pause between two rounds, in ms. */
+export const PAUSE_MS = 60;
+/** How long the messages of a round wait for its commit, in ms. */
+const COMMIT_MS = 60;
+/** The longest that one node holds anything back, in ms. */
+export const NODE_WAIT_MS = PAUSE_MS + COMMIT_MS;
+/** The longest that batching adds to a round trip, in ms: the coordinator waits, and then the owner. */
+export const ROUND_TRIP_WAIT_MS = 2 * NODE_WAIT_MS;
+
+/** The writes that a driver gives to its disk now, and the messages that it sends now. */
+export interface Released {
+  readonly writes: readonly WriteBatch[];
+  readonly sends: readonly Send[];
+}
+
+const nothing: Released = { writes: [], sends: [] };
+
+export class Batcher {
+  #writes: WriteBatch[] = [];
+  readonly #sends = new Map<NodeId, Send[]>();
+  /** When the pause or the wait for the commit is over. */
+  #until = Number.NEGATIVE_INFINITY;
+  /** The last write of this round, while the messages wait for it. Undefined in a pause. */
+  #committing: number | undefined;
+
+  /** When `due` has something to release. It may be in the past, and is Infinity if nothing waits. */
+  get dueAt(): number {
+    return this.size > 0 || this.#committing !== undefined ? this.#until : Number.POSITIVE_INFINITY;
+  }
+
+  /** The number of writes that wait, and of peers for which messages wait. */
+  get size(): number {
+    return this.#writes.length + this.#sends.size;
+  }
+
+  /** Takes the effects of a step. `sends`: its messages that wait for no write. Whatever must not wait takes earlier effects along. */
+  take(input: Input, { writes, reads, sends }: Pick<Ready, 'writes' | 'reads' | 'sends'>): Released {
+    const isPatient = mayWait(input);
+    if (writes !== undefined) this.#writes.push(writes);
+    // A read must find all earlier writes.
+    const mustWrite = reads.length > 0 || (writes !== undefined && !isPatient);
+    const leaving: Send[] = [];
+    for (const send of sends) {
+      if (isPatient && isOfWaitingRequest(send.message)) this.#gather(send);
+      else leaving.push(...this.#takeSendsTo(send.to), send);
+    }
+    return { writes: mustWrite ? this.takeWrites() : [], sends: leaving };
+  }
+
+  /** A write has ended. `acks`: the messages that have waited for it. */
+  ended(now: number, write: number, acks: readonly Send[]): Released {
+    if (write === this.#committing) return { writes: [], sends: [...this.#endRound(now), ...acks] };
+    return { writes: [], sends: acks.flatMap((ack) => [...this.#takeSendsTo(ack.to), ack]) };
+  }
+
+  /** Releases whatever has waited long enough. */
+  due(now: number): Released {
+    if (now < this.dueAt) return nothing;
+    if (this.#committing !== undefined) return { writes: [], sends: this.#endRound(now) };
+    const writes = this.takeWrites();
+    this.#committing = writes.at(-1)?.id;
+    if (this.#committing === undefined) return { writes, sends: this.#endRound(now) };
+    this.#until = now + COMMIT_MS;
+    return { writes, sends: [] };
+  }
+
+  /** Releases everything, since the node may not run again. */
+  flush(): Released {
+    return { writes: this.takeWrites(), sends: this.#takeSends() };
+  }
+
+  /** Removes the writes that wait. If their database is lost, a driver must fail them before it opens the next one. */
+  takeWrites(): readonly WriteBatch[] {
+    const writes = this.#writes;
+    this.#writes = [];
+    return writes;
+  }
+
+  #endRound(now: number): readonly Send[] {
+    this.#committing = undefined;
+    this.#until = now + PAUSE_MS;
+    return this.#takeSends();
+  }
+
+  #gather(send: Send): void {
+    const waiting = this.#sends.get(send.to);
+    if (waiting) waiting.push(send);
+    else this.#sends.set(send.to, [send]);
+  }
+
+  #takeSendsTo(peer: NodeId): readonly Send[] {
+    const waiting = this.#sends.get(peer) ?? [];
+    this.#sends.delete(peer);
+    return waiting;
+  }
+
+  #takeSends(): readonly Send[] {
+    const waiting = [...this.#sends.values()].flat();
+    this.#sends.clear();
+    return waiting;
+  }
+}
+
+/** Whether the input is a request of a busy node: of this one, or of a peer. A relay passes messages on at once. */
+export function mayWait(input: Input): boolean {
+  if (input.type === 'request') return input.mayWait === true;
+  if (input.type !== 'message') return false;
+  const { message } = input;
+  return isPatientRequest(message) && (message.type !== 'relay' || message.to === undefined);
+}
+
+/** Whether the sender lets the receiver wait with this `store` or `fetch`. */
+export function isPatientRequest(message: Message): boolean {
+  const inner = unwrapped(message);
+  return (inner.type === 'store' || inner.type === 'fetch') && inner.mayWait === true;
+}
+
+/** Timers fire within any step, and their messages, such as pings, never wait. */
+const isOfWaitingRequest = (message: Message): boolean =>
+  isPatientRequest(message) || unwrapped(message).type === 'fetched';
+
+const unwrapped = (message: Message): Message => (message.type === 'relay' ? message.message : message);

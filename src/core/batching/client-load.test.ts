@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { ClientLoad } from './client-load.ts';
+
+/** Requests at a fixed rate, each answered after `replyMs`. Returns for each whether it may wait. */
+function openLoop(load: ClientLoad, { everyMs = 10, replyMs = 35, from = 0, count = 100 }): boolean[] {
+  const replies: number[] = [];
+  return Array.from({ length: count }, (_, at) => {
+    const now = from + at * everyMs;
+    while ((replies[0] ?? Number.POSITIVE_INFINITY) <= now) {
+      load.interrupted();
+      load.replied(replies.shift() ?? now);
+      // An answer that completes no request.
+      load.interrupted();
+    }
+    const mayWait = load.asked(now, replies.length);
+    replies.push(now + replyMs);
+    return mayWait;
+  });
+}
+
+test('[BATCH-1] requests that keep overlapping may wait, after the first few', () => {
+  const waits = openLoop(new ClientLoad(), {});
+  expect(waits.slice(0, 6)).not.toContain(true);
+  expect(waits.slice(10)).not.toContain(false);
+});
+
+test.each([
+  ['are answered before the next one comes', { everyMs: 5, replyMs: 3 }],
+  ['overlap only because the network is slow', { everyMs: 100, replyMs: 900 }],
+])('[BATCH-1] requests that %s do not wait', (_, shape) => {
+  expect(openLoop(new ClientLoad(), shape)).not.toContain(true);
+});
+
+test.each([1, 2, 32, 500])('[BATCH-1] %i clients that each await their reply never wait', (clients) => {
+  const load = new ClientLoad();
+  const waits = Array.from({ length: clients }, (_, at) => load.asked(at / 100, at));
+  for (let now = 10; now < 2000; now += 5) {
+    const replies = 1 + (now % Math.min(clients, 7));
+    load.interrupted();
+    for (let at = 0; at < replies; at++) load.replied(now);
+    // The page may lose its processor between a reply and the next request.
+    for (let at = 0; at < replies; at++) waits.push(load.asked(now + 4, clients - replies + at));
+  }
+  expect(waits).not.toContain(true);
+});
+
+test('[BATCH-1] a window that is refilled in large bursts does not wait', () => {
+  const load = new ClientLoad();
+  const waits: boolean[] = [];
+  for (let now = 0; now < 2000; now += 20) for (let at = 0; at < 64; at++) waits.push(load.asked(now, 192 + at));
+  expect(waits).not.toContain(true);
+});
+
+test('[BATCH-1] a node stays busy while its page stalls', () => {
+  const load = new ClientLoad();
+  openLoop(load, {});
+  for (let now = 2000; now < 20_000; now += 1000) for (let at = 0; at < 30; at++) expect(load.asked(now, 5)).toBe(true);
+});
+
+test('[BATCH-1] after a load, a single request does not wait, and soon no request does', () => {
+  const load = new ClientLoad();
+  openLoop(load, {});
+  expect(load.asked(1000, 0)).toBe(false);
+  expect(openLoop(load, { from: 2200, count: 4 })).not.toContain(true);
+});

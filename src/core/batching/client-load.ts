@@ -1,0 +1,75 @@
+/**
+ * Decides whether a node's clients keep it so busy that their requests may wait for each other ([BATCH-1]). Both drivers use this.
+ *
+ * Waiting pays only if further requests come meanwhile. A high rate does not show that: a client that awaits each reply makes a
+ * thousand requests a second, and would make ten if each waited. So a request counts only if it overlaps another one, and is no
+ * *follow-up* of a reply. The invariant: a request that finds no other one under way never waits.
+ */
+import type { ClientRequest } from '../client-requests.ts';
+
+/** In requests per ms. At a lower rate, a wait would seldom gather a second request. */
+const LEAST_RATE = 0.015;
+/** The node is busy when the requests that count are this far ahead of the least rate. */
+const BUSY_LEVEL = 6;
+/** The level rises no further, so that a node is idle again within a second after its load. */
+const MOST_LEVEL = 18;
+
+/** In ms. A longer pause with requests under way drains no more: the page has most likely stalled under its load. */
+const STALL_MS = 100;
+
+/** In ms. A reply causes no request later than this. */
+const FOLLOW_UP_MS = 20;
+
+/** A burst is a row of requests without a pause, such as those of one `Promise.all`. They share frames and commits without waiting. */
+const BURST = {
+  pauseMs: 2,
+  /** So many of its requests count. A busy page is late, and then makes a few requests at once. */
+  counted: 3,
+  /** A burst of this length is bulk work, which a wait would only slow down. It does not count, and its rest does not wait. */
+  longest: 40,
+};
+
+/** Other requests are few, or are batches themselves. */
+export const isBatchable = ({ kind }: Pick<ClientRequest, 'kind'>): boolean => kind === 'get' || kind === 'put';
+
+export class ClientLoad {
+  /** A leaky bucket: each request that counts adds one, and it drains at the least rate. */
+  #level = 0;
+  #askedAt = Number.NEGATIVE_INFINITY;
+  #burstLength = 0;
+  #repliedAt = Number.NEGATIVE_INFINITY;
+  /** The number of replies that may still cause a request. */
+  #followUps = 0;
+
+  /** A client makes a request while `underWay` others have no reply yet. Returns whether the request may wait. */
+  asked(now: number, underWay: number): boolean {
+    const pauseMs = now - this.#askedAt;
+    this.#askedAt = now;
+    const drainedMs = underWay > 0 ? Math.min(pauseMs, STALL_MS) : pauseMs;
+    this.#level = Math.max(0, this.#level - drainedMs * LEAST_RATE);
+    if (pauseMs >= BURST.pauseMs) this.#burstLength = 0;
+
+    const isFollowUp = this.#followUps > 0 && now - this.#repliedAt <= FOLLOW_UP_MS;
+    this.#followUps = isFollowUp ? this.#followUps - 1 : 0;
+    if (underWay === 0) return false;
+    if (!isFollowUp) this.#count();
+    return this.#level >= BUSY_LEVEL && this.#burstLength <= BURST.longest;
+  }
+
+  /** A client gets a reply. */
+  replied(now: number): void {
+    this.#repliedAt = now;
+    this.#followUps += 1;
+  }
+
+  /** A peer's message has come, or a write has ended. Clients react to a reply before that, so later requests are no follow-ups. */
+  interrupted(): void {
+    this.#followUps = 0;
+  }
+
+  #count(): void {
+    this.#burstLength += 1;
+    if (this.#burstLength <= BURST.counted) this.#level = Math.min(MOST_LEVEL, this.#level + 1);
+    if (this.#burstLength === BURST.longest) this.#level = Math.max(0, this.#level - BURST.counted);
+  }
+}

@@ -1,0 +1,76 @@
+import { expect, test, vi } from 'vitest';
+import { ClosedError } from '../api/errors.ts';
+import { NODE_WAIT_MS, PAUSE_MS } from '../core/batching/batcher.ts';
+import type { Input } from '../core/ready.ts';
+import { batch, other, silent, started, turn } from './driver.fixture.ts';
+import type { Driver } from './driver.ts';
+
+const question = (id: number) => ({ type: 'fetch', id, key: 'k', mayWait: true }) as const;
+
+function script(input: Input) {
+  if (input.type !== 'message' || input.message.type !== 'fetch') return undefined;
+  const { id } = input.message;
+  return { writes: batch(id), sends: [{ to: other, message: question(id) }] };
+}
+
+/** A driver at the start of a pause, in which write 2 and a message wait. */
+async function gathering() {
+  const setup = await started(script);
+  const { receive, storage, wire } = setup;
+  receive(question(1));
+  await turn();
+  storage.writes.get(1)?.resolve();
+  await turn();
+  receive(question(2));
+  await turn();
+  const released = () => ({ isWritten: storage.writes.has(2), isSent: wire.sent.length > 1 });
+  expect(wire.sent).toHaveLength(1);
+  expect(released()).toEqual({ isWritten: false, isSent: false });
+  return { ...setup, released };
+}
+
+test('[BATCH-1] the driver tells its node when requests may wait', async () => {
+  const { driver, inputs } = await started();
+  for (let at = 0; at < 12; at++) {
+    void driver.request(silent);
+    await vi.advanceTimersByTimeAsync(10);
+  }
+  const waits = inputs.flatMap((input) => (input.type === 'request' ? [input.mayWait === true] : []));
+  expect([waits[0], waits.at(-1)]).toEqual([false, true]);
+});
+
+test('[BATCH-2] the driver commits after the pause, and sends after the commit', async () => {
+  const { storage, released } = await gathering();
+  await vi.advanceTimersByTimeAsync(PAUSE_MS);
+  expect(released()).toEqual({ isWritten: true, isSent: false });
+  storage.writes.get(2)?.resolve();
+  await turn();
+  expect(released()).toEqual({ isWritten: true, isSent: true });
+});
+
+test('[BATCH-2] a write that waits is not given to the next database', async () => {
+  const { storage, inputs, released } = await gathering();
+  storage.lose();
+  storage.opened('another store');
+  await vi.advanceTimersByTimeAsync(NODE_WAIT_MS);
+  expect(released().isWritten).toBe(false);
+  expect(inputs.slice(-2)).toMatchObject([{ type: 'write-failed', id: 2, isClosed: true }, { type: 'opened' }]);
+});
+
+test.each<[string, (driver: Driver) => unknown]>([
+  ['closed', (driver) => driver.close(new ClosedError('closed'))],
+  ['hidden', (driver) => driver.hidden(true)],
+  ['paused', (driver) => driver.pause(1000)],
+])('[BATCH-4] a node that is %s sends and commits at once', async (_, end) => {
+  const { driver, released } = await gathering();
+  end(driver);
+  expect(released()).toEqual({ isWritten: true, isSent: true });
+});
+
+test('[BATCH-4] a node that has died neither sends nor commits', async () => {
+  const { driver, released } = await gathering();
+  driver.die();
+  await vi.advanceTimersByTimeAsync(NODE_WAIT_MS);
+  await driver.close(new ClosedError('closed'));
+  expect(released()).toEqual({ isWritten: false, isSent: false });
+});
