@@ -1,6 +1,7 @@
 /** The shell: reads the route, keeps the store of its room open, and shows the page that was asked for. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { createSecret } from '../src/index.ts';
 import { isClosed, nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { enterRoom, invitationTo, secretOf, secretReplaced } from './room-secrets.ts';
@@ -380,6 +381,12 @@ export class App extends LitElement {
     return this.#arrived(html`<tb-ring .session=${session} .route=${route}></tb-ring>`);
   }
 
+  /** The shop stays while the ring is shown, so that the receipt of the last change is kept. It gets no new views meanwhile. */
+  #shop(session: OpenSession, isShown: boolean) {
+    const given = guard([isShown ? session : session.store], () => session);
+    return html`<tb-shop .session=${given} cart=${this.#cart} ?hidden=${!isShown}></tb-shop>`;
+  }
+
   #main(route: RoomRoute) {
     const session = this.#stores?.session;
     switch (session?.state) {
@@ -406,8 +413,7 @@ export class App extends LitElement {
           <button class="primary" @click=${() => this.#stores?.retry()}>${msg('Start it now')}</button>
         </section>`;
       case 'open':
-        // The shop stays while the ring is shown, so that the receipt of the last change is kept.
-        return html`${route.page === 'cart' ? this.#story(session) : nothing}<tb-shop .session=${session} cart=${this.#cart} ?hidden=${route.page !== 'cart'}></tb-shop>
+        return html`${route.page === 'cart' ? this.#story(session) : nothing}${this.#shop(session, route.page === 'cart')}
           ${route.page === 'ring' ? this.#ring(session, route) : nothing}`;
       default:
         return session satisfies never;

@@ -130,10 +130,7 @@ export class Traces {
     const name = `${isAnswer ? passing.to : passing.from} ${id}`;
     const call = (id === undefined ? undefined : this.#calls.get(name)) ?? this.#callOf(passing.from, message);
     if (id !== undefined && !isAnswer) this.#calls.set(name, call);
-    for (const oldest of this.#calls.keys()) {
-      if (this.#calls.size <= callsMax) break;
-      this.#calls.delete(oldest);
-    }
+    if (this.#calls.size > callsMax) this.#forgetOldCalls();
     const inspection = call.isInspection ? inspections[message.type] : undefined;
     this.#emit({
       ...passing,
@@ -143,6 +140,11 @@ export class Traces {
       hintFor: message.type === 'store' ? [...message.hintFor] : [],
       tree: treePartOf(message),
     });
+  }
+
+  /** A tenth goes at once, since a Map takes long to find its first key after many deletions. */
+  #forgetOldCalls(): void {
+    for (const oldest of [...this.#calls.keys()].slice(0, callsMax / 10)) this.#calls.delete(oldest);
   }
 
   #callOf(from: NodeId, message: Message): Call {

@@ -11,7 +11,15 @@ const waitingMax = 1000;
 /** The iterator ends with the first of the signals. */
 export function eventsOf(traces: Pick<Traces, 'read'>, signals: Signals): AsyncIterator<TraceEvent> {
   const events = new Latest<TraceEvent>(() => stop(), waitingMax);
-  const stop = traces.read((event) => events.push(structuredClone(event)));
+  const stop = traces.read((event) => events.push(copyOf(event)));
   events.endWith(signals);
   return events;
 }
+
+/** A busy node has a thousand events a second, and `structuredClone` is slow for small objects. */
+const copyOf = (event: TraceEvent): TraceEvent => ({
+  ...event,
+  dots: [...event.dots],
+  hintFor: [...event.hintFor],
+  tree: event.tree && { ...event.tree, numbers: [...event.tree.numbers] },
+});

@@ -32,6 +32,7 @@ export class RoomDigests implements ReactiveController {
   commits: readonly Commit[] = [];
   readonly #host: Host;
   #timer: ReturnType<typeof setInterval> | undefined;
+  #frame = 0;
 
   constructor(host: Host) {
     this.#host = host;
@@ -45,6 +46,7 @@ export class RoomDigests implements ReactiveController {
 
   hostDisconnected(): void {
     clearInterval(this.#timer);
+    cancelAnimationFrame(this.#frame);
     document.removeEventListener('visibilitychange', this.#ask);
   }
 
@@ -65,7 +67,9 @@ export class RoomDigests implements ReactiveController {
           if (this.latest.get(node) === digest) return;
           this.latest.set(node, digest);
           if (node !== session.view.self.id) this.#heard(digest, session);
-          this.#host.requestUpdate();
+          // The answers of one frame are drawn together.
+          cancelAnimationFrame(this.#frame);
+          this.#frame = requestAnimationFrame(() => this.#host.requestUpdate());
         },
         // Its digest stays unknown.
         () => undefined,

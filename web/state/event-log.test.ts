@@ -64,3 +64,22 @@ test('puts say which node an actor belongs to, and repairs do not', async () => 
     ['bbbbbbbbbb', 'b'],
   ]);
 });
+
+test.each([
+  { everyMs: 20, views: 2000 },
+  { everyMs: 1, views: 99 },
+])('events every $everyMs ms ask for $views views, and the latest are kept', async ({ everyMs, views }) => {
+  const [asked] = traceOfPut('a', 'k', 1, { acks: [], hinted: [] });
+  if (!asked) throw new Error('a put begins');
+  const trace = async function* () {
+    for (let seq = 1; seq <= 2000; seq++) yield { ...asked, seq, at: seq * everyMs };
+  };
+  const changed = vi.fn();
+  const eventLog = new EventLog({ trace }, changed);
+  eventLog.follow();
+  await vi.advanceTimersByTimeAsync(0);
+  expect(changed).toHaveBeenCalledTimes(views);
+  expect(eventLog.events.map(({ seq }) => seq)).toEqual(Array.from({ length: 600 }, (_, at) => 1401 + at));
+  // Views compare the arrays to see whether anything has happened.
+  expect(eventLog.events).toBe(eventLog.events);
+});

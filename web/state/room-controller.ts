@@ -92,6 +92,8 @@ export class RoomController implements ReactiveController {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #again: ReturnType<typeof setTimeout> | undefined;
   #takenAt = 0;
+  /** Whether `#timer` is set for the end of the least gap. */
+  #isViewDue = false;
   /** Ids of the outages that this page has followed. */
   readonly #followed = new Set<string>();
 
@@ -154,6 +156,7 @@ export class RoomController implements ReactiveController {
     this.#closing.abort();
     this.#closing = new AbortController();
     clearTimeout(this.#timer);
+    this.#isViewDue = false;
     clearTimeout(this.#again);
     this.#detach();
     if (this.session.state === 'open') {
@@ -221,13 +224,17 @@ export class RoomController implements ReactiveController {
 
   /** Takes the view again as soon as the least gap allows. */
   readonly #refresh = (): void => {
+    if (this.#isViewDue && !document.hidden) return;
     this.#schedule(Math.max(0, this.#takenAt + leastGapMs - performance.now()));
+    this.#isViewDue = !document.hidden;
   };
 
   #schedule(inMs: number): void {
     clearTimeout(this.#timer);
+    this.#isViewDue = false;
     if (document.hidden) return;
     this.#timer = setTimeout(() => {
+      this.#isViewDue = false;
       if (this.session.state !== 'open') return;
       this.#take(this.session);
     }, inMs);
