@@ -1,12 +1,20 @@
 /** Builds the page with a store and nothing else (alone.ts). */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
+import { build, type Plugin } from 'vite';
 import { simplePeerPlugin } from '../scripts/simple-peer/build.mjs';
 
-export async function buildAlone(outDir: string): Promise<void> {
+/** `checkout`: another checkout of Tabring, whose store the page gets. */
+export async function buildAlone(outDir: string, checkout?: string): Promise<void> {
   const root = fileURLToPath(new URL('.', import.meta.url));
   const input = join(root, 'alone.html');
   const options = { outDir, emptyOutDir: true, rolldownOptions: { input } };
-  await build({ configFile: false, root, base: './', logLevel: 'warn', plugins: [simplePeerPlugin()], build: options });
+  const plugins = [simplePeerPlugin(), ...(checkout === undefined ? [] : [storeOf(checkout)])];
+  await build({ configFile: false, root, base: './', logLevel: 'warn', plugins, build: options });
 }
+
+const storeOf = (checkout: string): Plugin => ({
+  name: 'store-of-checkout',
+  enforce: 'pre',
+  resolveId: (id) => (id === '../src/index.ts' ? join(checkout, 'src/index.ts') : undefined),
+});

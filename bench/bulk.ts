@@ -8,7 +8,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { countSends } from './open-loop.ts';
+import { countCosts } from './costs.ts';
 import { withPage } from './served.ts';
 import { Tabs } from './tabs.ts';
 import '../e2e/support/tab.ts';
@@ -36,11 +36,8 @@ async function byEight(url: string, folder: string): Promise<void> {
   const keys = 1000;
   const bytes = 1024;
   await using opened = new Tabs(folder);
-  const pages = await opened.open(`${url}/#/r/bulk-8`, tabs, 1, countSends);
-  const sent = (): Promise<number[]> =>
-    Promise.all(
-      pages.map((page) => page.evaluate(() => (globalThis as { counted?: { bytes: number } }).counted?.bytes ?? 0)),
-    );
+  const pages = await opened.open(`${url}/#/r/bulk-8`, tabs, 1, countCosts);
+  const sent = (): Promise<number[]> => Promise.all(pages.map((page) => page.evaluate(() => costs.bytes)));
   const stored = async (): Promise<number> =>
     (await pages[0]?.evaluate(async () => (await navigator.storage.estimate()).usage)) ?? 0;
   const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);

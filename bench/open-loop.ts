@@ -3,9 +3,15 @@
  * moment. So a slow ring does not get fewer requests, and its delays count ("coordinated omission").
  */
 import type { Page } from '@playwright/test';
+import { type Costs, meter } from './costs.ts';
 import { type Quantiles, quantiles } from './figures.ts';
 import './floors.ts';
 import '../e2e/support/tab.ts';
+
+declare global {
+  /** The keys that the gets of this page ask for. */
+  var stock: readonly string[];
+}
 
 export interface Load {
   /** Requests per second of all tabs together. */
@@ -24,11 +30,10 @@ export interface LoadFigures extends Load {
   readonly goodput: number;
   /** The number of failed requests, by the name of their error. */
   readonly failed: Readonly<Record<string, number>>;
-  /** Hints in all tabs, 5 s after the last request has ended. */
+  /** Hints in all tabs, after the rest that follows the load. */
   readonly hints: number;
-  /** Bytes and messages that all tabs sent over data channels, per request. */
-  readonly bytes: number;
-  readonly sends: number;
+  /** Of all tabs, for each request. */
+  readonly costs: Costs;
 }
 
 /** The answers that one tab got. */
@@ -37,39 +42,33 @@ interface Answers {
   readonly put: number[];
   readonly inTime: number;
   readonly failed: Record<string, number>;
-  readonly bytes: number;
-  readonly sends: number;
-}
-
-/** For each tab before its page is loaded: counts what its channels send. */
-export function countSends(): void {
-  const counted = { bytes: 0, sends: 0 };
-  RTCDataChannel.prototype.send = new Proxy(RTCDataChannel.prototype.send, {
-    apply(send, channel, [data]: [ArrayBufferView]) {
-      counted.bytes += data.byteLength;
-      counted.sends += 1;
-      Reflect.apply(send, channel, [data]);
-    },
-  });
-  Object.assign(globalThis, { counted });
 }
 
 /** The number of keys for the gets. */
-const stock = 100;
-/** The pause before hints are counted. Hints that are left then are a lasting effect of the load. */
-const restMs = 5000;
+const stockKeys = 100;
 
-export async function openLoop(pages: readonly Page[], load: Load): Promise<LoadFigures> {
+/** Puts the keys that the gets of each tab ask for. */
+export async function fillStock(pages: readonly Page[]): Promise<void> {
+  const fill = async (count: number): Promise<void> => {
+    globalThis.stock = Array.from({ length: count }, () => `stock-${crypto.randomUUID()}`);
+    for (const key of stock) await tabring.put(key, key.padEnd(298, '.'));
+  };
+  await Promise.all(pages.map((page) => page.evaluate(fill, stockKeys)));
+}
+
+/** Needs `fillStock`. Hints are counted `restMs` after the load: those that are left then are a lasting effect of it. */
+export async function openLoop(pages: readonly Page[], load: Load, restMs = 0): Promise<LoadFigures> {
+  const costsOf = await meter(pages);
   const answers = await Promise.all(
-    pages.map((page) => page.evaluate(ask, { ...load, rate: load.rate / pages.length, stock })),
+    pages.map((page) => page.evaluate(ask, { ...load, rate: load.rate / pages.length })),
   );
+  const costs = await costsOf(load.rate * load.seconds);
   const sum = (of: (answers: Answers) => number): number => answers.reduce((total, each) => total + of(each), 0);
   const failed: Record<string, number> = {};
   for (const each of answers)
     for (const [name, count] of Object.entries(each.failed)) failed[name] = (failed[name] ?? 0) + count;
   await pages[0]?.waitForTimeout(restMs);
   const held = await Promise.all(pages.map((page) => page.evaluate(() => tabring.view().hints.held)));
-  const requests = load.rate * load.seconds;
   return {
     ...load,
     get: quantiles(answers.flatMap(({ get }) => get)),
@@ -77,17 +76,12 @@ export async function openLoop(pages: readonly Page[], load: Load): Promise<Load
     goodput: sum(({ inTime }) => inTime) / load.seconds,
     failed,
     hints: held.reduce((total, hints) => total + hints, 0),
-    bytes: sum(({ bytes }) => bytes) / requests,
-    sends: sum(({ sends }) => sends) / requests,
+    costs,
   };
 }
 
 /** In a page. */
-async function ask({ rate, puts, seconds, bare, stock }: Load & { readonly stock: number }): Promise<Answers> {
-  const counted = (globalThis as { counted?: { bytes: number; sends: number } }).counted ?? { bytes: 0, sends: 0 };
-  const names = Array.from({ length: stock }, () => `stock-${crypto.randomUUID()}`);
-  for (const name of names) await tabring.put(name, name.padEnd(298, '.'));
-  const before = { ...counted };
+async function ask({ rate, puts, seconds, bare }: Load): Promise<Answers> {
   const answers = { get: [] as number[], put: [] as number[], inTime: 0, failed: {} as Record<string, number> };
   const start = performance.now();
   const end = start + seconds * 1000;
@@ -100,7 +94,7 @@ async function ask({ rate, puts, seconds, bare, stock }: Load & { readonly stock
       : Promise.all([floor.ask('commit', value, 2), floor.commit(value)]);
   };
   const request = async (kind: 'get' | 'put', due: number): Promise<void> => {
-    const key = `${kind === 'get' ? names[Math.floor(Math.random() * names.length)] : `load-${crypto.randomUUID()}`}`;
+    const key = `${kind === 'get' ? stock[Math.floor(Math.random() * stock.length)] : `load-${crypto.randomUUID()}`}`;
     try {
       await (bare ? askFloor(kind) : askStore(kind, key));
       const now = performance.now();
@@ -122,5 +116,5 @@ async function ask({ rate, puts, seconds, bare, stock }: Load & { readonly stock
     await new Promise((resolve) => setTimeout(resolve, next));
   }
   await Promise.all(all);
-  return { ...answers, bytes: counted.bytes - before.bytes, sends: counted.sends - before.sends };
+  return answers;
 }

@@ -12,8 +12,8 @@ import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
 import { startServer } from '../signaling-server/server.ts';
 import { buildAlone } from './build-alone.ts';
+import { countCosts } from './costs.ts';
 import { row } from './figures.ts';
-import { countSends } from './open-loop.ts';
 import { withFolder } from './served.ts';
 import { Tabs } from './tabs.ts';
 
@@ -32,7 +32,7 @@ if (!(seconds > 0 && seconds * 1000 < pauseMs)) throw new RangeError('--seconds 
 async function usedBy(pages: readonly Page[]): Promise<{ readonly cpu: number; readonly sends: number }> {
   const session = await pages[0]?.context().browser()?.newBrowserCDPSession();
   if (session === undefined) throw new Error('the pages have a browser');
-  const sends = await Promise.all(pages.map((page) => page.evaluate<number>('counted.sends')));
+  const sends = await Promise.all(pages.map((page) => page.evaluate(() => costs.frames)));
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   await session.detach();
   const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
@@ -61,7 +61,7 @@ await withFolder(runMs, async (folder) => {
   try {
     for (const tabs of values.tabs.split(',').map(Number)) {
       await using opened = new Tabs(folder);
-      const pages = await opened.open(`${server.url}/alone.html#rest-${tabs}`, tabs, 1, countSends);
+      const pages = await opened.open(`${server.url}/alone.html#rest-${tabs}`, tabs, 1, countCosts);
       await sleep(settleMs);
       await measure(`${tabs} tabs`, pages);
       for (const page of pages) await page.evaluate(hide);

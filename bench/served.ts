@@ -46,8 +46,8 @@ export async function withFolder(ms: number, run: (folder: string) => Promise<vo
   }
 }
 
-async function buildInto(outDir: string): Promise<string> {
-  const root = fileURLToPath(new URL('..', import.meta.url));
+/** Builds the demo page of the checkout at `root`. */
+export async function buildInto(outDir: string, root = fileURLToPath(new URL('..', import.meta.url))): Promise<string> {
   await build({ root, logLevel: 'warn', build: { outDir, emptyOutDir: true } });
   return outDir;
 }
