@@ -116,6 +116,7 @@ export const walls = {
     is: 'messages through a member, where no direct link is',
     imports: [...ofTheCore, 'src/core/membership', 'src/core/crowd'],
   },
+  'src/core/prefix': { is: 'watches of all keys of a prefix, and their sources', imports: ofTheCore, tests: [core] },
   'src/core/presence': {
     is: 'a small state of each node, carried to all others and never stored',
     imports: ['src/core', 'src/core/membership', 'src/core/relay'],

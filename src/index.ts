@@ -38,6 +38,7 @@ export {
 export type { NodeDigest } from './api/node-digest.ts';
 export type { ClockPort, KnownLink, Ports, StoragePort, TransportHandlers, TransportPort } from './api/ports.ts';
 export { StorageFailure } from './api/ports.ts';
+export type { KeyChange, PrefixChanges, WatchPrefixOptions } from './api/prefix-changes.ts';
 export type { ReplicaState } from './api/replica-state.ts';
 export type {
   Context,

@@ -49,6 +49,9 @@ const folded: RingEvent = {
 
 const entries = all(32, (at) => ({ key: `${key.slice(0, -2)}${at + 10}`, seen, live: metadata, stored: false }));
 
+/** A page ends with the bucket in which it gets full. */
+const states = [{ key, seen, live: part }, ...entries.slice(0, 8).map(({ key, seen, live }) => ({ key, seen, live }))];
+
 /** The longest message that a node sends of each type. */
 const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
   store: {
@@ -136,6 +139,24 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     entries,
   },
   want: { type: 'want', id: longest, keys: all(32, () => [key, dots] as const) },
+  'prefix-watch': { type: 'prefix-watch', id: longest, prefix: key, lease: 86_400_000, shared: true },
+  'prefix-changed': {
+    type: 'prefix-changed',
+    id: longest,
+    seq: longest,
+    since: longest,
+    states,
+    summary: { checksum: longest, completeness: { kind: 'replica', ring: hash, partial: partitions } },
+  },
+  'prefix-confirm': { type: 'prefix-confirm', id: longest, seq: longest },
+  'prefix-refused': { type: 'prefix-refused', id: longest },
+  'prefix-fetch': {
+    type: 'prefix-fetch',
+    id: longest,
+    seq: longest,
+    query: { kind: 'keys', keys: all(limits.prefixPageKeys, () => [key, dots.slice(0, 100), []] as const) },
+  },
+  'prefix-fetched': { type: 'prefix-fetched', id: longest, seq: longest, checksums: partitions, states, next: longest },
   presence: {
     type: 'presence',
     has: longest,

@@ -6,6 +6,7 @@
 import type { ClientReply, ClientRequest, GetOutcome } from '../../src/core/client-requests.ts';
 import type { Actor, Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message, MessageOf, PutOutcome, Told } from '../../src/core/message.ts';
+import { isPrefixMessage, type KeyedState, type PrefixMessage } from '../../src/core/prefix-messages.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Write } from '../../src/core/storage.ts';
 import type { Seen } from '../../src/core/version/seen.ts';
@@ -99,6 +100,8 @@ export class Vocabulary {
         return `${request.kind} ${request.key}`;
       case 'keys':
         return `keys from ${request.prefix}, after ${request.after}`;
+      case 'watch-prefix':
+        return `watch ${request.prefix}…, knowing ${many(request.known.length, 'key')}`;
       case 'unwatch':
         return 'end the watch';
       case 'join':
@@ -130,6 +133,10 @@ export class Vocabulary {
           .join(', ');
       case 'keys':
         return `keys, as ${this.nodes([...reply.listed.keys()])} list them`;
+      case 'prefix':
+        return `${reply.status}: ${this.#keyed(reply.changes.map(([key, state]) => ({ key, ...state })))}`;
+      case 'prefix-refused':
+        return `refused: ${reply.why}`;
       case 'done':
         return 'done';
       case 'failed':
@@ -182,6 +189,7 @@ export class Vocabulary {
   }
 
   message(message: Message): string {
+    if (isPrefixMessage(message)) return this.#ofPrefix(message);
     switch (message.type) {
       case 'store':
         return this.#store(message);
@@ -213,7 +221,30 @@ export class Vocabulary {
     }
   }
 
-  #upkeep(message: Exclude<Message, { type: DataType }>): string {
+  #ofPrefix(message: PrefixMessage): string {
+    switch (message.type) {
+      case 'prefix-watch':
+        return message.lease === 0 ? 'end of the subscription' : `send me the changes of ${message.prefix}…`;
+      case 'prefix-changed':
+        return `changed: ${this.#keyed(message.states)}`;
+      case 'prefix-confirm':
+        return 'I have these changes';
+      case 'prefix-refused':
+        return 'I serve too many watchers';
+      case 'prefix-fetch':
+        return `of the prefix: ${message.query.kind}?`;
+      case 'prefix-fetched':
+        return message.checksums.length > 0 ? many(message.checksums.length, 'checksum') : this.#keyed(message.states);
+      default:
+        return message satisfies never;
+    }
+  }
+
+  #keyed(states: readonly KeyedState[]): string {
+    return states.map((state) => `${state.key} ${this.state(state)}`).join(', ') || 'no keys';
+  }
+
+  #upkeep(message: Exclude<Message, { type: DataType } | PrefixMessage>): string {
     switch (message.type) {
       case 'status': {
         const extras = message.extras.length;

@@ -42,3 +42,6 @@ function freeze<T>(value: T): T {
   for (const part of Array.isArray(value) ? value : Object.values(value)) freeze(part);
   return Object.freeze(value);
 }
+
+/** In bytes. */
+export const lengthOnWire = (message: Message): number => encode(message).length;

@@ -186,7 +186,7 @@ export class World {
   ask(host: Host, request: ClientRequest, answered: (reply: ClientReply) => void): number {
     const id = ++this.#lastId;
     this.#asked.set(id, (reply) => {
-      if (request.kind !== 'watch') this.#asked.delete(id);
+      if (request.kind !== 'watch' && request.kind !== 'watch-prefix') this.#asked.delete(id);
       answered(reply);
     });
     const { incarnation } = host;

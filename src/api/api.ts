@@ -8,6 +8,7 @@ import type { EventWith, IceServer, Listener, ListenerOptions } from './host-typ
 import type { NodeDigest } from './node-digest.ts';
 import type { Latency, NodeView, Placement, RingConfig } from './node-view.ts';
 import type { Ports } from './ports.ts';
+import type { PrefixChanges, WatchPrefixOptions } from './prefix-changes.ts';
 import type { ReplicaState } from './replica-state.ts';
 import type {
   Context,
@@ -232,6 +233,14 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * Throws like `get`. With 1,000 watchers open, the next one throws an OverloadedError.
    */
   watch(key: string, options?: RequestOptions): AsyncIterable<Versions<T>>;
+  /**
+   * Yields the present keys that begin with `prefix`, in batches, and then each change and deletion ([PREFIX-1]). A slow reader skips
+   * to the latest state of each key. The loop ends with the signal or the store. A value that the codec refuses does not end it.
+   *
+   * Throws a TypeError or KeyError for a wrong prefix or `known`. The loop throws a ContextError for a context of another key, and an
+   * OverloadedError above 64 prefix watches, or 250,000 keys or 128 MiB in all of them ([PREFIX-9]).
+   */
+  watchPrefix(prefix: string, options?: WatchPrefixOptions): AsyncIterable<PrefixChanges<T>>;
   /** This node's view of itself, the ring, its links and its problems. */
   view(): NodeView;
   /** The present state of this node, or of one that it is linked to directly, in short ([MON-3]). Rejects with a TimeoutError after 2 s. */

@@ -31,6 +31,7 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
     getMany: (keys, options) => calls.loop(store.getMany(keys, options, slot.codec)),
     putMany: (entries, options) => calls.loop(store.putMany(entries, options, slot.codec)),
     watch: (key, options) => store.watch(key, options, slot.codec),
+    watchPrefix: (prefix, options) => store.watchPrefix(prefix, options, slot.codec),
     delete: (key, options) => calls.promise(store.delete(key, options)),
     getCopy: (key, options) => calls.promise(store.getCopy(key, options)),
     putCopy: (key, copy, options) => calls.promise(store.putCopy(key, copy, options)),

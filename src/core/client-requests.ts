@@ -2,8 +2,15 @@
 import type { RingSettings } from './config.ts';
 import type { Dot, NodeId } from './ids.ts';
 import type { MessageOf, PutOutcome } from './message.ts';
+import type { PrefixStatus } from './prefix-messages.ts';
 import type { Seen } from './version/seen.ts';
-import type { KeyContext, Version, VersionMetadata } from './version/state.ts';
+import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
+
+/** A key of a client's own copy, and what the copy has seen of it. */
+export type KnownKey = readonly [key: string, context: KeyContext];
+
+/** The limit at which a prefix watch has ended: the number of this node's watches, their size, or a limit of a source. */
+export type PrefixRefusal = 'watches' | 'size' | 'peer';
 
 /** A request of a client to its own node. */
 export type ClientRequest =
@@ -31,6 +38,7 @@ export type ClientRequest =
   | { readonly kind: 'keys'; readonly prefix: string; readonly after: string }
   /** Replies come until `unwatch` with the same id. */
   | { readonly kind: 'watch'; readonly key: string }
+  | { readonly kind: 'watch-prefix'; readonly prefix: string; readonly known: readonly KnownKey[] }
   | { readonly kind: 'unwatch'; readonly watch: number }
   /** Enters the ring: founds it if no history is known, else joins or resumes. */
   | {
@@ -74,6 +82,14 @@ export type ClientReply =
   | ({ readonly kind: 'keys' } & KeysOutcome)
   /** `isSettled`: all holders of the key agree on this. A version that was told earlier and is not here is gone. */
   | { readonly kind: 'watch'; readonly outcome: GetOutcome; readonly isSettled: boolean }
+  /** The keys of a watched prefix that have changed since the last reply. */
+  | {
+      readonly kind: 'prefix';
+      readonly changes: readonly (readonly [key: string, state: KeyState<Version>])[];
+      readonly status: PrefixStatus;
+    }
+  /** The last reply of a prefix watch ([PREFIX-9]). */
+  | { readonly kind: 'prefix-refused'; readonly why: PrefixRefusal }
   | { readonly kind: 'done' }
   | { readonly kind: 'failed'; readonly error: 'storage' | 'closed' | 'history' };
 

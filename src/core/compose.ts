@@ -20,6 +20,9 @@ import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
+import { PrefixWatches } from './prefix/prefix-watches.ts';
+import { ReplicaFeeds } from './prefix/replica-feeds.ts';
+import { Subscriptions } from './prefix/subscriptions.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
 import { DirectLinks } from './relay/direct-links.ts';
 import { Relay } from './relay/relay.ts';
@@ -57,11 +60,15 @@ export function compose(options: NodeOptions) {
   const sender = new StateSender(env, replica, values);
   const answers = new ReplicaAnswers(env, replica, values, (partition) => handOff.isWhole(partition));
 
+  const prefixWatches = new PrefixWatches(env, replica);
+  const feeds = new ReplicaFeeds(env, replica, values, loader, () => handOff.partial().partial ?? []);
+  const subscriptions = new Subscriptions(env, replica, { own: feeds, shared: prefixWatches });
+
   const writer = new Writer(env.limits, env.random);
   const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget);
   const seenHere = (key: string) => replica.state(key).seen;
-  const puts = new Puts(env, writer, budget, seenHere);
+  const puts = new Puts(env, writer, budget, seenHere, (key, write) => prefixWatches.wrote({ key, ...write }));
   const gets = new Gets(env, writer, loads, budget, replica);
   const inspections = new Inspections(env, loads);
   const listings = new Listings(env, loader);
@@ -98,6 +105,9 @@ export function compose(options: NodeOptions) {
     inspections,
     listings,
     watches,
+    prefixWatches,
+    feeds,
+    subscriptions,
     topics: new Topics(env, watches, replica),
     presence: new PresenceExchange(env, peers.detector, peers.directLinks),
     forgetting,

@@ -27,6 +27,16 @@ export const limits = {
   countedKeys: 1_000_000,
   /** [OVR-1] [WATCH-1] Watchers of one store, and the leases that a replica keeps for one node. */
   watches: 1000,
+  /** [PREFIX-9] Prefix watches of one store. Prefixes that a gateway watches for its visitors, and that a replica serves. */
+  prefixWatches: 64,
+  sharedPrefixes: 256,
+  servedPrefixes: 1024,
+  /** [PREFIX-9] Keys and bytes of values in all prefix watches of a store. A gateway has as much again for its visitors. */
+  prefixKeys: 250_000,
+  prefixBytes: 134_217_728,
+  /** [PREFIX-7] A message to the watcher of a prefix is full with this many keys, or bytes. */
+  prefixPageKeys: 500,
+  prefixPageBytes: 262_144,
   /** [OVR-1] Keys that background work looks at in one step. */
   sliceKeys: 128,
   /** [VER-4] An answer to a reader has values of up to this length together. Longer ones are asked for, one after the other. */

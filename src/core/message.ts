@@ -3,6 +3,7 @@
  * turns it into bytes and back, and lets nothing else through ([NET-3]).
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
+import type { PrefixMessage } from './prefix-messages.ts';
 import type { RingEvent } from './ring/history.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
@@ -207,6 +208,7 @@ export type Relayed =
   // Presence [PRES-1]
   /** `has`: the sender subscribes to the receiver's offer, and has taken the update of this number; 0: none. */
   | { readonly type: 'presence'; readonly has?: number; readonly update?: PresenceUpdate }
+  | PrefixMessage
   // Membership and failure detection
   | {
       readonly type: 'status';

@@ -117,7 +117,10 @@ export class RingNode {
         return listings.request(id, request);
       case 'watch':
         return watches.watch(id, request.key);
+      case 'watch-prefix':
+        return this.#parts.prefixWatches.watch(id, request);
       case 'unwatch':
+        this.#parts.prefixWatches.unwatch(request.watch);
         return watches.unwatch(request.watch);
       case 'join':
         return this.#reactions.join(id, request.time);
@@ -176,6 +179,14 @@ export class RingNode {
       }
       case 'changed':
         return watches.receive(from, message);
+      case 'prefix-watch':
+      case 'prefix-confirm':
+      case 'prefix-fetch':
+        return this.#parts.subscriptions.receive(from, message);
+      case 'prefix-changed':
+      case 'prefix-fetched':
+      case 'prefix-refused':
+        return this.#parts.prefixWatches.receive(from, message);
       case 'compare':
         this.#reactions.roomHasRun(message.uptime);
         return syncAnswers.receive(from, message);
@@ -263,6 +274,8 @@ export class RingNode {
         return watches.tick();
       case 'presence':
         return this.#parts.presence.round();
+      case 'prefix':
+        return this.#parts.prefixWatches.resume();
       case 'hints':
         again(env.times.hintScan);
         return hints.scan();

@@ -73,6 +73,7 @@ export class Reactions {
     if (isFirst) uptime.opened(env.now, opened.alive);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     env.slices.begin('load', this.#load());
+    this.#parts.feeds.reopened();
     puts.diskOpened();
     this.ringMayHaveChanged();
   }
@@ -108,7 +109,9 @@ export class Reactions {
     if (complete && replica.isRefusing) forgetting.clear();
     membership.ended(write, complete);
     answers.ended(write, complete);
+    const changes = complete ? replica.changesOf(write) : [];
     replica.ended(write, complete, env.now);
+    this.#parts.feeds.stored(changes);
   }
 
   /** A link has come up, or carries answers again. The peer may have missed any `status` until now. */
@@ -123,6 +126,7 @@ export class Reactions {
     hints.deliver(peer);
     sync.due(peer);
     watches.renew();
+    this.#parts.prefixWatches.update();
     this.#raiseAlarms();
   }
 
@@ -158,6 +162,7 @@ export class Reactions {
     detector.down(peer);
     this.#parts.reapedSync.peerDown(peer);
     for (const part of [membership, crowd, topics]) part.lost(peer);
+    this.#parts.subscriptions.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);
     this.#peerSuspected(peer);
   }
@@ -170,6 +175,7 @@ export class Reactions {
     if (!isGuest) this.#linksMayHaveChanged();
     this.#outOfReach(peer);
     if (!isGuest) watches.renew();
+    if (!isGuest) this.#parts.prefixWatches.update();
   }
 
   #outOfReach(peer: NodeId): void {
@@ -207,6 +213,7 @@ export class Reactions {
     for (const node of news) sync.due(node);
     if (news.length > 0) env.out.notice({ kind: 'membership' });
     if (env.home !== home) watches.renew();
+    if (env.home !== home) this.#parts.prefixWatches.update();
   }
 
   /** A peer says how long the room has run ([DEL-3]). */
@@ -251,6 +258,8 @@ export class Reactions {
       if (partners.has(peer)) sync.due(peer);
     }
     watches.renew();
+    this.#parts.feeds.update();
+    this.#parts.prefixWatches.update();
     // If the node stops after this, its next run must know which partitions were new here.
     this.noteAlive();
   }
@@ -274,6 +283,9 @@ export class Reactions {
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
     watches.remind();
+    this.#parts.subscriptions.tick();
+    this.#parts.feeds.update();
+    this.#parts.prefixWatches.update();
     this.#parts.presence.check();
     membership.tick();
     forgetting.catchUp();

@@ -13,6 +13,8 @@ import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
 import type { Message, MessageType } from './message.ts';
 import { RingNode } from './node.ts';
+import { PrefixWatches } from './prefix/prefix-watches.ts';
+import { Subscriptions } from './prefix/subscriptions.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
@@ -41,6 +43,12 @@ const receivers: {
     { type: 'status', digest: '', stored: true, extras: [], hints: [], hidden: false, leaves: false, uptime: 0 },
     'Membership',
   ],
+  'prefix-watch': [{ type: 'prefix-watch', id: 1, prefix: '', lease: 0, shared: false }, 'Subscriptions'],
+  'prefix-confirm': [{ type: 'prefix-confirm', id: 1, seq: 1 }, 'Subscriptions'],
+  'prefix-fetch': [{ type: 'prefix-fetch', id: 1, seq: 1, query: { kind: 'keys', keys: [] } }, 'Subscriptions'],
+  'prefix-changed': [{ type: 'prefix-changed', id: 1, seq: 1, states: [] }, 'PrefixWatches'],
+  'prefix-fetched': [{ type: 'prefix-fetched', id: 1, seq: 1, checksums: [], states: [], next: 0 }, 'PrefixWatches'],
+  'prefix-refused': [{ type: 'prefix-refused', id: 1 }, 'PrefixWatches'],
   presence: [{ type: 'presence', has: 0 }, 'PresenceExchange'],
   history: [{ type: 'history', events: [] }, 'Membership'],
   news: [{ type: 'news', events: [], after: '', digest: '' }, 'Membership'],
@@ -88,6 +96,8 @@ beforeEach(() => {
   vi.restoreAllMocks();
   taken = [];
   for (const part of messageParts) vi.spyOn(part.prototype, 'receive').mockImplementation(note(`${part.name}`));
+  for (const part of [Subscriptions, PrefixWatches])
+    vi.spyOn(part.prototype, 'receive').mockImplementation(note(part.name));
   vi.spyOn(PresenceExchange.prototype, 'receive').mockImplementation(note('PresenceExchange'));
   vi.spyOn(RelayRole.prototype, 'requested').mockImplementation(note('RelayRole'));
   vi.spyOn(RelayedLinks.prototype, 'offered').mockImplementation(() => note('RelayedLinks')() || []);

@@ -20,6 +20,7 @@ export type Timer =
       readonly id: number;
     }
   | { readonly kind: 'lease' }
+  | { readonly kind: 'prefix' }
   | { readonly kind: 'hints' }
   | { readonly kind: 'presence' }
   | { readonly kind: 'sync' }

@@ -9,11 +9,12 @@ import { abortable } from '../async/abortable.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import { Batcher, type Released } from '../core/batching/batcher.ts';
 import { ClientLoad, isBatchable } from '../core/batching/client-load.ts';
-import type { ClientReply, ClientRequest } from '../core/client-requests.ts';
+import type { ClientReply, ClientRequest, KnownKey } from '../core/client-requests.ts';
 import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
+import { isPrefixMessage } from '../core/prefix-messages.ts';
 import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
@@ -43,6 +44,9 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
 }
 
 type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh'> & { readonly ports: Omit<Ports, 'random'> };
+
+/** The first protocol that has watches of prefixes. */
+const firstWithPrefixes = 6;
 
 export class Driver {
   readonly #closer = new AbortController();
@@ -203,8 +207,17 @@ export class Driver {
 
   /** Calls `reply` with each state of the key, until the returned function is called or the driver closes. Throws OverloadedError, ClosedError. */
   watch(key: string, reply: (reply: ClientReply) => void): () => void {
+    return this.#subscribe({ kind: 'watch', key }, reply);
+  }
+
+  /** The same for the changes of all keys of a prefix. */
+  watchPrefix(prefix: string, known: readonly KnownKey[], reply: (reply: ClientReply) => void): () => void {
+    return this.#subscribe({ kind: 'watch-prefix', prefix, known }, reply);
+  }
+
+  #subscribe(request: ClientRequest, reply: (reply: ClientReply) => void): () => void {
     const watch = this.requests.watch(reply);
-    this.#inputs.feed({ type: 'request', id: watch, request: { kind: 'watch', key } });
+    this.#inputs.feed({ type: 'request', id: watch, request });
     return () => {
       if (this.requests.unwatch(watch))
         this.#inputs.feed({ type: 'request', id: watch, request: { kind: 'unwatch', watch } });
@@ -356,6 +369,8 @@ export class Driver {
     }
     if (this.#inputs.isClosed || !this.#greetings.talksWith(to)) return;
     if (message.type === 'relay' && this.#isCut(message.to, 'send')) return;
+    // An older build ignores an unknown message, but counts it as malformed within a relay's envelope ([PREFIX-10]).
+    if (message.type === 'relay' && isPrefixMessage(message.message) && this.#isBeforePrefixes(to)) return;
     if (message.type === 'relay' && message.from !== undefined && !this.#greetings.mayRelay(message.from, to)) return;
     if (this.#encoded?.message !== message) {
       const bytes = encode(message);
@@ -365,6 +380,10 @@ export class Driver {
     const { bytes } = this.#encoded;
     this.#transport.send(to, bytes, laneOf(message, bytes.length));
     this.traces.sent(this.deadlines.now(), to, message);
+  }
+
+  #isBeforePrefixes(peer: NodeId): boolean {
+    return (this.#greetings.olderProtocol(peer)?.protocol ?? firstWithPrefixes) < firstWithPrefixes;
   }
 
   /** [faults] A cut also drops the messages that go through a relay, of which the transport sees only the relay ([RELAY-9]). */

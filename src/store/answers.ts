@@ -42,7 +42,7 @@ export function versionsOf<T>(key: string, outcome: GetOutcome, codec: Codec<T>)
 }
 
 /** Decodes a copy, since the store keeps the bytes. Throws what the codec throws, and a TypeError for a promise. */
-function decodedValue<T>(bytes: Uint8Array, codec: Codec<T>): T {
+export function decodedValue<T>(bytes: Uint8Array, codec: Codec<T>): T {
   const value = codec.decode(new Uint8Array(bytes));
   checkSettled(value);
   return value;
@@ -64,10 +64,20 @@ export function decoded<T>(
       causes.push(cause);
     }
   }
-  if (causes.length === 0) return values;
+  if (causes.length > 0) throw decodeErrorOf(key, context, values, causes);
+  return values;
+}
+
+/** `causes`: what the codec has thrown, one for each value that is not among `values`. */
+export function decodeErrorOf(
+  key: string,
+  context: Context,
+  values: unknown[],
+  causes: readonly unknown[],
+): DecodeError {
   const what = `${causes.length} of ${values.length + causes.length} values of ${JSON.stringify(key)}`;
   const message = `the codec cannot decode ${what}: put with the context of this error to replace them`;
-  throw new DecodeError(message, context, values, { cause: causes[0] });
+  return new DecodeError(message, context, values, { cause: causes[0] });
 }
 
 /** The owners have refused a put for the key's siblings ([VER-6]). To a caller, it is an OverloadedError like any other. */

@@ -7,6 +7,7 @@ import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError, UnreachableError } from '../api/errors.ts';
 import type { FaultInjection } from '../api/faults.ts';
+import type { PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { ReplicaState } from '../api/replica-state.ts';
 import type {
   Context,
@@ -65,6 +66,7 @@ import {
   givenOptions,
   isObject,
 } from './validation.ts';
+import { knownOf, type PrefixSource, watchPrefix } from './watch-prefix.ts';
 import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
@@ -317,6 +319,17 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     };
     const source = { driver: this.#driver, read, versions, session: () => this.#session.seen(key) };
     return { [Symbol.asyncIterator]: () => watchValues(source, key, signals) };
+  }
+
+  watchPrefix(prefix: string, options: WatchPrefixOptions = {}, codec = this.#codec): AsyncIterable<PrefixChanges<T>> {
+    const { signal, known } = this.#checkOptions(options);
+    const entries = knownOf(prefix, known);
+    const source: PrefixSource<T> = {
+      driver: this.#driver,
+      codec,
+      saw: (key, context) => this.#session.saw(key, context),
+    };
+    return { [Symbol.asyncIterator]: () => watchPrefix(source, prefix, entries, [this.closed, signal]) };
   }
 
   view(): NodeView {

@@ -2,6 +2,7 @@
 
 import type { Codec } from '../api/api.ts';
 import { KeyError, ValueTooLargeError } from '../api/errors.ts';
+import type { WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { Context, KeysOptions } from '../api/request-options.ts';
 import { isSignal } from '../async/on-abort.ts';
 import { bytesOf, kindOf } from '../core/bytes.ts';
@@ -60,10 +61,11 @@ const distance = (name: string, known: string): number =>
   Math.abs(name.length - known.length) + [...name].filter((letter) => !known.includes(letter)).length;
 
 /** The options of all calls. */
-export type CallOptions = KeysOptions & { r?: number; w?: number; context?: Context; values?: boolean };
+export type CallOptions = KeysOptions &
+  WatchPrefixOptions & { r?: number; w?: number; context?: Context; values?: boolean };
 
 /** Each call accepts the options of all calls: one that it does not use does no harm. */
-const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted'];
+const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted', 'known'];
 
 /** Checks the options of one call, once. `n` is the ring's. */
 export function givenOptions(options: CallOptions, n: number): Given<CallOptions> {
@@ -76,9 +78,10 @@ export function givenOptions(options: CallOptions, n: number): Given<CallOptions
   const values = optionOf(options, 'values');
   const prefix = optionOf(options, 'prefix');
   const deleted = optionOf(options, 'deleted');
+  const known = optionOf(options, 'known');
   checkSignal(signal);
   checkQuorums('', { n, r: r ?? 1, w: w ?? 1 });
-  return { signal, r, w, context, values, prefix, deleted };
+  return { signal, r, w, context, values, prefix, deleted, known };
 }
 
 /** Anything else would fail only when the request has ended, in the middle of other work. */

@@ -20,6 +20,9 @@ export function laneOf(message: Message, length: number): Lane {
     case 'loaded':
     case 'changed':
     case 'listed':
+    case 'prefix-changed':
+    case 'prefix-fetch':
+    case 'prefix-fetched':
       return length > bulkBytes ? 'bulk' : 'control';
     default:
       return length > limits.controlBytes ? 'bulk' : 'control';

@@ -152,6 +152,23 @@ const hash = fc.stringMatching(/^[0-9a-f]{0,32}$/);
 const leaf = fc.integer({ min: 0, max: 255 });
 const type = <T extends MessageType>(of: T) => fc.constant(of);
 
+const keyedStates = fc.array(both(told, fc.record({ key: keyArbitrary })), { maxLength: 3 });
+const bucketRanges = fc
+  .uniqueArray(fc.nat(4095), { maxLength: 10 })
+  .map((buckets) => buckets.toSorted((a, b) => a - b).map((bucket) => [bucket, bucket + 1] as const));
+const completeness = fc.oneof(
+  fc.record({ kind: fc.constant('replica' as const), ring: hash, partial: partitions }),
+  fc.record({ kind: fc.constant('gateway' as const), status: fc.constantFrom('loading', 'live', 'offline') }),
+);
+const prefixQuery = fc.oneof(
+  fc.record({ kind: fc.constant('checksums' as const), ranges: bucketRanges }),
+  fc.record({ kind: fc.constant('list' as const), ranges: bucketRanges, brief: fc.boolean() }),
+  fc.record({
+    kind: fc.constant('keys' as const),
+    keys: fc.array(fc.tuple(keyArbitrary, dots, dots), { maxLength: 3 }),
+  }),
+);
+
 const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   store: both(
     state,
@@ -219,6 +236,35 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       { requiredKeys: ['type', 'key', 'settled'] },
     ),
   ),
+  'prefix-watch': fc.record({
+    type: type('prefix-watch'),
+    id: counter,
+    prefix: fc.oneof(fc.constant(''), keyArbitrary),
+    lease: fc.integer({ min: 0, max: 60_000 }),
+    shared: fc.boolean(),
+  }),
+  'prefix-changed': fc.record(
+    {
+      type: type('prefix-changed'),
+      id: counter,
+      seq: counter,
+      since: counter,
+      states: keyedStates,
+      summary: fc.record({ checksum: counter, completeness }),
+    },
+    { requiredKeys: ['type', 'id', 'seq', 'states'] },
+  ),
+  'prefix-confirm': fc.record({ type: type('prefix-confirm'), id: counter, seq: counter }),
+  'prefix-refused': fc.record({ type: type('prefix-refused'), id: counter }),
+  'prefix-fetch': fc.record({ type: type('prefix-fetch'), id: counter, seq: counter, query: prefixQuery }),
+  'prefix-fetched': fc.record({
+    type: type('prefix-fetched'),
+    id: counter,
+    seq: counter,
+    checksums: fc.array(counter, { maxLength: 16 }),
+    states: keyedStates,
+    next: counter,
+  }),
   status: fc.record(
     {
       type: type('status'),

@@ -7,6 +7,7 @@ import { limits } from '../core/limits.ts';
 import type { MessageType } from '../core/message.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
 import * as v from '../schema/valibot.ts';
+import { checksums, keyedStates, prefixQuery, sourceSummary } from './prefix-schema.ts';
 import {
   branch,
   counter,
@@ -120,6 +121,18 @@ const direct = {
       }),
     ),
   }),
+  'prefix-watch': message('prefix-watch', { id, prefix: keyOrNone, lease, shared: v.boolean() }),
+  'prefix-changed': message('prefix-changed', {
+    id,
+    seq: counter,
+    since: v.exactOptional(counter),
+    states: keyedStates,
+    summary: v.exactOptional(sourceSummary),
+  }),
+  'prefix-confirm': message('prefix-confirm', { id, seq: counter }),
+  'prefix-refused': message('prefix-refused', { id }),
+  'prefix-fetch': message('prefix-fetch', { id, seq: counter, query: prefixQuery }),
+  'prefix-fetched': message('prefix-fetched', { id, seq: counter, checksums, states: keyedStates, next: counter }),
   status: message('status', {
     digest,
     stored: v.boolean(),

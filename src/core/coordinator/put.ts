@@ -58,13 +58,22 @@ export class Puts implements CallOwner {
   readonly #writer: Writer;
   readonly #budget: HedgeBudget;
   readonly #seenHere: (key: string) => Seen;
+  readonly #acknowledged: (key: string, write: KeyState<Version>) => void;
   readonly #puts = new Map<number, Put>();
 
-  constructor(env: Environment, writer: Writer, budget: HedgeBudget, seenHere: (key: string) => Seen) {
+  /** `acknowledged` is called with each new write that a node has committed, before its client gets the receipt. */
+  constructor(
+    env: Environment,
+    writer: Writer,
+    budget: HedgeBudget,
+    seenHere: (key: string) => Seen,
+    acknowledged: (key: string, write: KeyState<Version>) => void,
+  ) {
     this.#env = env;
     this.#writer = writer;
     this.#budget = budget;
     this.#seenHere = seenHere;
+    this.#acknowledged = acknowledged;
   }
 
   request(client: number, request: Extract<ClientRequest, { kind: 'put' }>, mayWait = false): void {
@@ -267,6 +276,8 @@ export class Puts implements CallOwner {
       this.#reply(client, { ok: false, error, acks, needed });
       return;
     }
+    // Owners may store a copied write under another name ([REAP-5]).
+    if (put.reason === 'put') this.#acknowledged(put.key, write);
     const hinted = fanout.hinted(acks);
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';

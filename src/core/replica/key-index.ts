@@ -10,7 +10,7 @@
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import { assert } from '../assert.ts';
-import { type Dot, dotName, type Partition } from '../ids.ts';
+import { type Dot, dotName, type Partition, sameDot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
 import { leafOf, partitionOf, positionOf } from '../ring/position.ts';
@@ -39,6 +39,15 @@ interface State {
   readonly entry: Entry | undefined;
   /** The versions that the write adds, removes or exchanges. */
   readonly changed: readonly Dot[];
+  /** The values that the write takes from the cache. Until it is complete, they are still those on disk. */
+  readonly replaced?: readonly (readonly [Dot, Uint8Array | undefined])[];
+}
+
+/** What a complete write has changed on disk. */
+export interface StoredChange {
+  readonly key: string;
+  readonly before: Entry | undefined;
+  readonly after: Entry | undefined;
 }
 
 export class KeyIndex {
@@ -157,6 +166,29 @@ export class KeyIndex {
     return this.#pending.get(key)?.every(({ entry }) => entry === now) ?? true;
   }
 
+  /** The key's entry as the disk has it. */
+  storedEntry(key: string): Entry | undefined {
+    const states = this.#pending.get(key);
+    return states ? states[0]?.entry : this.entryOf(key);
+  }
+
+  /** A value of that entry, if it is in memory. On a busy key, a write under way has often replaced it already. */
+  storedValue(key: string, version: VersionMetadata): Uint8Array | undefined {
+    const cached = this.value(key, version);
+    if (cached) return cached;
+    const replaced = this.#pending.get(key)?.flatMap((state) => state.replaced ?? []);
+    const value = replaced?.find(([dot]) => sameDot(dot, version.dot))?.[1];
+    return value?.length === version.size ? value : undefined;
+  }
+
+  /** What a write under way changes on disk if it is the next one to complete. */
+  changesOf(write: number): StoredChange[] {
+    return [...(this.#writes.get(write) ?? [])].map((key) => {
+      const after = this.#pending.get(key)?.findLast((state) => state.write === write)?.entry;
+      return { key, before: this.storedEntry(key), after };
+    });
+  }
+
   /** Whether all data of the partition survives a power cut. */
   isDurable(partition: Partition): boolean {
     return (this.#relaxed.get(partition) ?? 0) <= this.#durableUpTo;
@@ -203,8 +235,9 @@ export class KeyIndex {
     // If a power cut undoes a removal, that does no harm.
     else if (after !== undefined) this.#relaxed.set(this.place(key).partition, write);
     for (const [dot, value] of values) this.#values.set(key, dot, value, write);
+    const replaced = drop.map((dot) => [dot, this.#values.get(key, dot)] as const);
     for (const dot of drop) this.#values.delete(key, dot);
-    this.#pending.set(key, [...states, { write, entry: after, changed }]);
+    this.#pending.set(key, [...states, { write, entry: after, changed, replaced }]);
     this.#set(key, after);
     this.#writes.set(write, (this.#writes.get(write) ?? new Set<string>()).add(key));
     if (after !== before) this.out.notice({ kind: 'changed', key });

@@ -1,0 +1,35 @@
+/** The options and the results of `watchPrefix`. */
+import type { DecodeError } from './errors.ts';
+import type { Context, RequestOptions } from './request-options.ts';
+
+/** The options of `watchPrefix`. */
+export interface WatchPrefixOptions extends RequestOptions {
+  /**
+   * The keys of a local copy, each with the context that came with it. Only keys that differ from these are yielded, also those that
+   * were deleted meanwhile ([PREFIX-5]). No node stores them, so they bring nothing back.
+   */
+  known?: Iterable<readonly [key: string, context: Context]>;
+}
+
+/** The latest state of one key. A key without `values` and without an `error` is deleted. */
+export interface KeyChange<T> {
+  /** The values, one for each version. Several values were written without knowledge of each other: merge them. */
+  values: T[];
+  /** The name of each value's version. */
+  dots: string[];
+  /** Names the versions that the watch has seen. Pass it to `put` to replace them. */
+  context: Context;
+  /** Set if the codec has refused a value. `values` has the others, and `context` covers all. */
+  error?: DecodeError;
+}
+
+/** One result of `watchPrefix`. */
+export interface PrefixChanges<T> {
+  /** The keys that have changed since the last result. It is empty if only `status` has changed. */
+  changes: Map<string, KeyChange<T>>;
+  /**
+   * 'live': the keys yielded so far, together with `known`, are all keys of the prefix ([PREFIX-4]). 'offline': owners are out of
+   * reach, so keys or changes may be missing. 'loading': the watch is still catching up.
+   */
+  status: 'loading' | 'live' | 'offline';
+}

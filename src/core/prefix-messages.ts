@@ -1,0 +1,74 @@
+/** The messages between the watcher of a prefix and one of its sources ([PREFIX-1]). See prefix/prefix-watch.ts. */
+import type { Dot, Partition } from './ids.ts';
+import type { KeyState, Version, VersionMetadata } from './version/state.ts';
+
+/** `live`: the watcher has all keys of the prefix. `offline`: owners are out of reach, so it may lack some ([PREFIX-4]). */
+export type PrefixStatus = 'loading' | 'live' | 'offline';
+
+/** The buckets from `from` up to, but without, `to`. The ranges of a list are in order, and do not overlap. */
+export type BucketRange = readonly [from: number, to: number];
+
+/** The state of a key, with some, all or none of its values. */
+export interface KeyedState extends KeyState<VersionMetadata & Partial<Pick<Version, 'value'>>> {
+  readonly key: string;
+}
+
+/** How complete the keys of a source are. */
+export type Completeness =
+  /** A replica. `ring`: the hash of its ring. `partial`: the partitions that it owns, and of which it may lack data. */
+  | { readonly kind: 'replica'; readonly ring: string; readonly partial: readonly Partition[] }
+  /** A gateway, with the status of the watch that it keeps for its visitors. */
+  | { readonly kind: 'gateway'; readonly status: PrefixStatus };
+
+export interface SourceSummary {
+  /** The checksum of the keys in the partitions that the source owns. A gateway sums up all partitions. */
+  readonly checksum: number;
+  readonly completeness: Completeness;
+}
+
+/** `dots`: the versions that the watcher knows. `wanted`: those of them whose values it lacks. */
+export type KeyQuestion = readonly [key: string, dots: readonly Dot[], wanted: readonly Dot[]];
+
+export type PrefixQuery =
+  | { readonly kind: 'checksums'; readonly ranges: readonly BucketRange[] }
+  /** The states of all keys in the ranges, also of deleted ones. `brief`: without values. */
+  | { readonly kind: 'list'; readonly ranges: readonly BucketRange[]; readonly brief: boolean }
+  | { readonly kind: 'keys'; readonly keys: readonly KeyQuestion[] };
+
+/** In all of them, `id` is the watcher's name for the subscription. */
+export type PrefixMessage =
+  /** Begins or renews a subscription for `lease` ms; 0 ends it. `shared`: asks a gateway to watch for the sender. */
+  | {
+      readonly type: 'prefix-watch';
+      readonly id: number;
+      readonly prefix: string;
+      readonly lease: number;
+      readonly shared: boolean;
+    }
+  /** The keys that have changed, or the answer to a `prefix-watch`. The next one comes only when this one is confirmed. */
+  | {
+      readonly type: 'prefix-changed';
+      readonly id: number;
+      readonly seq: number;
+      /** The `seq` from which on the source has sent every change. Left out while the source is still loading its keys. */
+      readonly since?: number;
+      readonly states: readonly KeyedState[];
+      /** Left out if further changes wait at the source. */
+      readonly summary?: SourceSummary;
+    }
+  | { readonly type: 'prefix-confirm'; readonly id: number; readonly seq: number }
+  /** The source has ended the subscription at one of its limits ([PREFIX-9]). */
+  | { readonly type: 'prefix-refused'; readonly id: number }
+  | { readonly type: 'prefix-fetch'; readonly id: number; readonly seq: number; readonly query: PrefixQuery }
+  | {
+      readonly type: 'prefix-fetched';
+      readonly id: number;
+      readonly seq: number;
+      readonly checksums: readonly number[];
+      readonly states: readonly KeyedState[];
+      /** Where the answer ends: for `list` the first bucket that it leaves out, for `keys` the number of keys that it answers. */
+      readonly next: number;
+    };
+
+export const isPrefixMessage = (message: { readonly type: string }): message is PrefixMessage =>
+  message.type.startsWith('prefix-');

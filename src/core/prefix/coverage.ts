@@ -1,0 +1,66 @@
+/** How much of the ring the sources of a watch cover ([PREFIX-4]). */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import { primariesOf } from '../ring/preference.ts';
+import type { Source } from './source.ts';
+
+type Sources = ReadonlyMap<NodeId, Source>;
+
+/** Whether a partition has fewer owners within reach than a get needs. */
+export function lacksOwners(env: Environment, sources: Sources): boolean {
+  const home = homeOf(sources);
+  if (home) return home.isSilent || statusAt(home) === 'offline';
+  const isThere = (node: NodeId): boolean => sources.get(node)?.isSilent === false;
+  return primariesOf(env.ring).some((owners) => !areEnough(env, owners.filter(isThere), owners));
+}
+
+/** Whether this small ring may be only a part of the room ([PUT-15]). */
+export function mayBeApart(env: Environment): boolean {
+  return env.mayBeApart || env.ring.members.size < Math.min(env.ring.r, env.copies);
+}
+
+/** Whether a member, or a node that is out, may have data that no source has. */
+export function missesNodes({ ring }: Environment, sources: Sources): boolean {
+  if (homeOf(sources)) return false;
+  return ring.out.size > 0 || [...ring.members.keys()].some((node) => sources.get(node)?.isSilent !== false);
+}
+
+/**
+ * Whether the watcher has every key that a get would find. It has compared with all sources that answer, and each partition has
+ * R owners among them that lack nothing. If all members are among them, one such owner is enough.
+ */
+export function isComplete(env: Environment, sources: Sources): boolean {
+  const isDone = ({ node, isSynced, isSilent }: Source): boolean => isSynced || (isSilent && node !== env.self);
+  if (![...sources.values()].every(isDone)) return false;
+  const home = homeOf(sources);
+  if (home) return isFollowed(home) && statusAt(home) === 'live';
+  const partialAt = new Map<NodeId, ReadonlySet<number>>();
+  for (const source of sources.values()) {
+    const completeness = source.summary?.completeness;
+    if (isFollowed(source) && completeness?.kind === 'replica' && completeness.ring === env.ring.hash)
+      partialAt.set(source.node, new Set(completeness.partial));
+  }
+  const hasAllMembers = [...env.ring.members.keys()].every((node) => partialAt.has(node));
+  return primariesOf(env.ring).every((owners, partition) => {
+    const whole = owners.filter((node) => partialAt.get(node)?.has(partition) === false);
+    return hasAllMembers ? whole.length > 0 : areEnough(env, whole, owners);
+  });
+}
+
+/** Whether a watcher that was complete stays so: one owner of each partition still sends it every change. */
+export function staysComplete(env: Environment, sources: Sources): boolean {
+  const home = homeOf(sources);
+  if (home) return isFollowed(home) && statusAt(home) === 'live';
+  return primariesOf(env.ring).every((owners) => owners.some((node) => isFollowed(sources.get(node))));
+}
+
+const isFollowed = (source: Source | undefined): boolean => source?.isSynced === true && !source.isSilent;
+
+/** R of the owners, or a kept node ([KEEP-3]). */
+const areEnough = (env: Environment, some: readonly NodeId[], owners: readonly NodeId[]): boolean =>
+  some.length >= Math.max(1, Math.min(env.ring.r, owners.length)) || some.some((node) => env.isKept(node));
+
+const homeOf = (sources: Sources): Source | undefined => [...sources.values()].find(({ isHome }) => isHome);
+
+const statusAt = ({ summary }: Source) =>
+  summary?.completeness.kind === 'gateway' ? summary.completeness.status : undefined;

@@ -1,0 +1,28 @@
+/** The keys of one prefix, as a source serves them: from its disk (replica-feeds.ts), or from a watch (prefix-watches.ts). */
+import type { Told } from '../message.ts';
+import type { SourceSummary } from '../prefix-messages.ts';
+import type { KeyState, Version } from '../version/state.ts';
+import type { Buckets } from './buckets.ts';
+
+export interface Feed {
+  readonly buckets: Pick<Buckets, 'checksum' | 'keysIn'>;
+  /** False until the feed has loaded its keys. */
+  readonly isReady: boolean;
+  state(key: string): KeyState<Told>;
+  /** Calls `then` with those of these versions whose values are there, at once or in a later step. */
+  read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void;
+  /** `completeness` stays the same object until it changes. */
+  summary(): SourceSummary;
+  close(): void;
+}
+
+export interface FeedListener {
+  /** These keys have changed. With none, only `isReady` or the completeness may have. */
+  changed(keys: readonly string[]): void;
+  /** The feed has ended at a limit. */
+  overflowed(): void;
+}
+
+export interface Feeds {
+  open(prefix: string, listener: FeedListener): Feed;
+}

@@ -1,0 +1,60 @@
+/** Gathers the states of one message from a feed. The invariant: a page is bounded in keys and bytes, but for its first value. */
+import type { Limits } from '../limits.ts';
+import type { Told } from '../message.ts';
+import type { KeyedState } from '../prefix-messages.ts';
+import { type KeyState, metadataOf, sizeOf, versionAt } from '../version/state.ts';
+import type { Feed } from './feed.ts';
+
+/** Bytes that a writer or a version takes in a message, roughly. */
+const ENTRY_BYTES = 32;
+
+export class Page {
+  readonly #feed: Feed;
+  readonly #limits: Limits;
+  /** `toRead`: the versions whose values go with the state. */
+  readonly #entries: { readonly key: string; readonly state: KeyState<Told>; readonly toRead: readonly Told[] }[] = [];
+  #hasValue = false;
+  bytes = 0;
+
+  constructor(feed: Feed, limits: Limits) {
+    this.#feed = feed;
+    this.#limits = limits;
+  }
+
+  get isFull(): boolean {
+    return this.#entries.length >= this.#limits.prefixPageKeys || this.bytes >= this.#limits.prefixPageBytes;
+  }
+
+  /** Adds a key with its values if they are short. Long ones are only named, so that the watcher gets them from one source. */
+  addShort(key: string): void {
+    const state = this.#feed.state(key);
+    this.add(key, state, sizeOf(state.live) <= this.#limits.answerBytes ? state.live : []);
+  }
+
+  /** Adds a key, with as many of these values as fit. A key of which nothing is known is left out. */
+  add(key: string, state: KeyState<Told>, versions: readonly Told[]): void {
+    if (state.seen.length === 0) return;
+    const toRead: Told[] = [];
+    for (const version of versions) {
+      if (this.#hasValue && this.bytes >= this.#limits.prefixPageBytes) break;
+      toRead.push(version);
+      this.#hasValue = true;
+      this.bytes += version.size;
+    }
+    this.bytes += key.length + ENTRY_BYTES * (state.seen.length + state.live.length);
+    this.#entries.push({ key, state, toRead });
+  }
+
+  /** Reads the values, and calls `then` at once or when storage has answered. A value that is gone meanwhile is only named. */
+  read(then: (states: readonly KeyedState[]) => void): void {
+    const states: KeyedState[] = [];
+    if (this.#entries.length === 0) return then(states);
+    for (const { key, state, toRead } of this.#entries) {
+      this.#feed.read(key, toRead, (found) => {
+        const live = state.live.map((version) => versionAt(found, version.dot) ?? metadataOf(version));
+        states.push({ key, seen: state.seen, live });
+        if (states.length === this.#entries.length) then(states);
+      });
+    }
+  }
+}

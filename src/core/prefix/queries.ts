@@ -1,0 +1,59 @@
+/** A source's answers to the queries of a watcher. The source keeps nothing between two of them. */
+import { type Dot, dotName } from '../ids.ts';
+import type { Limits } from '../limits.ts';
+import type { MessageOf, Told } from '../message.ts';
+import type { BucketRange, KeyQuestion, PrefixQuery } from '../prefix-messages.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { Feed } from './feed.ts';
+import { Page } from './page.ts';
+import { BUCKETS, bucketsIn } from './ranges.ts';
+
+type QueryAnswer = Pick<MessageOf<'prefix-fetched'>, 'checksums' | 'states' | 'next'>;
+
+interface Source {
+  readonly feed: Feed;
+  readonly limits: Limits;
+  readonly replica: Pick<Replica, 'reaped'>;
+  /** The room's time, in seconds. */
+  readonly second: number;
+}
+
+export function answerQuery(source: Source, query: PrefixQuery, then: (answer: QueryAnswer) => void): void {
+  const { feed, limits } = source;
+  if (query.kind === 'checksums') {
+    return then({ checksums: query.ranges.map((range) => feed.buckets.checksum([range])), states: [], next: 0 });
+  }
+  const page = new Page(feed, limits);
+  const next = query.kind === 'list' ? list(feed, page, query.ranges, query.brief) : lookUp(source, page, query.keys);
+  page.read((states) => then({ checksums: [], states, next }));
+}
+
+/** Adds whole buckets until the page is full. Returns the first bucket that is left out. */
+function list(feed: Feed, page: Page, ranges: readonly BucketRange[], brief: boolean): number {
+  for (const bucket of bucketsIn(ranges)) {
+    if (page.isFull) return bucket;
+    for (const key of feed.buckets.keysIn(bucket)) {
+      if (brief) page.add(key, feed.state(key), []);
+      else page.addShort(key);
+    }
+  }
+  return BUCKETS;
+}
+
+/** Adds keys until the page is full. Returns how many are answered. */
+function lookUp({ feed, replica, second }: Source, page: Page, questions: readonly KeyQuestion[]): number {
+  for (const [at, [key, dots, wanted]] of questions.entries()) {
+    if (page.isFull) return at;
+    // The watcher's copy may be so old that only the reaped set knows what has replaced its versions ([PREFIX-5]).
+    const suspects = dots.map((dot) => ({ dot }));
+    const state = replica.reaped.applyTo(key, feed.state(key), suspects, second);
+    page.add(key, state, state.live.filter(isLacking(dots, wanted)));
+  }
+  return questions.length;
+}
+
+function isLacking(dots: readonly Dot[], wanted: readonly Dot[]): (version: Told) => boolean {
+  const atWatcher = new Set(dots.map(dotName));
+  for (const dot of wanted) atWatcher.delete(dotName(dot));
+  return ({ dot }) => !atWatcher.has(dotName(dot));
+}

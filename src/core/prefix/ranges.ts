@@ -1,0 +1,67 @@
+/**
+ * The keys of a prefix are spread over buckets by their position on the ring. There are as many buckets as a ring can have
+ * partitions, so each partition is a range of buckets.
+ */
+import type { NodeId, Partition } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { BucketRange } from '../prefix-messages.ts';
+import type { Ring } from '../ring/fold.ts';
+import { partitionOf, positionOf } from '../ring/position.ts';
+import { partitionsOf } from '../ring/preference.ts';
+
+export const BUCKETS = limits.partitionsMax;
+
+export const allBuckets: readonly BucketRange[] = [[0, BUCKETS]];
+
+/** A range that differs is split into so many. Three splits lead from all buckets to a single one. */
+const FAN_OUT = 16;
+
+export const bucketOf = (key: string): number => partitionOf(positionOf(key), BUCKETS);
+
+export function rangeOf(partition: Partition, partitions: number): BucketRange {
+  const width = BUCKETS / partitions;
+  return [partition * width, (partition + 1) * width];
+}
+
+/** Sorts the ranges, and makes one of those that touch. */
+export function joined(ranges: readonly BucketRange[]): BucketRange[] {
+  const all: BucketRange[] = [];
+  for (const [from, to] of ranges.toSorted((a, b) => a[0] - b[0])) {
+    const last = all.at(-1);
+    if (last?.[1] === from) all[all.length - 1] = [last[0], to];
+    else all.push([from, to]);
+  }
+  return all;
+}
+
+/** The buckets that are in none of the ranges. */
+export function outside(ranges: readonly BucketRange[]): BucketRange[] {
+  const starts = [0, ...ranges.map(([, to]) => to)];
+  return starts.map((from, at): BucketRange => [from, ranges[at]?.[0] ?? BUCKETS]).filter(([from, to]) => from < to);
+}
+
+export function split([from, to]: BucketRange): BucketRange[] {
+  const width = Math.ceil((to - from) / FAN_OUT);
+  const parts: BucketRange[] = [];
+  for (let start = from; start < to; start += width) parts.push([start, Math.min(to, start + width)]);
+  return parts;
+}
+
+/** The parts of the ranges from this bucket on. */
+export const rangesFrom = (ranges: readonly BucketRange[], bucket: number): BucketRange[] =>
+  ranges.filter(([, to]) => to > bucket).map(([from, to]) => [Math.max(from, bucket), to]);
+
+export function* bucketsIn(ranges: readonly BucketRange[]): Generator<number> {
+  for (const [from, to] of ranges) for (let bucket = from; bucket < to; bucket++) yield bucket;
+}
+
+const ownedByRing = new WeakMap<Ring, Map<NodeId, readonly BucketRange[]>>();
+
+/** The buckets of the partitions that the node owns. */
+export function ownedRanges(ring: Ring, node: NodeId): readonly BucketRange[] {
+  const byNode = ownedByRing.get(ring) ?? new Map<NodeId, readonly BucketRange[]>();
+  const ranges =
+    byNode.get(node) ?? joined(partitionsOf(ring, node).map((partition) => rangeOf(partition, ring.partitions)));
+  ownedByRing.set(ring, byNode.set(node, ranges));
+  return ranges;
+}

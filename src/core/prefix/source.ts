@@ -1,0 +1,185 @@
+/**
+ * A watcher's subscription at one source: its lease, and its one query under way. The invariant: `isSynced` holds only if the
+ * watcher has compared its keys with the source's, and has got each change that the source has sent since.
+ */
+import { patienceFor } from '../config.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId, Partition } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import type { BucketRange, PrefixQuery, SourceSummary } from '../prefix-messages.ts';
+import { partitionsOf } from '../ring/preference.ts';
+import type { Comparison } from './comparison.ts';
+import { allBuckets, outside, ownedRanges } from './ranges.ts';
+
+/** A lease outlasts one lost renewal. */
+const LEASE_IN_PAUSES = 2.5;
+
+interface Call {
+  readonly message: MessageOf<'prefix-fetch'>;
+  /** In ms. It doubles each time that the query is repeated. */
+  patience: number;
+  sentAt: number;
+  isLate: boolean;
+}
+
+export class Source {
+  readonly node: NodeId;
+  readonly id: number;
+  /** Whether the source is this visitor's home, which has the keys of all partitions. */
+  readonly isHome: boolean;
+  summary: SourceSummary | undefined;
+  isSynced = false;
+  /** Whether its checksum is to be held against the watcher's, once the watch has nothing else to do. */
+  needsCheck = false;
+  /** The difference of the two checksums when it was last looked into. */
+  examined: { readonly difference: number; readonly at: number } | undefined;
+  /** The partitions to compare, and the buckets to list that the source does not own. */
+  due = new Set<Partition>();
+  foreign: readonly BucketRange[] = [];
+  comparison: Comparison | undefined;
+  /** The keys to ask for: for their values, or since the source may know that their versions were deleted long ago. */
+  readonly toAsk = new Set<string>();
+  readonly #env: Environment;
+  readonly #prefix: string;
+  /** As in `prefix-changed`. */
+  #since: number | undefined;
+  #seq = -1;
+  #call: Call | undefined;
+  #renewedAt = Number.NEGATIVE_INFINITY;
+  /** In ms, from that renewal to the next one. */
+  #pause = 0;
+  /** The first renewal since the source was last heard. */
+  #unansweredSince: number | undefined;
+  #wasHeard = false;
+
+  constructor(env: Environment, prefix: string, node: NodeId, isHome: boolean) {
+    this.#env = env;
+    this.#prefix = prefix;
+    this.node = node;
+    this.id = env.calls.nextId();
+    this.isHome = isHome;
+  }
+
+  /** Whether the source answers no renewals, as a node of an earlier build does not. */
+  get isSilent(): boolean {
+    const { now, times } = this.#env;
+    return now - (this.#unansweredSince ?? now) >= (this.#wasHeard ? times.watchLease : times.requestTimeout);
+  }
+
+  /** Whether the source takes queries. */
+  get isReady(): boolean {
+    return this.#since !== undefined && !this.isSilent;
+  }
+
+  /** Whether the source has answered the last renewal, so that its checksum is recent. */
+  get isCurrent(): boolean {
+    return this.#unansweredSince === undefined;
+  }
+
+  get query(): PrefixQuery | undefined {
+    return this.#call?.message.query;
+  }
+
+  /** Whether its query was repeated. Other sources then do not wait for it. */
+  get isLate(): boolean {
+    return this.#call?.isLate === true || this.isSilent;
+  }
+
+  get hasWork(): boolean {
+    return (
+      this.#call !== undefined ||
+      this.comparison !== undefined ||
+      this.due.size + this.foreign.length + this.toAsk.size > 0
+    );
+  }
+
+  /** The buckets that the source's checksum covers. */
+  get owned(): readonly BucketRange[] {
+    return this.isHome ? allBuckets : ownedRanges(this.#env.ring, this.node);
+  }
+
+  /** Makes all partitions due that the source owns. */
+  compareAll(): void {
+    const { ring } = this.#env;
+    this.due = new Set(this.isHome ? ring.owners.keys() : partitionsOf(ring, this.node));
+  }
+
+  /** Begins anew: changes may have been missed. */
+  restart(): void {
+    this.isSynced = false;
+    this.examined = undefined;
+    this.comparison = undefined;
+    this.#call = undefined;
+    this.compareAll();
+    this.foreign = outside(this.owned);
+  }
+
+  /** Renews the lease, and repeats a query that has no answer. */
+  tick(): void {
+    const { now, times, out } = this.#env;
+    const isEager = !this.#wasHeard && !this.isSilent;
+    // This node has stood still for so long that the source has ended the subscription.
+    if (now - this.#renewedAt >= LEASE_IN_PAUSES * this.#pause) this.#resubscribed(undefined);
+    if (now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
+    const call = this.#call;
+    if (call === undefined || now - call.sentAt < call.patience || this.isSilent) return;
+    call.patience *= 2;
+    call.sentAt = now;
+    call.isLate = true;
+    out.send(this.node, call.message);
+  }
+
+  #renew(): void {
+    const { now, times, crowd, out } = this.#env;
+    // The pause grows with the number of the home's visitors, so that a larger crowd sends no more messages ([CROWD-7]).
+    const atHome = Math.max(times.watchLease, crowd.linksOf(this.node) * times.gossip);
+    this.#pause = this.isHome ? atHome : times.watchLease / 2;
+    const lease = Math.ceil(LEASE_IN_PAUSES * this.#pause);
+    this.#renewedAt = now;
+    this.#unansweredSince ??= now;
+    this.needsCheck = true;
+    out.send(this.node, { type: 'prefix-watch', id: this.id, prefix: this.#prefix, lease, shared: this.isHome });
+  }
+
+  end(): void {
+    this.#env.out.send(this.node, { type: 'prefix-watch', id: this.id, prefix: '', lease: 0, shared: this.isHome });
+  }
+
+  /** Confirms a page of changes, and notes what it says of the source. */
+  changed({ id, seq, since, summary }: MessageOf<'prefix-changed'>): void {
+    this.#env.out.send(this.node, { type: 'prefix-confirm', id, seq });
+    this.#heard();
+    if (since !== this.#since) this.#resubscribed(since);
+    else if (seq <= this.#seq) return;
+    this.#seq = seq;
+    this.summary = summary ?? this.summary;
+  }
+
+  #resubscribed(since: number | undefined): void {
+    this.#since = since;
+    this.summary = undefined;
+    this.restart();
+  }
+
+  #heard(): void {
+    this.#wasHeard = true;
+    this.#unansweredSince = undefined;
+  }
+
+  /** `bytes`: of the values that the answer is known to bring. */
+  ask(query: PrefixQuery, bytes = 0): void {
+    const { calls, now, times, out } = this.#env;
+    const message = { type: 'prefix-fetch', id: this.id, seq: calls.nextId(), query } as const;
+    this.#call = { message, patience: patienceFor(bytes, times), sentAt: now, isLate: false };
+    out.send(this.node, message);
+  }
+
+  /** Ends the query that the message answers, and returns it. Undefined if the answer is late or doubled. */
+  answered({ seq }: MessageOf<'prefix-fetched'>): PrefixQuery | undefined {
+    const message = this.#call?.message;
+    if (message?.seq !== seq) return undefined;
+    this.#call = undefined;
+    this.#heard();
+    return message.query;
+  }
+}

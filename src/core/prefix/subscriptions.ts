@@ -1,0 +1,235 @@
+/**
+ * The source's side of prefix watches. For each subscriber, the source notes which keys have changed, and sends their latest
+ * states in pages. It sends the next page only when the last one is confirmed, so a slow subscriber skips states ([PREFIX-7]).
+ *
+ * The invariant: while a subscription keeps its `since`, each changed key is sent until the subscriber has confirmed it.
+ * Scenarios: sim/scenarios/prefix-watch.test.ts.
+ */
+import { patienceFor } from '../config.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import type { Completeness } from '../prefix-messages.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { Feed, Feeds } from './feed.ts';
+import { Page } from './page.ts';
+import { answerQuery } from './queries.ts';
+
+/** In ms. A feed without subscribers is kept for so long, since a tab that reloads soon asks for it again. */
+const LINGER_MS = 60_000;
+
+interface Topic {
+  readonly prefix: string;
+  /** Whether the feed is a watch that this node keeps for its visitors. */
+  readonly isShared: boolean;
+  readonly feed: Feed;
+  readonly subscribers: Set<Subscriber>;
+  /** When it last had a subscriber. */
+  usedAt: number;
+}
+
+interface Subscriber {
+  readonly node: NodeId;
+  readonly id: number;
+  readonly topic: Topic;
+  /** The end of its lease. */
+  until: number;
+  /** The `seq` from which on every change is noted. Undefined while the feed is not ready. */
+  since: number | undefined;
+  /** The keys that have changed and are not sent yet, the oldest first. */
+  readonly changed: Set<string>;
+  /** Whether a renewal waits for its answer. */
+  isAsking: boolean;
+  /** The completeness that was sent last. */
+  told: Completeness | undefined;
+  /** The page that is not confirmed yet. */
+  unconfirmed: Unconfirmed | 'reading' | undefined;
+}
+
+interface Unconfirmed {
+  readonly message: MessageOf<'prefix-changed'>;
+  readonly bytes: number;
+  sentAt: number;
+}
+
+export class Subscriptions {
+  readonly #env: Environment;
+  readonly #replica: Pick<Replica, 'reaped'>;
+  readonly #feeds: { readonly own: Feeds; readonly shared: Feeds };
+  readonly #topics = new Set<Topic>();
+  /** By node and id. */
+  readonly #subscribers = new Map<NodeId, Map<number, Subscriber>>();
+
+  constructor(env: Environment, replica: Pick<Replica, 'reaped'>, feeds: { own: Feeds; shared: Feeds }) {
+    this.#env = env;
+    this.#replica = replica;
+    this.#feeds = feeds;
+  }
+
+  receive(from: NodeId, message: MessageOf<'prefix-watch' | 'prefix-confirm' | 'prefix-fetch'>): void {
+    const subscriber = this.#subscribers.get(from)?.get(message.id);
+    if (message.type === 'prefix-watch') return this.#watch(from, subscriber, message);
+    // The watcher's next renewal begins the subscription again.
+    if (subscriber === undefined) return;
+    if (message.type === 'prefix-confirm') this.#confirmed(subscriber, message.seq);
+    else this.#fetch(subscriber, message);
+  }
+
+  #watch(node: NodeId, known: Subscriber | undefined, message: MessageOf<'prefix-watch'>): void {
+    const { id, lease, shared } = message;
+    if (lease === 0) return known && this.#end(known);
+    // The visitor will hear that this node is no gateway any more.
+    if (shared && !this.#isMember) return;
+    const subscriber = known ?? this.#begin(node, message);
+    if (subscriber === undefined) return this.#env.out.send(node, { type: 'prefix-refused', id });
+    subscriber.until = this.#env.now + lease;
+    subscriber.isAsking = true;
+    this.#push(subscriber);
+  }
+
+  get #isMember(): boolean {
+    return this.#env.ring.members.has(this.#env.self);
+  }
+
+  /** Undefined at a limit. */
+  #begin(node: NodeId, { id, prefix, shared }: MessageOf<'prefix-watch'>): Subscriber | undefined {
+    const ofNode = this.#subscribers.get(node) ?? new Map<number, Subscriber>();
+    const topic = ofNode.size < this.#env.limits.watches ? this.#topicOf(prefix, shared) : undefined;
+    if (topic === undefined) return undefined;
+    const subscriber: Subscriber = {
+      node,
+      id,
+      topic,
+      until: 0,
+      since: undefined,
+      changed: new Set(),
+      isAsking: false,
+      told: undefined,
+      unconfirmed: undefined,
+    };
+    topic.subscribers.add(subscriber);
+    this.#subscribers.set(node, ofNode.set(id, subscriber));
+    return subscriber;
+  }
+
+  #topicOf(prefix: string, isShared: boolean): Topic | undefined {
+    const { limits, now } = this.#env;
+    const topics = [...this.#topics].filter((topic) => topic.isShared === isShared);
+    const known = topics.find((topic) => topic.prefix === prefix);
+    if (known) return known;
+    if (topics.length >= (isShared ? limits.sharedPrefixes : limits.servedPrefixes)) {
+      const unused = topics.find(({ subscribers }) => subscribers.size === 0);
+      if (unused === undefined) return undefined;
+      this.#close(unused);
+    }
+    const subscribers = new Set<Subscriber>();
+    const feed = (isShared ? this.#feeds.shared : this.#feeds.own).open(prefix, {
+      changed: (keys) => {
+        for (const subscriber of subscribers) this.#changed(subscriber, keys);
+      },
+      overflowed: () => {
+        for (const { node, id } of subscribers) this.#env.out.send(node, { type: 'prefix-refused', id });
+        this.#close(topic);
+      },
+    });
+    const topic: Topic = { prefix, isShared, feed, subscribers, usedAt: now };
+    this.#topics.add(topic);
+    return topic;
+  }
+
+  #close(topic: Topic): void {
+    for (const subscriber of topic.subscribers) this.#end(subscriber);
+    this.#topics.delete(topic);
+    topic.feed.close();
+  }
+
+  #end(subscriber: Subscriber): void {
+    const { node, id, topic } = subscriber;
+    const ofNode = this.#subscribers.get(node);
+    ofNode?.delete(id);
+    if (ofNode?.size === 0) this.#subscribers.delete(node);
+    topic.subscribers.delete(subscriber);
+    topic.usedAt = this.#env.now;
+  }
+
+  /** The link to a peer has closed. */
+  lost(node: NodeId): void {
+    for (const subscriber of this.#subscribers.get(node)?.values() ?? []) this.#end(subscriber);
+  }
+
+  #changed(subscriber: Subscriber, keys: readonly string[]): void {
+    if (!subscriber.topic.feed.isReady && subscriber.since !== undefined) {
+      // The feed loads its keys again. The subscriber has to compare all of them afterwards.
+      subscriber.since = undefined;
+      subscriber.changed.clear();
+      subscriber.isAsking = true;
+    }
+    if (subscriber.since !== undefined) for (const key of keys) subscriber.changed.add(key);
+    this.#push(subscriber);
+  }
+
+  #confirmed(subscriber: Subscriber, seq: number): void {
+    if (subscriber.unconfirmed === 'reading' || subscriber.unconfirmed?.message.seq !== seq) return;
+    subscriber.unconfirmed = undefined;
+    this.#push(subscriber);
+  }
+
+  /** Sends the next page, if the subscriber has something to hear and has confirmed the last one. */
+  #push(subscriber: Subscriber): void {
+    if (subscriber.unconfirmed !== undefined) return;
+    const { id, topic, changed } = subscriber;
+    const { feed } = topic;
+    const summary = feed.isReady ? feed.summary() : undefined;
+    const isNews =
+      summary !== undefined && (subscriber.since === undefined || summary.completeness !== subscriber.told);
+    if (changed.size === 0 && !subscriber.isAsking && !isNews) return;
+    const seq = this.#env.calls.nextId();
+    if (summary) subscriber.since ??= seq;
+    const page = new Page(feed, this.#env.limits);
+    for (const key of changed) {
+      if (page.isFull) break;
+      changed.delete(key);
+      page.addShort(key);
+    }
+    // The summary holds for the subscriber only when it has all changes so far.
+    const last = changed.size === 0 && summary && { summary };
+    const since = subscriber.since !== undefined && { since: subscriber.since };
+    if (last) subscriber.told = summary.completeness;
+    subscriber.isAsking = false;
+    subscriber.unconfirmed = 'reading';
+    page.read((states) => {
+      if (!topic.subscribers.has(subscriber)) return;
+      const message = { type: 'prefix-changed', id, seq, states, ...since, ...last } as const;
+      subscriber.unconfirmed = { message, bytes: page.bytes, sentAt: this.#env.now };
+      this.#env.out.send(subscriber.node, message);
+    });
+  }
+
+  #fetch({ node, id, topic: { feed } }: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
+    const { limits, second, out } = this.#env;
+    if (!feed.isReady) return;
+    answerQuery({ feed, limits, replica: this.#replica, second }, query, (answer) =>
+      out.send(node, { type: 'prefix-fetched', id, seq, ...answer }),
+    );
+  }
+
+  /** Ends leases that are over, and repeats pages that are not confirmed. */
+  tick(): void {
+    const { now } = this.#env;
+    for (const topic of this.#topics) {
+      for (const subscriber of topic.subscribers) {
+        if (subscriber.until <= now) this.#end(subscriber);
+        else this.#repeat(subscriber);
+      }
+      const isUnused = topic.subscribers.size === 0 && now - topic.usedAt >= LINGER_MS;
+      if (isUnused || (topic.isShared && !this.#isMember)) this.#close(topic);
+    }
+  }
+
+  #repeat({ node, unconfirmed }: Subscriber): void {
+    const { now, times, out } = this.#env;
+    if (typeof unconfirmed !== 'object' || now - unconfirmed.sentAt < patienceFor(unconfirmed.bytes, times)) return;
+    unconfirmed.sentAt = now;
+    out.send(node, unconfirmed.message);
+  }
+}

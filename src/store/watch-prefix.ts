@@ -1,0 +1,116 @@
+/**
+ * A prefix watch as an iterator. The invariants: a slow reader gets the latest state of each key that has changed since it last
+ * read. The iterator ends with the first of its signals, and then no watcher is left at the node.
+ */
+import type { Codec } from '../api/api.ts';
+import { KeyError, OverloadedError } from '../api/errors.ts';
+import type { KeyChange, PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
+import type { Context } from '../api/request-options.ts';
+import type { ClientReply, KnownKey, PrefixRefusal } from '../core/client-requests.ts';
+import { dotName } from '../core/ids.ts';
+import { limits } from '../core/limits.ts';
+import { contextOf, type KeyContext, type KeyState, type Version } from '../core/version/state.ts';
+import type { Driver } from '../runtime/driver.ts';
+import { encodeToken } from '../wire/token.ts';
+import { decodedValue, decodeErrorOf, expectReply, seenIn } from './answers.ts';
+import { Latest, type Signals } from './latest.ts';
+import { checkKey, describeValue, isObject } from './validation.ts';
+
+type KnownEntry = readonly [key: string, context: Context];
+
+export interface PrefixSource<T> {
+  readonly driver: Pick<Driver, 'watchPrefix' | 'deadlines'>;
+  readonly codec: Codec<T>;
+  /** Tells the store's session ([GET-4]). */
+  saw(key: string, context: KeyContext): void;
+}
+
+/** The contexts of `known` that are decoded in one task ([OVR-1]). */
+const contextsAtOnce = 1000;
+
+/** Counts the watches, each of which has its own deadline. */
+let watches = 0;
+
+const refusals: Readonly<Record<PrefixRefusal, string>> = {
+  watches: `${limits.prefixWatches} prefixes are being watched: end some of these watches, or watch a shorter prefix that covers several`,
+  size: `the prefixes that this store watches have more than ${limits.prefixKeys} keys or ${limits.prefixBytes} bytes together: watch longer prefixes, or read with keys() and getMany()`,
+  peer: 'another tab of the room serves too many prefixes, keys or bytes to its watchers: watch fewer prefixes in this room, or prefixes with less data',
+};
+
+/** Checks the prefix, and copies `known`: the caller may change it while the watch begins. */
+export function knownOf(prefix: string, known: WatchPrefixOptions['known'] = []): KnownEntry[] {
+  if (prefix !== '') checkKey(prefix);
+  if (!isObject(known) || !(Symbol.iterator in known))
+    throw new TypeError(`known must be a list or a Map of keys and contexts, not ${describeValue(known)}`);
+  const entries: KnownEntry[] = [];
+  for (const entry of known) {
+    if (!Array.isArray(entry) || typeof entry[1] !== 'string')
+      throw new TypeError(`an entry of known must be a key and its context, not ${describeValue(entry)}`);
+    const [key, context] = entry;
+    checkKey(key);
+    if (!key.startsWith(prefix))
+      throw new KeyError(
+        `known has ${JSON.stringify(key)}, which does not begin with ${JSON.stringify(prefix)}: leave it out`,
+      );
+    if (entries.push([key, context]) > limits.prefixKeys) throw new OverloadedError(refusals.size);
+  }
+  return entries;
+}
+
+export function watchPrefix<T>(
+  source: PrefixSource<T>,
+  prefix: string,
+  entries: readonly KnownEntry[],
+  signals: Signals,
+): AsyncIterator<PrefixChanges<T>> {
+  const { driver } = source;
+  const deadline = `known keys ${watches++}`;
+  let unwatch = (): void => driver.deadlines.clear(deadline);
+  const latest = new Latest<PrefixChanges<T>>(() => unwatch());
+  let last: PrefixChanges<T> | undefined;
+
+  const show = (reply: ClientReply): void => {
+    if (reply.kind === 'prefix-refused') throw new OverloadedError(refusals[reply.why]);
+    const { changes, status } = expectReply(reply, 'prefix');
+    const waiting = latest.waiting > 0 ? last : undefined;
+    last = { changes: waiting?.changes ?? new Map(), status };
+    for (const [key, state] of changes) {
+      source.saw(key, contextOf(state));
+      last.changes.set(key, changeOf(key, state, source.codec));
+    }
+    latest.push(last);
+  };
+  const orEnd = (work: () => void): void => {
+    try {
+      work();
+    } catch (error) {
+      latest.end({ error });
+    }
+  };
+  const known: KnownKey[] = [];
+  const begin = (): void => {
+    const next = entries.slice(known.length, known.length + contextsAtOnce);
+    for (const [key, context] of next) known.push([key, seenIn(context, key)]);
+    if (known.length < entries.length) driver.deadlines.set(deadline, driver.deadlines.now(), () => orEnd(begin));
+    else unwatch = driver.watchPrefix(prefix, known.splice(0), (reply) => orEnd(() => show(reply)));
+  };
+  orEnd(begin);
+  latest.endWith(signals);
+  return latest;
+}
+
+function changeOf<T>(key: string, state: KeyState<Version>, codec: Codec<T>): KeyChange<T> {
+  const context = encodeToken(key, state);
+  const change: KeyChange<T> = { values: [], dots: [], context };
+  const causes: unknown[] = [];
+  for (const version of state.live) {
+    try {
+      change.values.push(decodedValue(version.value, codec));
+      change.dots.push(dotName(version.dot));
+    } catch (cause) {
+      causes.push(cause);
+    }
+  }
+  if (causes.length > 0) change.error = decodeErrorOf(key, context, change.values, causes);
+  return change;
+}
