@@ -1,0 +1,175 @@
+/**
+ * An item as the value of a key ([COLL-10]): a JSON object with the item's fields, and one more member for the metadata.
+ *
+ *   { "title": "tea", "likes": 3, "$tabring": {
+ *       "v": 1,
+ *       "seen": [stamp, …],
+ *       "fields": [[name, checksum of the value above, stamp]  or  [name, checksum, [[stamp, counted, value], …]], …],
+ *       "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …] } }
+ *
+ * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
+ * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.
+ */
+import * as v from '../schema/valibot.ts';
+import { type Counter, mergeCounters, totalOf } from './counter.ts';
+import { emptyItem, fieldsOf, hasSeen, type Item, mergeItems, noteSeen, timeAfter, type Write } from './item.ts';
+import { canonicalOf, checksumOf, type Fields, fieldOf, isDeeperThan, isRecord } from './json.ts';
+import { collectionLimits } from './limits.ts';
+import { type Stamp, stampIn, stampPattern, stampText } from './stamp.ts';
+
+const metadataName = '$tabring';
+const formatVersion = 1;
+/** How many levels deeper than at the top level the metadata has a value. */
+const metadataDepth = 5;
+
+/** A field with the name of the metadata is stored with one more `$`, and so is each name that it could then be taken for. */
+const escaped = (name: string): string => (/^\$+tabring$/.test(name) ? `$${name}` : name);
+const unescaped = (name: string): string => (/^\$\$+tabring$/.test(name) ? name.slice(1) : name);
+
+const stampSchema = v.pipe(v.string(), v.regex(stampPattern));
+const timeSchema = v.pipe(
+  v.number(),
+  v.check((time) => Number.isInteger(time) && time >= 0 && time < 36 ** 10),
+);
+/** The bound keeps every sum finite. */
+const sumSchema = v.pipe(
+  v.number(),
+  v.check((sum) => Math.abs(sum) < 1e100),
+);
+const writeSchema = v.strictTuple([stampSchema, sumSchema, v.unknown()]);
+const shareSchema = v.strictTuple([stampSchema, timeSchema, sumSchema]);
+const metadataSchema = v.object({
+  v: v.literal(formatVersion),
+  seen: v.array(stampSchema),
+  fields: v.array(v.strictTuple([v.string(), v.string(), v.union([stampSchema, v.array(writeSchema)])])),
+  counters: v.optional(v.array(v.strictTuple([v.string(), timeSchema, sumSchema, v.array(shareSchema)]))),
+});
+type Metadata = v.InferOutput<typeof metadataSchema>;
+
+const checksumText = (value: unknown): string => checksumOf(canonicalOf(value)).toString(36);
+
+export function textOf(item: Item): string {
+  const fields = Object.entries(fieldsOf(item));
+  const metadata: Metadata = {
+    v: formatVersion,
+    seen: [...item.seen].map(([editor, time]) => stampText({ editor, time })),
+    fields: fields.map(([name, value]) => [name, checksumText(value), storedWrites(item, name)]),
+  };
+  if (item.counters.size > 0) metadata.counters = [...item.counters].map(storedCounter);
+  const members = fields.map(([name, value]) => [escaped(name), value]);
+  return JSON.stringify(Object.fromEntries([...members, [metadataName, metadata]]));
+}
+
+/** Most fields have one write, whose value is the one at the top level. */
+function storedWrites({ fields, counters }: Item, name: string): Metadata['fields'][number][2] {
+  const writes = fields.get(name) ?? [];
+  const [only] = writes;
+  if (only && writes.length === 1 && !counters.has(name)) return stampText(only.stamp);
+  return writes.map(({ stamp, counted, value }) => [stampText(stamp), counted, value]);
+}
+
+function storedCounter([name, counter]: [string, Counter]): NonNullable<Metadata['counters']>[number] {
+  const { foldedUntil, folded, shares } = counter;
+  return [name, foldedUntil, folded, shares.map(({ first, time, sum }) => [stampText(first), time, sum])];
+}
+
+interface Sibling {
+  readonly fields: Fields;
+  /** Not checked yet. */
+  readonly metadata: unknown;
+}
+
+/** Undefined if the text is no JSON object, or too deep. */
+function siblingIn(text: string): Sibling | undefined {
+  let data: unknown;
+  try {
+    data = JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  if (!isRecord(data) || isDeeperThan(data, collectionLimits.depth + metadataDepth)) return undefined;
+  const metadata = fieldOf(data, metadataName);
+  // In a plain object, a member with that name is a field like any other.
+  if (!isRecord(metadata) || typeof metadata.v !== 'number' || !Array.isArray(metadata.seen))
+    return { fields: data, metadata: undefined };
+  const members = Object.entries(data).filter(([name]) => name !== metadataName);
+  return { fields: Object.fromEntries(members.map(([name, value]) => [unescaped(name), value])), metadata };
+}
+
+const siblingsIn = (texts: readonly string[]): Sibling[] => texts.flatMap((text) => siblingIn(text) ?? []);
+
+/** The merged fields of a key's siblings; undefined if none is a JSON object. A single sibling needs no look at its metadata. */
+export function readFields(texts: readonly string[]): Fields | undefined {
+  const siblings = siblingsIn(texts);
+  return siblings.length > 1 ? fieldsOf(mergeSiblings(siblings)) : siblings[0]?.fields;
+}
+
+/** The merge of a key's siblings; undefined if none is a JSON object. */
+export function readItem(texts: readonly string[]): Item | undefined {
+  const siblings = siblingsIn(texts);
+  return siblings.length > 0 ? mergeSiblings(siblings) : undefined;
+}
+
+/** The part of a sibling that its metadata describes. Foreign fields are in `item.fields` without writes, which keeps their order. */
+interface Described {
+  readonly item: Item;
+  readonly foreign: readonly (readonly [name: string, value: unknown])[];
+}
+
+function mergeSiblings(siblings: readonly Sibling[]): Item {
+  const described = siblings.map(describedPartOf);
+  const items = described.map(({ item }) => item);
+  // All stamps are made before the first is added, so that the order of the siblings does not matter.
+  const foreignWrites = described.flatMap(({ item, foreign }) => {
+    const time = timeAfter(item);
+    return foreign.map(([name, value]) => ({ item, name, value, ...foreignStamp(items, name, value, time) }));
+  });
+  for (const { item, name, value, stamp, replaces } of foreignWrites) {
+    item.fields.set(name, [{ stamp, value, counted: totalOf(item.counters.get(name)) }]);
+    for (const each of [stamp, ...replaces]) noteSeen(item, each);
+  }
+  return mergeItems(items);
+}
+
+const foreignMark = '~';
+
+/**
+ * A foreign write is named after its content, so all tabs give it the same stamp. If no sibling has seen it, it replaces the foreign
+ * writes of the field that an edit has merged earlier: most likely the same program has changed the field again.
+ */
+function foreignStamp(items: readonly Item[], name: string, value: unknown, time: number) {
+  const stamp: Stamp = { editor: foreignMark + checksumText([name, value]), time };
+  if (items.some((item) => hasSeen(item, stamp))) return { stamp, replaces: [] };
+  const replaces = items
+    .flatMap(({ fields }) => fields.get(name) ?? [])
+    .map((write) => write.stamp)
+    .filter((known) => known.editor.startsWith(foreignMark) && known.time <= time);
+  return { stamp: replaces.length > 0 ? { editor: stamp.editor, time: time + 1 } : stamp, replaces };
+}
+
+/** Metadata that is damaged, or of a later format, is ignored: the sibling then counts as a plain object. */
+function describedPartOf({ fields, metadata }: Sibling): Described {
+  const parsed = v.safeParse(metadataSchema, metadata);
+  const { seen = [], fields: stored = [], counters = [] }: Partial<Metadata> = parsed.success ? parsed.output : {};
+  const item = emptyItem();
+  for (const text of seen) noteSeen(item, stampIn(text));
+  for (const [name, foldedUntil, folded, storedShares] of counters) {
+    const shares = storedShares.map(([first, time, sum]) => ({ first: stampIn(first), time, sum }));
+    item.counters.set(name, mergeCounters([{ foldedUntil, folded, shares }]));
+  }
+  const storedByName = new Map(stored.map((field) => [field[0], field]));
+  const foreign: [string, unknown][] = [];
+  for (const [name, value] of Object.entries(fields)) {
+    const [, checksum, known = []] = storedByName.get(name) ?? [];
+    const writes = checksum === checksumText(value) ? writesIn(known, value) : [];
+    item.fields.set(name, writes);
+    for (const { stamp } of writes) noteSeen(item, stamp);
+    if (writes.length === 0) foreign.push([name, value]);
+  }
+  return { item, foreign };
+}
+
+function writesIn(stored: Metadata['fields'][number][2], topValue: unknown): Write[] {
+  if (typeof stored === 'string') return [{ stamp: stampIn(stored), counted: 0, value: topValue }];
+  return stored.map(([stamp, counted, value]) => ({ stamp: stampIn(stamp), counted, value }));
+}

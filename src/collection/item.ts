@@ -1,0 +1,125 @@
+/**
+ * An item as a CRDT ([COLL-5]): a multi-value register for each field, and a counter for each field that was incremented.
+ *
+ * The rule is that of a key's state, one level down: a write that an item has seen and no longer has was replaced or removed.
+ * The invariant: `seen` never claims a write that the item has not merged. If it forgets an editor, old values of that editor may show
+ * as conflicts again, but they lose against the writes that replaced them.
+ */
+import { type Counter, incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
+import { canonicalOf, compareTexts, type Fields, isSameJson } from './json.ts';
+import { collectionLimits as limits } from './limits.ts';
+import { compareStamps, type Stamp, stampText } from './stamp.ts';
+
+export interface Write {
+  readonly stamp: Stamp;
+  readonly value: unknown;
+  /** The total of the field's counter that the editor had seen. The value replaces these increments, and others add to it. */
+  readonly counted: number;
+}
+
+export interface Item {
+  /** The time of the last write of each editor. */
+  readonly seen: Map<string, number>;
+  /** The concurrent writes of each field, at least one. The first is the latest, which all tabs choose. */
+  readonly fields: Map<string, readonly Write[]>;
+  readonly counters: Map<string, Counter>;
+}
+
+export const emptyItem = (): Item => ({ seen: new Map(), fields: new Map(), counters: new Map() });
+
+export const hasSeen = ({ seen }: Item, { editor, time }: Stamp): boolean => (seen.get(editor) ?? 0) >= time;
+
+export function noteSeen(item: Item, stamp: Stamp): void {
+  if (!hasSeen(item, stamp)) item.seen.set(stamp.editor, stamp.time);
+}
+
+/** Later than all writes of the item. */
+export function timeAfter({ seen, counters }: Item): number {
+  let latest = 0;
+  for (const time of seen.values()) latest = Math.max(latest, time);
+  for (const { foldedUntil, shares } of counters.values())
+    latest = shares.reduce((later, { time }) => Math.max(later, time), Math.max(latest, foldedUntil));
+  return latest + 1;
+}
+
+/** Commutative, associative and idempotent. Changes none of the items. */
+export function mergeItems(items: readonly Item[]): Item {
+  const merged = emptyItem();
+  for (const { seen } of items) for (const [editor, time] of seen) noteSeen(merged, { editor, time });
+  for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
+    const writes = mergeWrites(items, name);
+    if (writes.length > 0) merged.fields.set(name, writes);
+  }
+  for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
+    merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
+  return merged;
+}
+
+function mergeWrites(items: readonly Item[], name: string): Write[] {
+  const writesOf = ({ fields }: Item) => fields.get(name) ?? [];
+  const distinct = new Map<string, Write>();
+  for (const write of items.flatMap(writesOf)) {
+    const known = distinct.get(stampText(write.stamp));
+    if (known === undefined || isPreferred(write, known)) distinct.set(stampText(write.stamp), write);
+  }
+  const isReplacedIn = (item: Item, { stamp }: Write): boolean =>
+    hasSeen(item, stamp) && !writesOf(item).some((held) => compareStamps(held.stamp, stamp) === 0);
+  return [...distinct.values()]
+    .filter((write) => !items.some((item) => isReplacedIn(item, write)))
+    .sort((one, other) => compareStamps(other.stamp, one.stamp));
+}
+
+/** If edited metadata gives two writes one stamp, all tabs keep the same one. */
+function isPreferred(write: Write, known: Write): boolean {
+  if (isSameJson(write.value, known.value)) return write.counted > known.counted;
+  return compareTexts(canonicalOf(write.value), canonicalOf(known.value)) > 0;
+}
+
+/** The values of a field, with the increments that each write has not replaced. The chosen one is first. */
+export function valuesOf({ fields, counters }: Item, name: string): unknown[] {
+  const total = totalOf(counters.get(name));
+  return (fields.get(name) ?? []).map(({ value, counted }) =>
+    typeof value === 'number' ? value + (total - counted) : value,
+  );
+}
+
+export const fieldsOf = (item: Item): Fields =>
+  Object.fromEntries([...item.fields.keys()].map((name) => [name, valuesOf(item, name)[0]]));
+
+/** For each field with concurrent values that differ from the chosen one: these values, latest first. */
+export function conflictsOf(item: Item): Map<string, unknown[]> {
+  const conflicts = new Map<string, unknown[]>();
+  for (const name of item.fields.keys()) {
+    const [, ...others] = new Map(valuesOf(item, name).map((value) => [canonicalOf(value), value])).values();
+    if (others.length > 0) conflicts.set(name, others);
+  }
+  return conflicts;
+}
+
+/** Replaces all values of the field. If the field has this value and no other, nothing changes, so a concurrent change of it stays. */
+export function writeField(item: Item, name: string, value: unknown, stamp: Stamp): void {
+  const values = valuesOf(item, name);
+  if (values.length > 0 && values.every((known) => isSameJson(known, value))) return;
+  item.fields.set(name, [{ stamp, value, counted: totalOf(item.counters.get(name)) }]);
+}
+
+export function incrementField(item: Item, name: string, by: number, stamp: Stamp): void {
+  item.counters.set(name, incremented(item.counters.get(name) ?? noIncrements, by, stamp));
+}
+
+/**
+ * Makes room for a new editor ([COLL-9]). Call it before that editor's first write: the item then still remembers the editors whose
+ * values the write replaces.
+ */
+export function forgetOldEditors({ seen, fields }: Item): void {
+  const holders = new Set([...fields.values()].flat().map(({ stamp }) => stamp.editor));
+  const others = [...seen].filter(([editor]) => !holders.has(editor)).sort(([, one], [, other]) => other - one);
+  for (const [editor] of others.slice(limits.editors)) seen.delete(editor);
+}
+
+/** Drops the oldest conflicts above `valuesMax` values of a field, and counters of fields that were removed ([COLL-9]). */
+export function trim({ fields, counters }: Item, valuesMax: number): void {
+  for (const [name, writes] of fields) fields.set(name, writes.slice(0, valuesMax));
+  const removed = [...counters.keys()].filter((name) => !fields.has(name));
+  for (const name of removed.slice(0, -limits.removedCounters)) counters.delete(name);
+}

@@ -1,0 +1,50 @@
+/** JSON values as a collection keeps them. A field may have any name, so objects are read by `Object.entries` and built by `fromEntries`. */
+import { json } from '../api/codec.ts';
+
+/** The fields of an item, without metadata. */
+export type Fields = Readonly<Record<string, unknown>>;
+
+export const isRecord = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Undefined if there is no such field, also for `constructor`. */
+export const fieldOf = (fields: Fields, name: string): unknown =>
+  Object.hasOwn(fields, name) ? fields[name] : undefined;
+
+/** A copy that shares nothing with the value. Throws a TypeError if JSON cannot represent it. */
+export function checkedCopyOf<T>(value: T): T {
+  const { encode, decode } = json<T>();
+  return decode(encode(value));
+}
+
+/** Freezes arrays and plain objects at every depth. Instances of classes, which a schema may make, stay as they are. */
+export function frozen<T>(value: T): T {
+  if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
+  if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return value;
+  Object.freeze(value);
+  for (const member of Object.values(value)) frozen(member);
+  return value;
+}
+
+export function isDeeperThan(value: unknown, levels: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return levels === 0 || Object.values(value).some((member) => isDeeperThan(member, levels - 1));
+}
+
+export const compareTexts = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
+
+/** The same text in whatever order objects have their members. */
+export const canonicalOf = (value: unknown): string =>
+  JSON.stringify(value, (_, member: unknown) =>
+    isRecord(member) ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => compareTexts(a, b))) : member,
+  );
+
+export const isSameJson = (one: unknown, other: unknown): boolean =>
+  one === other || (typeof one === 'object' && typeof other === 'object' && canonicalOf(one) === canonicalOf(other));
+
+/** FNV-1a over UTF-16 code units, 32 bits. It notices changes, and is no protection against forgery. */
+export function checksumOf(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash >>> 0;
+}

@@ -1,0 +1,30 @@
+/** Every bound of a collection in one place. Sizes are bytes, times are milliseconds. */
+export const collectionLimits = {
+  /** [COLL-13] Items of a collection. Above it, `set` refuses a new one. */
+  items: 50_000,
+  /** [COLL-13] An item as JSON. The rest of a value's 1 MiB is for its metadata. */
+  itemBytes: 1_000_000,
+  /** [COLL-13] Fields at the top level of an item. */
+  fields: 1000,
+  /** [COLL-13] Levels of objects and arrays in an item. Far more would overflow the stack of each tab that reads it. */
+  depth: 100,
+  /** [COLL-13] Edits without a receipt. */
+  pendingEdits: 50_000,
+  /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
+  paceMs: 150,
+  /** [COLL-7] How often a put is sent while its outcome is unknown. */
+  putAttempts: 3,
+  /** [COLL-9] The editors that an item remembers, beside those whose values it has. */
+  editors: 32,
+  /** [COLL-9] The concurrent values that a field keeps, with the chosen one. */
+  valuesOfField: 9,
+  /** [COLL-9] A counter always keeps this many shares apart, and those that began at most `shareMemoryMs` before them. */
+  sharesMin: 32,
+  shareMemoryMs: 7 * 86_400_000,
+  /** [COLL-9] The most shares of a counter: one for each tab of the largest room. */
+  sharesMax: 1000,
+  /** An editor begins a new share after this time, so that it adds to none that other tabs have folded. */
+  shareMs: 86_400_000,
+  /** [COLL-9] The counters of removed fields that an item remembers. */
+  removedCounters: 8,
+} as const;

@@ -1,0 +1,107 @@
+/** Tabs for tests of the model. Each has a replica of its own, which stores puts at once and meets others only when a test says so. */
+import { dotName } from '../core/ids.ts';
+import { utf8Of } from '../core/utf8.ts';
+import { type Dotted, type KeyState, merge, nothing, writeOf } from '../core/version/state.ts';
+import { decodeToken, encodeToken } from '../wire/token.ts';
+import type { Edit } from './edit.ts';
+import type { Fields } from './json.ts';
+import { CollectionModel, type ItemPut } from './model.ts';
+
+type State = KeyState<Dotted & { readonly value: Uint8Array }>;
+
+export const id = 'one';
+const key = `todo/${id}`;
+
+export const set = (fields: Fields): Edit => ({ kind: 'set', fields });
+export const patch = (fields: Fields): Edit => ({ kind: 'patch', fields });
+export const unset = (field: string): Edit => ({ kind: 'unset', field });
+export const increment = (field: string, by = 1): Edit => ({ kind: 'increment', field, by });
+export const deletion: Edit = { kind: 'delete' };
+
+/** A tab whose collection has at most one item. */
+export class Tab {
+  readonly model: CollectionModel<string>;
+  readonly #writer: string;
+  #writes = 0;
+  state: State = nothing;
+  now = 1_800_000_000_000;
+
+  constructor(number: number) {
+    this.#writer = [...String(number).padStart(10, '0')].map((digit) => 'abcdefghij'[Number(digit)]).join('');
+    this.model = new CollectionModel('todo/', `tab${number}`);
+  }
+
+  get item(): Fields | undefined {
+    return this.model.items.get(id);
+  }
+
+  get conflicts(): Fields {
+    return Object.fromEntries(this.model.conflicts(id));
+  }
+
+  /** The siblings, as `get` gives them. */
+  get texts(): string[] {
+    return this.state.live.map(({ value }) => new TextDecoder().decode(value));
+  }
+
+  /** Makes the edits, and returns their put. */
+  begin(...edits: Edit[]): ItemPut {
+    for (const edit of edits) this.model.edit(id, edit, edit.kind, false);
+    const [put] = this.model.ready(this.now).puts;
+    if (put === undefined) throw new Error('the edits have made no put');
+    return put;
+  }
+
+  /** Stores a put in the replica, and returns the context of its receipt. The model hears of neither. */
+  store({ value, context }: Pick<ItemPut, 'value' | 'context'>): string {
+    const dot = [this.#writer, ++this.#writes] as const;
+    const seen = context === undefined ? this.state : (decodeToken(context, key) ?? nothing);
+    const write = writeOf(seen, dot, value && { dot, value }, 1);
+    this.state = merge(this.state, write);
+    return encodeToken(key, write);
+  }
+
+  /** Tells the model the state of the replica, or an earlier one. */
+  watch(state = this.state): void {
+    const values = state.live.map(({ value }) => value);
+    const dots = state.live.map(({ dot }) => dotName(dot));
+    this.model.watched(key, { values, dots, context: encodeToken(key, state) });
+  }
+
+  /** Makes the edits in one put, with its receipt. */
+  edit(...edits: Edit[]): this {
+    const put = this.begin(...edits);
+    this.model.stored(put, this.store(put));
+    this.watch();
+    return this;
+  }
+
+  /** Puts a text as a program without collections does, in place of all siblings. */
+  putText(text: string): this {
+    this.store({ value: utf8Of(text), context: undefined });
+    this.watch();
+    return this;
+  }
+
+  hear(other: Tab): this {
+    this.state = merge(this.state, other.state);
+    this.watch();
+    return this;
+  }
+}
+
+/** Afterwards all tabs have the same state. */
+export function meet(...tabs: Tab[]): void {
+  const state = tabs.reduce<State>((merged, tab) => merge(merged, tab.state), nothing);
+  for (const tab of tabs) {
+    tab.state = state;
+    tab.watch();
+  }
+}
+
+/** Three tabs that have the same item. */
+export function tabsWith(fields: Fields): [Tab, Tab, Tab] {
+  const tabs: [Tab, Tab, Tab] = [new Tab(1).edit(set(fields)), new Tab(2), new Tab(3)];
+  meet(...tabs);
+  return tabs;
+}

@@ -1,0 +1,235 @@
+/** The rules of a collection, one example each. item.property.test.ts has the laws. */
+import { expect, test } from 'vitest';
+import { OverloadedError, StorageError, UnknownOutcomeError, ValueTooLargeError } from '../api/errors.ts';
+import { nothing } from '../core/version/state.ts';
+import { MissingItemError } from './errors.ts';
+import { collectionLimits as limits } from './limits.ts';
+import { deletion, id, increment, meet, patch, set, Tab, tabsWith, unset } from './model.fixture.ts';
+
+const tea = { title: 'tea', done: false, likes: 0 };
+const dayMs = 86_400_000;
+const sizeIn = (tab: Tab): number => tab.texts.join('').length;
+
+test('[COLL-5] concurrent changes of different fields all stay, also those of a set', () => {
+  const [a, b, c] = tabsWith({ ...tea, note: 'hot' });
+  meet(a.edit(patch({ done: true })), b.edit(set({ ...tea, note: 'hot', title: 'rum' })), c.edit(unset('note')));
+  for (const tab of [a, b, c]) expect([tab.item, tab.conflicts]).toEqual([{ title: 'rum', done: true, likes: 0 }, {}]);
+});
+
+test('[COLL-6] of concurrent values the latest wins, and the others are conflicts until the field is written', () => {
+  const [a, b, c] = tabsWith(tea);
+  a.now += 20;
+  b.now += 10;
+  meet(a.edit(patch({ title: 'rum' })), b.edit(patch({ title: 'gin' })), c.edit(unset('title')));
+  expect([c.item?.title, c.conflicts]).toEqual(['rum', { title: ['gin'] }]);
+  c.edit(patch({ done: true }));
+  expect([c.texts.length, c.conflicts]).toEqual([1, { title: ['gin'] }]);
+  expect(c.edit(patch({ title: 'rum' })).conflicts).toEqual({});
+});
+
+test('[COLL-6] a write wins against those that it has seen, whatever the clocks', () => {
+  const [a, b, c] = tabsWith(tea);
+  a.now += 365 * dayMs;
+  b.now = 0;
+  c.hear(a.edit(patch({ title: 'rum' }))).edit(patch({ done: true }));
+  meet(b.hear(a).edit(patch({ title: 'gin' })), c);
+  expect([c.item?.title, c.conflicts]).toEqual(['gin', {}]);
+});
+
+test('[COLL-7] concurrent increments all count, also on top of a written number and of a missing field', () => {
+  const [a, b, c] = tabsWith(tea);
+  meet(a.edit(increment('likes', 5)), b, c);
+  a.edit(increment('likes', -0.5), increment('views'));
+  b.edit(increment('likes', 2)).edit(increment('likes', 2), increment('views'));
+  meet(a, b, c.edit(patch({ likes: 100 })));
+  expect([a.item, a.conflicts]).toEqual([{ ...tea, likes: 103.5, views: 2 }, {}]);
+});
+
+test('[COLL-7] a put with an unknown outcome is sent again, and its increment counts once', () => {
+  const [a] = tabsWith(tea);
+  const put = a.begin(increment('likes'));
+  a.store(put);
+  expect(a.model.failed(put, new UnknownOutcomeError())).toEqual([]);
+  expect(a.model.ready(a.now).puts).toEqual([put]);
+  expect(a.model.stored(put, a.store(put))).toEqual(['increment']);
+  a.watch();
+  expect([a.texts.length, a.item?.likes]).toEqual([2, 1]);
+});
+
+test('[COLL-4] a failed edit is taken back, later edits stay, and it merges if it was stored after all', () => {
+  const [a] = tabsWith(tea);
+  const failing = a.begin(patch({ title: 'rum' }), increment('likes'));
+  a.model.edit(id, increment('likes', 10), 'later');
+  expect(a.model.failed(failing, new StorageError())).toEqual(['patch', 'increment']);
+  expect(a.item).toEqual({ ...tea, likes: 10 });
+  a.edit(patch({ done: true })).store(failing);
+  a.watch();
+  expect(a.item).toEqual({ title: 'rum', done: true, likes: 11 });
+});
+
+test('[COLL-3] an edit shows once, in whatever order receipt and watch come', () => {
+  const [a] = tabsWith(tea);
+  const before = a.state;
+  const first = a.begin(increment('likes'));
+  const shown = a.item;
+  const receipt = a.store(first);
+  a.watch();
+  a.model.stored(first, receipt);
+  expect([a.item === shown, shown?.likes]).toEqual([true, 1]);
+
+  const between = a.state;
+  const second = a.begin(deletion);
+  a.model.stored(second, a.store(second));
+  for (const state of [before, between, a.state]) {
+    a.watch(state);
+    expect(a.item).toBeUndefined();
+  }
+});
+
+test('[COLL-3] the first edit goes at once, and the edits of the next 150 ms share one put', () => {
+  const a = new Tab(1);
+  const first = a.begin(set(tea));
+  a.model.stored(first, a.store(first));
+  for (const title of ['t', 'to', 'toa']) a.model.edit(id, patch({ title }), title);
+  expect(a.model.ready(a.now + 90)).toEqual({ puts: [], refused: [], wakeAt: a.now + limits.paceMs });
+  const tickets = a.model.ready(a.now + limits.paceMs).puts.map((put) => a.model.stored(put, a.store(put)));
+  expect(tickets).toEqual([['t', 'to', 'toa']]);
+});
+
+test('[COLL-12] a flush sends edits while a put of the item is under way', () => {
+  const [a] = tabsWith(tea);
+  const first = a.begin(increment('likes'));
+  a.model.edit(id, increment('likes'), 'second');
+  expect(a.model.ready(a.now + 1000).puts).toEqual([]);
+  for (const put of [...a.model.ready(a.now, true).puts, first]) {
+    a.model.stored(put, a.store(put));
+    expect(a.item?.likes).toBe(2);
+  }
+});
+
+test('[COLL-8] an edit that a delete has not seen keeps the whole item', () => {
+  const [a, b] = tabsWith(tea);
+  meet(a.edit(deletion), b.edit(patch({ done: true })));
+  expect(a.item).toEqual({ ...tea, done: true });
+});
+
+test('[COLL-8] an item that is created again has none of the old fields and increments', () => {
+  const [a, b] = tabsWith({ ...tea, note: 'old' });
+  b.hear(a.edit(increment('likes', 7))).edit(increment('likes'));
+  meet(a.edit(deletion).edit(set({ title: 'new', likes: 0 })), b);
+  expect([b.item, b.conflicts]).toEqual([{ title: 'new', likes: 1 }, {}]);
+});
+
+test('[COLL-8] a patch needs an item, also when its turn comes', () => {
+  const [a, b] = tabsWith(tea);
+  a.model.edit(id, patch({ done: true }), 'late');
+  a.hear(b.edit(deletion));
+  expect(a.model.ready(a.now + 1000)).toMatchObject({
+    puts: [],
+    refused: [{ ticket: 'late', error: expect.any(MissingItemError) }],
+  });
+  expect(() => a.begin(increment('likes'))).toThrow(MissingItemError);
+  expect([a.item, a.model.pending]).toEqual([undefined, 0]);
+});
+
+test('[COLL-2] an item of the copy goes if the owners have forgotten its key', () => {
+  const [a] = tabsWith(tea);
+  a.watch(nothing);
+  expect([a.item, a.model.storedItems.size, a.model.ready(a.now).puts]).toEqual([undefined, 0, []]);
+});
+
+test('[COLL-9] metadata does not grow with edits', () => {
+  const [a, b] = tabsWith(tea);
+  const sizes = Array.from({ length: 200 }, (_, round) => {
+    a.edit(patch({ title: `${round % 10}`, [`tag${round % 100}`]: 1 }), unset(`tag${round % 100}`), increment('likes'));
+    meet(a, b.edit(increment('likes', -1), patch({ likes: 0 })));
+    return sizeIn(a);
+  });
+  expect(Math.max(...sizes)).toBeLessThan((sizes[2] ?? 0) + 40);
+});
+
+test('[COLL-9] metadata stops growing with page loads, and all their increments count', () => {
+  let [last] = tabsWith(tea);
+  const sizes = Array.from({ length: 200 }, (_, load) => {
+    const next = new Tab(100 + load).hear(last);
+    next.now = last.now + dayMs;
+    last = next.edit(increment('likes'), patch({ title: `${load % 10}` }));
+    return sizeIn(last);
+  });
+  expect(last.item?.likes).toBe(200);
+  expect(sizes.at(-1)).toBeLessThan((sizes[60] ?? 0) + 20);
+});
+
+test('[COLL-7] an increment counts once although the copy is older than the folded shares', () => {
+  const [stale] = tabsWith(tea);
+  let last = stale.edit(increment('likes'));
+  for (let load = 0; load < 60; load++) {
+    const next = new Tab(100 + load).hear(last);
+    next.now = last.now + dayMs;
+    last = next.edit(increment('likes'));
+  }
+  stale.now = last.now;
+  expect(stale.edit(increment('likes')).hear(last).item?.likes).toBe(62);
+});
+
+test('[COLL-10] an item has its fields at the top level, under any name', () => {
+  const fields = JSON.parse('{"__proto__":{"a":1},"constructor":2,"$tabring":{"v":1,"seen":[]},"$$tabring":4,"":5}');
+  const [a, b] = tabsWith(fields);
+  expect(JSON.stringify(b.item)).toBe(JSON.stringify(fields));
+  meet(a.edit(increment('constructor')), b.edit(increment('toString'), unset('__proto__')));
+  expect(Object.entries(a.item ?? {})).toEqual([
+    ...Object.entries({ ...fields, constructor: 3 }).slice(1),
+    ['toString', 1],
+  ]);
+  expect(JSON.parse(new Tab(4).edit(set(tea)).texts.join())).toEqual({ ...tea, $tabring: expect.any(Object) });
+});
+
+test('[COLL-10] a plain object is an item, and a change of it merges with a concurrent edit', () => {
+  const old = new Tab(1).putText(JSON.stringify(tea));
+  const a = new Tab(2).hear(old).edit(patch({ title: 'rum' }), increment('likes'));
+  meet(a, old.putText(JSON.stringify({ ...tea, done: true })));
+  expect([a.item, a.conflicts]).toEqual([{ title: 'rum', done: true, likes: 1 }, {}]);
+});
+
+test('[COLL-10] changes of an older page count although it puts stale metadata back', () => {
+  const [a, old] = tabsWith({ ...tea, note: 'hot' });
+  meet(a.edit(increment('likes', 2)), old);
+  const { note: _, ...read } = JSON.parse(old.texts.join());
+  a.hear(old.putText(JSON.stringify({ ...read, title: 'rum', likes: 10 })));
+  expect(a.item).toEqual({ title: 'rum', done: false, likes: 10 });
+  a.edit(patch({ done: true }), increment('likes'));
+  meet(a, old.putText(JSON.stringify({ ...read, title: 'gin', likes: 10 })));
+  expect([a.item, a.conflicts]).toEqual([{ title: 'gin', done: true, likes: 11 }, {}]);
+});
+
+test.each(['{"v":2,"seen":[]}', '{"v":1,"seen":["?"],"fields":7}'])(
+  '[COLL-10] the metadata %s is ignored',
+  (metadata) => {
+    const a = new Tab(1).putText(`{"likes":3,"$tabring":${metadata}}`);
+    expect(a.edit(increment('likes')).item).toEqual({ likes: 4 });
+  },
+);
+
+test.each(['[]', 'null', '{', `{"a":${'['.repeat(5000)}${']'.repeat(5000)}}`])(
+  '[COLL-11] a value that is no usable object is unreadable until it is replaced (%#)',
+  (text) => {
+    const a = new Tab(1).putText(text);
+    expect([a.item, [...a.model.unreadable]]).toEqual([undefined, [id]]);
+    expect([a.edit(set(tea)).item, a.texts.length, a.model.unreadable.size]).toEqual([tea, 1, 0]);
+  },
+);
+
+test('[COLL-13] an edit above a limit is refused at once', () => {
+  const [a] = tabsWith(tea);
+  const many = Object.fromEntries(Array.from({ length: limits.fields }, (_, at) => [`f${at}`, 0]));
+  const deep = JSON.parse(`${'['.repeat(limits.depth)}${']'.repeat(limits.depth)}`);
+  for (const fields of [many, { deep }, { title: 'ü'.repeat(limits.itemBytes / 2) }])
+    expect(() => a.begin(patch(fields))).toThrow(ValueTooLargeError);
+  expect(() => a.begin(increment('title'))).toThrow('is no number');
+  expect([a.item, a.model.pending]).toEqual([tea, 0]);
+
+  for (let at = 1; at < limits.items; at++) a.model.edit(`item ${at}`, set({}), '');
+  expect(() => a.model.edit('one more', set({}), '')).toThrow('at most 50000 items');
+  a.model.edit(id, patch({ done: true }), '');
+  expect(() => a.model.edit(id, deletion, '')).toThrow(OverloadedError);
+});

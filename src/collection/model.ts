@@ -1,0 +1,343 @@
+/**
+ * A collection as a state machine without promises, timers or a store. Edits, watched changes and the outcomes of puts go in;
+ * `ready` gives the puts to send and the edits that have ended. `openCollection` and the simulator both drive it.
+ *
+ *   edit ─► queue ─► ready(): one put for all queued edits of an item ─► stored() or failed() ─► outcomes
+ *
+ *   shown fields = the stored siblings, merged with the puts under way, with the queued edits applied
+ *
+ * The invariants: an edit is shown exactly once from `edit` on, unless it fails ([COLL-3]). Only an edit causes a put ([COLL-2]).
+ */
+import { OverloadedError, UnknownOutcomeError, ValueTooLargeError } from '../api/errors.ts';
+import type { Context } from '../api/request-options.ts';
+import { utf8Of } from '../core/utf8.ts';
+import { type Edit, editedFields } from './edit.ts';
+import { conflictsOf } from './item.ts';
+import { readFields, readItem } from './item-format.ts';
+import { ItemWriter } from './item-writer.ts';
+import { type Fields, frozen, isDeeperThan } from './json.ts';
+import { collectionLimits as limits } from './limits.ts';
+import {
+  emptyContext,
+  isForgotten,
+  joinStored,
+  type KeyVersions,
+  type StoredItem,
+  storedByReceipt,
+  storedItemOf,
+} from './stored-item.ts';
+
+/** A request for the store. The driver reports its end by `stored` or `failed`. */
+export interface ItemPut {
+  readonly id: string;
+  readonly key: string;
+  /** Undefined for a delete. */
+  readonly value: Uint8Array | undefined;
+  /** Undefined for a delete of an item that this tab does not know: the store reads the key first ([DEL-4]). */
+  readonly context: Context | undefined;
+}
+
+export interface CollectionReady<Ticket> {
+  readonly puts: readonly ItemPut[];
+  /** Edits that could not be applied when their turn came, for example because the item was deleted meanwhile. */
+  readonly refused: readonly { readonly ticket: Ticket; readonly error: unknown }[];
+  /** When to call `ready` again, or infinity. */
+  readonly wakeAt: number;
+}
+
+interface Flight<Ticket> {
+  readonly put: ItemPut;
+  readonly text: string | undefined;
+  /** The dots of the siblings that the put replaces. */
+  readonly replaces: readonly string[];
+  readonly tickets: readonly Ticket[];
+  attempts: number;
+}
+
+/** The state of an item that this tab has edited. */
+interface Editing<Ticket> {
+  readonly writer: ItemWriter;
+  queue: { readonly edit: Edit; readonly ticket: Ticket }[];
+  /** Puts under way. There is more than one only after a flush. */
+  flights: Flight<Ticket>[];
+  sentAt: number;
+  /** Whether the queue waits for a read of the key. */
+  isHeld: boolean;
+}
+
+/** `Ticket` is what the driver knows an edit by. */
+export class CollectionModel<Ticket> {
+  readonly #prefix: string;
+  readonly #editor: string;
+  readonly #stored = new Map<string, StoredItem>();
+  /** Items of which a receipt or a get has told more than the watch so far. */
+  readonly #aheadOfWatch = new Set<string>();
+  readonly #editing = new Map<string, Editing<Ticket>>();
+  /** Items with queued edits. */
+  readonly #queued = new Set<string>();
+  readonly #items = new Map<string, Fields>();
+  readonly #unreadable = new Set<string>();
+  #changed = new Set<string>();
+  #retries: ItemPut[] = [];
+  #pending = 0;
+
+  /** `editor`: a name that no other model has, ever. */
+  constructor(prefix: string, editor: string) {
+    this.#prefix = prefix;
+    this.#editor = editor;
+  }
+
+  /** The shown fields of each item, frozen, in no order. An item keeps its object until its fields change. */
+  get items(): ReadonlyMap<string, Fields> {
+    return this.#items;
+  }
+
+  /** The ids of keys whose values are no JSON objects. */
+  get unreadable(): ReadonlySet<string> {
+    return this.#unreadable;
+  }
+
+  /** The state of each key without pending edits, also of deleted ones: the content of the tab's copy. */
+  get storedItems(): ReadonlyMap<string, StoredItem> {
+    return this.#stored;
+  }
+
+  /** The number of edits that have not ended. */
+  get pending(): number {
+    return this.#pending;
+  }
+
+  /** The ids whose stored state, shown fields or conflicts may have changed since the last call. */
+  takeChanged(): ReadonlySet<string> {
+    const changed = this.#changed;
+    this.#changed = new Set();
+    return changed;
+  }
+
+  /** The values that have lost against a concurrent write, by field ([COLL-6]). A queued write of a field ends its conflict. */
+  conflicts(id: string): Map<string, unknown[]> {
+    const item = this.#items.has(id) ? readItem(this.#siblingsOf(id)) : undefined;
+    const conflicts = item ? conflictsOf(item) : new Map<string, unknown[]>();
+    for (const { edit } of this.#editing.get(id)?.queue ?? []) {
+      if (edit.kind === 'patch') for (const name of Object.keys(edit.fields)) conflicts.delete(name);
+      else if (edit.kind === 'unset') conflicts.delete(edit.field);
+    }
+    return conflicts;
+  }
+
+  /** An item of the tab's copy. Call it before the watch begins. */
+  restore(id: string, stored: StoredItem): void {
+    this.#stored.set(id, stored);
+    this.#show(id);
+  }
+
+  /** The latest state of a key, from the watch of the prefix. It replaces the copy's, so a key that the owners have forgotten goes. */
+  watched(key: string, versions: KeyVersions): void {
+    const id = key.slice(this.#prefix.length);
+    const watched = storedItemOf(versions);
+    const ahead = this.#aheadOfWatch.has(id) ? this.#stored.get(id) : undefined;
+    const stored = ahead ? joinStored(key, watched, ahead) : watched;
+    if (stored === watched) this.#aheadOfWatch.delete(id);
+    if (isForgotten(key, stored)) this.#stored.delete(id);
+    else this.#stored.set(id, stored);
+    this.#show(id);
+  }
+
+  /** The result of a get of the item's key. */
+  read(id: string, versions: KeyVersions): void {
+    this.#learn(id, storedItemOf(versions));
+    this.#show(id);
+  }
+
+  /** While an item is held, its edits show, and only a flush sends them. */
+  hold(id: string, isHeld: boolean): void {
+    this.#editingOf(id).isHeld = isHeld;
+  }
+
+  /** The fields that the item would have after the edit. Throws what `edit` would throw. */
+  preview(id: string, edit: Edit): Fields | undefined {
+    if (this.#pending >= limits.pendingEdits)
+      throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
+    const before = this.#items.get(id);
+    const fields = editedFields(id, before, edit);
+    if (fields === undefined) return undefined;
+    if (before === undefined && this.#items.size >= limits.items)
+      throw new OverloadedError(`a collection has at most ${limits.items} items: delete some, or use several prefixes`);
+    checkSize(fields);
+    return fields;
+  }
+
+  /**
+   * Shows the edit, and queues it. The model keeps the edit's fields, and freezes them. With `isPaced` false, the put does not wait for
+   * `paceMs`. Throws a MissingItemError, TypeError, ValueTooLargeError or OverloadedError, and then has changed nothing.
+   */
+  edit(id: string, given: Edit, ticket: Ticket, isPaced = true): void {
+    const edit = given.kind === 'set' ? { ...given, before: this.#items.get(id) } : given;
+    this.#setShown(id, frozen(this.preview(id, edit)), false);
+    const editing = this.#editingOf(id);
+    editing.queue.push({ edit, ticket });
+    if (!isPaced) editing.sentAt = Number.NEGATIVE_INFINITY;
+    this.#queued.add(id);
+    this.#pending += 1;
+  }
+
+  /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
+  ready(now: number, isFlush = false): CollectionReady<Ticket> {
+    const puts = this.#retries;
+    this.#retries = [];
+    const refused: { ticket: Ticket; error: unknown }[] = [];
+    let wakeAt = Number.POSITIVE_INFINITY;
+    for (const id of this.#queued) {
+      const editing = this.#editingOf(id);
+      if (isFlush ? !canOvertake(editing) : editing.isHeld || editing.flights.length > 0) continue;
+      const dueAt = editing.sentAt + limits.paceMs;
+      // If the clock was set back, the put goes at once.
+      if (!isFlush && editing.sentAt <= now && now < dueAt) wakeAt = Math.min(wakeAt, dueAt);
+      else puts.push(...this.#send(id, editing, now, refused));
+    }
+    return { puts, refused, wakeAt };
+  }
+
+  /** The put has a receipt with this context. Returns the edits that have succeeded. */
+  stored(put: ItemPut, context: Context): readonly Ticket[] {
+    const flight = this.#flightOf(put);
+    this.#learn(put.id, storedByReceipt(put.key, flight.text, context));
+    return this.#end(flight);
+  }
+
+  /** Returns the edits that have failed, and takes them back. Returns none if `ready` will give the same put again ([COLL-7]). */
+  failed(put: ItemPut, error: unknown): readonly Ticket[] {
+    const flight = this.#flightOf(put);
+    if (!(error instanceof UnknownOutcomeError) || flight.attempts === limits.putAttempts) return this.#end(flight);
+    flight.attempts += 1;
+    this.#retries.push(put);
+    return [];
+  }
+
+  /** Takes back all edits that have not been sent, and returns them. */
+  dropQueued(): Ticket[] {
+    const tickets = [...this.#queued].flatMap((id) => {
+      const queue = this.#editingOf(id).queue.splice(0);
+      this.#show(id);
+      return queue.map(({ ticket }) => ticket);
+    });
+    this.#queued.clear();
+    this.#pending -= tickets.length;
+    return tickets;
+  }
+
+  #send(id: string, editing: Editing<Ticket>, now: number, refused: { ticket: Ticket; error: unknown }[]): ItemPut[] {
+    const queue = editing.queue.splice(0);
+    this.#queued.delete(id);
+    const edits = queue.map(({ edit }) => edit);
+    const { text, errors } = editing.writer.write(this.#siblingsOf(id), edits, now);
+    const tickets: Ticket[] = [];
+    for (const [at, { ticket }] of queue.entries()) {
+      if (errors.has(at)) refused.push({ ticket, error: errors.get(at) });
+      else tickets.push(ticket);
+    }
+    this.#pending -= errors.size;
+    if (tickets.length === 0) return [];
+
+    const key = this.#prefix + id;
+    const stored = this.#stored.get(id);
+    const isBlindDelete = edits.every(({ kind }) => kind === 'delete');
+    const put: ItemPut = {
+      id,
+      key,
+      value: text === undefined ? undefined : utf8Of(text),
+      context: stored?.context ?? (isBlindDelete ? undefined : emptyContext(key)),
+    };
+    editing.flights.push({ put, text, replaces: stored?.dots ?? [], tickets, attempts: 1 });
+    editing.sentAt = now;
+    return [put];
+  }
+
+  #end(flight: Flight<Ticket>): readonly Ticket[] {
+    const { id } = flight.put;
+    const editing = this.#editingOf(id);
+    editing.flights = editing.flights.filter((other) => other !== flight);
+    this.#pending -= flight.tickets.length;
+    this.#show(id);
+    return flight.tickets;
+  }
+
+  /** Merges a state that the watch may not have brought yet. Until it has, older states from the watch do not replace this one. */
+  #learn(id: string, news: StoredItem): void {
+    const key = this.#prefix + id;
+    const known = this.#stored.get(id);
+    const stored = known ? joinStored(key, known, news) : news;
+    if (stored === known || isForgotten(key, stored)) return;
+    this.#stored.set(id, stored);
+    this.#aheadOfWatch.add(id);
+  }
+
+  /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
+  #siblingsOf(id: string): readonly string[] {
+    const { texts = [], dots = [] } = this.#stored.get(id) ?? {};
+    const flight = this.#editing.get(id)?.flights.at(-1);
+    if (flight === undefined) return texts;
+    if (flight.put.context === undefined) return [];
+    const replaced = new Set<string | undefined>(flight.replaces);
+    const others = texts.filter((_, at) => !replaced.has(dots[at]));
+    return flight.text === undefined ? others : [flight.text, ...others];
+  }
+
+  #show(id: string): void {
+    const siblings = this.#siblingsOf(id);
+    const queue = this.#editing.get(id)?.queue ?? [];
+    let fields = readFields(siblings);
+    for (const { edit } of queue) {
+      try {
+        fields = editedFields(id, fields, edit);
+      } catch {
+        // The edit is refused when its turn comes.
+      }
+    }
+    this.#setShown(id, frozen(fields), fields === undefined && siblings.length > 0 && queue.length === 0);
+  }
+
+  #setShown(id: string, fields: Fields | undefined, isUnreadable: boolean): void {
+    this.#changed.add(id);
+    if (isUnreadable) this.#unreadable.add(id);
+    else this.#unreadable.delete(id);
+    const before = this.#items.get(id);
+    if (fields === undefined) this.#items.delete(id);
+    else if (before === undefined || JSON.stringify(before) !== JSON.stringify(fields)) this.#items.set(id, fields);
+  }
+
+  #editingOf(id: string): Editing<Ticket> {
+    const editing = this.#editing.get(id) ?? {
+      writer: new ItemWriter(id, this.#editor),
+      queue: [],
+      flights: [],
+      sentAt: Number.NEGATIVE_INFINITY,
+      isHeld: false,
+    };
+    this.#editing.set(id, editing);
+    return editing;
+  }
+
+  #flightOf(put: ItemPut): Flight<Ticket> {
+    const flight = this.#editing.get(put.id)?.flights.find((each) => each.put === put);
+    if (flight === undefined) throw new Error('a put ends once');
+    return flight;
+  }
+}
+
+/** Two puts of an item may be under way at once, since they merge. A delete needs the receipt of the put before it, and the reverse. */
+function canOvertake({ flights, queue }: Editing<unknown>): boolean {
+  if (flights.length === 0) return true;
+  return flights.every(({ text }) => text !== undefined) && queue.every(({ edit }) => edit.kind !== 'delete');
+}
+
+function checkSize(fields: Fields): void {
+  const count = Object.keys(fields).length;
+  if (count > limits.fields)
+    throw new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
+  if (isDeeperThan(fields, limits.depth))
+    throw new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
+  const bytes = utf8Of(JSON.stringify(fields)).length;
+  if (bytes > limits.itemBytes)
+    throw new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
+}

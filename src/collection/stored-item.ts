@@ -1,0 +1,69 @@
+/** What a tab knows of an item's key: the siblings, and the context that replaces them. Two such states merge as replicas do ([VER-2]). */
+import type { Context } from '../api/request-options.ts';
+import { dotName } from '../core/ids.ts';
+import { includes } from '../core/version/seen.ts';
+import { type Dotted, type KeyState, merge, nothing } from '../core/version/state.ts';
+import { decodeToken, encodeToken } from '../wire/token.ts';
+
+export interface StoredItem {
+  /** The value of each sibling. None if the key is deleted. */
+  readonly texts: readonly string[];
+  readonly dots: readonly string[];
+  readonly context: Context;
+}
+
+/** The state of a key as a watch or a get gives it. */
+export interface KeyVersions {
+  readonly values: readonly Uint8Array[];
+  readonly dots: readonly string[];
+  readonly context: Context;
+}
+
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
+/** Bytes that are no UTF-8 become the empty text, which is no item either. */
+function textIn(bytes: Uint8Array): string {
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    return '';
+  }
+}
+
+export const storedItemOf = ({ values, dots, context }: KeyVersions): StoredItem => ({
+  texts: values.map(textIn),
+  dots,
+  context,
+});
+
+/** The state after a put or a delete of this tab. The only live version of a receipt's context is the put's own. */
+export function storedByReceipt(key: string, text: string | undefined, context: Context): StoredItem {
+  if (text === undefined) return { texts: [], dots: [], context };
+  const { live } = decodeToken(context, key) ?? nothing;
+  return { texts: [text], dots: live.map(({ dot }) => dotName(dot)), context };
+}
+
+/** The context of a tab that has seen no write of the key. */
+export const emptyContext = (key: string): Context => encodeToken(key, nothing);
+
+/** Whether the owners have neither a value nor a deletion: they have forgotten the key ([DEL-2]), or never had it. */
+export const isForgotten = (key: string, { texts, context }: StoredItem): boolean =>
+  texts.length === 0 && (decodeToken(context, key) ?? nothing).seen.length === 0;
+
+function stateOf(key: string, { texts, dots, context }: StoredItem): KeyState<Dotted & { readonly text: string }> {
+  const { seen, live } = decodeToken(context, key) ?? nothing;
+  const textByDot = new Map(dots.map((dot, at) => [dot, texts[at]]));
+  return { seen, live: live.map(({ dot }) => ({ dot, text: textByDot.get(dotName(dot)) ?? '' })) };
+}
+
+/** The merge of both. It is `known` itself if `other` has seen no further write. */
+export function joinStored(key: string, known: StoredItem, other: StoredItem): StoredItem {
+  const [knownState, otherState] = [stateOf(key, known), stateOf(key, other)];
+  if (includes(knownState.seen, otherState.seen)) return known;
+  const state = merge(knownState, otherState);
+  return {
+    texts: state.live.map(({ text }) => text),
+    dots: state.live.map(({ dot }) => dotName(dot)),
+    context: encodeToken(key, state),
+  };
+}
