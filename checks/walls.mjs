@@ -33,7 +33,16 @@ const cluster = 'sim/scenarios/cluster.ts';
 export const walls = {
   src: {
     is: 'the public entry of the package',
-    imports: ['src/api', 'src/store', 'src/room-file', 'src/runtime', 'src/reconcile', 'src/presence', 'src/secret'],
+    imports: [
+      'src/api',
+      'src/store',
+      'src/collection',
+      'src/room-file',
+      'src/runtime',
+      'src/reconcile',
+      'src/presence',
+      'src/secret',
+    ],
     tests: ['src/testing', 'node:fs'],
   },
   'src/api': {

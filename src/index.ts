@@ -5,6 +5,7 @@
  */
 export type {
   AlarmCode,
+  ByteStore,
   Codec,
   Latency,
   NodeId,
@@ -50,6 +51,9 @@ export type {
   RequestOptions,
 } from './api/request-options.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
+export type { Collection, CollectionOptions, CollectionSnapshot, NumberField } from './collection/api.ts';
+export { InvalidItemError, type ItemIssue, MissingItemError } from './collection/errors.ts';
+export { openCollection } from './collection/open-collection.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';

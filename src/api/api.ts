@@ -145,6 +145,9 @@ export interface Receipt {
   kept?: true;
 }
 
+/** Methods of a store for values as bytes. */
+export type ByteStore = Pick<Store<Uint8Array>, 'get' | 'put' | 'delete' | 'watchPrefix'>;
+
 /** The events of a store, for `addEventListener`. */
 export interface StoreEvents {
   /** A key that this node stores has changed. */
@@ -241,6 +244,8 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * OverloadedError above 64 prefix watches, or 250,000 keys or 128 MiB in all of them ([PREFIX-9]).
    */
   watchPrefix(prefix: string, options?: WatchPrefixOptions): AsyncIterable<PrefixChanges<T>>;
+  /** Reads, writes and watches bytes, whatever the store's codec: for code with a format of its own, such as collections. */
+  readonly bytes: ByteStore;
   /** This node's view of itself, the ring, its links and its problems. */
   view(): NodeView;
   /** The present state of this node, or of one that it is linked to directly, in short ([MON-3]). Rejects with a TimeoutError after 2 s. */
@@ -289,7 +294,10 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   leave(): Promise<void>;
   /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-3]). */
   readonly closed: AbortSignal;
-  /** Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. */
+  /**
+   * Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. If collections have edits without
+   * a receipt, it first waits up to 3 s for them ([COLL-12]).
+   */
   close(): Promise<void>;
   /** Listens to an event of `StoreEvents`. */
   addEventListener<K extends keyof StoreEvents>(

@@ -39,6 +39,12 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
     remove: (node) => calls.promise(store.remove(node)),
     rotate: () => calls.promise(store.rotate()),
     leave: () => calls.promise(store.leave()),
+    bytes: {
+      get: (key, options) => calls.promise(store.bytes.get(key, options)),
+      put: (key, value, options) => calls.promise(store.bytes.put(key, value, options)),
+      delete: (key, options) => calls.promise(store.bytes.delete(key, options)),
+      watchPrefix: store.bytes.watchPrefix,
+    },
     // The store's other methods are its own members, and bound to it. These are not.
     removeEventListener: store.removeEventListener.bind(store),
     dispatchEvent: store.dispatchEvent.bind(store),

@@ -20,6 +20,7 @@ import {
 import { namespaceOf } from './identity/namespace.ts';
 import { abandoned, inherit } from './identity/orphans.ts';
 import { remember } from './identity/web-storage.ts';
+import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
 import type { Room } from './room.ts';
 import { roomsOf } from './rooms.ts';
@@ -83,6 +84,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     zone,
     claim,
     bucket,
+    copies: copiesOf(() => room.namespace.prefixes),
     remember: rememberAgain,
     release,
     onHidden,

@@ -156,8 +156,7 @@ export class CollectionModel<Ticket> {
 
   /** The fields that the item would have after the edit. Throws what `edit` would throw. */
   preview(id: string, edit: Edit): Fields | undefined {
-    if (this.#pending >= limits.pendingEdits)
-      throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
+    checkPending(this.#pending);
     const before = this.#items.get(id);
     const fields = editedFields(id, before, edit);
     if (fields === undefined) return undefined;
@@ -329,6 +328,12 @@ export class CollectionModel<Ticket> {
 function canOvertake({ flights, queue }: Editing<unknown>): boolean {
   if (flights.length === 0) return true;
   return flights.every(({ text }) => text !== undefined) && queue.every(({ edit }) => edit.kind !== 'delete');
+}
+
+/** Throws an OverloadedError if no further edit may begin beside so many. */
+export function checkPending(pending: number): void {
+  if (pending >= limits.pendingEdits)
+    throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
 }
 
 function checkSize(fields: Fields): void {

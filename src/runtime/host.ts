@@ -23,6 +23,14 @@ export interface NodeClaim {
   readonly lost: Promise<void>;
 }
 
+/** Where a browser keeps the copies of the room's collections ([COLL-2]). */
+export interface Copies {
+  /** The name of their database, then the names that it had under earlier secrets. */
+  readonly databases: () => readonly string[];
+  /** Deletes them all. Never rejects. */
+  remove(): Promise<void>;
+}
+
 export interface StoreHost {
   readonly ports: Ports;
   /** The node's id. If it is missing, the node is named after its store id. */
@@ -37,6 +45,8 @@ export interface StoreHost {
    */
   isHistoryFree?(): Promise<boolean>;
   readonly orphans?: Orphans;
+  /** Missing if the storage is not a browser's, and for the node of a closed tab. */
+  readonly copies?: Copies;
   /** Missing if no other tab can have the node. */
   readonly claim?: NodeClaim;
   /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */

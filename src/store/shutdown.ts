@@ -5,11 +5,14 @@
 import { ClosedError, StorageError } from '../api/errors.ts';
 import { StorageFailure } from '../api/ports.ts';
 import type { Driver } from '../runtime/driver.ts';
+import type { StoreHost } from '../runtime/host.ts';
 import { expectReply } from './answers.ts';
+
+type ShutdownHost = Pick<StoreHost, 'fresh' | 'release' | 'copies'>;
 
 export class Shutdown {
   readonly #driver: Driver;
-  readonly #ended: () => void;
+  readonly #host: ShutdownHost;
   /** Whether the database, if there is one, holds nothing that could be missed. */
   leavesNothing: boolean;
   /** The error that kept the database from being deleted. */
@@ -17,11 +20,11 @@ export class Shutdown {
   #closing: Promise<void> | undefined;
   #leaving: Promise<void> | undefined;
 
-  /** `ended` is called when nothing is left to do. */
-  constructor(driver: Driver, leavesNothing: boolean, ended: () => void) {
+  /** The host is released when nothing is left to do. */
+  constructor(driver: Driver, host: ShutdownHost) {
     this.#driver = driver;
-    this.leavesNothing = leavesNothing;
-    this.#ended = ended;
+    this.leavesNothing = host.fresh ?? false;
+    this.#host = host;
   }
 
   close(reason = new ClosedError('the store was closed')): Promise<void> {
@@ -41,6 +44,7 @@ export class Shutdown {
     expectReply(await this.#driver.request({ kind: 'leave' }), 'done');
     this.leavesNothing = true;
     await this.close(new ClosedError('this node has left the ring'));
+    await this.#host.copies?.remove();
     if (this.#deletionError !== undefined) throw storageErrorOf(StorageFailure.of(this.#deletionError));
   }
 
@@ -50,7 +54,7 @@ export class Shutdown {
       // If the database cannot be deleted now, another tab may find and delete it later.
       if (this.leavesNothing) this.#deletionError = await this.#driver.destroy().catch((error: unknown) => error);
     } finally {
-      this.#ended();
+      this.#host.release?.();
     }
   }
 }

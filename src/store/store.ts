@@ -2,7 +2,7 @@
  * The public face of a node: promises, iterators and events around a driver. The invariant:
  * malformed input is refused here, before it reaches the driver; after `close` nothing is pending.
  */
-import type { Codec, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
+import type { ByteStore, Codec, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError, UnreachableError } from '../api/errors.ts';
@@ -43,6 +43,7 @@ import {
   TooManySiblingsError,
   versionsOf,
 } from './answers.ts';
+import { type Attachments, attachments, createAttachments } from './attachments.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-requests.ts';
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
@@ -96,6 +97,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #changeEvents: ChangeEvents;
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
+  readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
+  readonly [attachments]: Attachments;
   readonly [presencePort] = new PresencePort((own) => this.#driver.presence(own));
   #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
@@ -112,10 +115,11 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.#shutdown.close(reason).catch(() => undefined),
     });
-    this.#shutdown = new Shutdown(this.#driver, host.fresh ?? false, () => host.release?.());
+    this.#shutdown = new Shutdown(this.#driver, host);
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
+    this[attachments] = createAttachments(host.copies?.databases, closed);
     const commits = new RecentCommits(this.#driver.traces, deadlines);
     this.#digests = new DigestExchange(deadlines, host.ports.transport, () => {
       const now = () => ({ at: deadlines.now(), commits: commits.list() });
@@ -385,10 +389,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return rotateSecret(this.#host.ports.transport);
   }
 
-  readonly leave: Store<T>['leave'] = () => this.#shutdown.leave();
+  readonly leave: Store<T>['leave'] = () => this[attachments].flushThen(() => this.#shutdown.leave());
 
   close(): Promise<void> {
-    return this.#shutdown.close();
+    return this[attachments].flushThen(() => this.#shutdown.close());
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -463,3 +467,11 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     else if (notice.kind === 'membership') this.#changeEvents.membership();
   }
 }
+
+/** The store takes a codec with each call, so its own type of values does not matter. */
+const bytesOf = (store: NodeStore<Uint8Array>): ByteStore => ({
+  get: (key, options) => store.get(key, options, raw),
+  put: (key, value, options) => store.put(key, value, options, raw),
+  delete: (key, options) => store.delete(key, options),
+  watchPrefix: (prefix, options) => store.watchPrefix(prefix, options, raw),
+});

@@ -1,0 +1,82 @@
+/** The public types of collections. Ids such as [COLL-3] are rules of docs/SPEC.md. */
+/// <reference lib="esnext.disposable" preserve="true" />
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import type { Receipt } from '../api/api.ts';
+import type { InvalidItemError } from './errors.ts';
+
+/** The options of `openCollection`. */
+export interface CollectionOptions<T, Input = unknown> {
+  /**
+   * Any Standard Schema, as Zod, Valibot and ArkType make them ([COLL-11]). The collection stores the schema's input, and shows its
+   * output. With an asynchronous schema, an edit shows when it has been checked. Without a schema, items are not checked against `T`.
+   */
+  schema?: StandardSchemaV1<Input, T> | undefined;
+  /**
+   * Called for each edit that fails, for each invalid item from elsewhere, and, without an id, if the watch of the collection ends.
+   * Without it, a failed edit whose promise is ignored is an unhandled rejection, and the rest goes to the console.
+   */
+  onError?: ((error: unknown, id: string | undefined) => void) | undefined;
+}
+
+/** A collection at one moment. It never changes, and its items are frozen. */
+export interface CollectionSnapshot<T> {
+  /** The valid items with this tab's edits, in the order of `sort()` of their ids. An item is the same object until it changes. */
+  readonly items: ReadonlyMap<string, T>;
+  /**
+   * 'live': the list is complete, and follows all changes. 'loading': it may lack items or changes that are on their way. 'offline':
+   * owners are out of reach, or the collection is closed.
+   */
+  readonly status: 'loading' | 'live' | 'offline';
+  /** The number of this tab's edits that have no receipt yet. */
+  readonly pending: number;
+}
+
+/** The names of the fields that can hold a number. */
+export type NumberField<T> = { [K in keyof T]-?: number extends T[K] ? K : never }[keyof T] & string;
+
+/**
+ * The items under one prefix, as `openCollection` returns them. All methods also work apart from the object.
+ *
+ * Each edit shows at once, and resolves with the receipt of its put ([COLL-3]). If it fails, it is taken back and rejects ([COLL-4]):
+ * like `Store.put`, with a TypeError for a value that JSON cannot represent, and with an InvalidItemError if the schema refuses the item.
+ */
+export interface Collection<T, Input = T> extends AsyncDisposable {
+  /** The present state. It is the same object until something changes. */
+  snapshot(): CollectionSnapshot<T>;
+  /** Calls the listener with the snapshot: at once, as Svelte expects, and after each change. Returns a function that ends this. */
+  subscribe(listener: (snapshot: CollectionSnapshot<T>) => void): () => void;
+  /** The item that the snapshot has under this id. */
+  get(id: string): T | undefined;
+  /** An id that no other item has. Ids sort by the time at which they were made. */
+  newId(): string;
+  /** Creates the item, or replaces it. Only fields that differ are written, so concurrent changes of other fields stay ([COLL-5]). */
+  set(id: string, item: Input): Promise<Receipt>;
+  /**
+   * Writes these fields, and keeps the others. An object or array in a field is replaced as a whole.
+   *
+   * If the tab does not have the item, the collection reads it first, and rejects with a MissingItemError if there is none ([COLL-8]).
+   */
+  patch(id: string, fields: Partial<Input>): Promise<Receipt>;
+  /** Removes a field. Needs an item, like `patch`. */
+  unset(id: string, field: keyof Input & string): Promise<Receipt>;
+  /**
+   * Adds `by`, default 1, to a number. The increments of all tabs count, once each ([COLL-7]). A missing field counts as 0, or as the
+   * schema's default. Needs an item, like `patch`.
+   */
+  increment(id: string, field: NumberField<Input>, by?: number): Promise<Receipt>;
+  /**
+   * Deletes the item. If another tab edits it concurrently, the whole item stays ([COLL-8]).
+   *
+   * Rejects with an UnreachableError if the tab is offline and has never seen the item ([DEL-9]).
+   */
+  delete(id: string): Promise<Receipt>;
+  /**
+   * For each field that was written concurrently: the values that were not chosen, latest first ([COLL-6]). A patch of the field ends
+   * the conflict. When the result changes, there is a new snapshot.
+   */
+  conflicts(id: string): { readonly [K in keyof Input]?: readonly Input[K][] };
+  /** The items that the snapshot leaves out, each with the reason. An edit that makes one valid, or a delete, repairs it. */
+  invalid(): ReadonlyMap<string, InvalidItemError>;
+  /** Sends the edits that wait, and resolves when they have ended ([COLL-12]). Further edits reject with a ClosedError. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,199 @@
+/**
+ * Drives the model of a collection with a store: it feeds in the watch, sends the puts, and keeps the timer and the copy.
+ * The invariant: each ticket that the model has taken is settled exactly once.
+ */
+import type { ByteStore, Receipt } from '../api/api.ts';
+import { nextTask } from '../async/next-task.ts';
+import { randomId } from '../runtime/random-id.ts';
+import type { CollectionSnapshot } from './api.ts';
+import type { CollectionCopy } from './copy.ts';
+import type { Edit } from './edit.ts';
+import { CollectionModel, type ItemPut } from './model.ts';
+
+/** An edit, as its caller waits for it. */
+export interface Ticket {
+  succeed(receipt: Receipt): void;
+  fail(error: unknown): void;
+}
+
+export interface DriverEvents {
+  /** These items, or the status, may have changed. */
+  changed(ids: ReadonlySet<string>): void;
+  watchFailed(error: unknown): void;
+}
+
+/** The most reads for `set` at a time. Further new items wait until the collection has loaded, which is cheaper than a get for each. */
+const readsMax = 64;
+
+export class CollectionDriver {
+  readonly model: CollectionModel<Ticket>;
+  readonly #bytes: ByteStore;
+  readonly #prefix: string;
+  readonly #copy: CollectionCopy | undefined;
+  readonly #events: DriverEvents;
+  readonly #stopper = new AbortController();
+  /** New items whose put waits until the tab knows whether the key has a value. */
+  readonly #held = new Set<string>();
+  /** Called after the next news from the watch. */
+  #waiters: (() => void)[] = [];
+  #status: CollectionSnapshot<unknown>['status'] = 'loading';
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isScheduled = false;
+  /** Set for the task in which a receipt has come. An edit in that task has most likely awaited it, and is no keystroke. */
+  #isAfterReceipt = false;
+  /** While it is set, edits are sent without delay, since the page or the collection is closing. */
+  isUrgent = false;
+
+  constructor(bytes: ByteStore, prefix: string, copy: CollectionCopy | undefined, events: DriverEvents) {
+    this.model = new CollectionModel(prefix, randomId());
+    this.#bytes = bytes;
+    this.#prefix = prefix;
+    this.#copy = copy;
+    this.#events = events;
+  }
+
+  get status(): CollectionSnapshot<unknown>['status'] {
+    return this.#status;
+  }
+
+  /** Loads the copy, and begins to watch. */
+  async start(): Promise<void> {
+    const copied = (await this.#copy?.load()) ?? [];
+    const { signal } = this.#stopper;
+    signal.throwIfAborted();
+    const known = copied.map(([id, { context }]) => [this.#prefix + id, context] as const);
+    for (const [id, stored] of copied) this.model.restore(id, stored);
+    this.#events.changed(this.model.takeChanged());
+    this.#follow(this.#bytes.watchPrefix(this.#prefix, { signal, known })).catch((error: unknown) => {
+      if (signal.aborted) return;
+      this.#setStatus('offline');
+      this.#events.watchFailed(error);
+    });
+  }
+
+  /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
+  edit(id: string, edit: Edit, ticket: Ticket): void {
+    this.#stopper.signal.throwIfAborted();
+    const isUnknown = !this.model.items.has(id) && !this.model.storedItems.has(id);
+    this.model.edit(id, edit, ticket, !this.#isAfterReceipt);
+    // Without the key's context, the set would stand beside an existing item instead of replacing it.
+    if (edit.kind === 'set' && isUnknown && this.#status === 'loading') this.#holdUntilRead(id);
+    this.#sendSoon();
+  }
+
+  /** Looks for an item that the tab does not have. If its owners do not answer, it waits while the collection is loading. */
+  async find(id: string): Promise<void> {
+    const isSure = await this.#read(id);
+    while (!isSure && this.#status === 'loading' && !this.model.items.has(id))
+      await new Promise<void>((resolve) => this.#waiters.push(resolve));
+  }
+
+  /** Passes the model's changes on to the copy and the application. */
+  publish(): void {
+    const ids = this.model.takeChanged();
+    for (const id of ids) this.#copy?.update(id, this.model.storedItems.get(id));
+    this.#events.changed(ids);
+  }
+
+  /** Sends all edits that can be sent, and saves the copy. */
+  flush(): void {
+    this.#send(true);
+    this.#copy?.save();
+  }
+
+  /** Ends the watch, and fails the edits that were not sent. Resolves when the copy is saved. */
+  async stop(reason: unknown): Promise<void> {
+    this.#stopper.abort(reason);
+    clearTimeout(this.#timer);
+    const dropped = this.model.dropQueued();
+    this.#setStatus('offline');
+    for (const ticket of dropped) ticket.fail(reason);
+    await this.#copy?.close();
+  }
+
+  async #follow(watch: ReturnType<ByteStore['watchPrefix']>): Promise<void> {
+    for await (const { changes, status } of watch) {
+      if (this.#stopper.signal.aborted) return;
+      for (const [key, versions] of changes) this.model.watched(key, versions);
+      this.#setStatus(status);
+    }
+  }
+
+  #setStatus(status: CollectionSnapshot<unknown>['status']): void {
+    this.#status = status;
+    if (status !== 'loading') for (const id of this.#held) this.#release(id);
+    for (const resolve of this.#waiters.splice(0)) resolve();
+    this.publish();
+  }
+
+  /** Resolves with whether enough owners have answered. */
+  async #read(id: string): Promise<boolean> {
+    const versions = await this.#bytes.get(this.#prefix + id, { signal: this.#stopper.signal });
+    this.model.read(id, versions);
+    this.publish();
+    return versions.quorum === 'met';
+  }
+
+  #holdUntilRead(id: string): void {
+    this.model.hold(id, true);
+    this.#held.add(id);
+    const release = (): void => this.#release(id);
+    if (this.#held.size <= readsMax) this.#read(id).then(release, release);
+  }
+
+  #release(id: string): void {
+    this.model.hold(id, false);
+    this.#held.delete(id);
+    this.#sendSoon();
+  }
+
+  /** Edits that one piece of code makes in a row share their puts. */
+  #sendSoon(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    queueMicrotask(() => {
+      this.#isScheduled = false;
+      this.#send(this.isUrgent);
+    });
+  }
+
+  #send(isFlush: boolean): void {
+    const now = Date.now();
+    const { puts, refused, wakeAt } = this.model.ready(now, isFlush);
+    clearTimeout(this.#timer);
+    if (Number.isFinite(wakeAt)) this.#timer = setTimeout(() => this.#send(this.isUrgent), wakeAt - now);
+    for (const put of puts) {
+      this.#request(put).then(
+        (receipt) => this.#stored(put, receipt),
+        (error: unknown) => this.#failed(put, error),
+      );
+    }
+    for (const { ticket, error } of refused) ticket.fail(error);
+  }
+
+  async #request({ key, value, context }: ItemPut): Promise<Receipt> {
+    const options = context === undefined ? {} : { context };
+    return value === undefined ? this.#bytes.delete(key, options) : this.#bytes.put(key, value, options);
+  }
+
+  #stored(put: ItemPut, receipt: Receipt): void {
+    const tickets = this.model.stored(put, receipt.context);
+    this.publish();
+    if (!this.#isAfterReceipt) void this.#noteReceipt();
+    for (const ticket of tickets) ticket.succeed(receipt);
+    this.#sendSoon();
+  }
+
+  #failed(put: ItemPut, error: unknown): void {
+    const tickets = this.model.failed(put, error);
+    this.publish();
+    for (const ticket of tickets) ticket.fail(error);
+    this.#sendSoon();
+  }
+
+  async #noteReceipt(): Promise<void> {
+    this.#isAfterReceipt = true;
+    await nextTask();
+    this.#isAfterReceipt = false;
+  }
+}

@@ -1,0 +1,34 @@
+/** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
+import { describeValue } from '../store/validation.ts';
+import type { Edit } from './edit.ts';
+import { checkedCopyOf, type Fields, isRecord } from './json.ts';
+
+function givenFields(method: string, given: unknown): Fields {
+  if (!isRecord(given))
+    throw new TypeError(
+      `${method}: the fields must be a plain object, not ${Array.isArray(given) ? 'an array' : describeValue(given)}`,
+    );
+  const [missing] = Object.entries(given).find(([, value]) => value === undefined) ?? [];
+  if (missing !== undefined)
+    throw new TypeError(
+      `${method}: JSON cannot represent undefined (at ${JSON.stringify(missing)}): leave the field out, or remove it with unset()`,
+    );
+  return checkedCopyOf(given);
+}
+
+function givenName(method: string, field: unknown): string {
+  if (typeof field === 'string') return field;
+  throw new TypeError(`${method}: the name of a field must be a string, not ${describeValue(field)}`);
+}
+
+export const setOf = (item: unknown): Edit => ({ kind: 'set', fields: givenFields('set', item) });
+
+export const patchOf = (fields: unknown): Edit => ({ kind: 'patch', fields: givenFields('patch', fields) });
+
+export const unsetOf = (field: unknown): Edit => ({ kind: 'unset', field: givenName('unset', field) });
+
+export function incrementOf(field: unknown, by: unknown): Edit {
+  if (typeof by !== 'number' || !(Math.abs(by) <= Number.MAX_SAFE_INTEGER))
+    throw new TypeError(`increment: the amount must be a number within ±(2^53 − 1), not ${describeValue(by)}`);
+  return { kind: 'increment', field: givenName('increment', field), by };
+}

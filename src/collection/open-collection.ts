@@ -1,0 +1,54 @@
+/** The opening of a collection, with its arguments checked. */
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
+import type { Collection, CollectionOptions } from './api.ts';
+import { LiveCollection } from './collection.ts';
+import type { CollectionStore } from './surroundings.ts';
+
+/**
+ * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
+ * and its id. The store may have any codec. Resolves with the items of the tab's copy, without waiting for other tabs ([COLL-2]).
+ *
+ * Rejects with a TypeError or KeyError for wrong arguments, and with a ClosedError if the store is closed.
+ */
+export function openCollection<Schema extends StandardSchemaV1>(
+  store: CollectionStore,
+  prefix: string,
+  options: CollectionOptions<unknown> & { schema: Schema },
+): Promise<Collection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>>;
+export function openCollection<T = Record<string, unknown>, Input = T>(
+  store: CollectionStore,
+  prefix: string,
+  options?: CollectionOptions<T>,
+): Promise<Collection<T, Input>>;
+export async function openCollection(
+  store: CollectionStore,
+  prefix: string,
+  options: CollectionOptions<unknown> = {},
+): Promise<unknown> {
+  if (typeof store?.bytes?.watchPrefix !== 'function')
+    throw new TypeError('openCollection: the first argument is no store: pass the result of `await openStore(…)`');
+  if (typeof prefix !== 'string')
+    throw new TypeError(`openCollection: the prefix must be a string, such as 'todo/', not ${describeValue(prefix)}`);
+  if (prefix !== '') checkKey(prefix);
+  const checked = checkedOptions(options);
+  store.closed.throwIfAborted();
+  return LiveCollection.open(store, prefix, checked);
+}
+
+/** The schemas of ArkType are functions. */
+const isSchema = (given: unknown): boolean => typeof Object(given)['~standard']?.validate === 'function';
+
+function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<unknown> {
+  if (isSchema(options)) throw new TypeError('openCollection: pass the schema as an option: { schema }');
+  checkNames('openCollection: options', options, ['schema', 'onError']);
+  const schema = optionOf(options, 'schema');
+  const onError = optionOf(options, 'onError');
+  if (schema !== undefined && !isSchema(schema))
+    throw new TypeError(
+      `openCollection: schema must be a Standard Schema, as of Zod, Valibot or ArkType, not ${describeValue(schema)}`,
+    );
+  if (onError !== undefined && typeof onError !== 'function')
+    throw new TypeError(`openCollection: onError must be a function, not ${describeValue(onError)}`);
+  return { schema, onError };
+}

@@ -1,0 +1,38 @@
+/** What a store offers to the collections that are built on it, beside its public methods. */
+import { abortable } from '../async/abortable.ts';
+
+/** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
+export const attachments: unique symbol = Symbol.for('tabring.attachments');
+
+/** In ms. Edits that have no receipt by then are left to the nodes that have got them. */
+const flushMs = 3000;
+
+type Flush = () => Promise<unknown> | undefined;
+
+/** Its members are closures, so that it also works behind a Proxy such as Vue's. */
+export interface Attachments {
+  /** The names of the database for the copies of collections, newest first. Undefined if the host has no such database. */
+  readonly copyDatabases: (() => readonly string[]) | undefined;
+  /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
+  beforeClose(flush: Flush): () => void;
+  /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
+  flushThen(end: () => Promise<void>): Promise<void>;
+}
+
+export const attachmentsOf = (store: object): Attachments | undefined => Reflect.get(store, attachments);
+
+export function createAttachments(copyDatabases: Attachments['copyDatabases'], closed: AbortSignal): Attachments {
+  const flushes = new Set<Flush>();
+  return {
+    copyDatabases,
+    beforeClose(flush) {
+      flushes.add(flush);
+      return () => void flushes.delete(flush);
+    },
+    flushThen(end) {
+      const waits = [...flushes].flatMap((flush) => flush() ?? []);
+      if (waits.length === 0) return end();
+      return abortable(Promise.all(waits), closed, AbortSignal.timeout(flushMs)).then(end, end);
+    },
+  };
+}
