@@ -10,7 +10,7 @@ import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { delayMessages } from './latency.fixture.ts';
-import { KeyController, StoreController } from './lit.ts';
+import { CollectionController, KeyController, PresenceController, StoreController } from './lit.ts';
 
 const signaling = 'ws://127.0.0.1:7420';
 const portsOf = (hub = new MemoryHub()) => ({ transport: hub.transport(), storage: new MemoryStorage() });
@@ -160,4 +160,56 @@ test('a key that is declared before its store is shown, also if the store is ope
   await shows(first, 'ready ready');
   const reversed = document.body.appendChild(new Reversed());
   await until(() => expect(reversed.list.state).toBe('ready'));
+});
+
+class Board extends LitElement {
+  name = 'Ada';
+  readonly ports: ReturnType<typeof portsOf>;
+  readonly opening = new StoreController(this, () => ({ room: 'kitchen', signaling, ports: this.ports }));
+  readonly cards = new CollectionController<{ title: string }>(this, () => [this.opening.store, 'card/']);
+  readonly people = new PresenceController(this, () => [this.opening.store, { name: this.name }]);
+
+  constructor(hub: MemoryHub) {
+    super();
+    this.ports = portsOf(hub);
+  }
+
+  override render() {
+    const titles = [...this.cards.items.values()].map(({ title }) => title);
+    const names = [...this.people.states.values()].map(({ name }) => name);
+    return html`${`${this.cards.status} ${titles} ${names.sort()}`}`;
+  }
+}
+customElements.define('test-board', Board);
+
+test('[BIND-3] [BIND-9] [BIND-10] controllers share items and presence, from before the opening until after a return', async () => {
+  const hub = new MemoryHub();
+  const boardShows = (board: Board, text: string) =>
+    expect.poll(() => board.shadowRoot?.textContent, { timeout: 20_000 }).toBe(text);
+  const [one, other] = [new Board(hub), Object.assign(new Board(hub), { name: 'Ben' })];
+  document.body.append(one);
+  await one.cards.set('a', { title: 'tea' });
+  await boardShows(one, 'live tea Ada');
+  document.body.append(other);
+  await boardShows(other, 'live tea Ada,Ben');
+
+  // Another element keeps the store open meanwhile.
+  await shows(document.body.appendChild(sharing(other.ports)()), 'ready ready');
+  other.remove();
+  await boardShows(one, 'live tea Ada');
+  const patched = one.cards.patch('a', { title: 'rum' });
+  expect(one.cards.items.get('a')).toEqual({ title: 'rum' });
+  await patched;
+  document.body.append(other);
+  for (const board of [one, other]) await boardShows(board, 'live rum Ada,Ben');
+}, 60_000);
+
+test('[BIND-6] a key controller has its own edit at once', async () => {
+  const element = document.body.appendChild(sharing()());
+  await shows(element, 'ready ready');
+  const written = element.list.update(() => ['tea']);
+  expect(element.list.value).toEqual(['tea']);
+  await written;
+  await expect(element.list.update(() => ['x'.repeat(2 ** 20)])).rejects.toMatchObject({ name: 'ValueTooLargeError' });
+  expect(element.list).toMatchObject({ value: ['tea'], editError: { name: 'ValueTooLargeError' } });
 });

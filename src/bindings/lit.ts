@@ -1,15 +1,21 @@
 /**
- * Controllers for Lit components: a store, and a key of it.
+ * Controllers for Lit components: a store, and its collections, presence and keys.
  *
  * @module
  */
+import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Store } from '../api/api.ts';
+import type { CollectionOptions } from '../collection/api.ts';
+import type { PresenceOptions } from '../presence/open-presence.ts';
+import { type CollectionMethods, CollectionUse } from './collection-use.ts';
+import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
+import { type CollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { type KeyValues, WatchedKey } from './watched-key.ts';
 
-export type { KeyValues, Opening, SharedStoreOptions };
+export type { CollectionMethods, CollectionValues, KeyValues, Opening, PresenceValues, SharedStoreOptions };
 
 /** Follows an object while its host is connected. Each update of the host names the object. */
 class Following<F extends { follow(changed: () => void): () => void }> implements ReactiveController {
@@ -33,11 +39,17 @@ class Following<F extends { follow(changed: () => void): () => void }> implement
   }
 
   hostUpdate(): void {
+    this.refresh();
+  }
+
+  /** Follows the object that the host names now, and returns it. */
+  protected refresh(): F {
     const next = this.#next(this.followed);
-    if (next === this.followed) return;
+    if (next === this.followed) return next;
     this.#stop();
     this.followed = next;
     this.#follow();
+    return next;
   }
 
   /** A controller that is declared after this one may have changed what this one should follow. */
@@ -150,5 +162,125 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
 
   get #watched(): WatchedKey<T> {
     return this.followed ?? new WatchedKey(undefined, '');
+  }
+}
+
+/**
+ * Follows the items under a prefix while its host is connected, as `openCollection` does. `what` is called at each update of the host, and
+ * returns the store, or undefined while it opens, and the prefix. Edits wait for the store.
+ */
+export class CollectionController<T = Record<string, unknown>, Input = T>
+  extends Following<CollectionUse>
+  implements CollectionValues<T>
+{
+  constructor(
+    host: ReactiveControllerHost,
+    what: () => readonly [store: Store<unknown> | undefined, prefix: string],
+    options: CollectionOptions<T> & { schema?: StandardSchemaV1<Input, T> | undefined } = {},
+  ) {
+    super(host, (use) => use?.next(...what(), options) ?? new CollectionUse(...what(), options));
+  }
+
+  /** The valid items with this tab's edits, in the order of their ids. */
+  get items(): ReadonlyMap<string, T> {
+    return this.#now.items;
+  }
+
+  /** 'loading', 'live' if the list is complete, or 'offline'. */
+  get status(): CollectionValues<T>['status'] {
+    return this.#now.status;
+  }
+
+  /** The number of this tab's edits that have no receipt yet. */
+  get pending(): number {
+    return this.#now.pending;
+  }
+
+  /** The items that `items` leaves out, each with the reason. */
+  get invalid(): CollectionValues<T>['invalid'] {
+    return this.#now.invalid;
+  }
+
+  /** Why the last edit has failed and was taken back, until the next edit. Or why the collection cannot be opened or followed. */
+  get error(): unknown {
+    return this.#now.error;
+  }
+
+  /** As `Collection.set`. */
+  readonly set: CollectionMethods<T, Input>['set'] = (id, item) => this.#methods.set(id, item);
+
+  /** As `Collection.patch`. */
+  readonly patch: CollectionMethods<T, Input>['patch'] = (id, fields) => this.#methods.patch(id, fields);
+
+  /** As `Collection.unset`. */
+  readonly unset: CollectionMethods<T, Input>['unset'] = (id, field) => this.#methods.unset(id, field);
+
+  /** As `Collection.increment`. */
+  readonly increment: CollectionMethods<T, Input>['increment'] = (id, field, by) =>
+    this.#methods.increment(id, field, by);
+
+  /** As `Collection.delete`. */
+  readonly delete: CollectionMethods<T, Input>['delete'] = (id) => this.#methods.delete(id);
+
+  /** As `Collection.newId`. */
+  readonly newId = (): string => this.#methods.newId();
+
+  /** As `Collection.conflicts`. */
+  readonly conflicts: CollectionMethods<T, Input>['conflicts'] = (id) => this.#methods.conflicts(id);
+
+  /** The schema, or else the caller, answers for the types. */
+  get #now(): CollectionValues<T> {
+    return (this.followed?.now() ?? notOpen) as CollectionValues<T>;
+  }
+
+  get #methods(): CollectionMethods<T, Input> {
+    // An edit may come before the first update, or between a change of a property and the update.
+    return this.refresh().methods as unknown as CollectionMethods<T, Input>;
+  }
+}
+
+/**
+ * Shows who is here while its host is connected. `what` is called at each update of the host. It returns the store, or undefined while
+ * it opens, and the state that other tabs see. For a state that changes with each event, such as a cursor, leave it out and call `set`.
+ */
+export class PresenceController<T extends object = Record<string, unknown>>
+  extends Following<PresenceUse<T>>
+  implements PresenceValues<T>
+{
+  constructor(
+    host: ReactiveControllerHost,
+    what: () => readonly [store: Store<unknown> | undefined, state?: T | undefined],
+    options: PresenceOptions<T> = {},
+  ) {
+    super(host, (use) => {
+      const [store, state] = what();
+      const next = use?.next(store, options) ?? new PresenceUse(store, options);
+      next.commit(state, options);
+      return next;
+    });
+    // `set` may be called before the first update.
+    this.followed = new PresenceUse(undefined, options);
+  }
+
+  /** The state of each tab within reach, also of this tab, by node id. Empty while the store opens. */
+  get states(): PresenceValues<T>['states'] {
+    return this.#now.states;
+  }
+
+  /** The id of this tab in `states`; undefined while the store opens. */
+  get self(): PresenceValues<T>['self'] {
+    return this.#now.self;
+  }
+
+  /** Why the last state was refused. The earlier state stays then. */
+  get error(): unknown {
+    return this.#now.error;
+  }
+
+  /** Replaces the state of this tab; undefined takes it back. */
+  readonly set = (state: T | undefined): void => this.followed?.set(state);
+
+  get #now(): PresenceValues<T> {
+    return this.followed?.now() ?? nobody;
   }
 }

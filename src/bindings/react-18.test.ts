@@ -3,6 +3,7 @@
 import { version } from 'react';
 import { expect, test, vi } from 'vitest';
 import './react.test.ts';
+import './react-collections.test.ts';
 
 vi.mock('react', () => vi.importActual('../../consumers/node_modules/react'));
 vi.mock('react-dom/client', () => vi.importActual('../../consumers/node_modules/react-dom/client'));

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
-import { act, createElement, type FunctionComponent, StrictMode, useEffect, useState } from 'react';
-import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
+import { act, createElement, useEffect, useState } from 'react';
+import { hydrateRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Codec, Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ClosedError, DecodeError, SignalingError } from '../api/errors.ts';
@@ -11,52 +11,21 @@ import * as opener from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { delayMessages } from './latency.fixture.ts';
+import { render, roots, until, using } from './react.fixture.ts';
 import { useKey, useStore } from './react.ts';
 
-Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 vi.mock('../store/open-store.ts', { spy: true });
 const openStore = vi.mocked(opener.openStore);
 
 const signaling = 'ws://127.0.0.1:7420';
-const roots = new Set<Root>();
 let hub = new MemoryHub();
 
 beforeEach(() => {
   hub = new MemoryHub();
   openStore.mockClear();
 });
-afterEach(() =>
-  act(async () => {
-    for (const root of roots) root.unmount();
-  }),
-);
 
 const portsOf = () => ({ transport: hub.transport(), storage: new MemoryStorage() });
-const until = (check: () => void) => act(() => vi.waitFor(check, { interval: 5, timeout: 5000 }));
-
-/** A component that only uses this hook. `returned` has the hook's result at each render. */
-function using<T, P extends object>(hook: (props: P) => T) {
-  const returned: T[] = [];
-  const component: FunctionComponent<P> = (props) => {
-    returned.push(hook(props));
-    return null;
-  };
-  const now = (): T => returned[returned.length - 1] as T;
-  return { component, returned, now };
-}
-
-/** As React checks components: each is mounted twice. */
-async function render<P extends object>(
-  component: FunctionComponent<P>,
-  props: P,
-  root = createRoot(document.createElement('div')),
-) {
-  roots.add(root);
-  const show = (props: P) =>
-    act(async () => root.render(createElement(StrictMode, null, createElement(component, props))));
-  await show(props);
-  return { show, unmount: () => act(async () => root.unmount()) };
-}
 
 test('a component in StrictMode opens one store, however its options are written, and closes it', async () => {
   const ports = portsOf();

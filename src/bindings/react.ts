@@ -1,16 +1,22 @@
 /**
- * Hooks for React 18 and later: a store, and a key of it.
+ * Hooks for React 18 and later: a store, and its collections, presence and keys.
  *
  * @module
  */
 'use client';
-import { useInsertionEffect, useState, useSyncExternalStore } from 'react';
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { useEffect, useInsertionEffect, useState, useSyncExternalStore } from 'react';
 import type { Store } from '../api/api.ts';
+import type { CollectionOptions } from '../collection/api.ts';
+import type { PresenceOptions } from '../presence/open-presence.ts';
+import { type CollectionMethods, CollectionUse } from './collection-use.ts';
+import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
+import { type CollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
-export type { KeyValues, Opening, SharedStoreOptions };
+export type { CollectionMethods, CollectionValues, KeyValues, Opening, PresenceValues, SharedStoreOptions };
 
 /**
  * The result of `useKey`. `update` and `delete` are those of the store, for this key, and show their result at once.
@@ -48,4 +54,56 @@ export function useKey<T>(store: Store<T> | undefined, key: string, merge?: (sib
   const now = useSyncExternalStore(watched.follow, watched.now, () => loading);
   const { update, delete: remove } = watched;
   return { ...now, update, delete: remove, ...(merge && { value: watched.merged(merge) }) };
+}
+
+/** The result of `useCollection`. Its methods change only with the store or the prefix. */
+export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
+
+/**
+ * Follows the items under a prefix, as `openCollection` does. `store` is undefined while the store opens; edits wait for it. The options may
+ * be written within the component. It keeps the schema that it had when it got this store and prefix.
+ */
+export function useCollection<Schema extends StandardSchemaV1>(
+  store: Store<unknown> | undefined,
+  prefix: string,
+  options: CollectionOptions<unknown> & { schema: Schema },
+): UsedCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>;
+export function useCollection<T = Record<string, unknown>, Input = T>(
+  store: Store<unknown> | undefined,
+  prefix: string,
+  options?: CollectionOptions<T>,
+): UsedCollection<T, Input>;
+export function useCollection(
+  store: Store<unknown> | undefined,
+  prefix: string,
+  options: CollectionOptions<unknown> = {},
+): unknown {
+  const [held, hold] = useState(() => new CollectionUse(store, prefix, options));
+  const use = held.next(store, prefix, options);
+  if (use !== held) hold(use);
+  useInsertionEffect(() => {
+    use.options = options;
+  });
+  const now = useSyncExternalStore(use.follow, use.now, () => notOpen);
+  return { ...now, ...use.methods };
+}
+
+/** The result of `usePresence`. `set` changes only with the store or the name. */
+export type UsedPresence<T extends object> = PresenceValues<T> & Pick<PresenceUse<T>, 'set'>;
+
+/**
+ * Shows who is here. `store` is undefined while the store opens. Other tabs see `state` while the component is mounted; it may be
+ * written within the component. For a state that changes with each event, such as a cursor, leave it undefined and call `set`.
+ */
+export function usePresence<T extends object = Record<string, unknown>>(
+  store: Store<unknown> | undefined,
+  state?: T,
+  options: PresenceOptions<T> = {},
+): UsedPresence<T> {
+  const [held, hold] = useState(() => new PresenceUse(store, options));
+  const use = held.next(store, options);
+  if (use !== held) hold(use);
+  useEffect(() => use.commit(state, options));
+  const now = useSyncExternalStore(use.follow, use.now, () => nobody);
+  return { ...now, set: use.set };
 }

@@ -9,7 +9,6 @@ import type { Receipt } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
-import { randomId } from '../runtime/random-id.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { Collection, CollectionOptions, CollectionSnapshot } from './api.ts';
 import { CollectionDriver, type Ticket } from './driver.ts';
@@ -19,6 +18,7 @@ import { incrementOf, patchOf, setOf, unsetOf } from './given-edits.ts';
 import { ItemList } from './item-list.ts';
 import { type Fields, fieldOf, frozen, isRecord, isSameJson } from './json.ts';
 import { checkPending } from './model.ts';
+import { newId } from './new-id.ts';
 import { andThen, type Eventually, ItemSchema } from './schema.ts';
 import { Subscribers } from './subscribers.ts';
 import { type CollectionStore, copyOf, followSurroundings } from './surroundings.ts';
@@ -43,7 +43,6 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #snapshot: CollectionSnapshot<T> | undefined;
   /** The invalid items at the time of the snapshot. */
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
-  #lastIdTime = 0;
   /** Why edits are refused. */
   #closedBy: unknown;
   #closing: Promise<void> | undefined;
@@ -105,8 +104,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   }
 
   newId(): string {
-    this.#lastIdTime = Math.max(Date.now(), this.#lastIdTime + 1);
-    return this.#lastIdTime.toString(36).padStart(9, '0') + randomId();
+    return newId();
   }
 
   set(id: string, item: Fields): Promise<Receipt> {

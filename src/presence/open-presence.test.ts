@@ -28,7 +28,7 @@ test('[PRES-1] a state shows at once in its tab, then in others and in late ones
   const before = snapshot();
   set({ name: 'Ada' });
   expect(snapshot()).toBe(before);
-  expect(changed).toHaveBeenCalledTimes(1);
+  expect(changed.mock.calls).toEqual([[new Map()], [before]]);
   await until(() => two.snapshot().get(one.self)?.name === 'Ada');
   const late = openPresence<Person>(await open(hub));
   await until(() => namesIn(late) === 'Ada');

@@ -31,8 +31,8 @@ export interface Presence<T> {
   set(state: T | undefined): void;
   /** The state of each tab within reach that has one, also of this tab, by node id. It is the same object until something changes. */
   snapshot(): ReadonlyMap<NodeId, T>;
-  /** Calls the listener after each change of the snapshot. Returns a function that ends this. */
-  subscribe(listener: () => void): () => void;
+  /** Calls the listener with the snapshot: at once, as Svelte expects, and after each change. Returns a function that ends this. */
+  subscribe(listener: (snapshot: ReadonlyMap<NodeId, T>) => void): () => void;
   /** Takes back the state of this presence, and empties its snapshot. Closing the store does the same. */
   close(): void;
 }
@@ -94,11 +94,12 @@ class OpenPresence<T> implements Presence<T> {
 
   readonly snapshot = (): ReadonlyMap<NodeId, T> => this.#snapshot;
 
-  readonly subscribe = (listener: () => void): (() => void) => {
+  readonly subscribe = (listener: (snapshot: ReadonlyMap<NodeId, T>) => void): (() => void) => {
     if (typeof listener !== 'function') throw new TypeError('subscribe: the listener must be a function');
     // Each subscription counts, also of the same function.
-    const call = (): void => listener();
+    const call = (): void => callListener(listener, this.#snapshot);
     this.#listeners.add(call);
+    call();
     return () => {
       this.#listeners.delete(call);
     };
@@ -124,7 +125,7 @@ class OpenPresence<T> implements Presence<T> {
     });
     if (states.length === before.size && states.every(([node, state]) => before.get(node) === state)) return;
     this.#snapshot = new Map(states);
-    for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) callListener(listener, undefined);
+    for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) listener();
   }
 
   #isAccepted(state: T): boolean {

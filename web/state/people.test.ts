@@ -16,6 +16,7 @@ async function opened(...siblings: unknown[]) {
   const store = new FixtureStore({ members, values: { [peopleKey]: siblings } });
   const changed = vi.fn();
   const people = new People(store, changed);
+  changed.mockClear();
   await vi.waitFor(() => expect(changed).toHaveBeenCalled());
   const stored = async () => (await store.get(peopleKey)).values;
   return { stored, names: () => Object.fromEntries(people.names(store.view())) };

@@ -1,0 +1,171 @@
+// @vitest-environment happy-dom
+import { act, createElement, useEffect } from 'react';
+import { renderToString } from 'react-dom/server';
+import * as v from 'valibot';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { Store } from '../api/api.ts';
+import { json } from '../api/codec.ts';
+import { ClosedError, ValueTooLargeError } from '../api/errors.ts';
+import { InvalidItemError } from '../collection/errors.ts';
+import { openPresence } from '../presence/open-presence.ts';
+import { openStore } from '../store/open-store.ts';
+import { MemoryStorage } from '../testing/memory-storage.ts';
+import { MemoryHub } from '../testing/memory-transport.ts';
+import { delayMessages } from './latency.fixture.ts';
+import { render, using } from './react.fixture.ts';
+import { useCollection, usePresence, useStore } from './react.ts';
+
+const todo = () => v.object({ title: v.pipe(v.string(), v.maxLength(10)), likes: v.optional(v.number(), 0) });
+
+/** React renders only between two calls of `act`, so each look has its own. */
+const until = (check: () => void) =>
+  vi.waitFor(
+    async () => {
+      await act(() => new Promise((resolve) => setTimeout(resolve, 5)));
+      check();
+    },
+    { interval: 1, timeout: 20_000 },
+  );
+
+/** A room with one open store, and the options for another. */
+async function room() {
+  const hub = new MemoryHub();
+  const optionsOf = () => ({
+    room: 'kitchen',
+    signaling: 'ws://127.0.0.1:7420',
+    ports: { transport: hub.transport(), storage: new MemoryStorage() },
+  });
+  const other = await openStore({ ...optionsOf(), codec: json() });
+  onTestFinished(() => other.close());
+  return { other, options: optionsOf() };
+}
+
+type Props = { store: Store<unknown> | undefined; prefix: string };
+
+test('[BIND-8] components share a collection, and an edit of one shows in the other at once', async () => {
+  const { other: store } = await room();
+  const watchPrefix = vi.spyOn(store.bytes, 'watchPrefix');
+  const schema = todo();
+  const part = () => using(() => useCollection(store, 'todo/', { schema }));
+  const [list, row] = [part(), part()];
+  const { unmount } = await render(
+    () => [createElement(list.component, { key: 1 }), createElement(row.component, { key: 2 })],
+    {},
+  );
+  await until(() => expect(list.now().status).toBe('live'));
+  const { set } = row.now();
+  act(() => void set('a', { title: 'tea' }));
+  expect([...list.now().items]).toEqual([['a', { title: 'tea', likes: 0 }]]);
+  await until(() => expect(list.now().pending).toBe(0));
+  expect(row.now().set).toBe(set);
+  await unmount();
+  await until(() => expect(watchPrefix.mock.calls.map(([, options]) => options?.signal?.aborted)).toEqual([true]));
+});
+
+test('[BIND-8] a schema may be written within a component, which follows its store and its prefix', async () => {
+  const [{ other: kitchen }, { other: garden }] = [await room(), await room()];
+  await kitchen.put('todo/a', { title: 'tea' });
+  await kitchen.put('done/a', { title: 'rum' });
+  await garden.put('done/a', { title: 'moss' });
+  const app = using(({ store, prefix }: Props) => useCollection(store, prefix, { schema: todo() }));
+  const shows = (title: string) => until(() => expect(app.now().items.get('a')?.title).toBe(title));
+  const { show } = await render(app.component, { store: kitchen, prefix: 'todo/' });
+  await shows('tea');
+  const { items } = app.now();
+  await show({ store: kitchen, prefix: 'todo/' });
+  expect(app.now().items).toBe(items);
+  app.returned.length = 0;
+  await show({ store: kitchen, prefix: 'done/' });
+  expect(app.returned[0]).toMatchObject({ status: 'loading', items: new Map() });
+  await shows('rum');
+  await show({ store: garden, prefix: 'done/' });
+  await shows('moss');
+});
+
+test('[BIND-1] [BIND-9] edits wait for the opening, and are written after their component has gone', async () => {
+  const { other, options } = await room();
+  const app = using(() => {
+    const { store } = useStore(options);
+    const todos = useCollection(store, 'todo/', { schema: todo() });
+    // biome-ignore lint/correctness/useExhaustiveDependencies: only the first render, which has no store.
+    useEffect(() => void todos.set('a', { title: 'tea' }), []);
+    return { store, ...todos };
+  });
+  const { unmount } = await render(app.component, {});
+  await until(() => expect(app.now()).toMatchObject({ status: 'live', pending: 0, items: { size: 1 } }));
+  delayMessages(options.ports.transport);
+  const { store, patch } = app.now();
+  act(() => void app.returned[0]?.increment('a', 'likes', 2));
+  for (const title of ['r', 'ru', 'rum']) await act(async () => void patch('a', { title }));
+  await unmount();
+  await until(() => expect(store?.closed.aborted).toBe(true));
+  expect((await other.get('todo/a')).values).toMatchObject([{ title: 'rum', likes: 2 }]);
+});
+
+test('[BIND-9] an edit rejects if its component goes before the store has opened', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const app = using(() => useCollection(undefined, 'todo/'));
+  const { unmount } = await render(app.component, {});
+  const edits: Promise<unknown>[] = [];
+  act(() => void edits.push(app.now().set(app.now().newId(), { title: 'tea' })));
+  expect(app.now().pending).toBe(1);
+  await unmount();
+  await expect(edits[0]).rejects.toThrow(ClosedError);
+});
+
+test('[COLL-4] a refused edit, an invalid item and a wrong prefix are reported to the component', async () => {
+  const { other: store } = await room();
+  await store.put('todo/bad', { title: 7 });
+  const onError = vi.fn();
+  const app = using(({ prefix }: Pick<Props, 'prefix'>) => useCollection(store, prefix, { schema: todo(), onError }));
+  const { show } = await render(app.component, { prefix: 'todo/' });
+  await until(() => expect([...app.now().invalid.keys()]).toEqual(['bad']));
+  expect(app.now().error).toBeUndefined();
+  await act(async () => void app.now().set('a', { title: 'far too long a title' }));
+  await until(() => expect(app.now().error).toBeInstanceOf(InvalidItemError));
+  expect(onError.mock.calls.map(([, id]) => id)).toEqual(['bad', 'a']);
+  await act(() => app.now().set('a', { title: 'tea' }));
+  expect(app.now().error).toBeUndefined();
+  await show({ prefix: 'x'.repeat(2000) });
+  await until(() => expect(app.now()).toMatchObject({ status: 'offline', error: { name: 'KeyError' } }));
+  await act(() => expect(app.now().delete('a')).rejects.toMatchObject({ name: 'KeyError' }));
+});
+
+test('a server renders an empty collection that is loading, and nobody who is here', async () => {
+  const { other: store } = await room();
+  const watchPrefix = vi.spyOn(store.bytes, 'watchPrefix');
+  const app = () => {
+    const { status, items } = useCollection(store, 'todo/');
+    return `${status} ${items.size} ${usePresence(store, { name: 'Ada' }).states.size}`;
+  };
+  expect(renderToString(createElement(app))).toBe('loading 0 0');
+  expect(watchPrefix).not.toHaveBeenCalled();
+});
+
+test('[BIND-10] other tabs see the state of a component until it has gone, and a refused state is its error', async () => {
+  const { other, options } = await room();
+  const seen = openPresence(other);
+  seen.set({ name: 'Ben' });
+  const sees = (...names: string[]) =>
+    until(() => expect([...seen.snapshot().values()]).toEqual(names.map((name) => ({ name }))));
+  const reader = using(() => usePresence(useStore(options).store));
+  const writer = using(({ name }: { name: string }) => usePresence(useStore(options).store, { name }));
+  await render(reader.component, {});
+  const { show, unmount } = await render(writer.component, { name: 'Ada' });
+  await sees('Ben', 'Ada');
+  await until(() => expect(reader.now().states.size).toBe(2));
+  const { states, self = '' } = writer.now();
+  expect(states.get(self)).toEqual({ name: 'Ada' });
+  await show({ name: 'Ada' });
+  expect(writer.now().states).toBe(states);
+  await show({ name: 'x'.repeat(5000) });
+  expect(writer.now()).toMatchObject({ states, error: expect.any(ValueTooLargeError) });
+  await show({ name: 'Eve' });
+  expect(writer.now().error).toBeUndefined();
+  await sees('Ben', 'Eve');
+  await unmount();
+  await sees('Ben');
+  act(() => reader.now().set({ name: 'Joe' }));
+  await sees('Ben', 'Joe');
+});

@@ -1,0 +1,158 @@
+/**
+ * One collection for all components that name the same store, prefix and schema ([BIND-8]). The invariant: it is open while a
+ * component uses it or an edit is pending, and until the end of that task. So StrictMode opens it once.
+ */
+import type { Receipt } from '../api/api.ts';
+import { callListener } from '../async/call-listener.ts';
+import { nextTask } from '../async/next-task.ts';
+import type { Collection, CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
+import type { InvalidItemError } from '../collection/errors.ts';
+import { openCollection } from '../collection/open-collection.ts';
+import type { CollectionStore } from '../collection/surroundings.ts';
+import { partsOf } from './store-handle.ts';
+
+/** The state of a collection in a component. */
+export interface CollectionValues<T> extends CollectionSnapshot<T> {
+  /** The items that `items` leaves out, each with the reason. */
+  readonly invalid: ReadonlyMap<string, InvalidItemError>;
+  /** Why the last edit has failed and was taken back, until the next edit. Or why the collection cannot be opened or followed. */
+  readonly error: unknown;
+}
+
+/** Also the state that a server renders. */
+export const notOpen: CollectionValues<never> = {
+  items: new Map<string, never>(),
+  status: 'loading',
+  pending: 0,
+  invalid: new Map<string, never>(),
+  error: undefined,
+};
+
+export type AnyCollection = Collection<unknown, Record<string, unknown>>;
+export type EditCall = (collection: AnyCollection) => Promise<Receipt>;
+
+/** What a component asks for. */
+export interface CollectionName {
+  readonly store: CollectionStore;
+  readonly prefix: string;
+  readonly options: CollectionOptions<unknown>;
+}
+
+/** A component, as its collection knows it. */
+export interface CollectionUser {
+  /** Its latest options. */
+  readonly options: CollectionOptions<unknown>;
+  changed(): void;
+}
+
+const shared = new Set<SharedCollection>();
+
+export class SharedCollection {
+  /** The same object until there is news. */
+  values: CollectionValues<unknown> = notOpen;
+  collection: AnyCollection | undefined;
+  readonly #name: CollectionName;
+  readonly #users = new Set<CollectionUser>();
+  readonly #opened: Promise<void>;
+  /** The edits that wait for the opening, in their order. */
+  readonly #early: (() => void)[] = [];
+  #edits = 0;
+  #editError: unknown;
+  /** Why the opening or the watch has failed. */
+  #failure: unknown;
+
+  /** Components have handles of their store, which all have its signal `closed`. */
+  static find({ store, prefix, options }: CollectionName): SharedCollection | undefined {
+    const isAsked = (name: CollectionName): boolean =>
+      name.store.closed === store.closed && name.prefix === prefix && name.options.schema === options.schema;
+    return [...shared].find((each) => isAsked(each.#name));
+  }
+
+  static of(name: CollectionName): SharedCollection {
+    return SharedCollection.find(name) ?? new SharedCollection(name);
+  }
+
+  private constructor(name: CollectionName) {
+    this.#name = name;
+    shared.add(this);
+    this.#opened = this.#open();
+  }
+
+  /** Returns a function that removes the user. */
+  add(user: CollectionUser): () => void {
+    this.#users.add(user);
+    return () => {
+      this.#users.delete(user);
+      this.#closeIfUnused();
+    };
+  }
+
+  /** A failure is shown in `error`, so the caller may ignore the promise. */
+  edit(call: EditCall): Promise<Receipt> {
+    this.#edits += 1;
+    this.#editError = undefined;
+    const started = this.collection ? call(this.collection) : this.#whenOpen(call);
+    // A shared store stays open meanwhile ([BIND-1]).
+    const receipt = partsOf(this.#name.store)?.calls.promise(started) ?? started;
+    const ended = (): void => {
+      this.#edits -= 1;
+      this.#closeIfUnused();
+    };
+    receipt.then(ended, (error: unknown) => {
+      this.#editError = error;
+      this.#show();
+      ended();
+    });
+    return receipt;
+  }
+
+  #whenOpen(call: EditCall): Promise<Receipt> {
+    if (this.#failure !== undefined) return Promise.reject(this.#failure);
+    return new Promise((resolve, reject) => {
+      this.#early.push(() => (this.collection ? resolve(call(this.collection)) : reject(this.#failure)));
+      this.#show();
+    });
+  }
+
+  async #open(): Promise<void> {
+    const { store, prefix, options } = this.#name;
+    const onError = (error: unknown, id: string | undefined): void => this.#report(error, id);
+    try {
+      this.collection = await openCollection<unknown, Record<string, unknown>>(store, prefix, { ...options, onError });
+    } catch (error) {
+      this.#report(error, undefined);
+    }
+    for (const start of this.#early.splice(0)) start();
+    this.collection?.subscribe(() => this.#show());
+    this.#show();
+  }
+
+  #report(error: unknown, id: string | undefined): void {
+    if (id === undefined) {
+      this.#failure = error;
+      this.#show();
+    }
+    const listeners = new Set([...this.#users].flatMap(({ options }) => options.onError ?? []));
+    if (listeners.size === 0) console.warn(`Tabring, collection ${JSON.stringify(this.#name.prefix)}:`, error);
+    for (const listener of listeners) callListener(() => listener(error, id), undefined);
+  }
+
+  #show(): void {
+    const { collection } = this;
+    const status = this.#failure === undefined ? 'loading' : 'offline';
+    const snapshot = collection?.snapshot() ?? { items: notOpen.items, status, pending: this.#early.length };
+    const invalid = collection?.invalid() ?? notOpen.invalid;
+    this.values = { ...snapshot, invalid, error: this.#editError ?? this.#failure };
+    for (const user of this.#users) user.changed();
+  }
+
+  #closeIfUnused(): void {
+    const isUsed = (): boolean => this.#users.size > 0 || this.#edits > 0;
+    if (isUsed()) return;
+    void nextTask().then(async () => {
+      if (isUsed() || !shared.delete(this)) return;
+      await this.#opened;
+      await this.collection?.close();
+    });
+  }
+}
