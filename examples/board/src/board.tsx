@@ -1,0 +1,79 @@
+import { useEffect, useState } from 'react';
+import { useCollection, usePresence, useStore } from 'tabring/react';
+import * as v from 'valibot';
+
+const schema = v.object({ title: v.string(), done: v.boolean(), likes: v.number(), order: v.number() });
+const accepts = ({ name }: { name: string }) => typeof name === 'string';
+
+/** A random place, so that two tabs that move cards into the same gap give them different places. */
+function between(before?: number, after?: number): number {
+  const low = before ?? (after ?? 0) - 1;
+  return low + ((after ?? low + 1) - low) * (0.25 + Math.random() / 2);
+}
+
+export function Board({ room, signaling }: { room: string; signaling: string | false }) {
+  const { store, error } = useStore({ room, signaling });
+  const cards = useCollection(store, 'card/', { schema });
+  const [name, setName] = useState('');
+  const people = usePresence(store, { name: name.trim() || 'Guest' }, { accepts });
+  // For the browser's console, and for tests in real tabs.
+  useEffect(() => void Object.assign(globalThis, { tabring: store }), [store]);
+
+  const rows = [...cards.items].sort(([, a], [, b]) => a.order - b.order);
+  const orders = rows.map(([, card]) => card.order);
+  const move = (id: string, gap: number) => cards.patch(id, { order: between(orders[gap - 1], orders[gap]) });
+  const add = (form: FormData) =>
+    void cards.set(cards.newId(), {
+      title: String(form.get('title')),
+      done: false,
+      likes: 0,
+      order: between(orders.at(-1)),
+    });
+  const problem = error ?? cards.error;
+
+  return (
+    <>
+      <header>
+        <h1>Board</h1>
+        <output className={cards.status}>{cards.status}</output>
+        <input
+          aria-label="Your name"
+          placeholder="Your name"
+          maxLength={24}
+          onInput={(e) => setName(e.currentTarget.value)}
+        />
+      </header>
+      <ul aria-label="Who is here">
+        {[...people.states].map(([id, person]) => (
+          <li key={id}>{id === people.self ? `${person.name} (you)` : person.name}</li>
+        ))}
+      </ul>
+      {problem !== undefined && <p role="alert">{String(problem)}</p>}
+      <form action={add}>
+        <input name="title" aria-label="New card" placeholder="What is to be done?" autoComplete="off" required />
+        <button type="submit">Add</button>
+      </form>
+      <ol aria-label="Cards" aria-busy={cards.status === 'loading' || cards.pending > 0}>
+        {rows.map(([id, { title, done, likes }], at) => (
+          <li key={id}>
+            <input type="checkbox" aria-label="Done" checked={done} onChange={() => cards.patch(id, { done: !done })} />
+            <input aria-label="Title" value={title} onChange={(e) => cards.patch(id, { title: e.target.value })} />
+            <button type="button" aria-label={`Like (${likes})`} onClick={() => cards.increment(id, 'likes', 1)}>
+              ♥ {likes}
+            </button>
+            <button type="button" aria-label="Move up" disabled={at === 0} onClick={() => move(id, at - 1)}>
+              ↑
+            </button>
+            <button type="button" aria-label="Move down" disabled={!rows[at + 1]} onClick={() => move(id, at + 2)}>
+              ↓
+            </button>
+            <button type="button" aria-label="Delete" onClick={() => cards.delete(id)}>
+              ✕
+            </button>
+          </li>
+        ))}
+      </ol>
+      {rows.length === 0 && cards.status === 'live' && <p>No cards yet. Add one, and open this page in another tab.</p>}
+    </>
+  );
+}
