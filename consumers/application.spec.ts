@@ -53,11 +53,13 @@ async function expectSharedList(ring: TabRing, url: string): Promise<void> {
   const tabs = await ring.open(2, { url });
   await ring.agreed();
   for (const [at, item] of ['milk', 'tea'].entries()) {
-    await tabs[at]?.page.locator('input').fill(item);
+    await tabs[at]?.page.locator('form input').fill(item);
     await tabs[at]?.page.locator('button').click();
     for (const { page } of tabs) await expect(page.locator('li').last()).toHaveText(item);
   }
   for (const { page } of tabs) await expect(page.locator('li')).toHaveText(['milk', 'tea']);
+  await tabs[0].page.getByRole('checkbox').first().check();
+  await expect(tabs[1].page.getByRole('checkbox').first()).toBeChecked();
 }
 
 test('two tabs share a list by Vite alone, and are still two nodes after a module was replaced', async ({
@@ -130,7 +132,7 @@ test('a kept node has the list while every browser is closed, and a file takes i
     const kept = [await keep(kitchen)];
     try {
       const status = () => run(application, node, tabring, 'status', '--data', 'kept');
-      await expect.poll(status, { timeout: 30_000 }).toMatch(/: 1 key/);
+      await expect.poll(status, { timeout: 30_000 }).toMatch(/: 2 keys/);
       await ring.close();
       // It exits with 1, since the closed tabs may have more data.
       const command = 'npx tabring export "$0" > room.jsonl || grep -q list room.jsonl';

@@ -15,6 +15,13 @@ test('a list in React, under StrictMode, and in Lit: what one tab adds, the othe
   await expect(lit.page.getByRole('listitem')).toHaveText(['tea']);
   await lit.store.evaluate((store) => store.put('list', ['rum']));
   await expect(react.page.getByRole('listitem')).toHaveText(['rum', 'tea']);
+
+  await expect(react.page.getByText('live, with Ada and Ben')).toBeVisible();
+  await expect(lit.page.getByText('live, with Ben and Ada')).toBeVisible();
+  await react.page.getByRole('button', { name: 'New todo' }).click();
+  await react.page.getByRole('textbox').pressSequentially('buy honey', { delay: 30 });
+  await lit.page.getByRole('button', { name: 'Delete buy honey' }).click();
+  await expect(react.page.getByRole('textbox')).toHaveCount(0);
 });
 
 test('[SEC-3] the address of the page invites to its room, even after the secret was replaced', async ({ ring }) => {

@@ -11,6 +11,7 @@ import { expect, test } from '@playwright/test';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { launchOptions } from '../e2e/support/launch.ts';
+import { copyBoard } from './board.ts';
 import { project, root, tarball } from './pack.ts';
 import { serveByVite } from './serve.ts';
 
@@ -27,6 +28,10 @@ async function node(parameters: readonly string[], env: Readonly<Record<string, 
 
 test('Node, without a DOM: two stores in memory', async () => {
   expect(await node(['node.mjs'])).toBe("[ [ 'tea' ] ] met\n");
+});
+
+test('Vue follows a collection and a presence by `subscribe`, until its scope ends', async () => {
+  expect(await node(['vue.mjs'])).toBe('0 of 0, 1 of 0, 1 of 1\n');
 });
 
 test('Node: the simulator runs a seed, and again to the same end', async () => {
@@ -63,8 +68,10 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
   const compiler = join(root, 'consumers/node_modules/typescript/bin/tsc');
   const compile = (module: string, resolution: string, ...rest: readonly string[]) =>
     node([compiler, ...strict, '--module', module, '--moduleResolution', resolution, ...rest]);
+  const board = join(await copyBoard(), 'src/board.tsx');
+  const components = ['in-lit.ts', 'in-react.tsx', 'todos-in-lit.ts', 'todos-in-react.tsx', board];
   await Promise.all([
-    compile('esnext', 'bundler', 'types.ts', 'in-lit.ts', 'in-react.tsx', '--jsx', 'react-jsx'),
+    compile('esnext', 'bundler', 'types.ts', ...components, '--jsx', 'react-jsx'),
     compile('nodenext', 'nodenext', 'types.ts', 'cut.spec.ts', ...nodeTypes),
     // The last --lib counts.
     compile('nodenext', 'nodenext', 'in-node.ts', '--lib', 'es2022', ...nodeTypes),

@@ -3,11 +3,12 @@
  * test runs. The examples of the API run here, in memory; those in consumers/app run in consumers/*.spec.ts.
  */
 import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as tabring from './index.ts';
 import { MemoryHub, MemoryStorage } from './testing/index.ts';
 
-const { addWinsMap, createEditor, exportRoom, importRoom, json, union } = tabring;
+const { addWinsMap, createEditor, exportRoom, importRoom, json, openCollection, openPresence, union } = tabring;
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -26,21 +27,81 @@ test('the example of the README runs, and prints what it says', async () => {
   const openStore = openAlone;
 
   // example begins
-  const store = await openStore({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420', codec: json<string[]>() });
+  const store = await openStore({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+  const todos = await openCollection<{ title: string; done: boolean }>(store, 'todo/');
+  todos.subscribe(({ items }) => console.log([...items.values()])); // now, and after each change in any tab
 
-  const receipt = await store.put('list', ['tea']);
+  await todos.set('tea', { title: 'Buy tea', done: false }); // shows at once, and works offline
+  const receipt = await todos.patch('tea', { done: true }); // concurrent changes of other fields stay
   console.log(receipt.acks, receipt.quorum); // the nodes that have stored it; 'met' if they are enough
 
-  await store.put('list', ['rum']); // written without reading first, so the list now has two versions
-  await store.update('list', (versions) => union.union(versions)); // merges all versions into one
-
-  const { values } = await store.get('list');
-  console.log(values); // [ [ 'rum', 'tea' ] ]
   await store.close(); // the data stays in this browser; the next openStore resumes the node
   // example ends
 
-  expect(log.mock.calls).toEqual([[receipt.acks, 'met'], [[['rum', 'tea']]]]);
+  expect(log.mock.calls[0]).toEqual([[]]);
+  expect(log.mock.calls).toContainEqual([[{ title: 'Buy tea', done: true }]]);
+  expect(log.mock.calls).toContainEqual([receipt.acks, 'met']);
   expect(receipt.acks).toHaveLength(1);
+});
+
+test('the example of a collection in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+
+  // example begins
+  const schema = v.object({ title: v.string(), done: v.boolean(), likes: v.number() }); // Valibot, Zod, ArkType, …
+  const todos = await openCollection(store, 'todo/', { schema }); // without a schema: openCollection<Todo>(store, 'todo/')
+
+  const id = todos.newId(); // or any text; the item's key is 'todo/' + id
+  const written = todos.set(id, { title: 'tea', done: false, likes: 0 });
+  console.log(todos.get(id)?.title); // 'tea': an edit shows at once
+  await written; // its receipt says which tabs have stored it
+
+  await todos.patch(id, { done: true });
+  await todos.increment(id, 'likes', 1);
+  const { items, pending } = todos.snapshot();
+  console.log(items.get(id), pending); // { title: 'tea', done: true, likes: 1 } 0
+  await todos.delete(id);
+  await todos.close();
+  // example ends
+
+  expect(log.mock.calls).toEqual([['tea'], [{ title: 'tea', done: true, likes: 1 }, 0]]);
+  await store.close();
+});
+
+test('the example of presence in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+
+  // example begins
+  const people = openPresence<{ name: string; x: number }>(store);
+  people.set({ name: 'Ada', x: 0 }); // replaces the state of this tab; you may call it at each move of the pointer
+
+  const unsubscribe = people.subscribe((states) => {
+    for (const [id, { name }] of states) console.log(name, id === people.self); // Ada true
+  });
+  unsubscribe();
+  people.close(); // the other tabs no longer see this one
+  // example ends
+
+  expect(log.mock.calls).toEqual([['Ada', true]]);
+  await store.close();
+});
+
+test('the example of a prefix in the guide runs', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420', codec: json<string>() });
+  await store.put('day/monday', 'rice');
+
+  // example begins
+  for await (const { changes, status } of store.watchPrefix('day/')) {
+    for (const [key, { values }] of changes) console.log(key, values); // a deleted key has no values
+    if (status === 'live') break; // all present keys have come; without the break, the loop continues with each change
+  }
+  // example ends
+
+  expect(log.mock.calls).toEqual([['day/monday', ['rice']]]);
+  await store.close();
 });
 
 test('the example of reads and writes in the guide runs, and prints what it says', async () => {
@@ -148,6 +209,9 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'invitation.js',
     'in-react.tsx',
     'in-lit.ts',
+    'todos-in-react.tsx',
+    'todos-in-lit.ts',
+    'in-vue.js',
     'import-map.html',
     'node.mjs',
     'cut.spec.ts',

@@ -1,4 +1,5 @@
 /** An application that uses every entry point, to check the types. */
+import type { ReactiveControllerHost } from 'lit';
 import {
   type AddWinsMap,
   type AlarmCode,
@@ -10,9 +11,11 @@ import {
   type StoreOptions,
 } from 'tabring';
 import worker, { type Environment } from 'tabring/cloudflare';
-import { useKey, useStore } from 'tabring/react';
+import { CollectionController } from 'tabring/lit';
+import { useCollection, useKey, usePresence, useStore } from 'tabring/react';
 import { makePlan, type Outcome, type Plan, simulate, type Violation } from 'tabring/sim';
 import { MemoryDisk, MemoryHub, MemoryStorage } from 'tabring/testing';
+import * as v from 'valibot';
 
 const options: StoreOptions<AddWinsMap> = {
   room: 'kitchen',
@@ -41,6 +44,22 @@ export function useCart(): AddWinsMap {
   // @ts-expect-error: the codec takes carts, and a number is not a cart.
   void update(() => 1);
   return value;
+}
+
+const schema = v.object({ title: v.string(), likes: v.optional(v.number(), 0) });
+
+export function useLikes(host: ReactiveControllerHost): (number | string | undefined)[] {
+  const { store } = useStore({ room: 'kitchen', codec: json<AddWinsMap>() });
+  const hook = useCollection(store, 'todo/', { schema });
+  const controller = new CollectionController(host, () => [store, 'todo/'], { schema });
+  void hook.set('a', { title: 'tea' });
+  void controller.set('a', { title: 'tea' });
+  // @ts-expect-error: a title is no number.
+  void hook.increment('a', 'title');
+  // @ts-expect-error: a title is no number.
+  void controller.patch('a', { title: 1 });
+  const [person] = usePresence(store, { name: 'Ada' }).states.values();
+  return [hook.items.get('a')?.likes.toFixed(), controller.items.get('a')?.likes.toFixed(), person?.name];
 }
 
 export function violationsOf(seed: number): readonly Violation[] {
