@@ -1,7 +1,10 @@
 /** `tabring keep`: nodes that stay in their rooms, so that the data outlives all tabs. */
+import { hostname } from 'node:os';
 import { text as textOf } from 'node:stream/consumers';
+import { keptZone } from '../src/core/ring/kept.ts';
 import { linksIn } from '../src/node/invitation.ts';
 import { fileOf } from '../src/node/keep-room.ts';
+import { nodeIdOf } from '../src/runtime/random-id.ts';
 import { iceServersOfEnvironment, readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
@@ -11,12 +14,12 @@ import { usablePorts } from './udp-ports.ts';
 
 export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--udp-port PORT] [--app NAME] [--signaling URL]
 
-Keeps a node in the room of each invitation link, with a copy of its data. Tabs may all close.
+Keeps a node in the room of each invitation link, with all of its data. Tabs may all close.
 Other users of this machine may see the arguments of a process. So a link can also come from
 the variable TABRING_LINK, or from standard input.
 
   --data DIR        where the data goes: TABRING_DATA, or ${dataFolder()}
-  --weight N        its share of the data, from 0.1 to 100; a tab has 1
+  --weight N        its share of the ring, from 0.1 to 100; a tab has 1. It has all keys at any weight
   --udp-port PORT   the UDP port of all its links, which the firewall must pass; or a range such as
                     50000-50200, of which each link takes one. Default: any
   --app NAME        the option "app" of your application's openStore, if it has one
@@ -42,6 +45,8 @@ export async function run(args: readonly string[]): Promise<void> {
   const ending = new AbortController();
   const shared = {
     folder: dataFolder(values.data),
+    // Nodes of one machine fail together.
+    zone: keptZone(nodeIdOf(hostname())),
     signal: ending.signal,
     ...(values.weight !== undefined && { weight: Number(values.weight) }),
     ...(udpPorts !== undefined && { udpPorts }),

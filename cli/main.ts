@@ -22,6 +22,7 @@ const commands: Readonly<Record<string, { readonly does: string; readonly load: 
   import: { does: 'merges such a file into a room, or restores it', load: () => import('./import.ts') },
   keep: { does: 'keeps a node in a room, so that its data outlives all tabs', load: () => import('./keep.ts') },
   status: { does: 'says what the kept nodes hold', load: () => import('./status.ts') },
+  forget: { does: 'deletes a room that "tabring serve --keep" has', load: () => import('./forget.ts') },
 };
 
 const width = Math.max(...Object.keys(commands).map((name) => name.length)) + 2;

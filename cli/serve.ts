@@ -1,12 +1,18 @@
 /** `tabring serve`: the signaling server, which can serve a page, too. */
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { serve } from '../signaling-server/command.ts';
-import { readArguments } from './arguments.ts';
+import { readArguments, UsageError } from './arguments.ts';
 import { builtPage } from './built-page.ts';
+import type { Keeper } from './keeper/keeper.ts';
+import { keeperSettings } from './keeper/settings.ts';
+import { counted } from './output.ts';
 import { onShutdown } from './shutdown.ts';
+import { usablePorts } from './udp-ports.ts';
 
 export const help = `Usage: tabring serve [OPTIONS]
 
-Introduces the tabs of a page to each other. It never sees their data.
+Introduces the tabs of a page to each other. Without --keep, it never sees their data.
 
   --static DIR     also serves the built page in this folder, from the same port
   --port PORT      default: 7420, or the next that is free. 0 takes any free port
@@ -14,6 +20,10 @@ Introduces the tabs of a page to each other. It never sees their data.
   --origin ORIGIN  also lets pages of this origin use the server, for example
                    http://localhost:5173; can be repeated
   --https          serves by https, with a certificate that it makes itself
+  --keep DIR       keeps the rooms whose pages call store.keep(), in this folder. The server can
+                   read those rooms. Needs Node.js 22.13 and the package node-datachannel
+  --udp-port PORT  with --keep: the UDP port of all links to tabs, which the firewall must pass; or a
+                   range such as 50000-50200, of which each link takes one. Default: any
 
 The environment variables PORT, HOST and TABRING_ORIGINS do the same as these options. TABRING_CERT and
 TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server, TABRING_PROXIES the
@@ -22,7 +32,11 @@ TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.
 
 If it listens on more than loopback, it answers STUN on the UDP port of the same number, so that tabs in
 different homes can link. Behind a proxy, TABRING_STUN_PORT=3478 switches that on. TABRING_STUN names other
-STUN servers, or is "off". "tabring check URL" tests the result from outside.`;
+STUN servers, or is "off". "tabring check URL" tests the result from outside.
+
+With --keep, TABRING_KEEPER_ROOMS, TABRING_KEEPER_OPEN_ROOMS, TABRING_KEEPER_ROOM_BYTES and
+TABRING_KEEPER_ROOMS_PER_HOUR set limits. With TABRING_KEEPER_SECRET, a new room needs a token. With
+TABRING_KEEPER_UNUSED_DAYS, unused rooms are deleted. "tabring status --data DIR" lists the rooms.`;
 
 const options = {
   static: { type: 'string' },
@@ -30,6 +44,8 @@ const options = {
   host: { type: 'string' },
   origin: { type: 'string', multiple: true },
   https: { type: 'boolean' },
+  keep: { type: 'string' },
+  'udp-port': { type: 'string' },
 } as const;
 
 /** Throws a UsageError. `npm start` calls it before it builds the page. */
@@ -46,19 +62,54 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
     TABRING_ORIGINS: [TABRING_ORIGINS, ...(values.origin ?? [])].join(' '),
   };
   const page = values.static === undefined ? undefined : await builtPage(values.static);
+  const keeper = await openKeeper(values, page ?? demo);
   const { server, notes } = await serve({
+    keeper,
     environment,
     args: values.https ? ['--https'] : [],
     dist: page ?? demo,
     isDemo: page === undefined,
+  }).catch(async (error: unknown) => {
+    await keeper?.close();
+    throw error;
   });
   const isAlone = (page ?? demo) === undefined;
   const sockets = server.url.replace('http', 'ws');
   const lines = isAlone
     ? [`Tabring introduces tabs at ${sockets}`, ...(environment.TABRING_ORIGINS.trim() ? [] : [originNote])]
     : [`Tabring is at ${server.url}`];
-  console.log([...lines, ...notes].join('\n'));
-  onShutdown(() => server.close());
+  const kept = keeper === undefined ? [] : [`It keeps ${counted(keeper.size, 'room')} in ${values.keep}`];
+  console.log([...lines, ...kept, ...notes].join('\n'));
+  // The server stops admitting tabs at once, so none arrives in a room whose node has closed.
+  onShutdown(() => Promise.all([server.close(), keeper?.close()]));
+}
+
+/** Undefined without `--keep`. `page`: the folder that the server publishes. */
+async function openKeeper(values: ReturnType<typeof optionsIn>, page: string | undefined): Promise<Keeper | undefined> {
+  const { keep: folder, 'udp-port': ports } = values;
+  if (folder === undefined) {
+    if (ports !== undefined) throw new UsageError('--udp-port is the port of the keeper: it needs --keep DIR');
+    return undefined;
+  }
+  if (folder.trim() === '') throw new UsageError('--keep needs the name of a folder');
+  if (page !== undefined && isWithin(folder, page))
+    throw new UsageError('--keep names a folder within the page, which would publish the secrets: choose another');
+  const settings = keeperSettings(process.env);
+  const udpPorts = ports === undefined ? undefined : await usablePorts(ports);
+  // A server without a keeper does not load the store.
+  const { Keeper } = await import('./keeper/keeper.ts');
+  return Keeper.open(folder, settings, udpPorts);
+}
+
+function isWithin(inner: string, outer: string): boolean {
+  const path = relative(realPath(resolve(outer)), realPath(resolve(inner)));
+  return path.split(sep)[0] !== '..' && !isAbsolute(path);
+}
+
+/** Follows symbolic links, also if the end of the path does not exist yet. */
+function realPath(path: string): string {
+  if (existsSync(path)) return realpathSync(path);
+  return dirname(path) === path ? path : join(realPath(dirname(path)), basename(path));
 }
 
 const originNote = 'Pages of other origins cannot use it yet: allow them, as in --origin http://localhost:5173.';

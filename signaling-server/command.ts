@@ -16,6 +16,7 @@ export interface Command {
   /** Folder of a built page. Without it, the server only introduces tabs. */
   readonly dist?: string | undefined;
   readonly isDemo?: boolean;
+  readonly keeper?: ServerOptions['keeper'];
 }
 
 /** `notes` tell the user about this start, each in a sentence or more. Rejects with an error that says what to do. */
@@ -31,6 +32,7 @@ export async function serve(command: Command): Promise<{ server: RunningServer; 
     turn: turnFromEnvironment(environment),
     stun: stunFromEnvironment(environment),
     certificate,
+    keeper: command.keeper,
     dist,
     // Without a page, all answers have the strict headers of the demo.
     isDemo: dist === undefined || isDemo,

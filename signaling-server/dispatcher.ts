@@ -4,7 +4,13 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type ClientMessage, closeCodes, type ServerMessage } from '../src/signaling/protocol.ts';
+import {
+  type ClientMessage,
+  closeCodes,
+  type KeepAnswer,
+  type KeepRequest,
+  type ServerMessage,
+} from '../src/signaling/protocol.ts';
 import type { Delivery, Rooms } from './rooms.ts';
 
 export type Join = Extract<ClientMessage, { type: 'join' }>;
@@ -37,12 +43,16 @@ export interface DispatcherHost<Socket> {
   now(): number;
   /** `node`: the id of the welcome's receiver. */
   welcomeFields(to: Socket, node: string): HostFields;
+  /** Lets a join wait, for example for the room's kept node. The promise MUST resolve; with false, the join is refused. */
+  prepare?(from: Socket, room: string): Promise<boolean> | undefined;
+  /** Undefined, or missing, on a host without a keeper. */
+  keep?(from: Socket, room: string, request: KeepRequest): KeepAnswer | undefined;
 }
 
 export class Dispatcher<Socket extends ClientSocket> {
   readonly #rooms: Rooms<Socket>;
   readonly #host: DispatcherHost<Socket>;
-  /** Sockets whose join waits until the holder of their id has answered. */
+  /** Sockets whose join waits for the host, or until the holder of their id has answered. */
   readonly #waiting = new Set<Socket>();
   #joins = 0;
   #relayed = 0;
@@ -78,9 +88,32 @@ export class Dispatcher<Socket extends ClientSocket> {
       delivery?.to.relay(delivery.message);
       return undefined;
     }
+    if (message.type === 'keep') return this.#keep(from, message);
     if (this.#rooms.has(from) || this.#waiting.has(from)) return 'joined already';
-    this.#join(from, message);
+    const prepared = this.#host.prepare?.(from, message.room);
+    if (prepared === undefined) this.#join(from, message);
+    else void this.#joinAfter(prepared, from, message);
     return undefined;
+  }
+
+  #keep(from: Socket, { type: _, id, ...request }: Extract<ClientMessage, { type: 'keep' }>): string | undefined {
+    const room = this.#rooms.roomOf(from);
+    if (room === undefined) return 'join first';
+    const answer = this.#host.keep?.(from, room, request);
+    if (answer === undefined) return 'no keeper';
+    this.#deliver([{ to: from, message: { type: 'keep-answer', id, ...answer } }]);
+    return undefined;
+  }
+
+  async #joinAfter(prepared: Promise<boolean>, from: Socket, message: Join): Promise<void> {
+    // The client has done its part, so its deadline is over.
+    from.joined(message);
+    this.#waiting.add(from);
+    const isAdmitted = await prepared;
+    this.#waiting.delete(from);
+    if (!from.open) return;
+    if (isAdmitted) this.#join(from, message);
+    else from.end('busy', closeCodes.busy, 'try again later');
   }
 
   /** Removes a socket from its room, if it has one. */

@@ -106,6 +106,15 @@ export class Rooms<Socket> {
     return this.#registrations.size;
   }
 
+  /** Undefined if the socket is in no room. */
+  roomOf(socket: Socket): string | undefined {
+    return this.#registrations.get(socket)?.client.room;
+  }
+
+  socketsIn(name: string): Socket[] {
+    return [...(this.#rooms.get(name)?.clients.values() ?? [])].map(({ socket }) => socket);
+  }
+
   has(socket: Socket): boolean {
     return this.#registrations.has(socket);
   }

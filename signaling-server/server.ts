@@ -6,6 +6,7 @@ import type { Certificate } from './certificate.ts';
 import { descriptorsOfProcess, withinDescriptors } from './descriptors.ts';
 import { HttpLimiter } from './http-limiter.ts';
 import { iceServersFor } from './ice-servers.ts';
+import type { KeeperPort } from './keeper-port.ts';
 import { type Limits, limitsWith } from './limits.ts';
 import { collectGarbageWhenIdle } from './memory.ts';
 import { type OriginRule, readOrigin } from './origins.ts';
@@ -41,6 +42,8 @@ export interface ServerOptions extends Partial<Omit<OriginRule, 'isAllowedHost'>
   /** With a TURN server, each tab gets credentials for it. */
   readonly turn?: TurnOptions | undefined;
   readonly stun?: StunOptions;
+  /** With a keeper, tabs can ask for a kept node. The caller closes it, after the server. */
+  readonly keeper?: KeeperPort | undefined;
 }
 
 /** Whether the server answers STUN. If its UDP port cannot be opened, the server runs without it. */
@@ -71,10 +74,11 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   // STUN starts last, since it takes the number of the HTTP port.
   let stunServer: StunServer | undefined;
   const originRule = { origins: origins.map(readOrigin), hosts, allowNoOrigin };
-  const signaling = new Signaling(limits, originRule, proxies, (node, hostHeader) => {
+  const iceServersOf = (node: string, hostHeader: string | undefined) => {
     const settings = { stunPort: stunServer?.port, stunUrls: options.stun?.urls ?? [], turn: options.turn };
     return iceServersFor(settings, node, hostHeader);
-  });
+  };
+  const signaling = new Signaling(limits, originRule, proxies, iceServersOf, options.keeper);
   const httpLimiter = new HttpLimiter(limits, proxies, (reason) => signaling.refused(reason));
   const timeouts = {
     headersTimeout: limits.headersTimeoutMs,
@@ -88,7 +92,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     : createServer(timeouts);
   server.timeout = limits.idleTimeoutMs;
   const files = dist === undefined ? undefined : await StaticFiles.open(dist);
-  const metrics = () => signaling.metrics(httpLimiter.waiting) + (stunServer?.metrics() ?? '');
+  const metrics = () =>
+    signaling.metrics(httpLimiter.waiting) + (stunServer?.metrics() ?? '') + (options.keeper?.metrics() ?? '');
   server.on('request', pageHandler(files, options.isDemo ?? true, metrics));
   httpLimiter.attach(server, limits.connections);
   onWebSocket(server, (request, socket, head) => {

@@ -9,9 +9,11 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { AddressLimiter } from './address-limiter.ts';
 import { Connection, type Refusal } from './connection.ts';
-import { Dispatcher } from './dispatcher.ts';
+import { type ClientSocket, Dispatcher, type HostFields } from './dispatcher.ts';
 import type { IceServer } from './ice-servers.ts';
+import type { KeeperPort, KeeperServer } from './keeper-port.ts';
 import type { Limits } from './limits.ts';
+import { LocalConnection } from './local-connection.ts';
 import { checkOrigin, type OriginRule } from './origins.ts';
 import type { Proxies } from './proxies.ts';
 import { Rooms } from './rooms.ts';
@@ -19,20 +21,36 @@ import { Rooms } from './rooms.ts';
 /** The ICE servers for a node that has reached this server by this `Host` header. */
 type IceServersFor = (node: string, hostHeader: string | undefined) => readonly IceServer[];
 
+/** Where a socket comes from. */
+interface Upgrade {
+  readonly hostHeader: string | undefined;
+  readonly address: string;
+}
+
 export class Signaling {
   readonly #limits: Limits;
   readonly #rule: OriginRule;
   readonly #sockets: WebSocketServer;
-  readonly #rooms: Rooms<Connection>;
-  readonly #dispatcher: Dispatcher<Connection>;
-  /** Each connection with the `Host` header of its upgrade. */
-  readonly #connections = new Map<Connection, string | undefined>();
+  readonly #rooms: Rooms<ClientSocket>;
+  readonly #dispatcher: Dispatcher<ClientSocket>;
+  /** The sockets of clients. The nodes of a keeper have none. */
+  readonly #connections = new Map<Connection, Upgrade>();
+  readonly #iceServersFor: IceServersFor;
+  readonly #keeper: KeeperPort | undefined;
   readonly #proxies: Proxies;
   readonly #addresses: AddressLimiter;
   readonly #refused = new Map<Refusal, number>();
   #closing = false;
 
-  constructor(limits: Limits, rule: OriginRule, proxies: Proxies, iceServersFor: IceServersFor = () => []) {
+  constructor(
+    limits: Limits,
+    rule: OriginRule,
+    proxies: Proxies,
+    iceServersFor: IceServersFor = () => [],
+    keeper?: KeeperPort,
+  ) {
+    this.#iceServersFor = iceServersFor;
+    this.#keeper = keeper;
     this.#limits = limits;
     const machine = hostname().toLowerCase();
     this.#rule = { ...rule, hosts: [...rule.hosts, machine, `${machine}.local`] };
@@ -41,11 +59,11 @@ export class Signaling {
     this.#rooms = new Rooms(limits);
     this.#dispatcher = new Dispatcher(this.#rooms, {
       now: () => performance.now(),
-      welcomeFields: (to, node) => {
-        const iceServers = iceServersFor(node, this.#connections.get(to));
-        return iceServers.length === 0 ? {} : { iceServers };
-      },
+      welcomeFields: (to, node) => this.#welcomeFields(to, node),
+      prepare: (from, room) => (from instanceof Connection ? keeper?.wake(room) : undefined),
+      keep: (from, room, request) => keeper?.keep(room, request, this.#upgradeOf(from)?.address ?? ''),
     });
+    keeper?.attach(this.#forKeeper());
     this.#sockets = new WebSocketServer({
       noServer: true,
       clientTracking: false,
@@ -54,6 +72,32 @@ export class Signaling {
       maxFragments: limits.fragments,
     });
     this.#sockets.on('wsClientError', (_, socket) => socket.destroy());
+  }
+
+  #upgradeOf(socket: ClientSocket): Upgrade | undefined {
+    return socket instanceof Connection ? this.#connections.get(socket) : undefined;
+  }
+
+  #welcomeFields(to: ClientSocket, node: string): HostFields {
+    // A kept node finds this server's STUN by a name that the operator has given, never by one that a client has sent.
+    const hostHeader = to instanceof Connection ? this.#upgradeOf(to)?.hostHeader : this.#rule.hosts[0];
+    const iceServers = this.#iceServersFor(node, hostHeader);
+    const room = this.#rooms.roomOf(to) ?? '';
+    return {
+      ...(iceServers.length > 0 && { iceServers }),
+      ...(this.#keeper && { keeper: { isKept: this.#keeper.isKept(room) } }),
+    };
+  }
+
+  #forKeeper(): KeeperServer {
+    return {
+      connect: (events) =>
+        new LocalConnection(events, {
+          message: (from, message) => this.#dispatcher.message(from, message),
+          ended: (from) => this.#dispatcher.leave(from),
+        }),
+      hasClients: (room) => this.#rooms.socketsIn(room).some((socket) => socket instanceof Connection),
+    };
   }
 
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -82,7 +126,7 @@ export class Signaling {
         ended: (from) => this.#dispatcher.leave(from),
         closed: (from) => this.#closed(from, address),
       });
-      this.#connections.set(connection, request.headers.host);
+      this.#connections.set(connection, { hostHeader: request.headers.host, address });
     });
   }
 

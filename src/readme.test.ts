@@ -207,6 +207,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'shopping/index.html',
     'shopping/main.js',
     'invitation.js',
+    'kept.js',
     'in-react.tsx',
     'in-lit.ts',
     'todos-in-react.tsx',

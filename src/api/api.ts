@@ -148,6 +148,14 @@ export interface Receipt {
 /** Methods of a store for values as bytes. */
 export type ByteStore = Pick<Store<Uint8Array>, 'get' | 'put' | 'delete' | 'watchPrefix'>;
 
+/** The options of `keep`. */
+export interface KeepOptions {
+  /** The token from the application's backend, if the keeper asks for one. A room that is kept already needs none. */
+  token?: string | undefined;
+  /** Ends the wait. The keeper may have accepted the room by then. */
+  signal?: AbortSignal | undefined;
+}
+
 /** The events of a store, for `addEventListener`. */
 export interface StoreEvents {
   /** A key that this node stores has changed. */
@@ -284,9 +292,18 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   /**
    * Replaces the room's secret, and resolves with the new one ([SEC-3]). Linked tabs get it by themselves. Give it to everybody else.
    *
-   * Rejects with a TypeError if the room has no secret, and with a StorageError, with nothing changed, if the disk refuses.
+   * Rejects with a TypeError if the room has no secret, and with a StorageError, with nothing changed, if the disk refuses. If the
+   * room's keeper is out of reach, it changes nothing and rejects with a KeepError.
    */
   rotate(): Promise<string>;
+  /**
+   * Asks the signaling server to keep this room, so that its data outlives all tabs ([KEEP-4]). The server must run as
+   * `tabring serve --keep`. It gets the room's secret, and can read the room from then on.
+   *
+   * Resolves when the keeper has on its disk every value and deletion that a node within reach had at the call. Any tab may call it
+   * again, for example at each opening. Rejects with a KeepError, whose `reason` names the cause.
+   */
+  keep(options?: KeepOptions): Promise<void>;
   /**
    * Leaves the ring for good: hands all data over, closes the store and deletes its database. The last node takes all data with it. If
    * data belongs to owners out of reach, it waits for them, and the alarm `leave-waits` names them; `remove` or `close` ends the wait.

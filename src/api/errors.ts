@@ -137,6 +137,22 @@ export class SignalingError extends TabringError {
   }
 }
 
+/** `keep()` has not succeeded, or `rotate()` cannot reach the room's keeper ([KEEP-5]). The message says what to do. The store goes on. */
+export class KeepError extends TabringError {
+  override readonly name = 'KeepError';
+  readonly code = 'keep';
+  /**
+   * 'no-keeper': the server keeps no rooms. 'token': the token is missing, wrong, expired or used. 'full': the keeper has too many
+   * rooms. 'rate': this address has kept too many new rooms. 'too-large': the room has too much data. 'failed': the keeper cannot
+   * store the room. 'unreachable': the server or its node does not answer.
+   */
+  readonly reason: 'no-keeper' | 'token' | 'full' | 'rate' | 'too-large' | 'failed' | 'unreachable';
+  constructor(reason: KeepError['reason'], message: string) {
+    super(message);
+    this.reason = reason;
+  }
+}
+
 /** This browser lacks a feature that a store needs. The message says what to do. Nothing was opened. */
 export class UnsupportedError extends TypeError {
   override readonly name = 'UnsupportedError';

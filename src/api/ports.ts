@@ -88,6 +88,8 @@ export interface TransportPort {
    * time for that. Missing where there is none.
    */
   rotate?(secret: string): Promise<void>;
+  /** The keeper of the room's signaling server ([KEEP-4]). Missing, or undefined, where there can be none. */
+  keeper?(): KeeperLink | undefined;
   /** Says goodbye and ends all links ([NET-2]); without a word if it is to look as if the tab had died. */
   stop(isDeath?: boolean): void;
 }
@@ -96,6 +98,22 @@ export interface TransportPort {
 export function reachesRoom(transport: Pick<TransportPort, 'signaling'>): boolean {
   const state = transport.signaling();
   return state === 'open' || state === 'off';
+}
+
+/** 'unknown': the server has not answered. 'none': it has no keeper. 'offered': its keeper does not have this room. */
+export type KeeperState = 'unknown' | 'none' | 'offered' | 'kept';
+
+/** Without a `refusal`, the room is kept. `isFull`: the room is at the keeper's limit. */
+export interface KeeperAnswer {
+  readonly refusal?: string | undefined;
+  readonly isFull?: boolean | undefined;
+}
+
+/** The way to a keeper. */
+export interface KeeperLink {
+  readonly state: KeeperState;
+  /** Asks the keeper to keep the room. Resolves with undefined if the server has not answered. */
+  ask(token: string | undefined): Promise<KeeperAnswer | undefined>;
 }
 
 /** The functions that a transport calls. */

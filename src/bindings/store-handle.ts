@@ -38,6 +38,7 @@ export function handleOf(shared: Store<unknown>, slot: CodecSlot, calls: Pending
     configure: (change) => calls.promise(store.configure(change)),
     remove: (node) => calls.promise(store.remove(node)),
     rotate: () => calls.promise(store.rotate()),
+    keep: (options) => calls.promise(store.keep(options)),
     leave: () => calls.promise(store.leave()),
     bytes: {
       get: (key, options) => calls.promise(store.bytes.get(key, options)),

@@ -10,7 +10,10 @@ const openRooms: Rooms = {
     namespace: withFormer(namespaceOf(options), await serverlessPrefixes(options)),
     transport: (token) => openRooms.transportOf(options, token),
   }),
-  transportOf: (options, token) => new WebRtcTransport({ ...options, ...namespaceOf(options), token }),
+  transportOf: (options, token) => {
+    const named = { app: options.app ?? '', room: options.room };
+    return new WebRtcTransport({ ...options, ...namespaceOf(options), named, token });
+  },
 };
 
 export const roomsOf = ({ secret }: Pick<RoomOptions, 'secret'>): Rooms =>

@@ -57,7 +57,8 @@ export class SecretRooms implements Rooms {
     const make: MakeSecretTransport = (secret, replaced) => {
       const keys = keysOf(secret, options.app ?? '', options.room);
       const gateOf = (self: string) => new SecretGate(self, keys);
-      return new WebRtcTransport({ ...options, room: keys.room, gateOf, token, replaced });
+      const named = { app: options.app ?? '', room: options.room, secret };
+      return new WebRtcTransport({ ...options, room: keys.room, named, gateOf, token, replaced });
     };
     return new RotatingTransport(secretOf(options), make, hooks);
   }

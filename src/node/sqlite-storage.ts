@@ -50,7 +50,13 @@ export class SqliteStorage implements StoragePort {
   #checkpoint: NodeJS.Timeout | undefined;
   #onLost: () => void = () => undefined;
 
-  constructor(path: string, openSqlite: OpenSqlite) {
+  readonly #maxBytes: number;
+  /** Whether a write was refused because of `maxBytes`, and no space was freed since. */
+  isAtLimit = false;
+
+  /** Values that would take the database above `maxBytes` are refused, as by a full disk. */
+  constructor(path: string, openSqlite: OpenSqlite, maxBytes = Number.POSITIVE_INFINITY) {
+    this.#maxBytes = maxBytes;
     this.#path = path;
     this.#openSqlite = openSqlite;
   }
@@ -171,9 +177,19 @@ export class SqliteStorage implements StoragePort {
 
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
     this.#transact(connection, isStrict, () => {
+      const before = this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
       for (const write of writes) apply(connection, write);
       for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
+      if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
     });
+  }
+
+  /** Writes without values get twice the limit: a room that is full must still take deletions, and changes of its ring. */
+  #checkLimit(writes: readonly Write[], before: number, after: number): void {
+    const hasValues = writes.some((write) => write.kind === 'key' && write.values.length > 0);
+    const isRefused = after > before && after > this.#maxBytes * (hasValues ? 1 : 2);
+    if (isRefused || after < before) this.isAtLimit = isRefused;
+    if (isRefused) throw new StorageFailure('full', `${this.#path} is at its limit`);
   }
 
   /** A strict commit waits for the disk itself, and makes all commits before it durable. */
@@ -286,6 +302,13 @@ function prepared({ sqlite, statements }: Connection, sql: string): Statement {
   const statement = statements.get(sql) ?? sqlite.prepare(sql);
   statements.set(sql, statement);
   return statement;
+}
+
+/** Free pages do not count: SQLite uses them again before the file grows. */
+function usedBytes(connection: Connection): number {
+  const sql = `select (page_count - freelist_count) * page_size as bytes
+    from pragma_page_count(), pragma_freelist_count(), pragma_page_size()`;
+  return Number(Object(prepared(connection, sql).get()).bytes);
 }
 
 const put = (connection: Connection, name: string, value: string): void =>

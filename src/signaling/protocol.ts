@@ -32,6 +32,22 @@ const signal = v.object({
   data: v.pipe(v.string(), v.maxLength(49_152)),
 });
 
+/** The options of `openStore` that name a room, and the token of `keep()`. */
+const keepRequest = v.object({
+  app: v.pipe(v.string(), v.maxLength(128)),
+  room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
+  secret: v.optional(v.pipe(v.string(), v.maxLength(64))),
+  token: v.optional(v.pipe(v.string(), v.maxLength(256))),
+});
+
+/** Without a `refusal`, the room is kept. `isFull`: its node refuses values, since the room is at its limit. */
+const keepAnswer = v.object({
+  refusal: v.optional(v.pipe(v.string(), v.maxLength(32))),
+  isFull: v.optional(v.boolean()),
+});
+
+const requestId = v.pipe(v.number(), v.safeInteger());
+
 const clientMessage = v.variant('type', [
   /**
    * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
@@ -53,6 +69,8 @@ const clientMessage = v.variant('type', [
   /** Asks for a `pong`. `isMember`: as in `join`, if it may have changed. */
   v.object({ type: v.literal('ping'), isMember: v.optional(v.boolean()) }),
   v.object({ type: v.literal('pong') }),
+  /** Asks for a kept node in the sender's room. Sent only after a welcome with `keeper` ([KEEP-4]). */
+  v.object({ type: v.literal('keep'), id: requestId, ...keepRequest.entries }),
 ]);
 
 const serverMessage = v.variant('type', [
@@ -67,6 +85,8 @@ const serverMessage = v.variant('type', [
     isPart: v.optional(v.boolean()),
     iceServers: v.optional(v.unknown()),
     renewalMs: v.optional(v.number()),
+    /** Set if the server keeps rooms. `isKept`: this room has a node of that keeper. */
+    keeper: v.optional(v.object({ isKept: v.boolean() })),
   }),
   v.object({ type: v.literal('joined'), peer: peerName }),
   v.object({ type: v.literal('left'), peer: peerName }),
@@ -74,6 +94,7 @@ const serverMessage = v.variant('type', [
   v.object({ type: v.literal('pong') }),
   /** Asks for a `pong`. An introducer that cannot send the pings of the WebSocket protocol sends this ([EDGE-4]). */
   v.object({ type: v.literal('ping') }),
+  v.object({ type: v.literal('keep-answer'), id: requestId, ...keepAnswer.entries }),
 ]);
 
 /**
@@ -87,6 +108,8 @@ const typed = v.object({ type: v.string() });
 export type PeerName = v.InferOutput<typeof peerName>;
 /** One step of introducing two instances. */
 export type Signal = v.InferOutput<typeof signal>;
+export type KeepRequest = v.InferOutput<typeof keepRequest>;
+export type KeepAnswer = v.InferOutput<typeof keepAnswer>;
 export type ClientMessage = v.InferOutput<typeof clientMessage>;
 export type ServerMessage = v.InferOutput<typeof serverMessage>;
 export type TabMessage = v.InferOutput<typeof tabMessage>;

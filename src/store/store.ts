@@ -2,7 +2,7 @@
  * The public face of a node: promises, iterators and events around a driver. The invariant:
  * malformed input is refused here, before it reaches the driver; after `close` nothing is pending.
  */
-import type { ByteStore, Codec, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
+import type { ByteStore, Codec, KeepOptions, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError, UnreachableError } from '../api/errors.ts';
@@ -48,6 +48,7 @@ import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-req
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
+import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
 import { nodeView } from './node-view.ts';
@@ -386,7 +387,17 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   async rotate(): Promise<string> {
     this.closed.throwIfAborted();
-    return rotateSecret(this.#host.ports.transport);
+    const { transport } = this.#host.ports;
+    if (transport.rotate !== undefined) await meetKeeper(this.#keepHost);
+    return rotateSecret(transport);
+  }
+
+  keep(options: KeepOptions = {}): Promise<void> {
+    return keepRoom(this.#keepHost, options);
+  }
+
+  get #keepHost(): KeepHost {
+    return { driver: this.#driver, transport: this.#host.ports.transport, view: () => this.view() };
   }
 
   readonly leave: Store<T>['leave'] = () => this[attachments].flushThen(() => this.#shutdown.leave());

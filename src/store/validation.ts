@@ -85,7 +85,7 @@ export function givenOptions(options: CallOptions, n: number): Given<CallOptions
 }
 
 /** Anything else would fail only when the request has ended, in the middle of other work. */
-function checkSignal(signal: unknown): void {
+export function checkSignal(signal: unknown): void {
   if (signal === undefined || isSignal(signal)) return;
   throw new TypeError(`signal must be an AbortSignal, not ${describeValue(signal)}`);
 }

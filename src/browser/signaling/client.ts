@@ -14,6 +14,7 @@ import { type ClientMessage, type PeerName, parseServerMessage, type Signal } fr
 import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { onForbidden } from './content-security-policy.ts';
 import { Heartbeat } from './heartbeat.ts';
+import { KeeperRequests } from './keeper-requests.ts';
 import { stepsMax } from './negotiation-steps.ts';
 import { blockedByBrowser, type Failure, refusalOf } from './refusal.ts';
 
@@ -96,6 +97,7 @@ export class SignalingClient {
   #isForbidden = false;
   readonly #stopped = new AbortController();
   readonly #heartbeat = new Heartbeat({ ask: () => this.#sendAtOnce({ type: 'ping' }), lost: () => this.redial() });
+  readonly keeper = new KeeperRequests((message) => this.#sendAtOnce(message));
 
   constructor(url: URL, events: SignalingEvents, natives: Pick<typeof globalThis, 'WebSocket'> = globalThis) {
     this.#natives = natives;
@@ -234,6 +236,7 @@ export class SignalingClient {
       this.#renewalMs = Math.min(renewMaxMs, Math.max(renewMs, message.renewalMs ?? 0));
       // The server welcomes a client again when its room becomes a crowd.
       if (socket !== this.#socket) this.#adopt(socket);
+      this.keeper.welcomed(message.keeper);
       this.#events.welcome(message.peers, message.iceServers, message.isPart === true);
     } else if (socket !== this.#socket) this.#events.rejected('signaling');
     else if (message.type === 'joined') this.#events.joined(message.peer);
@@ -241,11 +244,13 @@ export class SignalingClient {
     else if (message.type === 'signal') this.#events.signal(message.from, message.payload);
     else if (message.type === 'pong') this.#heartbeat.answered();
     else if (message.type === 'ping') this.#sendAtOnce({ type: 'pong' });
+    else if (message.type === 'keep-answer') this.keeper.answered(message.id, message);
     else message satisfies never;
   }
 
   #adopt(socket: WebSocket): void {
     this.#socket?.close();
+    this.keeper.lost();
     this.#socket = socket;
     this.#next = undefined;
     this.#renewLater();
@@ -336,6 +341,7 @@ export class SignalingClient {
     this.#drainTimer = undefined;
     this.#waiting = [];
     this.#heartbeat.stop();
+    this.keeper.lost();
     this.#socket?.close();
     this.#next?.close();
     this.#socket = undefined;

@@ -9,11 +9,20 @@
  *   new secret           ═══ links ═══╝      the old ones end once all of them have a newer one, or after a while
  */
 import { ClosedError } from '../../api/errors.ts';
-import { type KnownLink, type Lane, reachesRoom, type TransportHandlers, type TransportPort } from '../../api/ports.ts';
+import {
+  type KeeperLink,
+  type KnownLink,
+  type Lane,
+  reachesRoom,
+  type TransportHandlers,
+  type TransportPort,
+} from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 
 /** The transport of one secret. */
-export interface SecretTransport extends Required<Omit<TransportPort, 'rotate'>> {
+export interface SecretTransport
+  extends Required<Omit<TransportPort, 'rotate' | 'keeper'>>,
+    Pick<TransportPort, 'keeper'> {
   /** Tells all linked peers that this secret replaces the transport's own. */
   announceSecret(secret: string): void;
 }
@@ -132,6 +141,10 @@ export class RotatingTransport implements TransportPort {
 
   unlinked(): readonly NodeId[] {
     return this.#newest.transport.unlinked().filter((peer) => !this.#stageOf.has(peer));
+  }
+
+  keeper(): KeeperLink | undefined {
+    return this.#newest.transport.keeper?.();
   }
 
   isCrowd(): boolean {

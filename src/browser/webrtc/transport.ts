@@ -11,12 +11,13 @@
  *
  * A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
  */
-import type { KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
+import { NoSignalingServer } from '../../api/no-signaling-server.ts';
+import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../secret/keys.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
 import { newSecretPayload } from '../../secret/rotation.ts';
-import type { PeerName, Signal } from '../../signaling/protocol.ts';
+import type { KeepRequest, PeerName, Signal } from '../../signaling/protocol.ts';
 import { addressOf, type Namespace, serverNameOf } from '../identity/namespace.ts';
 import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
 import { SignalRouter } from '../signaling/signal-router.ts';
@@ -41,6 +42,8 @@ export interface WebRtcOptions extends IceOptions, Pick<Namespace, 'room'> {
   readonly token?: (() => string | undefined) | undefined;
   /** Called with a secret that replaces this room's ([SEC-3]). */
   readonly replaced?: (successor: string) => void;
+  /** The room as the application has named it, for a keeper ([KEEP-4]). */
+  readonly named?: Omit<KeepRequest, 'token'>;
   /** WebRTC and WebSocket of a host that is no browser. */
   readonly natives?: Natives | undefined;
 }
@@ -417,6 +420,16 @@ export class WebRtcTransport implements SecretTransport {
 
   announceSecret(secret: string): void {
     for (const link of this.#links.values()) link.sendPayload(newSecretPayload(secret));
+  }
+
+  keeper(): KeeperLink | undefined {
+    const { named } = this.#options;
+    const client = this.#signaling;
+    if (named === undefined || !this.#hasServer || client?.trouble instanceof NoSignalingServer) return undefined;
+    return {
+      state: client?.keeper.state ?? 'unknown',
+      ask: async (token) => client?.keeper.ask({ ...named, token }),
+    };
   }
 
   // 6. The tab leaves the room.

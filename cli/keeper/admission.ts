@@ -1,0 +1,39 @@
+/** Decides whether the keeper takes a new room ([KEEP-5], [KEEP-6]). The invariant: a refused request costs its address nothing. */
+import type { KeepRequest } from '../../src/signaling/protocol.ts';
+import { TokenBucket } from '../../src/signaling/token-bucket.ts';
+import type { RoomRecord } from './folder.ts';
+import type { KeeperSettings } from './settings.ts';
+import { tokenRefusal } from './token.ts';
+
+export class Admission {
+  readonly #settings: KeeperSettings;
+  /** By address, the new rooms that it may still keep. */
+  readonly #allowances = new Map<string, TokenBucket>();
+
+  constructor(settings: KeeperSettings) {
+    this.#settings = settings;
+  }
+
+  /** Undefined if the room is admitted, which counts against the address. `kept`: the rooms that are kept already. */
+  refusalOf(request: KeepRequest, address: string, kept: readonly RoomRecord[]): string | undefined {
+    const { secret, rooms, roomsPerHour } = this.#settings;
+    if (secret !== undefined) {
+      const refusal = tokenRefusal(request, secret, Date.now());
+      if (refusal !== undefined) return refusal;
+      // A token names a room without its secret, and each secret is another room.
+      if (kept.some(({ token }) => token === request.token)) return 'token-used';
+    }
+    if (kept.length >= rooms) return 'full';
+    const now = performance.now();
+    const allowance = this.#allowances.get(address) ?? new TokenBucket(roomsPerHour / 3600, roomsPerHour, now);
+    this.#allowances.set(address, allowance);
+    return allowance.take(now) ? undefined : 'rate';
+  }
+
+  /** Forgets the addresses that have their whole allowance again. */
+  sweep(): void {
+    for (const [address, allowance] of this.#allowances) {
+      if (allowance.isFull(performance.now())) this.#allowances.delete(address);
+    }
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * The keeper's folder ([KEEP-7]). A room's files are named by a random id, so no name that a client chooses becomes a path.
+ *
+ *   keeper.lock        held by the process that may change the folder
+ *   keeper.json        what that process last said of itself, for "tabring status"
+ *   rooms/ID.room      the room's record, with its secret
+ *   rooms/ID.sqlite    the room's node
+ *   forget/ID          asks the holder of the lock to delete the room
+ *
+ * The invariant: a record is replaced as a whole, and is on the disk before a client is told that its room is kept.
+ */
+import { randomBytes } from 'node:crypto';
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { sqliteOfNode } from '../../src/node/sqlite.ts';
+import * as v from '../../src/schema/valibot.ts';
+import { isSecret } from '../../src/secret/keys.ts';
+import { parseJson } from '../../src/signaling/protocol.ts';
+
+const recordSchema = v.object({
+  app: v.string(),
+  room: v.string(),
+  secret: v.optional(v.custom<string>(isSecret)),
+  /** The token by which the room was kept. It keeps no second room. */
+  token: v.optional(v.string()),
+  /** Wall time in ms at which a tab was last there, to within an hour. */
+  usedAt: v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15)),
+  /** How many keys the node had then. */
+  keys: v.number(),
+});
+
+export type RoomRecord = Readonly<v.InferOutput<typeof recordSchema>>;
+
+const reportSchema = v.object({
+  pid: v.number(),
+  /** Wall time in ms. */
+  at: v.number(),
+  hasEnded: v.boolean(),
+  /** By id, the rooms that are open or have a problem. */
+  rooms: v.record(v.string(), v.object({ keys: v.optional(v.number()), problem: v.optional(v.string()) })),
+});
+
+export type KeeperReport = v.InferOutput<typeof reportSchema>;
+
+const idPattern = /^[\da-f]{16}$/;
+
+export const newRoomId = (): string => randomBytes(8).toString('hex');
+
+/** SQLite's code for a file that another process has locked. */
+const busy = 5;
+
+export class KeeperFolder {
+  readonly path: string;
+  readonly #rooms: string;
+  readonly #forget: string;
+
+  constructor(path: string) {
+    this.path = path;
+    this.#rooms = join(path, 'rooms');
+    this.#forget = join(path, 'forget');
+  }
+
+  /** Whether a keeper has run here. */
+  get exists(): boolean {
+    return existsSync(this.#rooms);
+  }
+
+  /**
+   * Makes the folder, and takes its lock. Returns the function that releases it; undefined if another process still has it
+   * after `waitMs`. The lock is SQLite's, which the system releases when a process is killed.
+   */
+  lock(waitMs: number): (() => void) | undefined {
+    const openSqlite = sqliteOfNode();
+    for (const folder of [this.#rooms, this.#forget]) mkdirSync(folder, { recursive: true, mode: 0o700 });
+    const path = join(this.path, 'keeper.lock');
+    if (!existsSync(path)) writeFileSync(path, '', { flag: 'a', mode: 0o600 });
+    const sqlite = openSqlite(path);
+    try {
+      sqlite.exec(`pragma busy_timeout = ${waitMs}; pragma journal_mode = memory; begin exclusive`);
+      return () => sqlite.close();
+    } catch (error) {
+      sqlite.close();
+      if (Object(error).errcode === busy) return undefined;
+      throw error;
+    }
+  }
+
+  /** All rooms by id. A record that cannot be read is undefined. */
+  records(): Map<string, RoomRecord | undefined> {
+    const ids = readdirSync(this.#rooms).flatMap((name) => (name.endsWith('.room') ? [name.slice(0, -5)] : []));
+    const known = ids.filter((id) => idPattern.test(id));
+    return new Map(known.map((id) => [id, read(recordSchema, this.recordPath(id))]));
+  }
+
+  /** Throws the system's error. */
+  save(id: string, record: RoomRecord): void {
+    const path = this.recordPath(id);
+    writeFileSync(`${path}.new`, JSON.stringify(record), { mode: 0o600, flush: true });
+    renameSync(`${path}.new`, path);
+    // Windows cannot open a folder.
+    if (process.platform === 'win32') return;
+    const folder = openSync(this.#rooms, 'r');
+    try {
+      fsyncSync(folder);
+    } finally {
+      closeSync(folder);
+    }
+  }
+
+  recordPath(id: string): string {
+    return join(this.#rooms, `${id}.room`);
+  }
+
+  databasePath(id: string): string {
+    return join(this.#rooms, `${id}.sqlite`);
+  }
+
+  bytesOf(id: string): number {
+    return statSync(this.databasePath(id), { throwIfNoEntry: false })?.size ?? 0;
+  }
+
+  askToForget(id: string): void {
+    writeFileSync(join(this.#forget, id), '', { mode: 0o600 });
+  }
+
+  /** The ids of the rooms that are to be deleted. */
+  toForget(): string[] {
+    return readdirSync(this.#forget).filter((id) => idPattern.test(id));
+  }
+
+  /** Deletes a room that was asked to be forgotten. The request goes last, so that the next process ends a deletion that was cut short. */
+  delete(id: string): void {
+    for (const end of ['room', 'room.new', 'sqlite', 'sqlite-wal', 'sqlite-shm', 'sqlite-journal'])
+      rmSync(join(this.#rooms, `${id}.${end}`), { force: true });
+    rmSync(join(this.#forget, id), { force: true });
+  }
+
+  get report(): KeeperReport | undefined {
+    return read(reportSchema, join(this.path, 'keeper.json'));
+  }
+
+  writeReport(report: KeeperReport): void {
+    const path = join(this.path, 'keeper.json');
+    writeFileSync(`${path}.new`, JSON.stringify(report), { mode: 0o600 });
+    renameSync(`${path}.new`, path);
+  }
+}
+
+function read<Schema extends v.GenericSchema>(schema: Schema, path: string): v.InferOutput<Schema> | undefined {
+  try {
+    return parseJson(schema, readFileSync(path, 'utf8'));
+  } catch {
+    return undefined;
+  }
+}
+
+export const damagedRecord = (path: string): string =>
+  `${path} cannot be read, so its room is not kept: restore the file and start the server again, or forget the room`;

@@ -1,0 +1,205 @@
+/**
+ * One room of the keeper, and its node ([KEEP-10]):
+ *
+ *   asleep ──a tab arrives──► opening ──the server has welcomed the node──► open ──no tabs for a while──► asleep
+ *
+ * The invariant: the room has one node at a time. A tab that arrives while the node closes waits for the next one.
+ */
+import { once } from 'node:events';
+import type { KeeperServer } from '../../signaling-server/keeper-port.ts';
+import type { NodeView, Store } from '../../src/api/api.ts';
+import { namespaceOf } from '../../src/browser/identity/namespace.ts';
+import { roomsOf } from '../../src/browser/rooms.ts';
+import type { Natives } from '../../src/browser/webrtc/connection.ts';
+import { keeperZone } from '../../src/core/ring/kept.ts';
+import { sqliteOfNode } from '../../src/node/sqlite.ts';
+import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
+import type { KeepRequest } from '../../src/signaling/protocol.ts';
+import { openStore } from '../../src/store/open-store.ts';
+import { messageOf } from '../output.ts';
+import type { KeeperFolder, RoomRecord } from './folder.ts';
+import { keeperNatives } from './natives.ts';
+
+/** A node needs an address of its signaling server. Its sockets ignore it. */
+const signaling = 'ws://keeper.invalid/';
+
+/** In ms. A node that has failed is not opened again sooner. */
+const againMs = 5000;
+/** In ms. The record of an open room is written at this interval, so that the room does not count as unused after a crash. */
+const saveMs = 3_600_000;
+
+export interface RoomHost {
+  readonly folder: KeeperFolder;
+  readonly natives: Natives;
+  readonly roomBytes: number;
+  server(): KeeperServer;
+  /** The room has another secret, and so another name at the server. */
+  renamed(room: KeeperRoom, before: string): void;
+  log(id: string, line: string): void;
+}
+
+/** One opening of the node. */
+interface Run {
+  readonly stop: AbortController;
+  readonly storage: SqliteStorage;
+  /** Resolves when tabs need not wait for this node any longer; undefined from then on. */
+  joining: Promise<void> | undefined;
+  store: Store<Uint8Array> | undefined;
+}
+
+/** The name under which tabs with these options meet at the server. */
+export const nameAtServer = ({ app, room, secret }: KeepRequest): string =>
+  namespaceOf({ app, room, signaling, ...(secret !== undefined && { secret }) }).room;
+
+export class KeeperRoom {
+  readonly id: string;
+  readonly #host: RoomHost;
+  record: RoomRecord;
+  name: string;
+  /** Wall time in ms at which a tab was last there. */
+  usedAt: number;
+  /** The size of the database when it was last looked at. */
+  bytes: number;
+  #run: Run | undefined;
+  /** Resolves when all earlier runs have closed their files. */
+  #ended: Promise<void> = Promise.resolve();
+  #failure: { readonly message: string; readonly at: number } | undefined;
+  /** Why the disk has refused the record; undefined if it has the record. */
+  #unsaved: string | undefined;
+
+  constructor(id: string, record: RoomRecord, host: RoomHost) {
+    this.id = id;
+    this.#host = host;
+    this.record = record;
+    this.name = nameAtServer(record);
+    this.usedAt = record.usedAt;
+    this.bytes = host.folder.bytesOf(id);
+  }
+
+  get isAwake(): boolean {
+    return this.#run !== undefined;
+  }
+
+  /** Whether the node has refused a write because the room is at its limit. */
+  get isFull(): boolean {
+    return this.#run?.storage.isAtLimit ?? false;
+  }
+
+  /** Undefined unless the node is open. */
+  view(): NodeView | undefined {
+    const store = this.#run?.store;
+    return store?.closed.aborted === false ? store.view() : undefined;
+  }
+
+  /** What keeps the room from being stored, apart from its limit. */
+  problem(view = this.view()): string | undefined {
+    const codes = this.isFull ? ['storage-failed', 'storage-lost'] : ['storage-failed', 'storage-lost', 'storage-full'];
+    const alarm = view?.alarms.find(({ code }) => codes.includes(code));
+    return this.#failure?.message ?? this.#unsaved ?? alarm?.message;
+  }
+
+  /** Opens the node. Returns what a tab must wait for, if anything. */
+  wake(): Promise<void> | undefined {
+    this.usedAt = Date.now();
+    const mayOpen = this.#failure === undefined || Date.now() - this.#failure.at >= againMs;
+    if (this.#run === undefined && mayOpen) this.#begin();
+    return this.#run?.joining;
+  }
+
+  /** Resolves when the node's files are closed. */
+  sleep(): Promise<void> {
+    if (this.#run !== undefined) this.#save();
+    this.#run?.stop.abort();
+    this.#run = undefined;
+    return this.#ended;
+  }
+
+  /** Whether a tab is in the room. One that has lost the server may still be linked. */
+  hasTabs(): boolean {
+    if (this.#host.server().hasClients(this.name)) return true;
+    const { members = [], visitors = [] } = this.view() ?? {};
+    const isThere = (status: string): boolean => status === 'up' || status === 'hidden';
+    return visitors.length > 0 || members.some(({ zone, status }) => zone !== keeperZone && isThere(status));
+  }
+
+  /** Writes the record if it is old, or if the disk has refused it. */
+  saveIfDue(): void {
+    if (this.#unsaved !== undefined || this.usedAt - this.record.usedAt >= saveMs) this.#save();
+  }
+
+  #save(): void {
+    this.record = { ...this.record, usedAt: this.usedAt, keys: this.view()?.keys ?? this.record.keys };
+    try {
+      this.#host.folder.save(this.id, this.record);
+      this.#unsaved = undefined;
+    } catch (error) {
+      this.#unsaved = `the record of this room cannot be written: ${messageOf(error)}`;
+    }
+  }
+
+  #begin(): void {
+    const { folder, roomBytes } = this.#host;
+    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes);
+    const run: Run = { stop: new AbortController(), storage, joining: undefined, store: undefined };
+    this.#run = run;
+    run.joining = new Promise((resolve) => {
+      const joined = (): void => {
+        run.joining = undefined;
+        resolve();
+      };
+      this.#ended = this.#ended.then(() => this.#live(run, joined)).finally(joined);
+    });
+  }
+
+  /** Runs the node until it is stopped, or fails. Never rejects. */
+  async #live(run: Run, joined: () => void): Promise<void> {
+    const { signal } = run.stop;
+    try {
+      signal.throwIfAborted();
+      await using store = await this.#open(run, joined);
+      run.store = store;
+      if (!store.closed.aborted) await once(store.closed, 'abort');
+      throw store.closed.reason;
+    } catch (error) {
+      if (!signal.aborted) this.#failed(messageOf(error));
+    }
+    await run.storage.close();
+    if (this.#run === run) this.#run = undefined;
+    this.bytes = this.#host.folder.bytesOf(this.id);
+  }
+
+  async #open({ storage, stop }: Run, joined: () => void): Promise<Store<Uint8Array>> {
+    // The token is read first: a file that cannot be used fails here, before the server hears of the node.
+    const { token } = storage;
+    this.#failure = undefined;
+    const { app, room, secret } = this.record;
+    const place = { app, room, signaling };
+    const linked = {
+      ...place,
+      ...(secret !== undefined && { secret, onSecret: (successor: string) => this.#follow(successor) }),
+      natives: keeperNatives(this.#host.natives, this.#host.server(), joined),
+    };
+    const transport = roomsOf(linked).transportOf(linked, () => token);
+    try {
+      const ports = { transport, storage };
+      return await openStore({ ...place, zone: keeperZone, join: 'now', ports, signal: stop.signal });
+    } catch (error) {
+      transport.stop();
+      throw error;
+    }
+  }
+
+  /** The secret was replaced. From here on, the old one does not lead to this room ([KEEP-9]). */
+  #follow(secret: string): void {
+    const before = this.name;
+    this.record = { ...this.record, secret };
+    this.name = nameAtServer(this.record);
+    this.#save();
+    this.#host.renamed(this, before);
+  }
+
+  #failed(message: string): void {
+    if (message !== this.#failure?.message) this.#host.log(this.id, message);
+    this.#failure = { message, at: Date.now() };
+  }
+}

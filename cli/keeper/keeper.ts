@@ -1,0 +1,272 @@
+/**
+ * The keeper of `tabring serve --keep`: the kept rooms of a folder, each with a node while it has tabs ([KEEP-4] to [KEEP-11]).
+ * The invariant: neither its log nor its metrics have a room's name or secret.
+ */
+import type { KeeperPort, KeeperServer } from '../../signaling-server/keeper-port.ts';
+import type { Natives } from '../../src/browser/webrtc/connection.ts';
+import type { PortRange } from '../../src/node/ice-config.ts';
+import { nativesOf } from '../../src/node/natives.ts';
+import { sqliteOfNode } from '../../src/node/sqlite.ts';
+import { isSecret } from '../../src/secret/keys.ts';
+import type { KeepAnswer, KeepRequest } from '../../src/signaling/protocol.ts';
+import { fileError, messageOf, printable } from '../output.ts';
+import { Admission } from './admission.ts';
+import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
+import { KeeperRoom, nameAtServer, type RoomHost } from './keeper-room.ts';
+import type { KeeperSettings } from './settings.ts';
+
+/** In ms. */
+const tickMs = 1000;
+/** How long a server that is being stopped gets to release the folder, in ms. */
+const lockMs = 2000;
+/** In ms. No room expires so soon after a start: its users may have been waiting for the server. */
+const graceMs = 3_600_000;
+
+export class Keeper implements KeeperPort {
+  readonly #folder: KeeperFolder;
+  readonly #settings: KeeperSettings;
+  readonly #admission: Admission;
+  readonly #unlock: () => void;
+  readonly #host: RoomHost;
+  readonly #rooms = new Map<string, KeeperRoom>();
+  /** By name at the server. A name has two rooms if a tab has kept a new secret before the keeper has followed it. */
+  readonly #named = new Map<string, readonly KeeperRoom[]>();
+  /** The rooms that have tabs, or have had some within `idleMs`. */
+  readonly #inUse = new Set<KeeperRoom>();
+  /** The ids of the rooms whose files are being deleted, and of those whose records cannot be read. */
+  readonly #deleting = new Map<string, Promise<void>>();
+  readonly #damaged = new Set<string>();
+  readonly #refused = new Map<string, number>();
+  readonly #startedAt = Date.now();
+  readonly #timer: NodeJS.Timeout;
+  #server: KeeperServer | undefined;
+  #tickProblem: string | undefined;
+
+  /** Rejects with an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
+  static async open(path: string, settings: KeeperSettings, udpPorts: PortRange | undefined): Promise<Keeper> {
+    sqliteOfNode();
+    const natives = await nativesOf(new URL('http://keeper.invalid/'), udpPorts);
+    try {
+      return new Keeper(new KeeperFolder(path), settings, natives);
+    } catch (error) {
+      throw fileError(error, 'write', path);
+    }
+  }
+
+  private constructor(folder: KeeperFolder, settings: KeeperSettings, natives: Natives) {
+    const unlock = folder.lock(lockMs);
+    if (unlock === undefined)
+      throw new Error(`another server keeps its rooms in ${folder.path}: stop it, or give this one another folder`);
+    this.#unlock = unlock;
+    this.#folder = folder;
+    this.#settings = settings;
+    this.#admission = new Admission(settings);
+    this.#host = {
+      folder,
+      natives,
+      roomBytes: settings.roomBytes,
+      server: () => this.#requireServer(),
+      renamed: (room, before) => {
+        this.#unname(room, before);
+        this.#name(room);
+      },
+      log,
+    };
+    for (const id of folder.toForget()) folder.delete(id);
+    for (const [id, record] of folder.records()) {
+      if (record !== undefined) this.#add(id, record);
+      else this.#damaged.add(id);
+    }
+    for (const id of this.#damaged) log(id, damagedRecord(folder.recordPath(id)));
+    this.#report(false);
+    this.#timer = setInterval(() => this.#tick(), tickMs).unref();
+  }
+
+  get size(): number {
+    return this.#rooms.size;
+  }
+
+  attach(server: KeeperServer): void {
+    this.#server = server;
+  }
+
+  wake(name: string): Promise<boolean> | undefined {
+    const rooms = this.#named.get(name) ?? [];
+    // A tab that was let in without the kept node would take the room for empty.
+    if (!rooms.every((room) => this.#mayOpen(room))) return Promise.resolve(false);
+    const joining = rooms.flatMap((room) => this.#wake(room) ?? []);
+    return joining.length === 0 ? undefined : Promise.all(joining).then(() => true);
+  }
+
+  isKept(name: string): boolean {
+    return this.#named.get(name)?.some(({ isAwake }) => isAwake) ?? false;
+  }
+
+  keep(name: string, request: KeepRequest, address: string): KeepAnswer {
+    const answer = this.#keep(name, request, address);
+    const { refusal } = answer;
+    if (refusal !== undefined) this.#refused.set(refusal, (this.#refused.get(refusal) ?? 0) + 1);
+    return answer;
+  }
+
+  #keep(name: string, request: KeepRequest, address: string): KeepAnswer {
+    // A client speaks only for the room that it is in. The name of a room with a secret is derived from that secret.
+    const isSound = request.secret === undefined || isSecret(request.secret);
+    if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
+    const known = this.#named.get(name)?.find(({ record }) => record.secret === request.secret);
+    if (!this.#mayOpen(known)) return { refusal: 'full' };
+    if (known === undefined) return this.#keepNew(request, address);
+    void this.#wake(known);
+    return known.problem() === undefined ? { isFull: known.isFull } : { refusal: 'failed' };
+  }
+
+  #keepNew(request: KeepRequest, address: string): KeepAnswer {
+    const records = [...this.#rooms.values()].map(({ record }) => record);
+    const refusal = this.#admission.refusalOf(request, address, records);
+    if (refusal !== undefined) return { refusal };
+    const { app, room, secret } = request;
+    const token = this.#settings.secret === undefined ? undefined : request.token;
+    const record = { app, room, secret, token, usedAt: Date.now(), keys: 0 };
+    const id = newRoomId();
+    try {
+      this.#folder.save(id, record);
+    } catch (error) {
+      log(id, `cannot be kept: ${messageOf(error)}`);
+      return { refusal: 'failed' };
+    }
+    void this.#wake(this.#add(id, record));
+    return {};
+  }
+
+  #mayOpen(room: KeeperRoom | undefined): boolean {
+    return (room !== undefined && this.#inUse.has(room)) || this.#inUse.size < this.#settings.openRooms;
+  }
+
+  #wake(room: KeeperRoom): Promise<void> | undefined {
+    this.#inUse.add(room);
+    return room.wake();
+  }
+
+  #add(id: string, record: RoomRecord): KeeperRoom {
+    const room = new KeeperRoom(id, record, this.#host);
+    this.#rooms.set(id, room);
+    this.#name(room);
+    return room;
+  }
+
+  #name(room: KeeperRoom): void {
+    this.#named.set(room.name, [...(this.#named.get(room.name) ?? []), room]);
+  }
+
+  #unname(room: KeeperRoom, name: string): void {
+    const others = this.#named.get(name)?.filter((other) => other !== room) ?? [];
+    if (others.length > 0) this.#named.set(name, others);
+    else this.#named.delete(name);
+  }
+
+  /** A disk that fails does not end the server: signaling needs none. */
+  #tick(): void {
+    try {
+      for (const room of this.#inUse) this.#look(room);
+      for (const room of this.#rooms.values()) {
+        room.saveIfDue();
+        if (this.#isExpired(room)) this.#folder.askToForget(room.id);
+      }
+      for (const id of this.#folder.toForget()) this.#forget(id);
+      this.#admission.sweep();
+      this.#report(false);
+      this.#tickProblem = undefined;
+    } catch (error) {
+      const problem = `the keeper cannot use ${this.#folder.path}: ${messageOf(error)}`;
+      if (problem !== this.#tickProblem) console.log(printable(problem));
+      this.#tickProblem = problem;
+    }
+  }
+
+  #look(room: KeeperRoom): void {
+    // This also opens a node again that has failed.
+    if (room.hasTabs()) void room.wake();
+    else if (Date.now() - room.usedAt >= this.#settings.idleMs) {
+      this.#inUse.delete(room);
+      void room.sleep();
+    }
+  }
+
+  #isExpired(room: KeeperRoom): boolean {
+    const { unusedMs } = this.#settings;
+    if (unusedMs === undefined || this.#inUse.has(room)) return false;
+    return Date.now() - room.usedAt >= unusedMs && Date.now() - this.#startedAt >= Math.min(unusedMs, graceMs);
+  }
+
+  #forget(id: string): void {
+    if (this.#deleting.has(id)) return;
+    const room = this.#rooms.get(id);
+    this.#rooms.delete(id);
+    this.#damaged.delete(id);
+    if (room !== undefined) {
+      this.#inUse.delete(room);
+      this.#unname(room, room.name);
+    }
+    const deleted = Promise.resolve(room?.sleep()).then(() => {
+      this.#folder.delete(id);
+      this.#deleting.delete(id);
+      log(id, 'is forgotten');
+    });
+    // A room whose files cannot be deleted stays in the map, and the next start tries again.
+    this.#deleting.set(
+      id,
+      deleted.catch((error: unknown) => log(id, `cannot be deleted: ${messageOf(error)}`)),
+    );
+  }
+
+  #report(hasEnded: boolean): void {
+    const rooms: KeeperReport['rooms'] = {};
+    for (const room of this.#rooms.values()) {
+      const view = room.view();
+      const problem = room.problem(view) ?? (room.isFull ? atLimit : undefined);
+      if (view !== undefined || problem !== undefined) rooms[room.id] = { keys: view?.keys, problem };
+    }
+    this.#folder.writeReport({ pid: process.pid, at: Date.now(), hasEnded, rooms });
+  }
+
+  metrics(): string {
+    const rooms = [...this.#rooms.values()];
+    const bytesOf = (room: KeeperRoom): number => (room.isAwake ? this.#folder.bytesOf(room.id) : room.bytes);
+    const gauges = {
+      tabring_kept_rooms: rooms.length,
+      tabring_kept_rooms_open: rooms.filter(({ isAwake }) => isAwake).length,
+      tabring_kept_rooms_full: rooms.filter(({ isFull }) => isFull).length,
+      tabring_kept_rooms_failed: rooms.filter((room) => room.problem() !== undefined).length + this.#damaged.size,
+      tabring_kept_bytes: rooms.reduce((sum, room) => sum + bytesOf(room), 0),
+    };
+    return [
+      ...Object.entries(gauges).flatMap(([name, value]) => [`# TYPE ${name} gauge`, `${name} ${value}`]),
+      '# TYPE tabring_keep_refused_total counter',
+      ...[...this.#refused].map(([reason, count]) => `tabring_keep_refused_total{reason="${reason}"} ${count}`),
+      '',
+    ].join('\n');
+  }
+
+  /** Closes all nodes, and releases the folder. The server must admit no further tabs. */
+  async close(): Promise<void> {
+    clearInterval(this.#timer);
+    const asleep = [...this.#rooms.values()].map((room) => room.sleep());
+    await Promise.all([...asleep, ...this.#deleting.values()]);
+    try {
+      this.#report(true);
+    } finally {
+      this.#unlock();
+    }
+  }
+
+  #requireServer(): KeeperServer {
+    if (this.#server === undefined) throw new Error('the keeper is attached to a server before a room is opened');
+    return this.#server;
+  }
+}
+
+const atLimit = 'this room is at its limit, and takes no new values: raise TABRING_KEEPER_ROOM_BYTES, or delete keys';
+
+function log(id: string, line: string): void {
+  console.log(printable(`${new Date().toISOString()} room ${id}: ${line}`));
+}

@@ -1,0 +1,23 @@
+/**
+ * The token by which an application's backend allows a room to be kept ([KEEP-6]):
+ *
+ *   EXPIRES.SIGNATURE    EXPIRES     Unix time in seconds
+ *                        SIGNATURE   HMAC-SHA-256 of EXPIRES, app and room, joined by line feeds; in hex
+ */
+import { createHmac, timingSafeEqual } from 'node:crypto';
+import type { KeepRequest } from '../../src/signaling/protocol.ts';
+
+/** Undefined if the token is good. `now`: wall time in ms. */
+export function tokenRefusal(
+  { app, room, token }: KeepRequest,
+  secret: string,
+  now: number,
+): 'token' | 'token-wrong' | 'token-expired' | undefined {
+  if (!token) return 'token';
+  const [, expires, signature] = /^(\d{1,15})\.([\da-f]{64})$/.exec(token) ?? [];
+  // With a line feed in `app`, a signed text could be read as that of another room.
+  if (expires === undefined || signature === undefined || app.includes('\n')) return 'token-wrong';
+  const expected = createHmac('sha256', secret).update(`${expires}\n${app}\n${room}`).digest();
+  if (!timingSafeEqual(expected, Buffer.from(signature, 'hex'))) return 'token-wrong';
+  return Number(expires) * 1000 > now ? undefined : 'token-expired';
+}

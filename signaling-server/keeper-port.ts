@@ -1,0 +1,36 @@
+/** What the signaling server and the keeper of `tabring serve --keep` know of each other. `room` is a room's name at the server. */
+import type { KeepAnswer, KeepRequest } from '../src/signaling/protocol.ts';
+
+export interface KeeperPort {
+  /** Called before any other method, and again if the server is started on another port. */
+  attach(server: KeeperServer): void;
+  /**
+   * A client joins the room. Undefined if it need not wait. Otherwise the promise MUST resolve: with true once the room's
+   * node has joined or has failed, with false if the node may not be opened now.
+   */
+  wake(room: string): Promise<boolean> | undefined;
+  /** Whether the room has a kept node that runs. */
+  isKept(room: string): boolean;
+  /** A client of the room asks for a kept node. */
+  keep(room: string, request: KeepRequest, address: string): KeepAnswer;
+  /** Prometheus text: counts only, no names. */
+  metrics(): string;
+}
+
+export interface KeeperServer {
+  /** A connection within the process. No limit for addresses, sockets or messages counts it. */
+  connect(events: LocalEvents): LocalLine;
+  /** Whether any client is in the room, apart from those within the process. */
+  hasClients(room: string): boolean;
+}
+
+/** The server calls these in the middle of its own work: they MUST NOT send at once. */
+export interface LocalEvents {
+  message(text: string): void;
+  closed(code: number, reason: string): void;
+}
+
+export interface LocalLine {
+  send(text: string): void;
+  close(): void;
+}

@@ -1,0 +1,64 @@
+/** The connection of a kept node that runs in the server's own process. It has no socket, and so no heartbeat and no rate. */
+import { type ClientMessage, parseClientMessage, type ServerMessage } from '../src/signaling/protocol.ts';
+import type { ClientSocket } from './dispatcher.ts';
+import type { LocalEvents, LocalLine } from './keeper-port.ts';
+
+interface Handlers {
+  message(from: LocalConnection, message: ClientMessage): void;
+  ended(from: LocalConnection): void;
+}
+
+export class LocalConnection implements ClientSocket, LocalLine {
+  open = true;
+  readonly #client: LocalEvents;
+  readonly #handlers: Handlers;
+
+  constructor(client: LocalEvents, handlers: Handlers) {
+    this.#client = client;
+    this.#handlers = handlers;
+  }
+
+  // The client's end
+
+  send(text: string): void {
+    const message = parseClientMessage(text);
+    if (this.open && message !== undefined) this.#handlers.message(this, message);
+  }
+
+  close(): void {
+    this.#end(1000, '');
+  }
+
+  // The server's end
+
+  sendText(text: string): void {
+    if (this.open) this.#client.message(text);
+  }
+
+  relay(message: ServerMessage): void {
+    this.sendText(JSON.stringify(message));
+  }
+
+  joined(): void {
+    // There is no deadline for the join.
+  }
+
+  async probe(): Promise<boolean> {
+    return this.open;
+  }
+
+  cut(): void {
+    this.#end(1006, '');
+  }
+
+  end(_reason: string, code: number, text: string): void {
+    this.#end(code, text);
+  }
+
+  #end(code: number, text: string): void {
+    if (!this.open) return;
+    this.open = false;
+    this.#handlers.ended(this);
+    this.#client.closed(code, text);
+  }
+}
