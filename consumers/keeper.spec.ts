@@ -32,6 +32,7 @@ async function writeNotes(user: string): Promise<void> {
 
 /** Runs in a page. */
 async function readNotes(): Promise<{ notes: unknown[]; coverage: number }> {
+  for await (const { status } of tabring.watchPrefix('note ')) if (status === 'live') break;
   const keys = tabring.keys();
   const notes: unknown[] = [];
   for await (const key of keys) notes.push(...(await tabring.get(key)).values);

@@ -1,8 +1,10 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { keptZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
 
 const keys = Array.from({ length: 40 }, (_, at) => `key${at}`);
 
@@ -71,6 +73,11 @@ test.each([1, 3])('[KEEP-1] [KEEP-3] with 16 members and N = %i, a fresh tab fin
     const isMet = () => replies.some((reply) => reply.kind === 'watch' && reply.outcome.quorum === 'met');
     cluster.until(isMet, `a watch of ${key} to meet its quorum`, 500);
   }
+  const watch = cluster.ask(fresh, { kind: 'watch-prefix', prefix: 'key', known: [] });
+  const results = () => watch.replies.filter((reply) => reply.kind === 'prefix');
+  cluster.until(() => results().at(-1)?.status === 'live', 'a watch of the prefix to be live', 1500);
+  const shown = results().flatMap(({ changes }) => changes.flatMap(([, { live }]) => valuesOf(live)));
+  expect(shown.sort()).toEqual(keys.slice(1).sort());
   expect(cluster.view(fresh).members.filter(({ status }) => status === 'out')).toEqual([]);
 });
 

@@ -2,7 +2,17 @@
  * The public face of a node: promises, iterators and events around a driver. The invariant:
  * malformed input is refused here, before it reaches the driver; after `close` nothing is pending.
  */
-import type { ByteStore, Codec, KeepOptions, NodeView, Placement, Receipt, Store, Versions, WaitsFor } from '../api/api.ts';
+import type {
+  ByteStore,
+  Codec,
+  KeepOptions,
+  NodeView,
+  Placement,
+  Receipt,
+  Store,
+  Versions,
+  WaitsFor,
+} from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError, UnreachableError } from '../api/errors.ts';
