@@ -327,6 +327,7 @@ export class Host {
     this.#events.stepped(this, input, ready);
     this.#perform(input, ready);
     this.#scheduleWake(ready.wakeAt);
+    this.#load.stepped(this.localNow);
     // A timer may be late. Inputs of one moment stand for one turn, so the batcher is asked only about earlier deadlines.
     if (this.#batchAt < this.localNow - 1) this.#releaseDue();
     else this.#scheduleBatch();
@@ -343,7 +344,7 @@ export class Host {
       this.#events.dialled(this, hangUp, hasJoined);
     }
     for (const { id, reply } of ready.replies) {
-      if (this.#underWay.delete(id)) this.#load.replied(this.localNow);
+      if (this.#underWay.delete(id)) this.#load.replied();
       this.#events.replied(this, id, reply);
     }
   }

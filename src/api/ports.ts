@@ -128,6 +128,8 @@ export interface TransportHandlers {
   payload?(peer: NodeId, bytes: Uint8Array): boolean;
   /** The state of a link or of signaling has changed. */
   changed(): void;
+  /** The transport is about to end all links by itself, as when its page is left. Messages sent during this call still leave. */
+  ending?(): void;
 }
 
 /** The error with which a `StoragePort` rejects. */

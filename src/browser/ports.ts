@@ -137,7 +137,6 @@ function onHidden(call: (hidden: boolean) => void, signal: AbortSignal): void {
   const report = (): void => call(document.hidden);
   if (document.hidden) report();
   document.addEventListener('visibilitychange', report, { signal });
-  // In the capture phase, the node hears this before the transport ends its links, and can still send its batches ([BATCH-4]).
-  addEventListener('pagehide', () => call(true), { signal, capture: true });
+  addEventListener('pagehide', () => call(true), { signal });
   addEventListener('pageshow', report, { signal });
 }

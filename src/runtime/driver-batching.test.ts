@@ -29,14 +29,17 @@ async function gathering() {
   return { ...setup, released };
 }
 
-test('[BATCH-1] the driver tells its node when requests may wait', async () => {
+test.each([
+  { kind: 'overlapping requests may wait', isBulk: false },
+  { kind: 'bulk requests never wait', isBulk: true },
+])('[BATCH-1] the driver tells its node that $kind', async ({ isBulk }) => {
   const { driver, inputs } = await started();
   for (let at = 0; at < 12; at++) {
-    void driver.request(silent);
+    void driver.request(silent, undefined, undefined, isBulk);
     await vi.advanceTimersByTimeAsync(10);
   }
   const waits = inputs.flatMap((input) => (input.type === 'request' ? [input.mayWait === true] : []));
-  expect([waits[0], waits.at(-1)]).toEqual([false, true]);
+  expect([waits[0], waits.at(-1)]).toEqual([false, !isBulk]);
 });
 
 test('[BATCH-2] the driver commits after the pause, and sends after the commit', async () => {
@@ -64,6 +67,12 @@ test.each<[string, (driver: Driver) => unknown]>([
 ])('[BATCH-4] a node that is %s sends and commits at once', async (_, end) => {
   const { driver, released } = await gathering();
   end(driver);
+  expect(released()).toEqual({ isWritten: true, isSent: true });
+});
+
+test('[BATCH-4] a node sends and commits before its transport ends the links', async () => {
+  const { wire, released } = await gathering();
+  wire.handlers?.ending?.();
   expect(released()).toEqual({ isWritten: true, isSent: true });
 });
 

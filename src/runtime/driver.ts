@@ -100,7 +100,10 @@ export class Driver {
     this.#overload = new OverloadDetector(this.deadlines, this.#alarms);
     this.#inputs = new InputQueue(this.deadlines, {
       step: (input) => this.#step(input),
-      turnEnded: () => this.#releaseDue(),
+      turnEnded: () => {
+        this.#load.stepped(this.deadlines.now());
+        this.#releaseDue();
+      },
       failed: (error) => this.#crash(error),
     });
     this.#disk = new DriverDisk(ports.storage, this.deadlines, this.#alarms, {
@@ -156,6 +159,7 @@ export class Driver {
       message: (peer, bytes) => this.#receive(peer, bytes),
       payload: (peer, bytes) => this.#inputs.isPaused || this.#events.payload?.(peer, bytes) !== false,
       changed: () => this.#linksChanged(),
+      ending: () => this.#flush(),
     });
   }
 
@@ -194,12 +198,13 @@ export class Driver {
    * Passes a client's request to the core, and resolves with its reply.
    * Rejects with OverloadedError, StorageError, ClosedError, or the signal's reason.
    * Under load, a request waits for its turn ([OVR-1]). `atTurn` then returns its current form.
+   * `isBulk`: the request is one of many that are sent together, so it waits for no batch ([BATCH-1]).
    */
-  request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request): Promise<ClientReply> {
+  request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request, isBulk = false): Promise<ClientReply> {
     // A transport need not call `changed` when its introducer answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
     const { underWay } = this.requests.load;
-    const mayWait = isBatchable(request) && this.#load.asked(this.deadlines.now(), underWay);
+    const mayWait = !isBulk && isBatchable(request) && this.#load.asked(this.deadlines.now(), underWay);
     const send = (id: number): void =>
       this.#inputs.feed({ type: 'request', id, request: atTurn(), ...(mayWait && { mayWait }) });
     return this.requests.ask(request, send, signal);
@@ -397,9 +402,8 @@ export class Driver {
     const asked = this.requests.settle(id, reply);
     if (asked?.kind !== 'get' && asked?.kind !== 'put') return;
     const { kind, since, begunAt = since } = asked;
-    const now = this.deadlines.now();
-    const ms = now - since;
-    this.#load.replied(now);
+    const ms = this.deadlines.now() - since;
+    this.#load.replied();
     this.latencies[kind].record(ms);
     this.#overload.answered(ms, begunAt - since);
   }

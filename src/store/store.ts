@@ -83,6 +83,9 @@ import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
 
+/** Marks the requests of `putMany`, `getMany`, an export or an import. They come in batches already ([BATCH-1]). */
+type Bulk = { readonly isBulk?: boolean };
+
 /** How long an opening waits for the introducer, in ms, if its node was the only member. */
 const aloneWaitMs = 1000;
 
@@ -210,12 +213,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   /** Calls `came` with the length of the values. */
   async #get(
     key: string,
-    { r, signal }: Partial<Given<CallOptions>>,
+    { r, signal, isBulk }: Partial<Given<CallOptions>> & Bulk,
     codec: Codec<T>,
     came?: (bytes: number) => void,
   ): Promise<Versions<T>> {
     checkKey(key);
-    const outcome = await this.#read(key, r ?? 0, signal);
+    const outcome = await this.#read(key, r ?? 0, signal, isBulk);
     came?.(outcome.siblings.reduce((sum, { value }) => sum + value.length, 0));
     return versionsOf(key, outcome, codec);
   }
@@ -262,7 +265,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       let bytes: Uint8Array | undefined;
       // Encoded once, though the request may be repeated: by then the buffer may have another entry.
       const encoded = () => (bytes ??= encodedBy(codec, key, value));
-      return { key, request: async (signal) => this.#write(key, encoded(), false, { context, signal, w }) };
+      return {
+        key,
+        request: async (signal) => this.#write(key, encoded(), false, { context, signal, w, isBulk: true }),
+      };
     });
   }
 
@@ -274,7 +280,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { signal, r } = this.#checkOptions(options);
     return this.#bulk(keys, signal, limits.valueBytes, (key: string) => ({
       key,
-      request: (signal, came) => this.#get(key, { r, signal }, codec, came),
+      request: (signal, came) => this.#get(key, { r, signal, isBulk: true }, codec, came),
     }));
   }
 
@@ -290,12 +296,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
     const { r = 0, signal } = this.#checkOptions(options);
     checkKey(key);
-    return versionsOf(key, await this.#read(key, r, signal), raw);
+    return versionsOf(key, await this.#read(key, r, signal, true), raw);
   }
 
   async putCopy(key: string, copy: KeyCopy, options: RequestOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
-    const given = this.#checkOptions(options);
+    const given = { ...this.#checkOptions(options), isBulk: true };
     const writes = writesOf(key, copy).map(([value, write]) => this.#write(key, value, write.deleted, given, write));
     return leastOf(await Promise.all(writes));
   }
@@ -426,21 +432,21 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   /** Sends a get to the core. `r` is 0 for the ring's R. */
-  async #read(key: string, r: number, signal: AbortSignal | undefined): Promise<GetOutcome> {
+  async #read(key: string, r: number, signal: AbortSignal | undefined, isBulk = false): Promise<GetOutcome> {
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
     const request = () => ({ kind: 'get', key, r, session: this.#session.seen(key) }) as const;
-    const { outcome } = expectReply(await this.#driver.request(request(), signal, request), 'get');
+    const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
     this.#session.saw(key, outcome.context);
     // The get may be `under` only because the session has asked for versions that no node remembers.
     const asksForLess = outcome.quorum === 'under' && this.#session.forgetOutnumbered(key, outcome.context);
-    return asksForLess ? this.#read(key, r, signal) : outcome;
+    return asksForLess ? this.#read(key, r, signal, isBulk) : outcome;
   }
 
   async #write(
     key: string,
     value: Uint8Array,
     deleted: boolean,
-    { context, signal, w }: Given<CallOptions>,
+    { context, signal, w, isBulk }: Given<CallOptions> & Bulk,
     copied?: CopiedWrite,
   ): Promise<Receipt> {
     const request = {
@@ -453,7 +459,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       context: seenIn(context, key),
       ...copied,
     } as const;
-    const { outcome } = expectReply(await this.#driver.request(request, signal), 'put');
+    const { outcome } = expectReply(await this.#driver.request(request, signal, undefined, isBulk), 'put');
     const receipt = receiptOf(key, outcome);
     if (outcome.ok) this.#session.saw(key, outcome.context);
     return receipt;

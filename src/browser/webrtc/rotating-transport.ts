@@ -228,6 +228,7 @@ export class RotatingTransport implements TransportPort {
       message: (peer, bytes) => (isLink(peer) ? handlers.message(peer, bytes) : true),
       payload: (peer, bytes) => (isLink(peer) ? (handlers.payload?.(peer, bytes) ?? true) : true),
       changed: () => handlers.changed(),
+      ending: () => handlers.ending?.(),
     });
   }
 

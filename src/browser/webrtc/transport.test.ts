@@ -253,3 +253,21 @@ test('[SIG-7] a tab that ended without a goodbye is not waited for once it was a
   expect(introduced.mock.calls).toEqual([[[]]]);
   transport.stop();
 });
+
+test('[BATCH-4] when the page is left, the node is told while its links are still open', async () => {
+  vi.useFakeTimers();
+  vi.stubGlobal('WebSocket', Socket);
+  const page = new EventTarget();
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+  const transport = new WebRtcTransport({ signaling: 'ws://127.0.0.1/', room: 'room' });
+  const states = () => transport.links().map(({ state }) => state);
+  const ending = vi.fn(states);
+  transport.start('aaaaaaaaaaaa', { up: vi.fn(), down: vi.fn(), message: vi.fn(), changed: vi.fn(), ending });
+  await vi.advanceTimersByTimeAsync(10);
+  Socket.last?.hear({ type: 'signal', from: silent, payload: { toInstance: '', attempt: '0', data: '' } });
+  await vi.advanceTimersByTimeAsync(10);
+  page.dispatchEvent(new Event('pagehide'));
+  expect(ending).toHaveReturnedWith(['open']);
+  expect(states()).not.toContain('open');
+  transport.stop();
+});

@@ -109,7 +109,10 @@ export class WebRtcTransport implements SecretTransport {
     // `capture` also catches the events of the document. A host without a page has no events.
     const on = (type: string, listener: (event: Partial<PageTransitionEvent>) => void): void =>
       globalThis.addEventListener?.(type, listener, { signal: this.#stopped.signal, capture: true });
-    on('pagehide', () => this.#leaveRoom());
+    on('pagehide', () => {
+      this.#running?.handlers.ending?.();
+      this.#leaveRoom();
+    });
     on('pageshow', ({ persisted }) => {
       if (persisted) this.#joinRoom(self);
     });

@@ -8,11 +8,13 @@ function openLoop(load: ClientLoad, { everyMs = 10, replyMs = 35, from = 0, coun
     const now = from + at * everyMs;
     while ((replies[0] ?? Number.POSITIVE_INFINITY) <= now) {
       load.interrupted();
-      load.replied(replies.shift() ?? now);
+      load.replied();
+      load.stepped(replies.shift() ?? now);
       // An answer that completes no request.
       load.interrupted();
     }
     const mayWait = load.asked(now, replies.length);
+    load.stepped(now);
     replies.push(now + replyMs);
     return mayWait;
   });
@@ -33,13 +35,14 @@ test.each([
 
 test.each([1, 2, 32, 500])('[BATCH-1] %i clients that each await their reply never wait', (clients) => {
   const load = new ClientLoad();
-  const waits = Array.from({ length: clients }, (_, at) => load.asked(at / 100, at));
-  for (let now = 10; now < 2000; now += 5) {
+  const waits = Array.from({ length: clients }, (_, at) => load.asked(at * 3, at));
+  for (let now = 2000; now < 20_000; now += 100) {
     const replies = 1 + (now % Math.min(clients, 7));
     load.interrupted();
-    for (let at = 0; at < replies; at++) load.replied(now);
-    // The page may lose its processor between a reply and the next request.
-    for (let at = 0; at < replies; at++) waits.push(load.asked(now + 4, clients - replies + at));
+    for (let at = 0; at < replies; at++) load.replied();
+    load.stepped(now);
+    // The page may lose its processor between any two requests.
+    for (let at = 0; at < replies; at++) waits.push(load.asked(now + 10 + at * 10, clients - replies + at));
   }
   expect(waits).not.toContain(true);
 });
@@ -47,14 +50,20 @@ test.each([1, 2, 32, 500])('[BATCH-1] %i clients that each await their reply nev
 test('[BATCH-1] a window that is refilled in large bursts does not wait', () => {
   const load = new ClientLoad();
   const waits: boolean[] = [];
-  for (let now = 0; now < 2000; now += 20) for (let at = 0; at < 64; at++) waits.push(load.asked(now, 192 + at));
+  for (let now = 0; now < 2000; now += 20) {
+    for (let at = 0; at < 64; at++) waits.push(load.asked(now, 192 + at));
+    load.stepped(now);
+  }
   expect(waits).not.toContain(true);
 });
 
 test('[BATCH-1] a node stays busy while its page stalls', () => {
   const load = new ClientLoad();
   openLoop(load, {});
-  for (let now = 2000; now < 20_000; now += 1000) for (let at = 0; at < 30; at++) expect(load.asked(now, 5)).toBe(true);
+  for (let now = 2000; now < 20_000; now += 1000) {
+    for (let at = 0; at < 30; at++) expect(load.asked(now, 5)).toBe(true);
+    load.stepped(now);
+  }
 });
 
 test('[BATCH-1] after a load, a single request does not wait, and soon no request does', () => {

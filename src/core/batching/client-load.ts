@@ -17,10 +17,13 @@ const MOST_LEVEL = 18;
 /** In ms. A longer pause with requests under way drains no more: the page has most likely stalled under its load. */
 const STALL_MS = 100;
 
-/** In ms. A reply causes no request later than this. */
+/** In ms. A reply causes no burst that begins later than this. */
 const FOLLOW_UP_MS = 20;
 
-/** A burst is a row of requests without a pause, such as those of one `Promise.all`. They share frames and commits without waiting. */
+/**
+ * A burst is a row of requests, such as those of one `Promise.all`. They share frames and commits without waiting. It ends with a pause in
+ * which the node has taken steps: without these, the page has only lost its processor.
+ */
 const BURST = {
   pauseMs: 2,
   /** So many of its requests count. A busy page is late, and then makes a few requests at once. */
@@ -37,6 +40,9 @@ export class ClientLoad {
   #level = 0;
   #askedAt = Number.NEGATIVE_INFINITY;
   #burstLength = 0;
+  #hasStepped = false;
+  #hasReplied = false;
+  /** When the node ended the last steps that had a reply. */
   #repliedAt = Number.NEGATIVE_INFINITY;
   /** The number of replies that may still cause a request. */
   #followUps = 0;
@@ -47,19 +53,28 @@ export class ClientLoad {
     this.#askedAt = now;
     const drainedMs = underWay > 0 ? Math.min(pauseMs, STALL_MS) : pauseMs;
     this.#level = Math.max(0, this.#level - drainedMs * LEAST_RATE);
-    if (pauseMs >= BURST.pauseMs) this.#burstLength = 0;
+    if (this.#hasStepped && pauseMs >= BURST.pauseMs) this.#burstLength = 0;
+    if (this.#hasStepped && now - this.#repliedAt > FOLLOW_UP_MS) this.#followUps = 0;
+    this.#hasStepped = false;
 
-    const isFollowUp = this.#followUps > 0 && now - this.#repliedAt <= FOLLOW_UP_MS;
-    this.#followUps = isFollowUp ? this.#followUps - 1 : 0;
+    const isFollowUp = this.#followUps > 0;
+    if (isFollowUp) this.#followUps -= 1;
     if (underWay === 0) return false;
     if (!isFollowUp) this.#count();
     return this.#level >= BUSY_LEVEL && this.#burstLength <= BURST.longest;
   }
 
   /** A client gets a reply. */
-  replied(now: number): void {
-    this.#repliedAt = now;
+  replied(): void {
+    this.#hasReplied = true;
     this.#followUps += 1;
+  }
+
+  /** The node has taken the steps for all inputs that it had. Only now can its clients react to their replies. */
+  stepped(now: number): void {
+    if (this.#hasReplied) this.#repliedAt = now;
+    this.#hasReplied = false;
+    this.#hasStepped = true;
   }
 
   /** A peer's message has come, or a write has ended. Clients react to a reply before that, so later requests are no follow-ups. */
