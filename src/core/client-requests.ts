@@ -25,8 +25,10 @@ export type ClientRequest =
       /** 0 for the ring's W. */
       readonly w: number;
       readonly time: number;
-      /** The name of the write, if this is a copy of one. Otherwise it gets a new name. */
+      /** The name of the write, if it has one already. Otherwise it gets a new name. */
       readonly dot?: Dot;
+      /** Set if this repeats an earlier write, which the owners may have reaped ([REAP-5]). */
+      readonly isCopy?: true;
     }
   | {
       readonly kind: 'inspect';

@@ -30,6 +30,7 @@ interface Put {
   readonly write: KeyState<Version>;
   /** A copied write goes as a repair: it is no new sibling, so the limits on siblings do not refuse it ([VER-17]). */
   readonly reason: 'put' | 'repair';
+  readonly isCopy: boolean;
   /**
    * `news`: the part of the write that owners are told, since they most
    * likely know the rest. Those in `toldNews` may ask for all ([VER-9]).
@@ -97,6 +98,7 @@ export class Puts implements CallOwner {
       key,
       write,
       reason: request.dot === undefined ? 'put' : 'repair',
+      isCopy: request.isCopy ?? false,
       news,
       toldNews: new Set(),
       fanout,
@@ -147,7 +149,7 @@ export class Puts implements CallOwner {
       const isNews = !tellsAll && node !== self && hintFor.length === 0;
       if (isNews) toldNews.add(node);
       const told = `${strict} ${hintFor.join()} ${isNews}`;
-      const about = { hintFor, reason, strict, ...patience, ...(reason === 'repair' && { copy: true as const }) };
+      const about = { hintFor, reason, strict, ...patience, ...(put.isCopy && { copy: true as const }) };
       const message = messages.get(told) ?? { type: 'store', id, key, ...(isNews ? news : write), ...about };
       messages.set(told, message);
       calls.asked(id, node);
