@@ -1,6 +1,7 @@
 /** Collections on real stores in memory. model.test.ts has the rules of merging. */
 import { expect, test, vi } from 'vitest';
 import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableError } from '../api/errors.ts';
+import { limits } from '../core/limits.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
@@ -206,6 +207,29 @@ test.each(['collection', 'store', 'leave'] as const)('[COLL-12] closing sends th
   await until(() => other.get('1')?.title === 'rum' && other.get('2') !== undefined);
   expect([other.get('1')?.likes, todos.snapshot().status]).toEqual([1, 'offline']);
   await expect(todos.set('3', tea)).rejects.toThrow(ClosedError);
+});
+
+test('[COLL-12] a set replaces an item that has not loaded, although the collection closes at once', async () => {
+  const { a, b } = await ring(3);
+  const first = await todosOf(a);
+  await within(first.set('1', { ...tea, tags: [] }));
+  const script = async (): Promise<void> => {
+    await using todos = await openCollection<Todo>(b, 'todo/');
+    void todos.set('1', { ...tea, title: 'rum' });
+  };
+  await within(script());
+  await until(() => first.get('1')?.title === 'rum');
+  expect([first.get('1'), first.conflicts('1')]).toEqual([{ ...tea, title: 'rum' }, {}]);
+});
+
+test('[COLL-13] one collection too many is refused, and opens when another has closed', async () => {
+  const { a } = await ring(1);
+  const [first] = await Promise.all(
+    Array.from({ length: limits.prefixWatches }, (_, at) => openCollection(a, `${at}/`)),
+  );
+  await expect(openCollection(a, 'todo/')).rejects.toThrow('64 collections');
+  await first?.close();
+  expect(isLive(await todosOf(a))).toBe(true);
 });
 
 test('[COLL-4] edits reject if their store crashes', async () => {

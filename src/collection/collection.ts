@@ -21,7 +21,7 @@ import { checkPending } from './model.ts';
 import { newId } from './new-id.ts';
 import { andThen, type Eventually, ItemSchema } from './schema.ts';
 import { Subscribers } from './subscribers.ts';
-import { type CollectionStore, copyOf, followSurroundings } from './surroundings.ts';
+import { beforeUnload, type CollectionStore, copyOf, followSurroundings } from './surroundings.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 
@@ -43,6 +43,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #snapshot: CollectionSnapshot<T> | undefined;
   /** The invalid items at the time of the snapshot. */
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
+  #stopUnloadListener: (() => void) | undefined;
   /** Why edits are refused. */
   #closedBy: unknown;
   #closing: Promise<void> | undefined;
@@ -74,7 +75,8 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       watchFailed: (error) => this.#report(error, undefined),
     });
     followSurroundings(store, this.#ender.signal, {
-      flush: () => this.#flush(),
+      storeClosing: () => this.#flush(),
+      pageMayEnd: () => this.#driver.flush(true),
       pageLeft: (isLeft) => {
         this.#driver.isUrgent = isLeft || this.#closing !== undefined;
       },
@@ -161,7 +163,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   /** Sends what waits. Resolves when the edits made so far have ended; undefined if there are none. */
   #flush(): Promise<unknown> | undefined {
-    this.#driver.flush();
+    this.#driver.flush(false);
     return this.#pending.size > 0 ? Promise.all(this.#pending) : undefined;
   }
 
@@ -185,9 +187,11 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #begin(id: string): { ticket: Ticket; receipt: Promise<Receipt> } {
     const outcome = withResolvers<Receipt>();
     const ended = withResolvers<void>();
+    if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => this.#driver.flush(true));
     this.#pending.add(ended.promise);
     const end = (): void => {
       this.#pending.delete(ended.promise);
+      if (this.#pending.size === 0) this.#stopUnloadListener?.();
       this.#subscribers.announceSoon();
       ended.resolve();
     };

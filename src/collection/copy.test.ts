@@ -28,9 +28,10 @@ async function fill(store: Store<Uint8Array>, count: number): Promise<void> {
 /** The ids that a collection has before its watch has said anything. */
 async function copiedIn(store: Store<Uint8Array>, prefix = 'todo/'): Promise<string[]> {
   const silent = { [Symbol.asyncIterator]: () => ({ next: () => new Promise<never>(() => undefined) }) };
-  vi.spyOn(store.bytes, 'watchPrefix').mockReturnValueOnce(silent);
+  const watch = vi.spyOn(store.bytes, 'watchPrefix').mockReturnValue(silent);
   const todos = await openCollection(store, prefix);
   await todos.close();
+  watch.mockRestore();
   return [...todos.snapshot().items.keys()];
 }
 
@@ -45,8 +46,12 @@ test('[COLL-2] a collection opens from its copy, which belongs to one prefix, ro
   await first.close();
   const again = await open({ room: 'one' });
   expect([await copiedIn(again), await copiedIn(again, 'todo')]).toEqual([['also', 'kept'], []]);
-  for (const other of [{ room: 'two' }, { app: 'app' }, { signaling: `${signaling}other` }, { secret: createSecret() }])
-    expect(await copiedIn(await open({ room: 'one', ...other }))).toEqual([]);
+  const others = [{ room: 'two' }, { app: 'app' }, { signaling: `${signaling}other` }, { secret: createSecret() }];
+  for (const other of others) {
+    const store = await open({ room: 'one', ...other });
+    expect(await copiedIn(store)).toEqual([]);
+    await store.close();
+  }
 });
 
 test('[COLL-2] the watch corrects the copy, and the copy puts nothing', async () => {
@@ -118,15 +123,20 @@ test('[COLL-2] a collection works if its database cannot be opened or written, a
   expect([1, 2]).toContain(written);
 });
 
-test('[COLL-12] a page that is hidden sends its edits at once', async () => {
-  const store = await open({ room: 'hidden' });
+const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];
+
+test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (type) => {
+  const page = Object.assign(document, { hidden: true });
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+  vi.stubGlobal('removeEventListener', page.removeEventListener.bind(page));
+  const store = await open({ room: type });
   const todos = await openCollection(store, 'todo/');
   await todos.set('1', { title: '' });
   const put = vi.spyOn(store.bytes, 'put');
   const edits = [];
   for (const title of ['t', 'te']) {
     edits.push(todos.patch('1', { title }));
-    Object.assign(document, { hidden: true }).dispatchEvent(new Event('visibilitychange'));
+    page.dispatchEvent(new Event(type));
     expect(put).toHaveBeenCalledTimes(edits.length);
   }
   await Promise.all(edits);

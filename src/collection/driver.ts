@@ -9,6 +9,7 @@ import type { CollectionSnapshot } from './api.ts';
 import type { CollectionCopy } from './copy.ts';
 import type { Edit } from './edit.ts';
 import { CollectionModel, type ItemPut } from './model.ts';
+import type { StoredItem } from './stored-item.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {
@@ -61,10 +62,9 @@ export class CollectionDriver {
     const copied = (await this.#copy?.load()) ?? [];
     const { signal } = this.#stopper;
     signal.throwIfAborted();
-    const known = copied.map(([id, { context }]) => [this.#prefix + id, context] as const);
     for (const [id, stored] of copied) this.model.restore(id, stored);
     this.#events.changed(this.model.takeChanged());
-    this.#follow(this.#bytes.watchPrefix(this.#prefix, { signal, known })).catch((error: unknown) => {
+    this.#follow(copied).catch((error: unknown) => {
       if (signal.aborted) return;
       this.#setStatus('offline');
       this.#events.watchFailed(error);
@@ -95,8 +95,9 @@ export class CollectionDriver {
     this.#events.changed(ids);
   }
 
-  /** Sends all edits that can be sent, and saves the copy. */
-  flush(): void {
+  /** Sends all edits that can be sent, and saves the copy. If the page may end now, a new item does not wait for the read of its key. */
+  flush(mayPageEnd: boolean): void {
+    if (mayPageEnd) for (const id of this.#held) this.#release(id);
     this.#send(true);
     this.#copy?.save();
   }
@@ -111,9 +112,14 @@ export class CollectionDriver {
     await this.#copy?.close();
   }
 
-  async #follow(watch: ReturnType<ByteStore['watchPrefix']>): Promise<void> {
-    for await (const { changes, status } of watch) {
-      if (this.#stopper.signal.aborted) return;
+  async #follow(copied: readonly [id: string, StoredItem][]): Promise<void> {
+    // The application shows the copy before the watch takes time to read its contexts.
+    if (copied.length > 0) await nextTask();
+    const { signal } = this.#stopper;
+    signal.throwIfAborted();
+    const known = copied.map(([id, { context }]) => [this.#prefix + id, context] as const);
+    for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, known })) {
+      if (signal.aborted) return;
       for (const [key, versions] of changes) this.model.watched(key, versions);
       this.#setStatus(status);
     }

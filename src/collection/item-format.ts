@@ -21,6 +21,8 @@ const metadataName = '$tabring';
 const formatVersion = 1;
 /** How many levels deeper than at the top level the metadata has a value. */
 const metadataDepth = 5;
+/** A text of up to this length cannot be deep enough to overflow a stack, so a tab that loads a collection does not measure it. */
+const shortTextLength = 1000;
 
 /** A field with the name of the metadata is stored with one more `$`, and so is each name that it could then be taken for. */
 const escaped = (name: string): string => (/^\$+tabring$/.test(name) ? `$${name}` : name);
@@ -87,13 +89,16 @@ function siblingIn(text: string): Sibling | undefined {
   } catch {
     return undefined;
   }
-  if (!isRecord(data) || isDeeperThan(data, collectionLimits.depth + metadataDepth)) return undefined;
+  if (!isRecord(data)) return undefined;
+  if (text.length > shortTextLength && isDeeperThan(data, collectionLimits.depth + metadataDepth)) return undefined;
   const metadata = fieldOf(data, metadataName);
   // In a plain object, a member with that name is a field like any other.
   if (!isRecord(metadata) || typeof metadata.v !== 'number' || !Array.isArray(metadata.seen))
     return { fields: data, metadata: undefined };
-  const members = Object.entries(data).filter(([name]) => name !== metadataName);
-  return { fields: Object.fromEntries(members.map(([name, value]) => [unescaped(name), value])), metadata };
+  const { [metadataName]: _, ...stored } = data;
+  if (!Object.keys(stored).some((name) => name.startsWith('$$'))) return { fields: stored, metadata };
+  const members = Object.entries(stored).map(([name, value]) => [unescaped(name), value]);
+  return { fields: Object.fromEntries(members), metadata };
 }
 
 const siblingsIn = (texts: readonly string[]): Sibling[] => texts.flatMap((text) => siblingIn(text) ?? []);

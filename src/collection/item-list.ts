@@ -1,6 +1,6 @@
 /** The items as the application sees them: checked by the schema, and sorted. The invariant: an item is checked once for each change. */
 import { InvalidItemError } from './errors.ts';
-import type { Fields } from './json.ts';
+import { compareTexts, type Fields } from './json.ts';
 import type { Checked, ItemSchema } from './schema.ts';
 
 export interface ItemListEvents {
@@ -15,11 +15,10 @@ export class ItemList<T> {
   /** The latest content of each key. Its check may be under way: the item shows as it was until then. */
   readonly #given = new Map<string, Fields | 'unreadable'>();
   readonly #checks = new Set<Promise<void>>();
-  readonly #valid = new Map<string, T>();
+  #valid = new Map<string, T>();
   readonly #invalid = new Map<string, InvalidItemError>();
-  /** The ids at the last call of `items`, and those that have come since. */
-  #order: string[] = [];
-  readonly #added = new Set<string>();
+  /** Whether `#valid` is in the order of its ids. A change of an item keeps its place. */
+  #isSorted = true;
   #itemsView: ReadonlyMap<string, T> | undefined;
   #invalidView: ReadonlyMap<string, InvalidItemError> | undefined;
 
@@ -39,15 +38,11 @@ export class ItemList<T> {
 
   /** The same map until an item changes. */
   items(): ReadonlyMap<string, T> {
-    if (this.#itemsView !== undefined) return this.#itemsView;
-    this.#order = this.#order.filter((id) => this.#valid.has(id) && !this.#added.has(id));
-    // The list is nearly sorted, which `sort` handles in linear time.
-    if (this.#added.size > 0) this.#order = [...this.#order, ...this.#added].sort();
-    this.#added.clear();
-    const items = new Map<string, T>();
-    for (const id of this.#order) items.set(id, this.#valid.get(id) as T);
-    this.#itemsView = items;
-    return items;
+    // A list that is nearly sorted takes linear time.
+    if (!this.#isSorted) this.#valid = new Map([...this.#valid].sort((one, other) => compareTexts(one[0], other[0])));
+    this.#isSorted = true;
+    this.#itemsView ??= new Map(this.#valid);
+    return this.#itemsView;
   }
 
   /** The same map until an invalid item comes, changes or goes. */
@@ -81,12 +76,11 @@ export class ItemList<T> {
   #show(id: string, checked: Checked<T> | undefined): void {
     if (this.#invalid.delete(id)) this.#invalidView = undefined;
     if (checked !== undefined && checked.error === undefined) {
-      if (!this.#valid.has(id)) this.#added.add(id);
+      if (!this.#valid.has(id)) this.#isSorted = false;
       this.#valid.set(id, checked.item);
       this.#itemsView = undefined;
       return;
     }
-    this.#added.delete(id);
     if (this.#valid.delete(id)) this.#itemsView = undefined;
     if (checked === undefined) return;
     this.#invalid.set(id, checked.error);

@@ -132,7 +132,7 @@ test('[COLL-8] a patch needs an item, also when its turn comes', () => {
   expect([a.item, a.model.pending]).toEqual([undefined, 0]);
 });
 
-test('[COLL-2] an item of the copy goes if the owners have forgotten its key', () => {
+test('[COLL-2] the watch replaces an item of the copy, also by a state without writes', () => {
   const [a] = tabsWith(tea);
   a.watch(nothing);
   expect([a.item, a.model.storedItems.size, a.model.ready(a.now).puts]).toEqual([undefined, 0, []]);
@@ -182,6 +182,16 @@ test('[COLL-10] an item has its fields at the top level, under any name', () => 
     ['toString', 1],
   ]);
   expect(JSON.parse(new Tab(4).edit(set(tea)).texts.join())).toEqual({ ...tea, $tabring: expect.any(Object) });
+});
+
+test('[COLL-10] an item in format 1 is read, and written in the same way', () => {
+  const recorded =
+    '{"title":"gin","done":true,"likes":2,"$tabring":{"v":1,"seen":["mywpiww2.tab1","mywpiww1.tab2"],"fields":[["title","4d30oh",[["mywpiww1.tab2",0,"gin"],["mywpiww1.tab1",0,"rum"]]],["done","lk2v39","mywpiww2.tab1"],["likes","f9vgt1",[["mywpiww0.tab1",0,0]]]],"counters":[["likes",0,0,[["mywpiww1.tab1",1800000000001,2]]]]}}';
+  const [a, b] = tabsWith(tea);
+  meet(a.edit(patch({ title: 'rum' }), increment('likes', 2)), b.edit(patch({ title: 'gin' })));
+  expect(a.edit(patch({ done: true })).texts).toEqual([recorded]);
+  const later = new Tab(9).putText(recorded).edit(increment('likes'));
+  expect([later.item, later.conflicts]).toEqual([{ title: 'gin', done: true, likes: 3 }, { title: ['rum'] }]);
 });
 
 test('[COLL-10] a plain object is an item, and a change of it merges with a concurrent edit', () => {

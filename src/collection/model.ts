@@ -131,7 +131,7 @@ export class CollectionModel<Ticket> {
     this.#show(id);
   }
 
-  /** The latest state of a key, from the watch of the prefix. It replaces the copy's, so a key that the owners have forgotten goes. */
+  /** The latest state of a key, from the watch of the prefix. It replaces the state from the copy. */
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
     const watched = storedItemOf(versions);
@@ -149,7 +149,7 @@ export class CollectionModel<Ticket> {
     this.#show(id);
   }
 
-  /** While an item is held, its edits show, and only a flush sends them. */
+  /** While an item is held, its edits show, and are not sent. */
   hold(id: string, isHeld: boolean): void {
     this.#editingOf(id).isHeld = isHeld;
   }
@@ -188,7 +188,7 @@ export class CollectionModel<Ticket> {
     let wakeAt = Number.POSITIVE_INFINITY;
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
-      if (isFlush ? !canOvertake(editing) : editing.isHeld || editing.flights.length > 0) continue;
+      if (editing.isHeld || (isFlush ? !canOvertake(editing) : editing.flights.length > 0)) continue;
       const dueAt = editing.sentAt + limits.paceMs;
       // If the clock was set back, the put goes at once.
       if (!isFlush && editing.sentAt <= now && now < dueAt) wakeAt = Math.min(wakeAt, dueAt);

@@ -1,5 +1,8 @@
 /** The opening of a collection, with its arguments checked. */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { OverloadedError } from '../api/errors.ts';
+import { limits } from '../core/limits.ts';
+import { attachmentsOf } from '../store/attachments.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
 import type { Collection, CollectionOptions } from './api.ts';
 import { LiveCollection } from './collection.ts';
@@ -9,7 +12,8 @@ import type { CollectionStore } from './surroundings.ts';
  * Opens the items whose keys begin with `prefix`, as a list that follows all changes and works offline. The key of an item is the prefix
  * and its id. The store may have any codec. Resolves with the items of the tab's copy, without waiting for other tabs ([COLL-2]).
  *
- * Rejects with a TypeError or KeyError for wrong arguments, and with a ClosedError if the store is closed.
+ * Rejects with a TypeError or KeyError for wrong arguments, with a ClosedError if the store is closed, and with an OverloadedError if
+ * 64 of its collections are open.
  */
 export function openCollection<Schema extends StandardSchemaV1>(
   store: CollectionStore,
@@ -33,6 +37,9 @@ export async function openCollection(
   if (prefix !== '') checkKey(prefix);
   const checked = checkedOptions(options);
   store.closed.throwIfAborted();
+  // Each collection has a prefix watch ([PREFIX-9]), whose refusal would come only after the opening.
+  if ((attachmentsOf(store)?.collections() ?? 0) >= limits.prefixWatches)
+    throw new OverloadedError(`${limits.prefixWatches} collections of this store are open: close some, or share them`);
   return LiveCollection.open(store, prefix, checked);
 }
 

@@ -99,6 +99,20 @@ test('[COLL-11] with an asynchronous schema, edits keep their order, and `live` 
   expect((await within(a.get('todo/1'))).values).toMatchObject([{ ...tea, title: 'rum' }]);
 });
 
+test.each([
+  ['throws', () => JSON.parse('')],
+  ['rejects', () => Promise.reject(new SyntaxError())],
+])('[COLL-11] a schema that %s makes the item invalid', async (_, validate) => {
+  const { a } = await ring(1);
+  await within(a.bytes.put('todo/old', jsonBytes(tea)));
+  const todos = await todosOf(a, {
+    schema: { '~standard': { version: 1, vendor: 'test', validate } },
+    onError: vi.fn(),
+  });
+  expect([...todos.invalid().keys()]).toEqual(['old']);
+  await expect(todos.set('1', tea)).rejects.toThrow('the schema threw SyntaxError');
+});
+
 test('[COLL-11] an edit checks no other item', async () => {
   const { a } = await ring(1);
   const validate = vi.fn((value: unknown) => ({ value: value as Todo }));

@@ -8,8 +8,10 @@ import { CollectionCopy } from './copy.ts';
 export type CollectionStore = Pick<Store<unknown>, 'bytes' | 'closed'>;
 
 export interface SurroundingEvents {
-  /** The store or the page may close now. The promise resolves when no edit would be lost. */
-  flush(): Promise<unknown> | undefined;
+  /** The store is about to close or leave. It waits for the promise. */
+  storeClosing(): Promise<unknown> | undefined;
+  /** The page may end without any further event, as on a phone. */
+  pageMayEnd(): void;
   /** The page is being left, or is back from the back/forward cache. */
   pageLeft(isLeft: boolean): void;
   storeClosed(reason: unknown): void;
@@ -21,17 +23,18 @@ export function copyOf(store: CollectionStore, prefix: string): CollectionCopy |
   return names && new CollectionCopy(prefix, names);
 }
 
+const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';
+
 /** Calls the events until `signal` aborts. */
 export function followSurroundings(store: CollectionStore, signal: AbortSignal, events: SurroundingEvents): void {
-  const stops = [onAbort([store.closed], events.storeClosed), attachmentsOf(store)?.beforeClose(events.flush)];
-  if (typeof document !== 'undefined' && typeof addEventListener === 'function') {
-    // A phone may end a hidden page without any further event.
-    stops.push(listen(document, 'visibilitychange', () => document.hidden && events.flush()));
+  const stops = [onAbort([store.closed], events.storeClosed), attachmentsOf(store)?.beforeClose(events.storeClosing)];
+  if (hasPage()) {
+    stops.push(listen(document, 'visibilitychange', () => document.hidden && events.pageMayEnd()));
     stops.push(listen(globalThis, 'pageshow', () => events.pageLeft(false)));
     stops.push(
       listen(globalThis, 'pagehide', () => {
         events.pageLeft(true);
-        void events.flush();
+        events.pageMayEnd();
       }),
     );
   }
@@ -39,6 +42,13 @@ export function followSurroundings(store: CollectionStore, signal: AbortSignal, 
     for (const stop of stops) stop?.();
   });
 }
+
+/**
+ * Calls the listener when the page is about to be left, until the returned function is called. The store still has its links then, unlike
+ * at `pagehide`. Listen only while edits are pending: Firefox keeps no page with such a listener in its back/forward cache.
+ */
+export const beforeUnload = (listener: () => void): (() => void) | undefined =>
+  hasPage() ? listen(globalThis, 'beforeunload', listener) : undefined;
 
 type Target = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
 

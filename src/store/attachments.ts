@@ -15,6 +15,8 @@ export interface Attachments {
   readonly copyDatabases: (() => readonly string[]) | undefined;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
+  /** The number of collections that are open: each has one flush. */
+  collections(): number;
   /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
   flushThen(end: () => Promise<void>): Promise<void>;
 }
@@ -29,6 +31,7 @@ export function createAttachments(copyDatabases: Attachments['copyDatabases'], c
       flushes.add(flush);
       return () => void flushes.delete(flush);
     },
+    collections: () => flushes.size,
     flushThen(end) {
       const waits = [...flushes].flatMap((flush) => flush() ?? []);
       if (waits.length === 0) return end();

@@ -1,0 +1,87 @@
+/** Collections in real tabs: a visitor that is reloaded offline, with the browser's own IndexedDB. */
+import { expect, type Page } from '@playwright/test';
+import type { RunningServer } from '../../signaling-server/server.ts';
+import type { Collection } from '../../src/index.ts';
+import { type TabRing, test } from '../../src/testing/playwright.ts';
+import { bundleLibrary } from '../builds/library.ts';
+import { addressOf, serveBuilds } from '../builds/served.ts';
+
+declare global {
+  var todoList: Collection<{ title: string; likes: number }>;
+}
+
+let server: RunningServer;
+test.beforeAll(async () => {
+  server = await serveBuilds({ present: await bundleLibrary(process.cwd()) });
+});
+test.afterAll(() => server.close());
+
+/** Loads the page, and opens the collection. Resolves with the number of items that it has at that moment. */
+async function load(page: Page, room: string, join: 'now' | 'visit'): Promise<number> {
+  await page.goto(addressOf(server, 'present'));
+  await page.waitForFunction(() => 'library' in globalThis);
+  const open = async (options: { room: string; join: 'now' | 'visit' }): Promise<number> => {
+    const store = await library.openStore(options);
+    globalThis.todoList = await library.openCollection(store, 'todo/');
+    return todoList.snapshot().items.size;
+  };
+  return page.evaluate(open, { room, join });
+}
+
+const statusIn = (page: Page) => () => page.evaluate(() => todoList.snapshot().status);
+const itemsIn = (page: Page) => () => page.evaluate(() => Object.fromEntries(todoList.snapshot().items));
+
+const itemsOf = (count: number) =>
+  Object.fromEntries(Array.from({ length: count }, (_, at) => [`${at}`, { title: `item ${at}`, likes: 0 }]));
+
+/** A member, and a visitor that has added the items. `reload` loads the visitor again, with or without the signaling server. */
+async function roomWith(ring: TabRing, room: string, items: ReturnType<typeof itemsOf>) {
+  const member = await (await ring.newContext()).newPage();
+  const visitor = await (await ring.newContext()).newPage();
+  let isOffline = false;
+  await visitor.routeWebSocket(/./, (socket) => (isOffline ? socket.close() : socket.connectToServer()));
+  await load(member, room, 'now');
+  await load(visitor, room, 'visit');
+  await expect.poll(statusIn(visitor)).toBe('live');
+  await visitor.evaluate((items) => Promise.all(Object.entries(items).map((item) => todoList.set(...item))), items);
+  await expect.poll(itemsIn(member)).toEqual(items);
+  const reload = (how: 'offline' | 'online'): Promise<number> => {
+    isOffline = how === 'offline';
+    return load(visitor, room, 'visit');
+  };
+  return { member, visitor, reload };
+}
+
+test('[COLL-2] a visitor that is reloaded offline has its 30 items, and its edits arrive later', async ({ ring }) => {
+  const { member, visitor, reload } = await roomWith(ring, 'offline', itemsOf(30));
+  expect(await reload('offline')).toBe(30);
+  await visitor.evaluate(() =>
+    Promise.all([
+      todoList.patch('0', { title: 'changed' }),
+      todoList.increment('0', 'likes'),
+      todoList.delete('1'),
+      todoList.set('new', { title: 'new', likes: 0 }),
+    ]),
+  );
+  await member.evaluate(() => todoList.increment('0', 'likes', 10));
+  const { 1: _, ...kept } = itemsOf(30);
+  const expected = (likes: number) => ({ ...kept, 0: { title: 'changed', likes }, new: { title: 'new', likes: 0 } });
+
+  await reload('offline');
+  await expect.poll(statusIn(visitor)).toBe('offline');
+  await expect.poll(itemsIn(visitor)).toEqual(expected(1));
+  await reload('online');
+  for (const page of [member, visitor]) await expect.poll(itemsIn(page)).toEqual(expected(11));
+});
+
+test('[COLL-2] the copy brings back nothing that was deleted while its tab was away', async ({ ring }) => {
+  const { member, visitor, reload } = await roomWith(ring, 'deleted', itemsOf(3));
+  expect(await reload('offline')).toBe(3);
+  await member.evaluate(() => Promise.all([todoList.delete('1'), todoList.delete('2')]));
+  expect(await reload('online')).toBe(3);
+  await expect.poll(statusIn(visitor)).toBe('live');
+  expect(await itemsIn(visitor)()).toEqual(itemsOf(1));
+  await visitor.evaluate(() => todoList.increment('0', 'likes'));
+  await expect.poll(itemsIn(member)).toEqual({ 0: { title: 'item 0', likes: 1 } });
+  expect(await reload('offline')).toBe(1);
+});
