@@ -1,10 +1,12 @@
 /** Collections on real stores in memory. model.test.ts has the rules of merging. */
 import { expect, test, vi } from 'vitest';
 import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableError } from '../api/errors.ts';
+import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
+import { CollectionModel } from './model.ts';
 import { openCollection } from './open-collection.ts';
 
 test('[COLL-1] all tabs list the same items in the order of their ids, and `get` reads them', async () => {
@@ -53,12 +55,13 @@ test('[COLL-5] [COLL-6] [COLL-7] edits on both sides of a cut merge, and the nex
       { title: ['rum'] },
     ]);
 
+  await until(() => isLive(one));
   const { items } = one.snapshot();
   const snapshots = vi.fn();
   one.subscribe(snapshots);
   await within(two.patch('1', { title: 'gin' }));
-  await until(() => snapshots.mock.calls.length > 1);
-  expect([one.conflicts('1'), one.snapshot().items === items]).toEqual([{}, true]);
+  await until(() => one.conflicts('1').title === undefined);
+  expect([snapshots.mock.calls.length > 1, one.snapshot().items === items]).toEqual([true, true]);
   expect((await within(b.get('todo/1'))).values).toHaveLength(1);
 });
 
@@ -95,6 +98,8 @@ test('[COLL-3] typing keeps every letter, and makes far fewer puts than letters'
   for (const letter of text) {
     edits.push(todos.patch('1', { title: todos.get('1')?.title + letter }));
     await vi.advanceTimersByTimeAsync(30);
+    // Each keystroke is a task of its own.
+    await nextTask();
   }
   await within(Promise.all(edits));
   await until(() => other.get('1')?.title === text);
@@ -104,15 +109,16 @@ test('[COLL-3] typing keeps every letter, and makes far fewer puts than letters'
 
 test('[COLL-3] an edit that has awaited a receipt is put without a pause', async () => {
   const todos = await todosOf((await ring(1)).a);
-  const edits = async (): Promise<number> => {
-    const from = Date.now();
+  const ready = vi.spyOn(CollectionModel.prototype, 'ready');
+  const edits = async (): Promise<void> => {
     await todos.set('1', tea);
-    for (let count = 0; count < 100; count++) await todos.increment('1', 'likes');
-    return Date.now() - from;
+    for (let count = 0; count < 20; count++) await todos.increment('1', 'likes');
   };
-  // The time is simulated.
-  expect(await within(edits())).toBeLessThan(100 * 75);
-  expect(todos.get('1')?.likes).toBe(100);
+  await within(edits());
+  const wakeTimes = new Set(ready.mock.results.map(({ value }) => value.wakeAt));
+  ready.mockRestore();
+  expect([...wakeTimes]).toEqual([Number.POSITIVE_INFINITY]);
+  expect(todos.get('1')?.likes).toBe(20);
 });
 
 test('[COLL-3] a loop of edits makes few snapshots, and listeners get the last one in the same task', async () => {

@@ -16,7 +16,7 @@ const bucketCount = 64;
 const deletionsPerBucket = 64;
 
 /** In ms. If the database has not answered by then, the collection opens or closes without it. */
-const answerMs = 2000;
+const answerMs = 5000;
 
 /** The pause after a save, in ms: a fixed part, and a part for each item that was written, which keeps a long load from being quadratic. */
 const pauseMs = 100;
@@ -178,6 +178,7 @@ const bucketOf = (id: string): number => checksumOf(id) % bucketCount;
 async function chooseName(names: readonly string[]): Promise<string> {
   const [newest = ''] = names;
   if (names.length === 1) return newest;
-  const existing = await indexedDB.databases().catch(() => []);
+  // A browser that has no list of its databases begins a new copy.
+  const existing = (await indexedDB.databases?.().catch(() => undefined)) ?? [];
   return names.find((name) => existing.some((database) => database.name === name)) ?? newest;
 }
