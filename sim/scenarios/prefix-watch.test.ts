@@ -175,6 +175,17 @@ describe('the watcher of a prefix', () => {
     expect(watcher.status).toBe('offline');
   });
 
+  test('[PREFIX-4] becomes live with what is left if the only owner has lost a value', () => {
+    const cluster = new Cluster(1);
+    const host = cluster.host(0);
+    cluster.put(host, key, 'tea');
+    cluster.world.stop(host, 'close');
+    for (let tries = 0; tries < 50 && !host.disk.hasLost(key); tries++) host.disk.rot();
+    cluster.restart(host);
+    cluster.wait(60_000);
+    expect(new PrefixWatcher(cluster, host).until('live').items).toEqual([]);
+  });
+
   test('[PREFIX-4] [KEEP-3] is live if a kept node answers and all other members are away', () => {
     const cluster = new Cluster(3);
     const kept = cluster.world.addKeptNode(keeperZone);

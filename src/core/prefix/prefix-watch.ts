@@ -146,6 +146,8 @@ export class PrefixWatch {
 
   /** A write of this node's client is on some node's disk. The watch shows it before the client gets its receipt ([PREFIX-8]). */
   wrote(state: KeyedState): void {
+    // Without the copy's versions of the key, the state would lack them. The sources bring the write later.
+    if (this.#toKnow.length > 0) return;
     if (this.#hear(state, undefined) && this.keys.versions(state.key).length === 0) this.#changed.add(state.key);
     if (this.keys.isIncomplete(state.key)) this.#goOn();
   }
@@ -269,7 +271,7 @@ export class PrefixWatch {
     this.hasLoaded ||= this.status !== 'loading' || (hasCompared && !isShort);
   }
 
-  /** No source has some values. A version of the client's copy holds up the key's other versions only until the watch is live. */
+  /** No source has some values. A version of the client's copy holds up the key's changes only until the watch is live. */
   #giveUpValues(isLive: boolean): void {
     for (const key of this.#searches.failed()) {
       const lacksOnlyKnown = this.keys.lacksOnlyKnown(key);

@@ -117,10 +117,15 @@ export class ReplicaFeeds implements Feeds {
   update(): void {
     if (this.#indexes.size === 0 || !this.#replica.isOpen) return;
     const ring = this.#env.ring.hash;
-    const partial = this.#partial();
+    const partial = this.#partial().filter((partition) => !this.#hasLostForGood(partition));
     if (ring === this.#completeness.ring && partial.join() === this.#completeness.partial.join()) return;
     this.#completeness = { kind: 'replica', ring, partial };
     for (const { listener } of this.#indexes) listener.changed([]);
+  }
+
+  /** If the only owner has lost a value, no node brings it back. What is left is then complete. */
+  #hasLostForGood(partition: Partition): boolean {
+    return this.#replica.losses.of(partition) > 0 && this.#env.preference(partition).primaries.length === 1;
   }
 
   #read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void {

@@ -106,11 +106,10 @@ export class WatchedKeys {
     return kept.length < state.live.length ? partOf(state, kept) : state;
   }
 
-  /** Whether a state lacks only values that the client's own copy has, and has others to show. */
+  /** Whether a state lacks only values that the client's own copy has. */
   lacksOnlyKnown(key: string): boolean {
-    const missing = this.missing(key);
     const shown = this.#shown.get(key)?.live ?? [];
-    return missing.length < this.versions(key).length && missing.every(({ dot }) => versionAt(shown, dot));
+    return this.missing(key).every(({ dot }) => versionAt(shown, dot));
   }
 
   /** Shows a state without the versions whose values are missing. They count as not seen, so they come again if a source has them. */
