@@ -199,6 +199,28 @@ const blocksIn = (page: string): string[] =>
     language === 'sh' ? [] : [block],
   );
 
+test('the example of a prefix watch in the guide ends with the whole list', async () => {
+  const openStore = openAlone;
+
+  // example begins
+  const store = await openStore({ room: 'pantry', signaling: 'ws://127.0.0.1:7420', codec: json<string>() });
+  await store.put('shelf/1', 'tea');
+
+  const shelf = new Map<string, string[]>();
+  for await (const { changes, status } of store.watchPrefix('shelf/')) {
+    for (const [key, { values }] of changes) {
+      // A deleted key has no value. Several values are siblings.
+      if (values.length > 0) shelf.set(key, values);
+      else shelf.delete(key);
+    }
+    if (status === 'live') break; // the list is complete; without the break, the loop goes on with each change
+  }
+  await store.close();
+  // example ends
+
+  expect([...shelf]).toEqual([['shelf/1', ['tea']]]);
+});
+
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));

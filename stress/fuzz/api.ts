@@ -127,6 +127,10 @@ const methods = {
     args: [key, options],
     call: async (store: Untyped, args: unknown[]) => first(store.watch?.(...args) ?? never()),
   },
+  watchPrefix: {
+    args: [key, options],
+    call: async (store: Untyped, args: unknown[]) => first(store.watchPrefix?.(...args) ?? never()),
+  },
   explain: { args: [key], call: async (store: Untyped, args: unknown[]) => store.explain?.(...args) },
   inspect: { args: [key, inspection], call: async (store: Untyped, args: unknown[]) => store.inspect?.(...args) },
   ask: { args: [node], call: async (store: Untyped, args: unknown[]) => store.ask?.(...args) },
