@@ -291,13 +291,13 @@ export const walls = {
   },
   'sim/load': {
     is: 'clients and their requests',
-    imports: [core, 'src/reconcile', 'sim/world'],
+    imports: [core, 'src/api/errors.ts', 'src/collection', 'src/reconcile', 'src/wire/token.ts', 'sim/world'],
     tests: ['sim/checkers/fixture.ts'],
   },
   'sim/faults': { is: 'faults of nodes, disks and links', imports: [core, 'sim/world'], tests: [cluster] },
   'sim/checkers': {
     is: 'checkers of what must hold in each run',
-    imports: [core, 'sim/world', 'sim/load/clients.ts'],
+    imports: [core, 'sim/world', 'sim/load/{clients,collections,collection-tab}.ts'],
     tests: [cluster],
   },
   'sim/run': {

@@ -66,6 +66,8 @@ export const suites = {
     consumers,
     'long browser tests': () => browserTests('long', 80),
     'long simulation': () => simulation('--seeds', '16', '--events', '10000'),
+    'simulation of collections': () =>
+      simulation('--collections', '--churn', '--seeds', '8', '--nodes', '5', '--events', '2000'),
     'planted bugs': plantedBugs,
   },
 };

@@ -14,6 +14,9 @@ import { primariesOf } from './settled.ts';
 /** In ms: for so long a node doubts its misses after a refused write ([STO-12]). */
 const doubtedMs = 60_000;
 
+/** Enough keys to meet each group of owners of a small ring. */
+const anyKeys = Array.from({ length: 64 }, (_, at) => `any${at}`);
+
 export class FinalQuorumChecker implements Observer {
   readonly #world: World;
   /** Hosts whose disk was destroyed, or replaced by an older copy. */
@@ -56,6 +59,12 @@ export class FinalQuorumChecker implements Observer {
     const out = reader.core?.view().members.filter(({ status }) => status === 'out') ?? [];
     if (out.some(({ id }) => this.#isMissed(id, key)) || this.#hasDamagedSingleOwner(key)) return;
     this.#world.report('L2', `${where} of ${key} is under quorum, with nothing amiss`);
+  }
+
+  /** Whether a node that is out may hold data of some partition. A watch of a prefix needs all partitions. */
+  missesNode(reader: Host): boolean {
+    const out = reader.core?.view().members.filter(({ status }) => status === 'out') ?? [];
+    return out.some(({ id }) => anyKeys.some((key) => this.#isMissed(id, key)));
   }
 
   /** Whether the owners of the key cannot know that this node, which is out, holds nothing. */

@@ -30,6 +30,8 @@ interface WriteOptions {
   readonly dot?: Dot;
 }
 
+type AfterWrite = (reply: ClientReply) => void;
+
 export class ClientSession {
   readonly host: Host;
   readonly number: number;
@@ -81,12 +83,12 @@ export class ClientSession {
     });
   }
 
-  put(key: string, value: (index: number) => string, options: WriteOptions, then?: () => void): WriteOperation {
+  put(key: string, value: (index: number) => string, options: WriteOptions, then?: AfterWrite): WriteOperation {
     return this.#write('put', key, value, options, then);
   }
 
-  delete(key: string, options: WriteOptions): void {
-    this.#write('delete', key, () => '', options);
+  delete(key: string, options: WriteOptions, then?: AfterWrite): WriteOperation {
+    return this.#write('delete', key, () => '', options, then);
   }
 
   /** Called when the tab has ended. */
@@ -100,7 +102,7 @@ export class ClientSession {
     key: string,
     value: (index: number) => string,
     { token = nothingTracked, w = 0, dot }: WriteOptions,
-    then?: () => void,
+    then?: AfterWrite,
   ): WriteOperation {
     const { log, now } = this.#world;
     const about = {
@@ -121,7 +123,7 @@ export class ClientSession {
       this.#pending.delete(write);
       this.#ended(write, reply);
       this.#world.tell((observer) => observer.answered?.(write, reply));
-      then?.();
+      then?.(reply);
     });
     return write;
   }

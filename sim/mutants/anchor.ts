@@ -9,11 +9,13 @@ import type { Change } from './mutant.ts';
 
 export const corePath = fileURLToPath(new URL('../../src/core/', import.meta.url));
 
-/** The texts of source files, by their paths below src/core. */
+/** The texts of source files, by their paths from src/core. */
 type Sources = ReadonlyMap<string, string>;
 
+/** Those of the core, and those of collections, which the simulator runs as well. */
 export function coreSources(): Sources {
-  const all = readdirSync(corePath, { recursive: true, encoding: 'utf8' });
+  const ofCollections = readdirSync(`${corePath}../collection`).map((file) => `../collection/${file}`);
+  const all = [...readdirSync(corePath, { recursive: true, encoding: 'utf8' }), ...ofCollections];
   const files = all.filter((file) => file.endsWith('.ts') && !/\.(test|fixture)\.ts$/.test(file));
   return new Map(files.map((file) => [file.replaceAll(sep, '/'), readFileSync(corePath + file, 'utf8')]));
 }

@@ -1,4 +1,5 @@
 /** Builds the core with a planted bug in memory, and loads it. The simulator and its checkers stay as they are. */
+import { posix } from 'node:path';
 import { build, type Plugin } from 'vite';
 import type { NodeOptions } from '../../src/core/config.ts';
 import type { Core, CreateCore } from '../world/host.ts';
@@ -18,7 +19,7 @@ export function planting(given: readonly Change[]): Plugin {
     name: 'plant',
     enforce: 'pre',
     transform(code, id) {
-      const here = changes.filter(({ file }) => id === `${corePath}${file}`);
+      const here = changes.filter(({ file }) => id === posix.join(corePath, file));
       return here.length > 0 ? here.reduce((text, change) => plant(change, text), code) : undefined;
     },
   };

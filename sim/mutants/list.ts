@@ -1,6 +1,7 @@
 /** All planted bugs. */
 import { batching } from './batching.ts';
 import { claims } from './claims.ts';
+import { collections } from './collections.ts';
 import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
 import { kept } from './kept.ts';
@@ -34,4 +35,5 @@ export const mutants: readonly Mutant[] = [
   ...writers,
   ...kept,
   ...batching,
+  ...collections,
 ];

@@ -5,7 +5,7 @@ import type { FaultKind, LieKind, Plan } from '../world/plan.ts';
 
 export interface Change {
   readonly name: string;
-  /** Below src/core. If the code has moved, it is looked for in the other files. */
+  /** From src/core. If the code has moved, it is looked for in the other files. */
   readonly file: string;
   readonly find: string;
   readonly replace: string;
@@ -39,6 +39,7 @@ export interface Needs {
       | 'zones'
       | 'mixed'
       | 'isBusy'
+      | 'hasCollections'
     >
   >;
   readonly node?: Partial<Omit<Plan['node'], 'limits' | 'times'>>;

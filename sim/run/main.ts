@@ -17,6 +17,7 @@
  *   --churn         let tabs come and go all the time, and have heirs
  *   --crowd         let most of 12 nodes be visitors with gateways
  *   --mesh          let all or some pairs of tabs never link, beside a kept node
+ *   --collections   let each tab also edit a collection; it combines with all of the above
  *   --only-faults 1-3,7, --only-operations 4    run only the faults and operations of these numbers, or none
  *   --workers N     use N processes (2)
  *   --twice         run each seed twice, and compare both runs to the last step
@@ -72,6 +73,7 @@ function options() {
       churn: { type: 'boolean', default: false },
       crowd: { type: 'boolean', default: false },
       mesh: { type: 'boolean', default: false },
+      collections: { type: 'boolean', default: false },
       workers: { type: 'string' },
       twice: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },

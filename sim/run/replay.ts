@@ -11,6 +11,7 @@ import {
   type Plan,
   sometimesBusy,
   withChurn,
+  withCollections,
   withCrowd,
   withLiars,
   withMesh,
@@ -34,6 +35,8 @@ export interface RunSettings {
   readonly crowd?: boolean;
   /** Whether some pairs of nodes can never link. */
   readonly mesh?: boolean;
+  /** Whether each tab also edits a collection. */
+  readonly collections?: boolean;
 }
 
 /** The settings of a run whose ring has a known size. */
@@ -50,7 +53,8 @@ export function planOf(seed: number, settings: RunSettings): Plan {
   const linked = settings.mesh ? withMesh(drawn) : drawn;
   const calm = crowd ? withCrowd(linked) : linked;
   const honest = churn ? withChurn(calm) : calm;
-  const plan = liars ? withLiars(honest) : honest;
+  const room = liars ? withLiars(honest) : honest;
+  const plan = settings.collections ? withCollections(room) : room;
   const faults = plan.faults.filter((kind) => !without.includes(kind));
   return { ...plan, faults, ...(onlyFaults && { onlyFaults }), ...(onlyOperations && { onlyOperations }) };
 }
@@ -65,6 +69,7 @@ export function commandOf(seed: number, settings: RunSettings): string {
   if (churn) parts.push('--churn');
   if (settings.crowd) parts.push('--crowd');
   if (settings.mesh) parts.push('--mesh');
+  if (settings.collections) parts.push('--collections');
   if (without.length > 0) parts.push(`--without ${without}`);
   if (onlyFaults) parts.push(`--only-faults ${formatList(onlyFaults)}`);
   if (onlyOperations) parts.push(`--only-operations ${formatList(onlyOperations)}`);
@@ -82,6 +87,7 @@ export interface SettingTexts {
   readonly churn?: boolean | undefined;
   readonly crowd?: boolean | undefined;
   readonly mesh?: boolean | undefined;
+  readonly collections?: boolean | undefined;
 }
 
 export function parseSettings(texts: SettingTexts): RunSettings {
@@ -95,6 +101,7 @@ export function parseSettings(texts: SettingTexts): RunSettings {
     churn: texts.churn ?? false,
     ...(texts.crowd && { crowd: true }),
     ...(texts.mesh && { mesh: true }),
+    ...(texts.collections && { collections: true }),
   };
 }
 

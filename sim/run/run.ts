@@ -37,6 +37,7 @@ import type { Observer } from '../world/observer.ts';
 import { isLarge, type Plan } from '../world/plan.ts';
 import { textOf } from '../world/text.ts';
 import { type Violation, World } from '../world/world.ts';
+import { addCollections } from './collections.ts';
 import { Coverage } from './coverage.ts';
 import { judgeMesh, replaceKeptNode } from './mesh.ts';
 import { Story } from './story.ts';
@@ -77,7 +78,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   const story = trace && new Story(world, trace);
   if (story) world.observe(story);
   const clients = new Clients(world);
-  const workloads = compose(world, clients);
+  const workloads = new Map<string, Workload>(compose(world, clients));
   const faults = new Faults(world);
   const keys = [...workloads.values()].flatMap((workload) => workload.keys);
   const watches = new WatchesChecker(world, keys);
@@ -104,6 +105,8 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   world.observe(new ValuesChecker(world), ...believing(new OutVotingChecker(world)));
   if (claims) world.observe(claims);
   if (plan.liars) world.observe(new LiesChecker(world));
+  const collections = plan.hasCollections ? addCollections(world, clients, finalQuorum) : undefined;
+  if (collections) workloads.set('collections', collections.workload);
 
   if (isLarge(plan.nodes)) openLarge(world);
   else setUp(world);
@@ -124,7 +127,11 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   for (const workload of workloads.values()) workload.stop();
   claims?.stop();
   halfLink(world, [...workloads.values()]);
-  const reasons = () => [...unsettled(world, clients), ...watches.behind().map((text) => ({ checker: 'watch', text }))];
+  const reasons = () => [
+    ...unsettled(world, clients),
+    ...watches.behind().map((text) => ({ checker: 'watch', text })),
+    ...(collections?.unsettled() ?? []),
+  ];
   if (dead !== undefined) {
     if (rest(world, () => unsettled(world, clients, true))) world.mark('rest without the dead');
     if (dead.state === 'down') world.start(dead);
@@ -139,6 +146,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
     if (world.marks.has('write failed')) world.pass(Math.max(0, healedAt + bounds.doubted - world.now));
     lastReads(world, [...workloads.values()], lost, finalQuorum);
     world.tell((observer) => observer.atRest?.());
+    if (settled) collections?.openAgain(() => rest(world, reasons));
     if (settled && world.mesh.isPartial) judgeMesh(world);
     if (plan.liars) cure(world, reasons);
     else if (settled && plan.allLeave) allLeave(world);

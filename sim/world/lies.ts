@@ -45,6 +45,11 @@ export class Lies {
     this.#seen.set(key, [...(this.#seen.get(key) ?? []), seen]);
   }
 
+  /** Whether a liar has claimed anything of the key. */
+  hasClaimed(key: string): boolean {
+    return this.#seen.has(key);
+  }
+
   /**
    * Whether a liar has claimed to have seen the write, and so to know that it was replaced, or has forged a version
    * with its name. The lie may be older than the write: see checkers/lies.ts.

@@ -152,6 +152,8 @@ export interface Plan {
   readonly missingLinks?: number;
   /** If true, every get and put may wait, as on a node with far more requests than a run has ([BATCH-2]). */
   readonly isBusy?: boolean;
+  /** If true, each tab also edits a collection (`withCollections`). */
+  readonly hasCollections?: boolean;
   /** If set, only these faults and operations take place, counted from 1 in the order of their times. */
   readonly onlyFaults?: readonly number[];
   readonly onlyOperations?: readonly number[];
@@ -357,6 +359,13 @@ export function withCrowd(plan: Plan): Plan {
  */
 export function withMesh(plan: Plan): Plan {
   return { ...plan, missingLinks: plan.seed % 2 === 1 ? 1 : 0.4, allLeave: false };
+}
+
+/** The same run with a collection in each tab. In one run of three, a page has room for very few keys. */
+export function withCollections(plan: Plan): Plan {
+  const { node } = plan;
+  const small = plan.seed % 3 === 0 && { prefixPageKeys: 2, prefixPageBytes: 600 };
+  return { ...plan, hasCollections: true, node: { ...node, limits: { ...node.limits, ...small } } };
 }
 
 /** The nodes of a crowd at its start. */

@@ -1,0 +1,188 @@
+/**
+ * One opening of a collection in a tab: the product's model, driven as src/collection/driver.ts drives it. Invariant: it tells its
+ * listener what it was shown and what it has put, and judges nothing.
+ */
+import { UnknownOutcomeError } from '../../src/api/errors.ts';
+import type { Edit } from '../../src/collection/edit.ts';
+import { CollectionModel, type ItemPut } from '../../src/collection/model.ts';
+import type { StoredItem } from '../../src/collection/stored-item.ts';
+import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
+import { dotName } from '../../src/core/ids.ts';
+import type { PrefixStatus } from '../../src/core/prefix-messages.ts';
+import { type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
+import { decodeToken, encodeToken } from '../../src/wire/token.ts';
+import type { Host } from '../world/host.ts';
+import type { WriteOperation } from '../world/operation-log.ts';
+import { has } from '../world/oracle.ts';
+import { textOf } from '../world/text.ts';
+import type { World } from '../world/world.ts';
+import type { ClientSession } from './session.ts';
+
+export const prefix = 'todo/';
+
+/** One call of a collection's method. */
+export interface ItemEdit {
+  readonly id: string;
+  readonly edit: Edit;
+  /** The fields that it writes or removes. */
+  readonly fields: readonly string[];
+  isAcknowledged: boolean;
+}
+
+export interface TabListener {
+  opened?(tab: CollectionTab, known: readonly KnownKey[]): void;
+  /** The watch has yielded these changes. The tab has them already, and its new status. */
+  watched?(tab: CollectionTab, changes: readonly (readonly [string, KeyState<Version>])[], was: PrefixStatus): void;
+  /** The tab has put these edits, in this order. A put that is sent again has the same ones. */
+  put?(tab: CollectionTab, write: WriteOperation, edits: readonly ItemEdit[]): void;
+}
+
+/** The tab's copy, which outlasts the tab. */
+export interface Copy {
+  readonly items: ReadonlyMap<string, StoredItem>;
+  update(id: string, stored: StoredItem | undefined): void;
+}
+
+export class CollectionTab {
+  readonly host: Host;
+  readonly openedAt: number;
+  status: PrefixStatus = 'loading';
+  readonly #world: World;
+  readonly #session: ClientSession;
+  readonly #copy: Copy;
+  readonly #listener: TabListener;
+  readonly #model: CollectionModel<ItemEdit>;
+  readonly #watch: number;
+  /** The edits that have not ended, and those of them that have no put yet. */
+  readonly #pending = new Set<ItemEdit>();
+  readonly #queued = new Set<ItemEdit>();
+  readonly #editsOf = new Map<ItemPut, readonly ItemEdit[]>();
+  #isOpen = true;
+  #hasTimer = false;
+
+  constructor(world: World, session: ClientSession, editor: string, copy: Copy, listener: TabListener) {
+    this.#world = world;
+    this.#session = session;
+    this.#copy = copy;
+    this.#listener = listener;
+    this.host = session.host;
+    this.openedAt = world.now;
+    this.#model = new CollectionModel(prefix, editor);
+    for (const [id, stored] of copy.items) this.#model.restore(id, stored);
+    const known = [...copy.items.keys()].map((id): KnownKey => [prefix + id, this.contextOf(id)]);
+    listener.opened?.(this, known);
+    this.#watch = world.ask(this.host, { kind: 'watch-prefix', prefix, known }, (reply) => this.#watched(reply));
+  }
+
+  get items(): ReadonlyMap<string, Readonly<Record<string, unknown>>> {
+    return this.#model.items;
+  }
+
+  get pending(): number {
+    return this.#model.pending;
+  }
+
+  conflicts(id: string): ReadonlyMap<string, readonly unknown[]> {
+    return this.#model.conflicts(id);
+  }
+
+  /** The writes of the item's key that the tab has seen, and the versions that it has. */
+  contextOf(id: string): KeyContext {
+    const stored = this.#model.storedItems.get(id);
+    return (stored && decodeToken(stored.context, prefix + id)) ?? nothing;
+  }
+
+  isEditing(id: string): boolean {
+    return [...this.#pending].some((edit) => edit.id === id);
+  }
+
+  edit(edit: ItemEdit, isPaced: boolean): void {
+    this.#model.edit(edit.id, edit.edit, edit, isPaced);
+    this.#pending.add(edit);
+    this.#queued.add(edit);
+    this.#send();
+  }
+
+  /** Edits that have no put yet are lost, as in a tab that crashes. */
+  close(): void {
+    this.#isOpen = false;
+    if (this.host.lives) this.#world.ask(this.host, { kind: 'unwatch', watch: this.#watch }, () => undefined);
+  }
+
+  #watched(reply: ClientReply): void {
+    if (!this.#isOpen) return;
+    if (reply.kind !== 'prefix') return this.#world.report('PREFIX-9', `a watch has ended with ${reply.kind}`);
+    for (const [key, state] of reply.changes) {
+      const values = state.live.map(({ value }) => value);
+      const dots = state.live.map(({ dot }) => dotName(dot));
+      this.#model.watched(key, { values, dots, context: encodeToken(key, state) });
+    }
+    const was = this.status;
+    this.status = reply.status;
+    this.#save();
+    this.#listener.watched?.(this, reply.changes, was);
+  }
+
+  #save(): void {
+    for (const id of this.#model.takeChanged()) this.#copy.update(id, this.#model.storedItems.get(id));
+  }
+
+  #send(): void {
+    const { wall } = this.host.clock;
+    const { puts, refused, wakeAt } = this.#model.ready(wall);
+    for (const { ticket } of refused) {
+      this.#queued.delete(ticket);
+      this.#pending.delete(ticket);
+    }
+    for (const put of puts) this.#put(put);
+    if (this.#hasTimer || !Number.isFinite(wakeAt)) return;
+    this.#hasTimer = true;
+    this.#world.after(Math.max(1, Math.ceil(wakeAt - wall)), () => {
+      this.#hasTimer = false;
+      if (this.#isOpen) this.#send();
+    });
+  }
+
+  #put(put: ItemPut): void {
+    const { id, key, value } = put;
+    const edits = this.#editsOf.get(put) ?? [...this.#queued].filter((edit) => edit.id === id);
+    this.#editsOf.set(put, edits);
+    for (const edit of edits) this.#queued.delete(edit);
+    if (this.status === 'offline') this.#world.mark('item edited offline');
+    // Without a context, the store would read the key first. The item's own put has failed, so there is nothing to delete.
+    const context = (put.context === undefined ? undefined : decodeToken(put.context, key)) ?? nothing;
+    const options = { token: { context, past: this.#pastOf(key, context) } };
+    const then = (reply: ClientReply): void => this.#ended(put, reply);
+    const write =
+      value === undefined
+        ? this.#session.delete(key, options, then)
+        : this.#session.put(key, () => textOf(value), options, then);
+    this.#listener.put?.(this, write, edits);
+  }
+
+  #pastOf(key: string, context: KeyContext) {
+    const { log } = this.#world;
+    const versions = log
+      .writesOf(key)
+      .flatMap(({ kind, dot, time, value }) =>
+        kind === 'put' && dot && has(context.live, dot) ? [{ dot, time, size: value.length }] : [],
+      );
+    return log.pastOf(key, versions, context);
+  }
+
+  #ended(put: ItemPut, reply: ClientReply): void {
+    if (!this.#isOpen) return;
+    const outcome = reply.kind === 'put' ? reply.outcome : undefined;
+    const error = outcome?.ok === false && outcome.error === 'unknown' ? new UnknownOutcomeError() : new Error();
+    const ended = outcome?.ok
+      ? this.#model.stored(put, encodeToken(put.key, outcome.context))
+      : this.#model.failed(put, error);
+    if (ended.length === 0) this.#world.mark('item put again');
+    for (const edit of ended) {
+      edit.isAcknowledged = outcome?.ok === true;
+      this.#pending.delete(edit);
+    }
+    this.#save();
+    this.#send();
+  }
+}

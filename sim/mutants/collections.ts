@@ -1,0 +1,93 @@
+/** Bugs of prefix watches ([PREFIX-1] to [PREFIX-7]), and of the merging of items ([COLL-5] to [COLL-7]). */
+import type { Change, Mutant, Needs } from './mutant.ts';
+
+const needs: Needs = {
+  nodes: 4,
+  events: 3000,
+  faults: ['halves', 'reload'],
+  plan: { hasCollections: true, workloads: [], diskLatency: 40, faultEvery: 1500 },
+};
+
+/** The checkers of runs with collections find these. */
+const ofWatches: readonly Change[] = [
+  {
+    name: 'prefix: a source tells what is not on its disk',
+    file: 'prefix/replica-feeds.ts',
+    find: 'this.#replica.storedEntry(key) ?? nothing',
+    replace: 'this.#replica.state(key)',
+  },
+  {
+    name: 'prefix: the last source to speak is right',
+    file: 'prefix/watched-keys.ts',
+    find: 'merge<Heard>(this.#withoutOutnumbered(before, told), told)',
+    replace: 'told',
+  },
+  {
+    name: 'prefix: a state is shown before its values have come',
+    file: 'prefix/watched-keys.ts',
+    find: '!isSameAsShown && !live.every(hasValue)',
+    replace: 'false',
+  },
+  {
+    name: 'prefix: a watch is live before it has compared',
+    file: 'prefix/prefix-watch.ts',
+    find: 'hasCompared && isComplete(env, sources)',
+    replace: 'true',
+  },
+  {
+    name: 'prefix: a checksum ignores which versions a key has',
+    file: 'prefix/buckets.ts',
+    find: 'live.map(({ dot }) => dotName(dot))',
+    replace: 'live.length',
+  },
+];
+
+/** Few runs of the simulator reach these. */
+const ofSources: readonly Change[] = [
+  {
+    name: 'prefix: hints from before the watch are not listed',
+    file: 'prefix/source.ts',
+    find: 'outside(this.owned)',
+    replace: '[]',
+  },
+  {
+    name: 'prefix: an unconfirmed page is not repeated',
+    file: 'prefix/subscriptions.ts',
+    find: 'else this.#repeat(subscriber);',
+    replace: '',
+  },
+  {
+    name: 'prefix: a forgotten delete does not reach an old copy',
+    file: 'prefix/comparison.ts',
+    find: 'unseen.push(key);',
+    replace: 'continue;',
+  },
+];
+
+/** The simulator imports the model itself, so these are planted in a test that runs it. */
+const ofItems: readonly Change[] = [
+  {
+    name: 'collection: a put merges only the first sibling',
+    file: '../collection/item-format.ts',
+    find: 'siblings.length > 0 ? mergeSiblings(siblings) : undefined',
+    replace: 'siblings.length > 0 ? mergeSiblings(siblings.slice(0, 1)) : undefined',
+  },
+  {
+    name: 'collection: a write that a sibling has not seen counts as replaced',
+    file: '../collection/item.ts',
+    find: 'hasSeen(item, stamp) && !writesOf(item)',
+    replace: '!writesOf(item)',
+  },
+  {
+    name: 'collection: each state of a share is counted',
+    file: '../collection/counter.ts',
+    find: 'const name = stampText(share.first);',
+    replace: 'const name = stampText(share.first) + share.time;',
+  },
+];
+
+export const collections: readonly Mutant[] = [
+  ...ofWatches.map((change) => ({ ...change, needs })),
+  ...ofSources.map((change) => ({ ...change, test: 'sim/scenarios/prefix-watch.test.ts' })),
+  ...ofItems.map((change) => ({ ...change, test: 'sim/run/collections.test.ts' })),
+];
