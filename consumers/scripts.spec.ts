@@ -104,6 +104,22 @@ test('[HOST-31] a folder is one member, which only one store has at a time', asy
   expect(await evaluate(folder, returns, node)).toEqual({ stdout: `${self.id} tea\n`.repeat(2), stderr: '' });
 });
 
+test('[HOST-31] a returning member has its links when it opens, so a short script reaches the room', async ({
+  folder,
+  server,
+}) => {
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  const script = `const open = (folder) => openStore('${server}/#/r/short', { codec, folder });
+    const stays = await open('stays');
+    await stays.configure({ requestTimeoutMs: 60000 });
+    await (await open('returns')).close();
+    const returned = await open('returns');
+    console.log(returned.view().links.map(({ state }) => state).join());
+    await Promise.all([stays.close(), returned.close()]);`;
+  expect((await evaluate(folder, script, node)).stdout).toBe('open\n');
+});
+
 test('[HOST-31] [SEC-3] a folder follows a replaced secret, and tells the script', async ({ folder, server }) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);

@@ -2,9 +2,10 @@
 import { mkdirSync, realpathSync } from 'node:fs';
 import type { Store } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
-import { onAbort } from '../async/on-abort.ts';
+import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
 import { fileOf, type KeptNode, keepRoom } from './keep-room.ts';
+import { zoneOfMachine } from './open-node.ts';
 import { isOfSameRing } from './predecessors.ts';
 import type { Opening } from './read-arguments.ts';
 import { sqliteOfNode } from './sqlite.ts';
@@ -27,18 +28,29 @@ export async function openInFolder<T>({ invitation, options }: Opening<T>, given
     throw new StorageError(`another store of this process has ${file} open: use that store, or close it first`);
 
   inUse.set(file, undefined);
-  try {
-    const node = await keepRoom(invitation, { ...options, folder, filesInUse: [...inUse.keys()] });
-    const { store } = node;
-    inUse.set(file, store);
-    // The store has not returned from `close` yet when it aborts this signal.
-    onAbort([store.closed], () => queueMicrotask(() => void release(file, store)));
-    takeOverPredecessors(node);
-    return store;
-  } catch (error) {
+  const filesInUse = [...inUse.keys()];
+  const opening = keepRoom(invitation, { zone: zoneOfMachine(), ...options, folder, filesInUse });
+  const node = await opening.catch((error: unknown) => {
     inUse.delete(file);
     throw storageErrorOf(error);
-  }
+  });
+  const { store } = node;
+  inUse.set(file, store);
+  // The store has not returned from `close` yet when it aborts this signal.
+  onAbort([store.closed], () => queueMicrotask(() => void release(file, store)));
+  takeOverPredecessors(node);
+  await waitForFirstLinks(store);
+  throwIfAborted(options.signal);
+  return store;
+}
+
+/**
+ * A returning member opens before it has links, and a short script would end before any other node had its writes. A listing
+ * of keys waits for those links, at most for `requestTimeoutMs`. Its result is of no use here.
+ */
+async function waitForFirstLinks(store: Store<unknown>): Promise<void> {
+  const listing = store.keys({ prefix: '\u{10FFFF}' })[Symbol.asyncIterator]();
+  await listing.next().catch(() => undefined);
 }
 
 async function release(file: string, store: Store<unknown>): Promise<void> {
