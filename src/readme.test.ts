@@ -228,6 +228,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'shopping/vite.config.js',
     'shopping/index.html',
     'shopping/main.js',
+    'shopping/add.js',
     'invitation.js',
     'kept.js',
     'in-react.tsx',
