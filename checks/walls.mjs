@@ -265,7 +265,7 @@ export const walls = {
       'src/signaling/ice-url.ts',
       'src/browser/rooms.ts',
       'src/browser/webrtc/connection.ts',
-      'src/store/{open-store,settings,shutdown,validation}.ts',
+      'src/store/{attachments,open-store,settings,shutdown,validation}.ts',
       'src/browser/indexeddb/version.ts',
       'src/core',
       'src/testing/memory-storage.ts',

@@ -104,11 +104,10 @@ test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees th
     const [{ page }] = await ring.open(1, { url });
     const answer = async (): Promise<void> => {
       await expect(page.locator('li')).toHaveText(['bread']);
-      await page.locator('input').fill('butter');
-      await page.locator('button').click();
+      await page.getByRole('checkbox').click();
     };
     const [said] = await Promise.all([run(application, process.execPath, 'add.js', `${url}/#/r/kitchen`), answer()]);
-    expect(said).toMatch(/bread, butter\n$/);
+    expect(said).toBe('Added bread. Tick it in a tab.\nA tab has ticked it.\n');
   });
 });
 

@@ -22,6 +22,15 @@ test('a list in React, under StrictMode, and in Lit: what one tab adds, the othe
   await react.page.getByRole('textbox').pressSequentially('buy honey', { delay: 30 });
   await lit.page.getByRole('button', { name: 'Delete buy honey' }).click();
   await expect(react.page.getByRole('textbox')).toHaveCount(0);
+
+  await test.step('[SIG-30] both also open a room without a server', async () => {
+    await ring.close();
+    const profile = await ring.newContext();
+    for (const binding of ['react', 'lit'])
+      await ring.openIn(profile, { url: `${served.url}/without-server.html#${binding}` });
+    await ring.agreed();
+    for (const { store } of ring.tabs) expect(await store.evaluate((store) => store.view().signaling)).toBe('off');
+  });
 });
 
 test('[SEC-3] the address of the page invites to its room, even after the secret was replaced', async ({ ring }) => {

@@ -8,6 +8,7 @@ import type { NodeView, Store } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { attachmentsOf } from '../store/attachments.ts';
 import { openNode } from './open-node.ts';
 import type { Opening } from './read-arguments.ts';
 
@@ -27,7 +28,9 @@ export async function openInMemory<T>({ invitation, whenAlone, options }: Openin
   const closeAtOnce = store.close;
   let closing: Promise<void> | undefined;
   store.close = () => {
-    closing ??= handOverAndClose(store, closeAtOnce, whenAlone);
+    // Collections first send the edits that wait.
+    const end = () => handOverAndClose(store, closeAtOnce, whenAlone);
+    closing ??= attachmentsOf(store)?.flushThen(end) ?? end();
     return closing;
   };
   if (whenAlone === 'reject' && !store.view().links.some(({ state }) => state === 'open')) {
@@ -57,11 +60,10 @@ async function handOverAndClose(
   const isIdleVisitor = before.self.visits && before.keys === 0;
   // Without data, only nodes within reach need to hear that this member is gone.
   const isUnmissed = before.keys === 0 && !before.links.some(({ state }) => state === 'open');
-  if (isIdleVisitor || isUnmissed) return closeAtOnce();
-
-  const hasLeft = await leaveWhileAdvancing(store);
-  const after = store.view();
+  const hasLeft = !isIdleVisitor && !isUnmissed && (await leaveWhileAdvancing(store));
   await closeAtOnce();
+
+  const after = store.view();
   // The last member leaves with its data.
   const isHandedOver = hasLeft && after.members.some(({ id, status }) => id !== after.self.id && status !== 'left');
   if (isHandedOver || after.keys === 0) return;

@@ -9,7 +9,7 @@ import * as forNode from './index.ts';
 import { openNode } from './open-node.ts';
 import { readServer } from './server-address.ts';
 
-const { createSecret, json, openStore, SignalingError, UnreachableError } = forNode;
+const { createSecret, json, openCollection, openStore, SignalingError, UnreachableError } = forNode;
 const codec = json<unknown>();
 const patience = { timeout: 25_000 };
 let server: RunningServer;
@@ -103,6 +103,21 @@ test('[HOST-32] a store that has founded its room hands its data to a later visi
   expect((await later.get('list')).values).toEqual([['tea']]);
   expect(later.view().members.filter(({ status }) => status !== 'left')).toHaveLength(1);
   expect(warned).toEqual([]);
+});
+
+test('[HOST-32] edits of a collection that wait at the close reach the room, or are warned of', async () => {
+  const warned = warnings();
+  const editAndClose = async (): Promise<void> => {
+    await using store = await openStore(linkTo('edits'));
+    const list = await openCollection(store, 'list/');
+    void list.set('tea', { done: false }).catch(() => undefined);
+  };
+  await editAndClose();
+  expect(warned).toHaveLength(1);
+  await using member = await openNode(linkTo('edits'));
+  await editAndClose();
+  await expect.poll(async () => (await member.get('list/tea')).found, patience).toBe('value');
+  expect(warned).toHaveLength(1);
 });
 
 test('[HOST-32] close delivers the hints of a visitor, and rejects if their owner stays away', async () => {
