@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { Board } from './board.tsx';
 
 const room = location.hash.replace(/^#(\/r\/)?/, '') || 'board';
-const signaling = import.meta.env.VITE_SIGNALING || '/';
+const signaling = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
 addEventListener('hashchange', () => location.reload());
 
 createRoot(document.querySelector('main') ?? document.body).render(
