@@ -3,7 +3,10 @@
  * Floors and requests are measured in turns, so that other work on the machine affects both alike. Then Tabring
  * beside other stores, see peers/contest.ts.
  *
- *   --only NAMES     some of: requests; the works seen, arrive, cut, outage; the stores floor, y-webrtc, tabring, beside
+ *   --only NAMES     some of: requests; the works seen, arrive, bulk, cut, outage, edit, items-500, items-1000,
+ *                    items-10000; the stores floor, y-webrtc, tabring, beside
+ *   --times N        how often each store does each work
+ *   --built          takes the packages in lib/ as they are, instead of building them
  *   --page FOLDER    measures the requests of the page that was built there, instead of building it
  *   --beside FOLDER  another checkout of Tabring, with its packages, as one more store
  *   --json           one JSON line instead of tables
@@ -36,7 +39,7 @@ const inFlight = 32;
 /** No round begins after this time. */
 const layoutMs = 14_000;
 const runMs = 240_000;
-const contestMs = 600_000;
+const contestMs = 900_000;
 /** Requests of each kind before the measurement. After some hundred, the page's compiler is still at work. */
 const warming = 3000;
 
@@ -100,9 +103,14 @@ const { values: options } = parseArgs({
     page: { type: 'string' },
     only: { type: 'string' },
     beside: { type: 'string' },
+    times: { type: 'string' },
+    built: { type: 'boolean' },
   },
 });
 const only = options.only?.split(',');
+const times = options.times === undefined ? undefined : Number(options.times);
+if (times !== undefined && !(Number.isInteger(times) && times > 0))
+  throw new RangeError(`--times takes a whole number above 0, not ${options.times}`);
 const requests: (Figures & { readonly ratios: Ratios })[] = [];
 let peers: Contest = {};
 
@@ -116,7 +124,7 @@ if (only === undefined || only.includes('requests'))
   });
 if (options.only !== 'requests')
   await withFolder(contestMs, async (folder) => {
-    peers = await contest(folder, { only, beside: options.beside });
+    peers = await contest(folder, { only, beside: options.beside, times, isBuilt: options.built === true });
     if (!options.json) console.log(contestTable(peers));
   });
 if (options.json) console.log(JSON.stringify({ requests, peers }));

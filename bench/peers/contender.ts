@@ -8,6 +8,8 @@ export interface Replica {
   finds(key: string): Promise<boolean>;
   /** How many keys have come to this tab. */
   held(): number;
+  /** If `putAll` does not wait for the disks of other tabs: how many keys this tab has committed. */
+  committed?(): number;
   /** If not all tabs hold each key: how many do, and how many keys this tab has not given away. */
   readonly copies?: { readonly ofEach: number; here(): number };
 }
@@ -19,7 +21,7 @@ export type Contender = (room: string, signaling: string, changed: (key: string)
 export interface Visit {
   readonly room: string;
   readonly signaling: string;
-  /** So many keys are in the room. */
+  /** So many keys, or items, are in the room. */
   readonly keys: number;
 }
 
@@ -27,11 +29,16 @@ export interface Visit {
 export interface Arrival {
   /** Its script runs. */
   readonly script: number;
+  /** It holds all keys, or shows all items; null if it has waited for them in vain. */
+  readonly all: number | null;
+}
+
+/** The same for a page with keys. */
+export interface KeysArrival extends Arrival {
   /** Its first put is done. */
   readonly put: number;
   /** It has read a key that was there. */
   readonly first: number;
-  /** It holds all keys. */
   readonly all: number;
 }
 
@@ -39,6 +46,8 @@ declare global {
   /** Of page.ts. */
   var contest: {
     readonly replica: Replica;
+    /** So many keys with new values. */
+    entries(prefix: string, count: number): readonly (readonly [key: string, value: string])[];
     write(prefix: string, count: number): Promise<unknown>;
     /** Resolves when this key changes. */
     changeOf(key: string): Promise<void>;

@@ -3,26 +3,29 @@
  * its own.
  */
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 import { startServer } from '../../signaling-server/server.ts';
 import { quantiles, row } from '../figures.ts';
 import { Devices } from './devices.ts';
+import { listWorks } from './list-works.ts';
 import { servePages, serveTopics } from './servers.ts';
-import { works } from './works.ts';
+import { type Work, works } from './works.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
 interface Store {
   readonly name: string;
-  readonly script: string;
+  /** The script of each kind of page that the store has. */
+  readonly scripts: Partial<Record<Work['page'], string>>;
   /** For Tabring: the checkout whose package is built and measured. */
   readonly checkout?: string;
   readonly keys: number;
 }
 
-/** Milliseconds by row and store. */
+/** The figures of all runs, by row and store. */
 export type Contest = Record<string, Record<string, number[]>>;
 
 export interface ContestOptions {
@@ -30,35 +33,48 @@ export interface ContestOptions {
   readonly only: readonly string[] | undefined;
   /** Another checkout of Tabring, which is measured too. */
   readonly beside: string | undefined;
+  /** How often each store does each work; as the work says if undefined. */
+  readonly times: number | undefined;
+  /** Whether the packages of the checkouts are built already. */
+  readonly isBuilt: boolean;
+}
+
+function tabringIn(name: string, checkout: string): Store {
+  const hasCollections = existsSync(join(checkout, 'src/collection'));
+  const scripts = { keys: 'tabring.ts', ...(hasCollections && { list: 'tabring-list.ts' }) };
+  return { name, scripts, checkout, keys: 1000 };
 }
 
 const storesOf = (beside: string | undefined): Store[] => [
-  { name: 'floor', script: 'floor.ts', keys: 1000 },
+  { name: 'floor', scripts: { keys: 'floor.ts' }, keys: 1000 },
   // It sends a newcomer all keys in one message, and 1,000 of them are more than a channel takes.
-  { name: 'y-webrtc', script: 'y-webrtc.ts', keys: 500 },
-  { name: 'tabring', script: 'tabring.ts', checkout: resolve(here, '../..'), keys: 1000 },
-  ...(beside === undefined ? [] : [{ name: 'beside', script: 'tabring.ts', checkout: resolve(beside), keys: 1000 }]),
+  { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts' }, keys: 500 },
+  tabringIn('tabring', resolve(here, '../..')),
+  ...(beside === undefined ? [] : [tabringIn('beside', resolve(beside))]),
 ];
 
-/** The scripts of a store's page, by their paths. */
-async function scriptsOf({ name, script, checkout }: Store): Promise<[string, Uint8Array][]> {
-  if (checkout) execFileSync(process.execPath, ['scripts/build-lib.mjs'], { cwd: checkout });
+/** The files of a store's pages, by their paths. Each page is bundled by itself, so that it loads only what it uses. */
+async function filesOf({ name, scripts, checkout }: Store): Promise<[string, Uint8Array][]> {
   const built = (file: string): string => join(checkout ?? '', 'lib/src', file);
   const ofCheckout: Plugin = {
     name: 'checkout',
     setup: ({ onResolve }) => onResolve({ filter: /\/src\/index\.ts$/ }, () => ({ path: built('index.js') })),
   };
-  const { outputFiles } = await build({
-    entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': built('browser/clock-worker.js') }) },
-    ...(checkout && { plugins: [ofCheckout] }),
-    outdir: `/${name}`,
-    write: false,
-    bundle: true,
-    splitting: true,
-    format: 'esm',
-    minify: true,
-  });
-  return outputFiles.map(({ path, contents }) => [path, contents]);
+  const files: [string, Uint8Array][] = [];
+  for (const [page, script] of Object.entries(scripts)) {
+    const { outputFiles } = await build({
+      entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': built('browser/clock-worker.js') }) },
+      ...(checkout && { plugins: [ofCheckout] }),
+      outdir: `/${name}/${page}`,
+      write: false,
+      bundle: true,
+      splitting: true,
+      format: 'esm',
+      minify: true,
+    });
+    for (const { path, contents } of outputFiles) files.push([path, contents]);
+  }
+  return files;
 }
 
 /** Those that `only` names, or all if it names none. */
@@ -67,35 +83,51 @@ function chosen<T>(all: readonly T[], nameOf: (item: T) => string, only: readonl
   return named.length > 0 ? named : all;
 }
 
+const takesPart = ({ name, scripts }: Store, { page, without = [] }: Work): boolean =>
+  page in scripts && !without.includes(name);
+
 /** `folder`: for profiles. */
-export async function contest(folder: string, { only, beside }: ContestOptions): Promise<Contest> {
+export async function contest(folder: string, { only, beside, times, isBuilt }: ContestOptions): Promise<Contest> {
   const stores = chosen(storesOf(beside), ({ name }) => name, only);
-  using pages = await servePages(new Map((await Promise.all(stores.map(scriptsOf))).flat()));
+  for (const { checkout } of stores)
+    if (checkout && !isBuilt) execFileSync(process.execPath, ['scripts/build-lib.mjs'], { cwd: checkout });
+  using pages = await servePages(new Map((await Promise.all(stores.map(filesOf))).flat()));
   using topics = await serveTopics();
   const origin = `http://127.0.0.1:${pages.port}`;
   const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
   try {
-    for (const [, { run, times }] of chosen(Object.entries(works), ([name]) => name, only))
-      for (const { name, checkout, keys } of Array.from({ length: times }, () => stores).flat()) {
-        await using devices = new Devices(folder, `${origin}/${name}/`);
-        const rows = await run({ devices, port: (checkout ? signaling : topics).port, keys });
-        for (const [title, ms] of Object.entries(rows))
-          results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), ms] };
+    for (const [, work] of chosen(Object.entries({ ...works, ...listWorks }), ([name]) => name, only)) {
+      const round = stores.filter((store) => takesPart(store, work));
+      for (const { name, checkout, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
+        await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
+        const rows = await work.run({ devices, port: (checkout ? signaling : topics).port, keys });
+        for (const [title, figure] of Object.entries(rows))
+          results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
       }
+    }
   } finally {
     await signaling.close();
   }
   return results;
 }
 
+/** A store that has not done the work has no median. */
+function cellOf(median: number): string {
+  if (Number.isNaN(median)) return '';
+  return Number.isFinite(median) ? median.toFixed(median < 100 ? 2 : 0) : 'never';
+}
+
 export function contestTable(results: Contest): string {
-  const names = Object.keys(Object.values(results)[0] ?? {});
+  const names = [...new Set(Object.values(results).flatMap((byStore) => Object.keys(byStore)))];
+  const others = names.filter((name) => name !== 'tabring');
+  const head = 'beside its peers, medians';
+  const width = Math.max(head.length, ...Object.keys(results).map(({ length }) => length));
   const lines = Object.entries(results).map(([title, byStore]) => {
     const median = (name: string): number => quantiles(byStore[name] ?? []).p50;
-    const cells = names.map(median).map((ms) => (Number.isFinite(ms) ? ms.toFixed(ms < 100 ? 2 : 0) : 'never'));
-    const ratio = median('tabring') / median('floor');
-    return row([title, ...cells, Number.isFinite(ratio) ? ratio.toFixed(2) : '']);
+    const ratios = others.map((name) => median('tabring') / median(name));
+    const ratioCells = ratios.map((ratio) => (ratio > 0 && Number.isFinite(ratio) ? ratio.toFixed(2) : ''));
+    return row([title.padEnd(width), ...names.map(median).map(cellOf), ...ratioCells]);
   });
-  return [row(['beside its peers, p50 ms', ...names, '/ floor']), ...lines].join('\n');
+  return [row([head.padEnd(width), ...names, ...others.map((name) => `/ ${name}`)]), ...lines].join('\n');
 }

@@ -5,6 +5,8 @@ declare global {
   var wires: {
     /** The number of connections that work. */
     count(): number;
+    /** The bytes that the page has sent and received on its data channels. */
+    bytes(): Promise<number>;
     /** Closes the connections to the other side. New ones get no candidates, until `heal`. */
     cut(): void;
     heal(): void;
@@ -41,6 +43,15 @@ export function watchLinks(side: number): void {
   globalThis.RTCPeerConnection = Connection;
   globalThis.wires = {
     count: () => [...all].filter(({ connectionState }) => connectionState === 'connected').length,
+    async bytes() {
+      let bytes = 0;
+      for (const connection of all) {
+        (await connection.getStats()).forEach(({ type, bytesSent, bytesReceived }) => {
+          if (type === 'data-channel') bytes += bytesSent + bytesReceived;
+        });
+      }
+      return bytes;
+    },
     cut() {
       isCut = true;
       for (const connection of all) if (connection.isAcross) connection.close();

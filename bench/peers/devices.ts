@@ -6,7 +6,7 @@ import { launchOptionsWithout } from '../../e2e/support/launch.ts';
 import type { Arrival, Visit } from './contender.ts';
 import { watchLinks } from './cuts.ts';
 
-const arrivalMs = 15_000;
+const arrivalMs = 20_000;
 
 /** In ms. A browser that has just started is busy with itself. */
 const settleMs = 500;
@@ -23,7 +23,10 @@ export class Devices implements AsyncDisposable {
   }
 
   /** `side`: see cuts.ts. */
-  async open(visit: Visit, side = 0): Promise<{ readonly page: Page; readonly arrival: Arrival }> {
+  async open<A extends Arrival = Arrival>(
+    visit: Visit,
+    side = 0,
+  ): Promise<{ readonly page: Page; readonly arrival: A }> {
     const profile = await mkdtemp(join(this.#folder, 'profile-'));
     // Browsers of one machine find each other also where multicast does not work.
     const context = await chromium.launchPersistentContext(profile, launchOptionsWithout('WebRtcHideLocalIpsWithMdns'));
@@ -32,13 +35,18 @@ export class Devices implements AsyncDisposable {
     await context.addInitScript('globalThis.__name = (value) => value');
     await context.addInitScript(watchLinks, side);
     const page = context.pages()[0] ?? (await context.newPage());
+    return { page, arrival: await this.load<A>(page, visit) };
+  }
+
+  /** Loads the measured page in a tab that shows another one. */
+  async load<A extends Arrival = Arrival>(page: Page, visit: Visit): Promise<A> {
     await page.waitForTimeout(settleMs);
     // The page reports by itself: a request to a page that has just begun would delay it.
     const [told] = await Promise.all([
       page.waitForEvent('console', { predicate: (line) => line.text().startsWith('{"script":'), timeout: arrivalMs }),
       page.goto(`${this.#url}#${encodeURIComponent(JSON.stringify(visit))}`),
     ]);
-    return { page, arrival: JSON.parse(told.text()) };
+    return JSON.parse(told.text());
   }
 
   /** Opens so many tabs, on two sides in turns, and waits until each has a link to each other one. */

@@ -18,14 +18,16 @@ await measure(async (room, signaling, changed) => {
   const opening = indexedDB.open(room, 1);
   opening.addEventListener('upgradeneeded', () => opening.result.createObjectStore('values'));
   await new Promise((resolve) => opening.addEventListener('success', resolve));
-  const commit = (entries: Entries): Promise<unknown> => {
+  let committed = 0;
+  const commit = async (entries: Entries): Promise<void> => {
     const transaction = opening.result.transaction('values', 'readwrite', { durability: 'relaxed' });
     for (const [key, value] of entries) {
       values.set(key, value);
       transaction.objectStore('values').put(value, key);
       changed(key);
     }
-    return new Promise((resolve) => transaction.addEventListener('complete', resolve));
+    await new Promise((resolve) => transaction.addEventListener('complete', resolve));
+    committed += entries.length;
   };
   const channels = meshOf(room, signaling, (channel) => {
     channel.addEventListener('message', ({ data }) => {
@@ -43,5 +45,6 @@ await measure(async (room, signaling, changed) => {
     putAll,
     finds: async (key) => values.has(key),
     held: () => values.size,
+    committed: () => committed,
   };
 });

@@ -1,11 +1,14 @@
 /** The script of a measured page: opens the room of its address at once, and reports how long that took. */
-import type { Arrival, Contender, Visit } from './contender.ts';
+import type { Contender, KeysArrival, Visit } from './contender.ts';
 
 /** Bytes of a value. They are random, so that compression gains nothing. */
 const valueBytes = 300;
 const pollMs = 5;
 
 const newValue = (): string => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(valueBytes * 0.75))));
+
+const entries = (prefix: string, count: number) =>
+  Array.from({ length: count }, (_, at) => [`${prefix} ${at}`, newValue()] as const);
 
 async function timeOf(isSo: () => boolean | Promise<boolean>): Promise<number> {
   while (!(await isSo())) await new Promise((resolve) => setTimeout(resolve, pollMs));
@@ -24,8 +27,9 @@ export async function measure(open: Contender): Promise<void> {
   ]);
   globalThis.contest = {
     replica,
-    write: (prefix, count) => replica.putAll(Array.from({ length: count }, (_, at) => [`${prefix} ${at}`, newValue()])),
+    entries,
+    write: (prefix, count) => replica.putAll(entries(prefix, count)),
     changeOf: (key) => new Promise((resolve) => awaited.set(key, resolve)),
   };
-  console.log(JSON.stringify({ script, put, first, all } satisfies Arrival));
+  console.log(JSON.stringify({ script, put, first, all } satisfies KeysArrival));
 }

@@ -1,8 +1,8 @@
-/** The works of the contest. Each is done once by one store, and gives the milliseconds of its rows. */
+/** The works of the contest on plain keys. Each is done once by one store, and gives the figures of its rows. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { quantiles } from '../figures.ts';
-import type { Visit } from './contender.ts';
+import type { KeysArrival, Visit } from './contender.ts';
 import type { Devices } from './devices.ts';
 import { lineTo } from './servers.ts';
 
@@ -15,9 +15,23 @@ export interface Entrant {
 }
 
 /** Infinite for something that never happened. */
-type Rows = Readonly<Record<string, number>>;
+export type Rows = Readonly<Record<string, number>>;
 
-const newRoom = (port: number): Visit => ({ room: crypto.randomUUID(), signaling: `ws://127.0.0.1:${port}`, keys: 0 });
+export interface Work {
+  /** The kind of page that a store needs for it. */
+  readonly page: 'keys' | 'list';
+  readonly run: (entrant: Entrant) => Promise<Rows>;
+  /** How often each store does the work. */
+  readonly times: number;
+  /** The stores that cannot do it. */
+  readonly without?: readonly string[];
+}
+
+export const newRoom = (port: number): Visit => ({
+  room: crypto.randomUUID(),
+  signaling: `ws://127.0.0.1:${port}`,
+  keys: 0,
+});
 
 const rallies = { warming: 100, measured: 300 };
 
@@ -41,20 +55,46 @@ async function seen({ devices, port }: Entrant): Promise<Rows> {
   // Calls to one page are answered in order: after this one, the other tab listens.
   await other?.evaluate(() => undefined);
   const [times = []] = await Promise.all([one?.evaluate(rally, [0, count] as const), answering]);
-  return { 'a write is seen in another tab': quantiles(times.slice(rallies.warming)).p50 };
+  return { 'a write is seen in another tab, ms': quantiles(times.slice(rallies.warming)).p50 };
 }
 
 async function arrive({ devices, port, keys }: Entrant): Promise<Rows> {
   const room = newRoom(port);
-  const founder = await devices.open(room);
+  const founder = await devices.open<KeysArrival>(room);
   await founder.page.evaluate((keys) => contest.write('there', keys), keys);
-  const { arrival } = await devices.open({ ...room, keys });
+  const { arrival } = await devices.open<KeysArrival>({ ...room, keys });
   return {
-    'a new tab runs its script': founder.arrival.script,
-    'first put of a new room': founder.arrival.put,
-    'a joining tab: first read': arrival.first,
-    'a joining tab: all keys': arrival.all,
+    'a new tab runs its script, ms': founder.arrival.script,
+    'first put of a new room, ms': founder.arrival.put,
+    'a joining tab: first read, ms': arrival.first,
+    'a joining tab: all keys, ms': arrival.all,
   };
+}
+
+const bulkKeys = 2000;
+
+/** One tab writes many keys at once. Both tabs run on one machine, so their clocks can be compared. */
+async function bulk({ devices, port }: Entrant): Promise<Rows> {
+  const [writer, other] = await devices.linked(newRoom(port), 2);
+  if (writer === undefined || other === undefined) throw new Error('there are two tabs');
+  // The ring of a new tab is still settling.
+  await sleep(500);
+  const committing = other.evaluate(async (keys) => {
+    const { committed = () => keys } = contest.replica;
+    for (let tries = 0; committed() < keys; tries++) {
+      if (tries === 3000) return Number.POSITIVE_INFINITY;
+      await new Promise((resolve) => setTimeout(resolve, 5));
+    }
+    return performance.timeOrigin + performance.now();
+  }, bulkKeys);
+  const writing = writer.evaluate(async (keys) => {
+    const entries = contest.entries('bulk', keys);
+    const start = performance.timeOrigin + performance.now();
+    await contest.replica.putAll(entries);
+    return { start, end: performance.timeOrigin + performance.now() };
+  }, bulkKeys);
+  const [{ start, end }, committedAt] = await Promise.all([writing, committing]);
+  return { '2,000 keys in bulk on two disks, ms': Math.max(end, committedAt) - start };
 }
 
 const cutMs = 6000;
@@ -103,10 +143,11 @@ const heal =
     return { [row]: ms };
   };
 
-/** `times`: how often each store does the work. */
-export const works = {
-  seen: { run: seen, times: 1 },
-  arrive: { run: arrive, times: 5 },
-  cut: { run: heal('equal after a cut', false), times: 1 },
-  outage: { run: heal('equal after an outage', true), times: 1 },
+export const works: Readonly<Record<string, Work>> = {
+  seen: { page: 'keys', run: seen, times: 1 },
+  arrive: { page: 'keys', run: arrive, times: 5 },
+  // y-webrtc sends a transaction in one message, and a channel does not take this one.
+  bulk: { page: 'keys', run: bulk, times: 3, without: ['y-webrtc'] },
+  cut: { page: 'keys', run: heal('equal after a cut, ms', false), times: 1 },
+  outage: { page: 'keys', run: heal('equal after an outage, ms', true), times: 1 },
 };

@@ -1,0 +1,68 @@
+/** The script of a page with a list: opens the room of its address at once, and reports when it shows all items. */
+import type { Arrival, Visit } from './contender.ts';
+
+/** An item of a to-do list. Each store merges its fields one by one. */
+export type Todo = { title: string; done: boolean; likes: number };
+
+export interface List {
+  /** Resolves when the store takes the items as added. */
+  add(items: readonly (readonly [id: string, item: Todo])[]): Promise<unknown>;
+  rename(id: string, title: string): Promise<unknown>;
+  titleOf(id: string): unknown;
+  size(): number;
+  /** All items as plain objects, as a view needs them. */
+  items(): readonly Todo[];
+}
+
+/** `changed` is called when the list may have changed. */
+type ListContender = (room: string, signaling: string, changed: () => void) => Promise<List>;
+
+declare global {
+  /** Of `measureList`. */
+  var todos: {
+    readonly list: List;
+    /** Adds so many items. Their ids are the numbers from 0. */
+    fill(count: number): Promise<void>;
+    /** Resolves with true at the change after which `isSo` holds, or with false after `patienceMs`. */
+    until(isSo: () => boolean): Promise<boolean>;
+  };
+}
+
+const patienceMs = 12_000;
+/** Items that are added at once. y-webrtc sends them in one message, which a channel must take. */
+const batch = 250;
+
+/** 40 random characters. */
+const newTitle = (): string => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(30))));
+
+async function fill(list: List, count: number): Promise<void> {
+  for (let from = 0; from < count; from += batch) {
+    const ids = Array.from({ length: Math.min(batch, count - from) }, (_, at) => `${from + at}`);
+    await list.add(ids.map((id) => [id, { title: newTitle(), done: false, likes: 0 }]));
+  }
+}
+
+export async function measureList(open: ListContender): Promise<void> {
+  const script = performance.now();
+  const { room, signaling, keys }: Visit = JSON.parse(decodeURIComponent(location.hash.slice(1)));
+  const checks = new Set<() => void>();
+  const until = (isSo: () => boolean): Promise<boolean> =>
+    new Promise((resolve) => {
+      const end = (result: boolean): void => {
+        checks.delete(check);
+        clearTimeout(timer);
+        resolve(result);
+      };
+      const check = (): void => void (isSo() && end(true));
+      const timer = setTimeout(() => end(false), patienceMs);
+      checks.add(check);
+      check();
+    });
+  const list = await open(room, signaling, () => {
+    for (const check of checks) check();
+  });
+  const isShown = (await until(() => list.size() >= keys)) && list.items().length >= keys;
+  const all = isShown ? performance.now() : null;
+  globalThis.todos = { list, fill: (count) => fill(list, count), until };
+  console.log(JSON.stringify({ script, all } satisfies Arrival));
+}

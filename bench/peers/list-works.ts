@@ -1,0 +1,99 @@
+/** The works of the contest on a list of items. Each is done once by one store, and gives the figures of its rows. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from '@playwright/test';
+import { quantiles } from '../figures.ts';
+import type { Arrival } from './contender.ts';
+import { type Entrant, newRoom, type Rows, type Work } from './works.ts';
+
+const rallies = { warming: 50, measured: 150 };
+/** The items that change while a tab is away. */
+const changes = 10;
+/** In ms. Within this time a store has written its last changes to the disk, and has ended its repairs. */
+const restMs = 1500;
+
+const msOf = ({ all }: Arrival): number => all ?? Number.POSITIVE_INFINITY;
+
+/** The first tab adds the items. Resolves when all tabs show them, and are at rest. */
+async function fill(pages: readonly Page[], count: number): Promise<void> {
+  await pages[0]?.evaluate((count) => todos.fill(count), count);
+  for (const page of pages) {
+    const hasAll = await page.evaluate((count) => todos.until(() => todos.list.size() === count), count);
+    if (!hasAll) throw new Error(`a tab has not got the ${count} items`);
+  }
+  await sleep(restMs);
+}
+
+/** Two of six tabs rename an item in turns, each when it has seen the edit of the other. The other four follow. */
+async function edit({ devices, port }: Entrant): Promise<Rows> {
+  const rally = async ([side, count]: readonly [number, number]): Promise<number[]> => {
+    const times: number[] = [];
+    for (let at = 0; at < count; at++) {
+      const start = performance.now();
+      if (side === 0) void todos.list.rename(`${2 * at}`, 'seen');
+      if (!(await todos.until(() => todos.list.titleOf(`${2 * at + 1 - side}`) === 'seen')))
+        throw new Error('an edit was not seen');
+      if (side === 1) void todos.list.rename(`${2 * at + 1}`, 'seen');
+      times.push((performance.now() - start) / 2);
+    }
+    return times;
+  };
+  const pages = await devices.linked(newRoom(port), 6);
+  const count = rallies.warming + rallies.measured;
+  await fill(pages, 2 * count);
+  const [times = []] = await Promise.all([
+    pages.at(0)?.evaluate(rally, [0, count] as const),
+    pages.at(-1)?.evaluate(rally, [1, count] as const),
+  ]);
+  return { 'an edit is seen in another of 6 tabs, ms': quantiles(times.slice(rallies.warming)).p50 };
+}
+
+/** The bytes of the page's objects and buffers, after a garbage collection. */
+async function heapOf(page: Page): Promise<number> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('HeapProfiler.collectGarbage');
+  const { usedSize, backingStorageSize } = await session.send('Runtime.getHeapUsage');
+  await session.detach();
+  return usedSize + backingStorageSize;
+}
+
+/** Two tabs have the items. One of them goes, misses some changes, and returns. Then a third tab comes with an empty profile. */
+const items =
+  (count: number) =>
+  async ({ devices, port }: Entrant): Promise<Rows> => {
+    const room = newRoom(port);
+    const [staying, returning] = await devices.linked(room, 2);
+    if (staying === undefined || returning === undefined) throw new Error('there are two tabs');
+    const emptyHeap = await heapOf(returning);
+    await fill([staying, returning], count);
+
+    await returning.goto('about:blank');
+    const ids = Array.from({ length: changes }, (_, at) => `${at}`);
+    await staying.evaluate(
+      (ids) => Promise.all(ids.map((id) => todos.list.rename(id, 'missed'))).then(() => undefined),
+      ids,
+    );
+    const returned = await devices.load(returning, { ...room, keys: count });
+    const hasCaughtUp = await returning.evaluate(
+      (ids) => todos.until(() => ids.every((id) => todos.list.titleOf(id) === 'missed')),
+      ids,
+    );
+    await sleep(restMs);
+    const bytes = hasCaughtUp ? await returning.evaluate(() => wires.bytes()) : Number.POSITIVE_INFINITY;
+    const heap = await heapOf(returning);
+
+    const { arrival } = await devices.open({ ...room, keys: count });
+    const of = `${count.toLocaleString('en')} items`;
+    return {
+      [`${of}: a new tab has them, ms`]: msOf(arrival),
+      [`${of}: a returning tab shows them, ms`]: msOf(returned),
+      [`${of}: catching up on ${changes} changes, kB`]: bytes / 1e3,
+      [`${of}: memory above an empty list, MB`]: (heap - emptyHeap) / 1e6,
+    };
+  };
+
+export const listWorks: Readonly<Record<string, Work>> = {
+  edit: { page: 'list', run: edit, times: 1 },
+  'items-500': { page: 'list', run: items(500), times: 3 },
+  'items-1000': { page: 'list', run: items(1000), times: 3 },
+  'items-10000': { page: 'list', run: items(10_000), times: 1 },
+};
