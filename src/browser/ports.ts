@@ -3,7 +3,7 @@
  * the browser only through this module.
  */
 import type { StoreOptions } from '../api/api.ts';
-import type { Ports } from '../api/ports.ts';
+import type { Ports, TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import type { NodeId } from '../core/ids.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
@@ -49,12 +49,19 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const resumeHere = (): void => {
     if (claimed) remember(browserApis.session, room.namespace.prefix, claimed.node);
   };
-  // The transport calls the introducer meanwhile.
-  const transport = given.transport ?? room.transport(() => claimed?.token, resumeHere);
-  claimed = await claimNode(namespace).catch((error: unknown) => {
-    if (given.transport === undefined) transport.stop();
+  // The disk is asked first, since it takes longest. Meanwhile the transport calls the introducer, and the clock's worker starts.
+  const claiming = claimNode(namespace);
+  let transport: TransportPort | undefined;
+  const { clock, random } = clockAndRandom(given);
+  try {
+    transport = given.transport ?? room.transport(() => claimed?.token, resumeHere);
+    claimed = await claiming;
+  } catch (error) {
+    if (given.transport === undefined) transport?.stop();
+    if (given.clock === undefined) clock.stop();
+    claiming.then(({ release }) => release()).catch(() => undefined);
     throw error;
-  });
+  }
   room.entered?.();
   const { node, database, fresh, zone, lost } = claimed;
   closedHere.delete(node);
@@ -62,7 +69,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     closedHere.add(node);
     claimed.release();
   };
-  const ports = { ...clockAndRandom(given), transport, storage: new IdbStorage(database, holdAgain) };
+  const ports = { clock, random, transport, storage: new IdbStorage(database, holdAgain) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined
@@ -97,7 +104,7 @@ const shown = async (): Promise<void> => {
   await new Promise((resolve) => document.addEventListener('prerenderingchange', resolve, { once: true }));
 };
 
-/** Called once nothing can fail any more, since the clock has a worker. */
+/** A new clock has a worker, so its caller must stop it if the opening fails. */
 const clockAndRandom = ({ clock, random = randomSeed }: Partial<Ports>) => ({ clock: clock ?? clockOfHost(), random });
 
 const withoutWebLocks =

@@ -43,7 +43,10 @@ export async function openStore(given: StoreOptions<unknown>): Promise<Store<unk
   if (options.ports?.storage !== undefined) return opened();
   const { app, signaling, room, secret } = options;
   const place = JSON.stringify([app, signaling, room, secret]);
-  return openings.run(place, () => nextTask().then(opened), { signal });
+  const opening = openings.run(place, opened, { signal });
+  // The next opening waits a task longer, in which this caller may close its store.
+  void openings.run(place, nextTask);
+  return opening;
 }
 
 /**

@@ -26,7 +26,7 @@ export interface PrefixSource<T> {
 }
 
 /** The contexts of `known` that are decoded in one task ([OVR-1]). */
-const contextsAtOnce = 1000;
+const contextsAtOnce = 200;
 
 /** Counts the watches, each of which has its own deadline. */
 let watches = 0;
