@@ -88,6 +88,8 @@ const nothing: Lie = (_, message) => {
       return [{ ...message, leaves: [] }];
     case 'listed':
       return [{ ...message, entries: [], more: false }];
+    case 'page':
+      return [{ ...message, states: [] }];
     case 'store':
     case 'changed':
       return [];

@@ -73,6 +73,7 @@ export const sometimes: readonly string[] = [
   'hint-expired',
   'hint-refused',
   'hint-stored',
+  'pull',
   'read-from-disk',
   'read-repair',
   'reaped-version',

@@ -115,7 +115,7 @@ describe('a comparison', () => {
   });
 
   test('[AE-5] is repeated soon if it has moved data, until all owners are equal', () => {
-    const cluster = new Cluster(3, { times: { syncInterval: 60_000 } });
+    const cluster = new Cluster(3, { times: { syncInterval: 60_000 }, partitions: 4 });
     const [a, b] = [cluster.host(0), cluster.host(1)];
     for (const key of keys) cluster.put(a, key, key, { w: 3 });
     cluster.settle();

@@ -254,3 +254,23 @@ test('[RELAY-5] each visitor of a crowd with missing links reaches all members',
   expect(star.verdicts(20_000)).toEqual(['up']);
   for (const tab of star.tabs.slice(-4)) star.expectMet(tab, tab.id);
 });
+
+test('[MEM-27] a new tab says when relays reach the last member that is present', () => {
+  const star = new Star(2);
+  const members = star.tabs;
+  const newcomer = star.world.addHost();
+  const statuses: string[][] = [];
+  star.world.observe({
+    stepped: (host, _, { notices }) => {
+      if (host === newcomer && notices.some(({ kind }) => kind === 'members-reached'))
+        statuses.push(members.map((member) => star.status(newcomer, member)));
+    },
+  });
+  star.world.start(newcomer);
+  star.until(() => newcomer.core?.env.ring.members.size === 3, 'the history');
+  // A browser tells its node at once whom the introducer lists. The simulator does so only when the node joins.
+  newcomer.feed({ type: 'unlinked', peers: members.map(({ id }) => id) });
+  star.until(() => statuses.length > 0, 'the notice', 3000);
+  star.wait(3000);
+  expect(statuses).toEqual([['up', 'up']]);
+});

@@ -168,6 +168,18 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     },
   },
   synced: { type: 'synced', partitions },
+  pull: { type: 'pull', id: longest, partitions, after: key },
+  page: {
+    type: 'page',
+    id: longest,
+    states: all(limits.pageKeys, () => ({
+      key,
+      seen: seen.slice(0, 1),
+      live: versionsOf(1, limits.pageBytes / limits.pageKeys),
+    })),
+    done: limits.partitionsMax,
+    after: key,
+  },
   reaped: {
     type: 'reaped',
     id: longest,

@@ -105,6 +105,8 @@ export function sizeOf(message: Message): number {
     }
     case 'listed':
       return 60 + message.entries.reduce((sum, { seen, live }) => sum + 40 + seenSize(seen) + 30 * live.length, 0);
+    case 'page':
+      return 60 + message.states.reduce((sum, { seen, live }) => sum + 20 + seenSize(seen) + versionsSize(live), 0);
     case 'history':
       return 40 + 80 * message.events.length;
     case 'compare':

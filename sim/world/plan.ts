@@ -183,6 +183,9 @@ function smallLimits(seed: number): Partial<Limits> {
     listBytes: pick(500, 'listBytes'),
     answerBytes: pick(5, 'answerBytes'),
     concurrentMax: pick(8, 'concurrentMax'),
+    pullPartitions: pick(1, 'pullPartitions'),
+    pageKeys: pick(1, 'pageKeys'),
+    pageBytes: pick(400, 'pageBytes'),
   };
 }
 

@@ -293,6 +293,10 @@ export class Vocabulary {
         return message.update === undefined ? 'tell me who is here' : 'who is here';
       case 'synced':
         return 'now you lack nothing';
+      case 'pull':
+        return `please send ${many(message.partitions.length, 'partition', 'partitions')}`;
+      case 'page':
+        return `a page of ${many(message.states.length, 'key', 'keys')}`;
       case 'reaped':
         return message.records.length === 0
           ? 'the digests of my reaped set'

@@ -16,6 +16,7 @@ import { Gateways } from './crowd/gateways.ts';
 import { Links } from './crowd/links.ts';
 import { Topics } from './crowd/topics.ts';
 import { Environment, type Sources } from './environment.ts';
+import type { NodeId } from './ids.ts';
 import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
@@ -32,6 +33,8 @@ import { Backoff } from './repair/backoff.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
 import { Hints } from './repair/hints.ts';
+import { PullAnswers } from './repair/pull-answers.ts';
+import { Pulls } from './repair/pulls.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
 import { Scrub } from './repair/scrub.ts';
 import { Sync } from './repair/sync.ts';
@@ -74,8 +77,17 @@ export function compose(options: NodeOptions) {
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
   const hints = new Hints(env, replica, sender, backoff);
-  const sync = new Sync(env, replica, sender, handOff, backoff, forgetting);
-  const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting);
+  const knowsPages = (peer: NodeId) => peers.directLinks.knowsPages(peer) && peers.detector.via(peer) === undefined;
+  const pulls: Pulls = new Pulls(env, replica, handOff, {
+    knowsPages,
+    merge: (key, state) => {
+      writer.hears(key, state.seen);
+      return answers.merge(key, state);
+    },
+    ended: () => sync.pullEnded(),
+  });
+  const sync = new Sync(env, replica, sender, handOff, backoff, forgetting, pulls);
+  const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);
   const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     put: puts,
@@ -115,6 +127,8 @@ export function compose(options: NodeOptions) {
     hints,
     sync,
     syncAnswers,
+    pulls,
+    pullAnswers: new PullAnswers(env, replica, values, knowsPages),
     scrub: new Scrub(env, replica, values),
   };
 }

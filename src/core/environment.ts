@@ -32,6 +32,7 @@ export interface Sources {
   };
   readonly replica: {
     readonly isOpen: boolean;
+    readonly size: number;
     place(key: string): { readonly partition: Partition };
     readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
@@ -207,6 +208,11 @@ export class Environment {
   /** Whether some entries of the storage are not loaded yet: they may be of any partition ([STO-7]). */
   get isReading(): boolean {
     return !this.#sources.replica.isOpen;
+  }
+
+  /** Whether this node has more keys than one page of a pull takes ([AE-7]). */
+  get hasManyKeys(): boolean {
+    return this.#sources.replica.size > this.limits.pageKeys;
   }
 
   /** The partitions of which this node holds plain copies without being a primary. */

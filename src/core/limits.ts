@@ -46,6 +46,11 @@ export const limits = {
   /** [AE-1] [KEY-3] The most that one message lists: bytes, and keys. */
   listBytes: 8_388_608,
   listKeys: 1000,
+  /** [AE-8] The most that a page of a pull has: keys, and bytes. Its receiver stores it in one step. */
+  pageKeys: 256,
+  pageBytes: 131_072,
+  /** [AE-7] A new owner pulls if a peer has at least this many of its empty partitions. Fewer are compared as quickly. */
+  pullPartitions: 8,
   /** [OVR-1] Bytes of states under way from one node to another. A lane takes 32 MiB, and has other messages, too ([NET-1]). */
   windowBytes: 4_194_304,
   /** [VER-6] Bytes of one key's values that a get or a watch gathers. */

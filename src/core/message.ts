@@ -49,6 +49,11 @@ export interface Listed extends KeyState {
   readonly stored: boolean;
 }
 
+/** One key in a `page` message. */
+export interface PagedState extends KeyState<Version> {
+  readonly key: string;
+}
+
 /** A member of a crowd, its links to visitors, and how many visitors have it as their home. */
 export type GatewayLoad = readonly [member: NodeId, links: number, served: number];
 
@@ -225,6 +230,8 @@ export type Relayed =
       readonly leaves: boolean;
       /** How many ms the room has run, as far as the sender knows ([DEL-3]). */
       readonly uptime: number;
+      /** Set if the sender has more keys than one page takes. A new owner then pulls without a comparison first ([AE-7]). */
+      readonly hasManyKeys?: true;
       readonly census?: GatewayStatus;
       readonly visit?: VisitorStatus;
     }
@@ -264,7 +271,7 @@ export type Relayed =
       readonly partial?: readonly Partition[];
       /** The 16 branch hashes of each partition that differs. Partitions left out are equal. */
       readonly differ: readonly { readonly partition: Partition; readonly branches: readonly string[] }[];
-      /** Partitions of which the responder is not a primary: it wants nothing of them. */
+      /** Partitions of which the responder is not a primary, or which it is pulling: it wants nothing of them now. */
       readonly foreign: readonly Partition[];
     }
   | {
@@ -311,6 +318,18 @@ export type Relayed =
     }
   /** The sender has found that the receiver lacks nothing of these partitions. */
   | { readonly type: 'synced'; readonly partitions: readonly Partition[] }
+  // A new owner copies partitions [AE-7]. Both messages go by direct links only, since an older relay would refuse them.
+  /** Asks for the next keys of these partitions. Of the first partition, the keys up to `after` have come; '' if none has. */
+  | { readonly type: 'pull'; readonly id: number; readonly partitions: readonly Partition[]; readonly after: string }
+  | {
+      readonly type: 'page';
+      readonly id: number;
+      readonly states: readonly PagedState[];
+      /** How many of the partitions that were asked for are complete with this page. */
+      readonly done: number;
+      /** The last key that the sender has looked at in the partition after those; '' if none. */
+      readonly after: string;
+    }
   // The reaped set [REAP-3]
   /** The digest of each of the sender's shards, and the records of some shards. */
   | { readonly type: 'reaped'; readonly id: number; readonly digests: readonly string[]; readonly records: Seen }

@@ -207,6 +207,10 @@ export class RingNode {
         return sync.receive(from, message);
       case 'presence':
         return this.#parts.presence.receive(from, message);
+      case 'pull':
+        return this.#parts.pullAnswers.receive(from, message);
+      case 'page':
+        return this.#parts.pulls.receive(from, message);
       case 'reaped':
       case 'reaped-ack':
         return this.#parts.reapedSync.receive(from, message);

@@ -25,6 +25,8 @@ export class Reactions {
   #aloneSince: number | undefined;
   /** While this node leaves: when a node that may take over its data was last linked. */
   #metAt: number | undefined;
+  /** Whether this node has given the notice `members-reached`. */
+  #hasReachedMembers = false;
   /** The digest of the history to which all parts have adapted. */
   #digest: string;
   /** When the ring of that history was founded, and how many nodes it knew. */
@@ -59,7 +61,7 @@ export class Reactions {
   /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
   opened(opened: Opened, more: boolean): void {
     const { env, uptime, membership, lifecycle, replica, writer, loader } = this.#parts;
-    const { sync, scrub, handOff, forgetting, puts } = this.#parts;
+    const { sync, pulls, scrub, handOff, forgetting, puts } = this.#parts;
     const isFirst = !replica.isOpen && env.timers.next === Number.POSITIVE_INFINITY;
     membership.open(opened.history);
     lifecycle.opened(opened.history);
@@ -67,7 +69,7 @@ export class Reactions {
     replica.reaped.open(opened.reaped ?? []);
     writer.open(opened);
     loader.begin(opened, more);
-    for (const part of [env.slices, sync, scrub, handOff, forgetting]) part.clear();
+    for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
@@ -112,6 +114,8 @@ export class Reactions {
     const changes = complete ? replica.changesOf(write) : [];
     replica.ended(write, complete, env.now);
     this.#parts.feeds.stored(changes);
+    // After the replica: the comparison that follows a pull needs the trees with this write.
+    this.#parts.pulls.writeEnded(write, complete);
   }
 
   /** A link has come up, or carries answers again. The peer may have missed any `status` until now. */
@@ -128,6 +132,17 @@ export class Reactions {
     watches.renew();
     this.#parts.prefixWatches.update();
     this.#raiseAlarms();
+    this.#membersMayBeReached();
+  }
+
+  /** A tab that opens waits for links to the members. Only the core knows when relayed links make up for the missing ones. */
+  #membersMayBeReached(): void {
+    const { env } = this.#parts;
+    if (this.#hasReachedMembers || !env.isIntroduced) return;
+    const isMember = (node: NodeId): boolean => env.ring.members.has(node);
+    if (!env.introducedWithoutLink.some(isMember) || env.unlinked.some(isMember)) return;
+    this.#hasReachedMembers = true;
+    env.out.notice({ kind: 'members-reached' });
   }
 
   directLinkDown(peer: NodeId, saidGoodbye: boolean): void {
@@ -184,6 +199,7 @@ export class Reactions {
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     backoff.clear(peer);
     for (const part of [hints, sync, handOff, gets]) part.forget(peer);
+    this.#parts.pulls.forget(peer);
   }
 
   /** The introducer has said whether the room is a crowd. */
@@ -248,6 +264,7 @@ export class Reactions {
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
     handOff.ringChanged();
+    this.#parts.pulls.ringChanged(membership.withManyKeys());
     this.#linksMayHaveChanged();
     hints.reassign();
     // Peers are told what this node holds by the new ring, and nothing by the old one.
@@ -280,6 +297,7 @@ export class Reactions {
     this.#relaysMayHaveChanged();
     this.#parts.relayedLinks.request();
     this.#parts.relayRole.update();
+    this.#membersMayBeReached();
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
     watches.remind();
@@ -290,6 +308,7 @@ export class Reactions {
     membership.tick();
     forgetting.catchUp();
     this.#parts.reapedSync.offer();
+    this.#parts.pulls.tick();
     sync.tick();
     membership.announce();
     this.#tryLeave();

@@ -66,6 +66,8 @@ export interface Send {
 export type Notice =
   | { readonly kind: 'changed'; readonly key: string }
   | { readonly kind: 'membership' }
+  /** The node reaches all members that are present, some of them only through a relay. It says so once ([MEM-27]). */
+  | { readonly kind: 'members-reached' }
   /** The states of all other nodes, while the client's presence is open. */
   | { readonly kind: 'presence'; readonly states: ReadonlyMap<NodeId, Uint8Array> }
   /** The write of this client request has got this name. `time`: wall time in ms. `date`: in seconds of the room ([VER-22]). */

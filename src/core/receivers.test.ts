@@ -19,6 +19,8 @@ import { PresenceExchange } from './presence/presence-exchange.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
 import { Hints } from './repair/hints.ts';
+import { PullAnswers } from './repair/pull-answers.ts';
+import { Pulls } from './repair/pulls.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
@@ -63,6 +65,8 @@ const receivers: {
   list: [{ type: 'list', id: 1, partition: 0, leaves: [], after: '', strict: false }, 'SyncAnswers'],
   want: [{ type: 'want', id: 1, keys: [] }, 'SyncAnswers'],
   synced: [{ type: 'synced', partitions: [] }, 'SyncAnswers'],
+  pull: [{ type: 'pull', id: 1, partitions: [], after: '' }, 'PullAnswers'],
+  page: [{ type: 'page', id: 1, states: [], done: 0, after: '' }, 'Pulls'],
   reaped: [{ type: 'reaped', id: 1, digests: [], records: [] }, 'ReapedSync'],
   'reaped-ack': [{ type: 'reaped-ack', id: 1, differ: [] }, 'ReapedSync'],
   compared: [{ type: 'compared', id: 1, differ: [], foreign: [] }, 'Sync'],
@@ -87,7 +91,18 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   hint: Hints,
   sync: Sync,
 };
-const messageParts = [ReplicaAnswers, Watches, Membership, Detector, OutVoting, SyncAnswers, Sync, ReapedSync];
+const messageParts = [
+  ReplicaAnswers,
+  Watches,
+  Membership,
+  Detector,
+  OutVoting,
+  SyncAnswers,
+  Sync,
+  PullAnswers,
+  Pulls,
+  ReapedSync,
+];
 
 /** The names of the parts that were offered a message since the last check. */
 let taken: string[];

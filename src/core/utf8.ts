@@ -5,6 +5,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 /** Every engine has it, though the language does not. */
 declare class TextEncoder {
   encode(text: string): Uint8Array<ArrayBuffer>;
+  encodeInto(text: string, into: Uint8Array): { read: number; written: number };
 }
 
 /** One for all texts: making one for each would take a tenth of an opening. */
@@ -12,7 +13,13 @@ const encoder = new TextEncoder();
 
 export const utf8Of = (text: string): Uint8Array<ArrayBuffer> => encoder.encode(text);
 
-export const md5Of = (text: string): Uint8Array => md5(utf8Of(text));
+/** Short texts are encoded into this buffer: a browser takes longer to allocate their bytes than to hash them. */
+const scratch = new Uint8Array(4096);
+
+export function md5Of(text: string): Uint8Array {
+  const { read, written } = encoder.encodeInto(text, scratch);
+  return md5(read === text.length ? scratch.subarray(0, written) : utf8Of(text));
+}
 
 /** 16 hex digits. */
 export const digest = (text: string): string => bytesToHex(md5Of(text).subarray(0, 8));

@@ -113,7 +113,7 @@ export function viewOf(parts: Subsystems): CoreView {
       times,
     },
     hints: { held: replica.hints.size, bytes: replica.hints.bytes },
-    repair: { rounds: sync.rounds, sent: sync.sent + syncAnswers.sent },
+    repair: { rounds: sync.rounds, sent: sync.sent + syncAnswers.sent + parts.pullAnswers.sent },
     keys: replica.size,
     extras: env.extras(),
     alarms: alarms.raised,

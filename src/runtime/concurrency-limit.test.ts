@@ -66,3 +66,9 @@ test('[OVR-1] a ring that has become far too slow gets a large step back', () =>
   for (let at = 0; at < 10; at++) limit.answered(2000, 6000, true);
   expect(limit.value).toBe(mostLimit / 8);
 });
+
+test('[OVR-1] the limit grows for a caller that waits only until the first of many answers, as putMany does', () => {
+  const limit = new ConcurrencyLimit();
+  for (let at = 0; at < 10; at++) limit.answered(0, 10, at === 0);
+  expect(limit.value).toBeGreaterThan(firstLimit);
+});

@@ -25,6 +25,8 @@ export class ConcurrencyLimit {
   #changedAt = Number.NEGATIVE_INFINITY;
   #count = 0;
   #totalMs = 0;
+  /** Whether the limit has held up requests during this sample. `putMany` waits only until the first of many answers. */
+  #hasHeldUp = false;
 
   get value(): number {
     return this.#value;
@@ -32,15 +34,17 @@ export class ConcurrencyLimit {
 
   /** A request that began at `begunAt` was answered, or has ended without an answer. `othersWait`: the limit holds up other requests. */
   answered(begunAt: number, now: number, othersWait: boolean): void {
+    this.#hasHeldUp ||= othersWait;
     if (begunAt < this.#changedAt) return;
     this.#count += 1;
     this.#totalMs += now - begunAt;
     if (this.#count < sample) return;
     const share = (goalMs * this.#count) / this.#totalMs;
     if (share < 1) this.#change(Math.max(leastLimit, this.#value * Math.min(backoff, share)), now);
-    else if (othersWait) this.#change(Math.min(mostLimit, this.#value * growth), now);
+    else if (this.#hasHeldUp) this.#change(Math.min(mostLimit, this.#value * growth), now);
     this.#count = 0;
     this.#totalMs = 0;
+    this.#hasHeldUp = false;
   }
 
   #change(value: number, now: number): void {

@@ -74,6 +74,18 @@ test('[NET-2] [MEM-6] the core is told that a peer has said goodbye', async () =
   expect(inputs).toEqual([{ type: 'peer-down', peer, saidGoodbye: true }]);
 });
 
+test('[MEM-27] introduced() does not wait for direct links to members that a relay reaches', async () => {
+  const { driver, wire, receive } = await started(onMessage(() => ({ notices: [{ kind: 'members-reached' }] })));
+  vi.spyOn(wire, 'introduced').mockReturnValue(new Promise(() => undefined));
+  const introduced = vi.fn();
+  void driver.introduced().then(introduced);
+  await turn();
+  expect(introduced).not.toHaveBeenCalled();
+  receive(ping(1));
+  await turn();
+  expect(introduced).toHaveBeenCalled();
+});
+
 test('[NET-5] introduced() waits for the greetings of linked peers', async () => {
   const { driver, say } = await withStranger();
   let isIntroduced = false;

@@ -83,6 +83,11 @@ export class Driver {
   #startedAt = 0;
   /** Counts the calls of `introducedWithin`, each of which has its own deadline. */
   #waits = 0;
+  #resolveReached: (peers: readonly NodeId[]) => void = () => undefined;
+  /** Resolves with the peers that lack a direct link, when relays reach all members among them ([MEM-27]). */
+  readonly #reached = new Promise<readonly NodeId[]>((resolve) => {
+    this.#resolveReached = resolve;
+  });
   #closing: Promise<void> | undefined;
 
   constructor({ ports, claim, bucket, node, fresh }: DriverHost, events: DriverEvents) {
@@ -175,7 +180,7 @@ export class Driver {
    * Rejects with SignalingError ([SIG-3]), and with ClosedError at `close`, since no peer may be there to answer.
    */
   async introduced(): Promise<readonly NodeId[]> {
-    const present = await abortable(this.#transport.introduced(), this.closed);
+    const present = await abortable(Promise.race([this.#transport.introduced(), this.#reached]), this.closed);
     await abortable(this.#greetings.settled(), this.closed);
     return present;
   }
@@ -347,7 +352,10 @@ export class Driver {
     for (const read of ready.reads) this.#disk.read(read);
     if (ready.dial !== undefined) this.#transport.dial(ready.dial, ready.links);
     for (const { id, reply } of ready.replies) this.#reply(id, reply);
-    for (const notice of ready.notices) this.#events.notice(notice);
+    for (const notice of ready.notices) {
+      if (notice.kind === 'members-reached') this.#resolveReached(this.#unlinked);
+      else this.#events.notice(notice);
+    }
   }
 
   #release({ writes, sends }: Released): void {

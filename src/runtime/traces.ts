@@ -125,6 +125,10 @@ export class Traces {
   }
 
   #passed(passing: Told & { readonly from: NodeId; readonly to: NodeId }, message: Message): void {
+    if (message.type === 'page') {
+      for (const { key, live } of message.states) this.#emit({ ...passing, key, dots: names(live), reason: 'sync' });
+      return;
+    }
     const id = 'id' in message ? message.id : undefined;
     const isAnswer = !('key' in message);
     const name = `${isAnswer ? passing.to : passing.from} ${id}`;

@@ -34,7 +34,7 @@ const quiet = (): Promise<void> => new Promise((resolve) => setImmediate(resolve
 
 /** Waits until there is no room for more requests. A busy machine needs several turns for that. */
 async function full(answers: ReadonlyMap<string, unknown>): Promise<void> {
-  while (answers.size < 256) await quiet();
+  while (answers.size < 512) await quiet();
   await quiet();
 }
 
@@ -88,27 +88,27 @@ test('[API-5] nothing is taken before the iteration, and then only as outcomes a
   expect(source.taken).toBe(0);
   const first = outcomes.next();
   await full(answers);
-  expect(answers.size).toBe(256);
+  expect(answers.size).toBe(512);
   for (const key of [...answers.keys()]) answer(key);
   await quiet();
   // The reader has one outcome, and has not taken the others.
-  expect(answers.size).toBe(256);
+  expect(answers.size).toBe(512);
   expect((await first).value).toMatchObject({ index: 0, key: '0' });
   await outcomes.return?.();
   await quiet();
-  expect(source).toEqual({ taken: 255, ended: true });
+  expect(source).toEqual({ taken: 511, ended: true });
 });
 
-test('[API-5] a full window is filled again a quarter at a time', async () => {
+test('[API-5] a full window is filled again a half at a time', async () => {
   const { many, answers, answer } = manyOf();
   const outcomes = all(outcomesOf(million().entries, many));
   await full(answers);
-  for (let at = 0; at < 63; at++) answer(`${at}`);
+  for (let at = 0; at < 255; at++) answer(`${at}`);
   await quiet();
-  expect(answers.has('256')).toBe(false);
-  answer('63');
+  expect(answers.has('512')).toBe(false);
+  answer('255');
   await Promise.race([quiet(), outcomes]);
-  expect([answers.has('319'), answers.has('320')]).toEqual([true, false]);
+  expect([answers.has('767'), answers.has('768')]).toEqual([true, false]);
 });
 
 test('[API-5] without room for a request no entry is taken', async () => {
@@ -143,10 +143,10 @@ test('[API-5] an aborted signal ends the iteration, after the outcomes of all ta
   stop.abort('enough');
   const { told, error } = await outcomes;
   expect(error).toBe('enough');
-  expect(told).toHaveLength(256);
+  expect(told).toHaveLength(512);
   expect(
     told.filter(({ status }) => status === 'rejected').map((outcome) => 'reason' in outcome && outcome.reason),
-  ).toEqual(Array.from({ length: 255 }, () => 'enough'));
+  ).toEqual(Array.from({ length: 511 }, () => 'enough'));
   expect(source.ended).toBe(true);
   expect(await all(outcomesOf(['a'], { ...many, signals: [stop.signal] }))).toEqual({ told: [], error: 'enough' });
 });

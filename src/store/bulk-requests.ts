@@ -14,9 +14,9 @@ import { Latest, type Signals } from './latest.ts';
 import { describeValue } from './validation.ts';
 
 /** Requests under way and outcomes that were not read yet, together: room is left for other requests. */
-const windowMax = 256;
-/** A full window is refilled only when a quarter of it is free, so that the next requests share frames and a commit. */
-const refilledAt = 0.75;
+const windowMax = 512;
+/** A full window is refilled only when half of it is free. So hundreds of keys share their frames, and one commit at each owner. */
+const refilledAt = 0.5;
 /** The longest time for which entries are taken without yielding to the page, in ms. */
 const turnMs = 10;
 

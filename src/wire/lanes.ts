@@ -16,6 +16,8 @@ export function laneOf(message: Message, length: number): Lane {
       return laneOf(message.message, length);
     case 'store':
       return length > bulkBytes || message.reason !== 'put' ? 'bulk' : 'control';
+    case 'page':
+      return 'bulk';
     case 'fetched':
     case 'loaded':
     case 'changed':

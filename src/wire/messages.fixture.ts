@@ -275,6 +275,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       hidden: fc.boolean(),
       leaves: fc.boolean(),
       uptime: ms,
+      hasManyKeys: fc.constant(true as const),
       census: fc.record(
         {
           members: fc.array(fc.tuple(name, partition, partition)),
@@ -374,6 +375,14 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     { requiredKeys: ['type'] },
   ),
   synced: fc.record({ type: type('synced'), partitions }),
+  pull: fc.record({ type: type('pull'), id: counter, partitions, after: fc.oneof(fc.constant(''), keyArbitrary) }),
+  page: fc.record({
+    type: type('page'),
+    id: counter,
+    states: fc.array(both(state, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
+    done: counter,
+    after: fc.oneof(fc.constant(''), keyArbitrary),
+  }),
   reaped: fc.record({
     type: type('reaped'),
     id: counter,

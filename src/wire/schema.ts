@@ -141,6 +141,7 @@ const direct = {
     hidden: v.boolean(),
     leaves: v.boolean(),
     uptime,
+    hasManyKeys: v.exactOptional(v.literal(true)),
     census: v.exactOptional(
       v.object({
         members: listOf(hosted, limits.partitionsMax),
@@ -206,6 +207,19 @@ const direct = {
   // Of 64 keys at most, see WINDOW in comparison.ts.
   want: message('want', { id, keys: listOf(v.strictTuple([key, dots])) }),
   synced: message('synced', { partitions }),
+  pull: message('pull', { id, partitions, after: keyOrNone }),
+  page: message('page', {
+    id,
+    states: listOf(
+      v.pipe(
+        v.object({ key, seen, live: siblings }),
+        v.check((told) => isSound(told)),
+      ),
+      limits.pageKeys,
+    ),
+    done: counter,
+    after: keyOrNone,
+  }),
   reaped: message('reaped', { id, digests: listOf(digest, REAPED_SHARDS), records: reapedRecords }),
   'reaped-ack': message('reaped-ack', { id, differ: listOf(shard, REAPED_SHARDS) }),
 };

@@ -9,7 +9,8 @@
  *   5   checkpoints keep departures, and members keep a reaped set; earlier nodes work beside it, and ignore both.
  *       Relayed links, which earlier nodes neither get nor carry
  *   6   presence and watches of prefixes, which earlier nodes neither get nor carry.
- *       Requests that may wait, which earlier nodes answer at once
+ *       Requests that may wait, which earlier nodes answer at once.
+ *       Pulls: with an earlier node, or through a relay, a new owner gets its keys one by one
  */
 import type { Protocols } from './greeting.ts';
 
@@ -22,5 +23,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   3: 'cffcb178e4ddb80d',
   4: '50d16e81dff5fe8e',
   5: '44bc6fb4d2c2a39a',
-  6: 'f03c22e7e6ec6c6c',
+  6: '702dc71f764e481b',
 };

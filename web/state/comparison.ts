@@ -51,7 +51,7 @@ export function withEvent(all: readonly SeenComparison[], event: TraceEvent): re
     };
     return [...all.filter(isKept), begun].slice(-most);
   }
-  const isOfSync = name === 'store' && reason === 'sync';
+  const isOfSync = (name === 'store' || name === 'page') && reason === 'sync';
   if (!tree && !isOfSync) return all;
   const place = all.findLastIndex(({ begunBy, peer }) => {
     const isAsked = begunBy === from && peer === to;

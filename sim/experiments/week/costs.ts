@@ -66,6 +66,7 @@ export class CostMeter implements Observer {
 
   stepped(host: Host, _input: Input, ready: Ready): void {
     for (const { message } of ready.sends) {
+      if (message.type === 'page') this.#costs.moved += sizeOf(message);
       if (message.type !== 'store') continue;
       if (message.reason === 'sync') this.#costs.moved += sizeOf(message);
       else if (message.reason === 'hint') this.#costs.hinted += sizeOf(message);

@@ -2,7 +2,7 @@
  * Reads and writes the records of a node's database, each within one
  * transaction. The database itself, and when it is open, is in storage.ts.
  */
-import { type DBSchema, type IDBPDatabase, unwrap } from 'idb';
+import { type DBSchema, type IDBPDatabase, type IDBPTransaction, unwrap } from 'idb';
 import type { Stored } from '../../api/ports.ts';
 import { dotName, isStoreId } from '../../core/ids.ts';
 import type { MembershipHistory } from '../../core/ring/history.ts';
@@ -150,10 +150,17 @@ function entryOf(record: KeyRecord): Entry {
   return entry;
 }
 
-/** The entry and these values of a key, as they were stored. */
-export async function readKey(database: Database, { key, dots, withEntry }: Read): Promise<Found> {
+/** A transaction that reads keys. */
+export type Reading = IDBPTransaction<Schema, ('entries' | 'values')[]>;
+
+export function beginReading(database: Database): Reading {
   const transaction = database.transaction(['entries', 'values']);
   transaction.done.catch(() => undefined);
+  return transaction;
+}
+
+/** The entry and these values of a key, as they were stored. */
+export async function readKey(transaction: Reading, { key, dots, withEntry }: Read): Promise<Found> {
   const record = await transaction.objectStore('entries').get(key);
   const large = transaction.objectStore('values');
   const values = dots.map((dot) => record?.values?.get(dotName(dot)) ?? large.get([key, dotName(dot)]));

@@ -111,6 +111,38 @@ test('[STO-8] all writes of one turn are one transaction', async () => {
   expect(durabilities()).toEqual(['strict', 'relaxed']);
 });
 
+test('[STO-19] the reads of one turn are one transaction, and a later read sees later writes', async () => {
+  const storage = await openStorage();
+  const read = (key: string, seq: number) =>
+    storage.read({ id: 1, key, dots: [['aaaaaaaaaa', seq]], withEntry: false });
+  await storage.write({ id: 1, writes: [put('a', 1), put('b', 2)], strict: true });
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const found = await Promise.all([read('a', 1), read('b', 2)]);
+  expect(found.map(({ values }) => values[0]?.[0])).toEqual([1, 2]);
+  expect(transactions).toHaveBeenCalledTimes(1);
+
+  const [, , later] = await Promise.all([
+    read('a', 1),
+    storage.write({ id: 2, writes: [put('c', 3)], strict: true }),
+    read('c', 3),
+  ]);
+  expect(later.values[0]?.[0]).toBe(3);
+});
+
+test('[STO-19] a record that cannot be read fails no other read of its turn', async () => {
+  const storage = await openStorage();
+  const keys = ['a', 'damaged', 'c'];
+  await storage.write({ id: 1, writes: keys.map((key) => put(key, 1)), strict: true });
+  const { get } = IDBObjectStore.prototype;
+  vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(function (this: IDBObjectStore, key) {
+    const request = get.call(this, key);
+    if (key === 'damaged') this.transaction.abort();
+    return request;
+  });
+  const outcomes = await Promise.allSettled(keys.map((key) => storage.read({ id: 1, key, dots: [], withEntry: true })));
+  expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
+});
+
 test('[STO-1] a write resolves only after the transaction is complete', async () => {
   const storage = await openStorage();
   const order: string[] = [];

@@ -16,7 +16,8 @@ import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.t
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, WriteBatch } from '../../core/storage.ts';
-import { begin, commit, type Database, readAll, readKey, type Schema } from './records.ts';
+import { begin, commit, type Database, readAll, type Schema } from './records.ts';
+import { SharedReads } from './shared-reads.ts';
 import { upgrade } from './upgrade.ts';
 import { databaseVersion } from './version.ts';
 
@@ -40,6 +41,7 @@ type BeforeReopen = (name: string, wasAway: boolean) => Promise<void>;
 export class IdbStorage implements StoragePort {
   readonly #name: string;
   readonly #beforeReopen: BeforeReopen;
+  readonly #reads = new SharedReads();
   #database: Database | undefined;
   #hasOpened = false;
   #wasAway = false;
@@ -139,7 +141,7 @@ export class IdbStorage implements StoragePort {
     const database = this.#database;
     if (database === undefined) throw failure(notOpen());
     try {
-      return await readKey(database, read);
+      return await this.#reads.read(database, read);
     } catch (error) {
       throw this.#failureOf(database, error);
     }

@@ -78,6 +78,7 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
   'compared',
   'leaves',
   'listed',
+  'page',
 ]);
 
 /** A gateway owes the answer to a request that it is to pass on, and the answer proves the link to it. */

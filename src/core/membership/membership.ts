@@ -26,6 +26,8 @@ interface Peer {
   hidden: boolean;
   /** Whether the peer is leaving the ring. */
   leaves: boolean;
+  /** Whether the peer has more keys than one page takes. */
+  hasManyKeys: boolean;
 }
 
 /** Whether the history is on disk. The next tick writes a refused one again. */
@@ -103,6 +105,11 @@ export class Membership {
    */
   isLeaving(peer: NodeId): boolean | undefined {
     return this.#peers.get(peer)?.leaves;
+  }
+
+  /** The linked peers that have said that they have many keys ([AE-7]). */
+  withManyKeys(): NodeId[] {
+    return [...this.#peers].flatMap(([peer, { hasManyKeys }]) => (hasManyKeys ? [peer] : []));
   }
 
   /** Storage was opened: its history and the known one are merged, and written if storage lacks events. */
@@ -244,6 +251,7 @@ export class Membership {
       stored: this.#disk.kind !== 'refused',
       hints,
       uptime: Math.round(env.uptime),
+      ...(env.hasManyKeys && { hasManyKeys: true }),
       ...this.#ofCrowd(peer),
     });
   }
@@ -304,7 +312,7 @@ export class Membership {
 
   #status(from: NodeId, message: MessageOf<'status'>): void {
     const { digest, stored, hidden, leaves } = message;
-    this.#peers.set(from, { digest, stored, hidden, leaves });
+    this.#peers.set(from, { digest, stored, hidden, leaves, hasManyKeys: message.hasManyKeys === true });
     this.partitionHolders.reported(from, message, this.#digest);
     if (digest === this.#digest) return;
     if (digest === emptyDigest || this.#history.length === 0) {

@@ -6,11 +6,14 @@ import type { NodeId } from '../ids.ts';
 const FIRST_PROTOCOL = 5;
 /** The first protocol that has presence. */
 const FIRST_WITH_PRESENCE = 6;
+/** The first protocol in which a new owner pulls its partitions. */
+const PULL_PROTOCOL = 6;
 
 interface DirectLink {
   readonly openedAt: number;
   readonly isOlder: boolean;
   readonly hasPresence: boolean;
+  readonly knowsPages: boolean;
 }
 
 export class DirectLinks {
@@ -25,7 +28,8 @@ export class DirectLinks {
   up(peer: NodeId, protocol: number | undefined): void {
     const isOlder = protocol !== undefined && protocol < FIRST_PROTOCOL;
     const hasPresence = protocol === undefined || protocol >= FIRST_WITH_PRESENCE;
-    this.#links.set(peer, { openedAt: this.#env.now, isOlder, hasPresence });
+    const knowsPages = protocol === undefined || protocol >= PULL_PROTOCOL;
+    this.#links.set(peer, { openedAt: this.#env.now, isOlder, hasPresence, knowsPages });
   }
 
   down(peer: NodeId): void {
@@ -50,5 +54,10 @@ export class DirectLinks {
   /** Whether the peer is linked, and knows the messages of presence ([PRES-8]). */
   knowsPresence(peer: NodeId): boolean {
     return this.#links.get(peer)?.hasPresence === true;
+  }
+
+  /** Whether the peer is linked, and knows the messages of a pull ([AE-10]). */
+  knowsPages(peer: NodeId): boolean {
+    return this.#links.get(peer)?.knowsPages === true;
   }
 }

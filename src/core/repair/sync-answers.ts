@@ -13,6 +13,7 @@ import { firstOf } from '../sorted.ts';
 import { WINDOW } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
+import type { Pulls } from './pulls.ts';
 
 export class SyncAnswers {
   readonly #env: Environment;
@@ -20,15 +21,24 @@ export class SyncAnswers {
   readonly #sender: StateSender;
   readonly #handOff: HandOff;
   readonly #forgetting: Forgetting;
+  readonly #pulls: Pulls;
   /** Copies sent because they were asked for. */
   sent = 0;
 
-  constructor(env: Environment, replica: Replica, sender: StateSender, handOff: HandOff, forgetting: Forgetting) {
+  constructor(
+    env: Environment,
+    replica: Replica,
+    sender: StateSender,
+    handOff: HandOff,
+    forgetting: Forgetting,
+    pulls: Pulls,
+  ) {
     this.#env = env;
     this.#replica = replica;
     this.#sender = sender;
     this.#handOff = handOff;
     this.#forgetting = forgetting;
+    this.#pulls = pulls;
   }
 
   receive(from: NodeId, message: MessageOf<'compare' | 'descend' | 'list' | 'want' | 'synced'>): void {
@@ -57,11 +67,17 @@ export class SyncAnswers {
       return;
     }
     this.#handOff.doubts(partial);
+    this.#pulls.offered(
+      from,
+      roots.flatMap(([partition, root]) => (root === '' ? [] : [partition])),
+    );
     const { forest } = this.#replica;
     const differ: { partition: Partition; branches: readonly string[] }[] = [];
     const foreign: Partition[] = [];
     for (const [partition, root] of roots) {
       if (!this.#env.owns(partition) || !this.#replica.isOpen) foreign.push(partition);
+      // The peer asks again for a foreign partition, and sends nothing of it meanwhile.
+      else if (this.#pulls.isUnderWay(partition)) foreign.push(partition);
       else if (root === forest.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
       else differ.push({ partition, branches: forest.branches(partition) });
     }

@@ -7,6 +7,7 @@
  *     ─► exchanging: push what the peer lacks (acked when committed), ask for what this node lacks ─► synced
  *
  * Two primaries of a partition bring each other to equal roots. An old owner only pushes, and asks for nothing.
+ * A new owner first copies its empty partitions in pages (see pulls.ts).
  * The invariant: `cover` means that a peer has committed all that this node had of a partition at that revision.
  *
  * A difference may be only a write that one disk completes before the other. So after a round that
@@ -34,6 +35,7 @@ import {
 } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
+import type { Pulls } from './pulls.ts';
 import { WindowedSender } from './windowed-sender.ts';
 
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
@@ -46,6 +48,7 @@ export class Sync implements CallOwner {
   readonly #handOff: HandOff;
   readonly #backoff: Backoff;
   readonly #forgetting: Forgetting;
+  readonly #pulls: Pulls;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -62,6 +65,7 @@ export class Sync implements CallOwner {
     handOff: HandOff,
     backoff: Backoff,
     forgetting: Forgetting,
+    pulls: Pulls,
   ) {
     this.#env = env;
     this.#replica = replica;
@@ -69,12 +73,21 @@ export class Sync implements CallOwner {
     this.#handOff = handOff;
     this.#backoff = backoff;
     this.#forgetting = forgetting;
+    this.#pulls = pulls;
   }
 
   /** Compares with a peer as soon as that is possible. */
   due(peer: NodeId): void {
     this.#due.set(peer, this.#env.now);
     this.#begin(peer);
+  }
+
+  /** The partitions of a pull were left out of all comparisons. The other owners do not know that it is over, so this node begins. */
+  pullEnded(): void {
+    const partners = this.#handOff.partners();
+    const peers = this.#env.reached().filter((peer) => partners.has(peer));
+    this.#handOff.mayLack(peers);
+    for (const peer of peers) this.due(peer);
   }
 
   /** Begins the comparisons that are due. A partition to hand over does not wait for a pause. */
@@ -111,7 +124,7 @@ export class Sync implements CallOwner {
     if (this.#sessions.has(peer) || !this.#env.isUsable(peer) || !this.#replica.isOpen) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
     this.#due.delete(peer);
-    const partitions = this.#handOff.toCompare(peer);
+    const partitions = this.#handOff.toCompare(peer).filter((partition) => !this.#pulls.isUnderWay(partition));
     if (partitions.length === 0) return;
     const revisions = new Map(partitions.map((partition) => [partition, this.#replica.revision(partition)]));
     const session = newComparison({ id: calls.nextId(), peer, revisions, heardAt: now });
@@ -171,8 +184,13 @@ export class Sync implements CallOwner {
       this.#cover(session, partition);
     }
     const known = differ.filter(({ partition }) => session.revisions.has(partition));
+    this.#pulls.offered(
+      session.peer,
+      known.map(({ partition }) => partition),
+    );
+    const rest = known.filter(({ partition }) => !this.#pulls.isUnderWay(partition));
     // Other owners may bring the same keys: in a random order, fewer of them come twice.
-    session.differ.push(...this.#env.random.pick(known, known.length));
+    session.differ.push(...this.#env.random.pick(rest, rest.length));
     this.#next(session);
   }
 

@@ -3,6 +3,7 @@
  * earlier one of that key, is complete ([PUT-3]). If the disk refuses the write, `refused` leaves instead ([STO-2]).
  * Scenarios: sim/scenarios/puts.test.ts.
  */
+import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
@@ -96,6 +97,14 @@ export class ReplicaAnswers {
     out.send(from, { type: 'stored', id, strict }, write);
     if (write !== undefined) this.#await(write, from, id);
     if (this.#replica.entryOf(key) !== before) this.notify(key);
+  }
+
+  /** Merges a state that this node has asked for, and whose sender waits for no ack. Returns the write that stores it, if any. */
+  merge(key: string, state: KeyState<Version>): number | undefined {
+    const before = this.#replica.entryOf(key);
+    const write = this.#replica.store(key, state, [], mustBeStrict(this.#env.options));
+    if (this.#replica.entryOf(key) !== before) this.notify(key);
+    return write;
   }
 
   #refusesForSiblings(from: NodeId, { id, key }: MessageOf<'store'>, put: KeyState): boolean {

@@ -1,0 +1,86 @@
+/**
+ * The side of a pull that is asked ([AE-8]). It remembers nothing: each `pull` says where its page begins.
+ * The invariant: a page has at most `pageKeys` keys and `pageBytes`. A key that would not fit into an empty page is left out.
+ * Scenarios: sim/scenarios/pulls.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf, PagedState } from '../message.ts';
+import { bytesOf, type Replica } from '../replica/replica.ts';
+import type { ValueReader } from '../replica/value-reader.ts';
+import { firstOf } from '../sorted.ts';
+import { type KeyState, partOf } from '../version/state.ts';
+
+/** The keys of one page, and where the next page begins. */
+interface Selection extends Pick<MessageOf<'page'>, 'done' | 'after'> {
+  readonly keys: readonly string[];
+}
+
+export class PullAnswers {
+  readonly #env: Environment;
+  readonly #replica: Replica;
+  readonly #values: ValueReader;
+  readonly #knowsPages: (peer: NodeId) => boolean;
+  /** Copies sent in pages. */
+  sent = 0;
+
+  constructor(env: Environment, replica: Replica, values: ValueReader, knowsPages: (peer: NodeId) => boolean) {
+    this.#env = env;
+    this.#replica = replica;
+    this.#values = values;
+    this.#knowsPages = knowsPages;
+  }
+
+  receive(from: NodeId, pull: MessageOf<'pull'>): void {
+    const { keys, done, after } = this.#select(pull);
+    this.#read(keys, (states) => {
+      if (!this.#knowsPages(from)) return;
+      this.#env.out.send(from, { type: 'page', id: pull.id, states, done, after });
+      this.sent += states.length;
+    });
+  }
+
+  /** Goes through the partitions in the asker's order, and through the keys of each in theirs, until the page is full. */
+  #select({ partitions, after: start }: MessageOf<'pull'>): Selection {
+    const { pageKeys, pageBytes } = this.#env.limits;
+    const keys: string[] = [];
+    let looked = 0;
+    let bytes = 0;
+    for (const [done, partition] of partitions.entries()) {
+      const first = done === 0 ? start : '';
+      const later = this.#replica.forest.allKeys(partition).filter((key) => key > first);
+      let after = first;
+      // One more than fits, to notice that the partition goes on.
+      for (const key of firstOf(later, pageKeys - looked + 1)) {
+        const size = pagedBytes(key, this.#replica.state(key));
+        const isTooLong = size > pageBytes;
+        if (looked === pageKeys || (!isTooLong && bytes + size > pageBytes)) return { keys, done, after };
+        looked += 1;
+        after = key;
+        if (isTooLong) continue;
+        keys.push(key);
+        bytes += size;
+      }
+    }
+    return { keys, done: partitions.length, after: '' };
+  }
+
+  /** Calls `then` with the states of the keys and their values, at once or when storage has answered for all. */
+  #read(keys: readonly string[], then: (states: readonly PagedState[]) => void): void {
+    const states: PagedState[] = [];
+    if (keys.length === 0) return then(states);
+    for (const key of keys) {
+      const state = this.#replica.state(key);
+      this.#values.read(key, state.live, (versions) => {
+        states.push({ key, ...partOf(state, versions) });
+        if (states.length === keys.length) then(states);
+      });
+    }
+  }
+}
+
+/** The most bytes that a key takes in a page. A character has up to three bytes, and a number up to nine. */
+function pagedBytes(key: string, { seen, live }: KeyState): number {
+  const writers = seen.reduce((sum, [, , spans]) => sum + 48 + 9 * spans.length, 0);
+  return 16 + 3 * key.length + writers + bytesOf(live);
+}

@@ -1,0 +1,193 @@
+/**
+ * A new owner copies the partitions of which it has nothing, in pages of keys with their values ([AE-7]). A comparison would take
+ * three round trips for each partition and two messages for each key, and several owners would send the same keys.
+ *
+ *   a peer has partitions that are empty here, as its status or a comparison shows
+ *     ─► in each of a few streams:  pull ─► page ─► commit ─► pull ─► … ─► the node compares again
+ *
+ * The invariant: a pull only saves time. It proves nothing to either node: only the comparison after it lets an old owner drop a
+ * partition, or this node call it settled. So a pull may skip keys or break off. A partition is pulled once, and is not compared meanwhile.
+ * Scenarios: sim/scenarios/pulls.test.ts.
+ */
+import { patienceFor } from '../config.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId, Partition } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import type { Replica } from '../replica/replica.ts';
+import { partitionsOf } from '../ring/preference.ts';
+import type { KeyState, Version } from '../version/state.ts';
+import type { HandOff } from './hand-off.ts';
+
+/** Pages that are under way from one peer, on the link or to the disk. So the peer, the link and the disk all work at once. */
+export const STREAMS = 8;
+/** Those of them that are on the link. The answers to this node's gets and puts wait behind these. */
+export const PAGES_ASKED = 2;
+
+/** A share of the partitions, which is copied one page after the other. */
+interface Stream {
+  /** The partitions that are not on this node's disk yet. */
+  partitions: readonly Partition[];
+  /** The keys of the first partition up to this one have come. */
+  after: string;
+  state:
+    | { readonly kind: 'due' }
+    | { readonly kind: 'asking'; readonly id: number }
+    /** `done`: how many of the partitions are complete with this write. */
+    | { readonly kind: 'committing'; readonly write: number; readonly done: number };
+}
+
+interface Pull {
+  readonly streams: Set<Stream>;
+  /** When the last page came. */
+  heardAt: number;
+}
+
+interface Neighbours {
+  /** Whether this node and the peer can exchange pages now. */
+  knowsPages(peer: NodeId): boolean;
+  /** Merges a state into this node's. Returns the write after which it is on disk, if it is not yet. */
+  merge(key: string, state: KeyState<Version>): number | undefined;
+  /** A pull is over, complete or not. */
+  ended(): void;
+}
+
+export class Pulls {
+  readonly #env: Environment;
+  readonly #replica: Replica;
+  readonly #handOff: HandOff;
+  readonly #neighbours: Neighbours;
+  readonly #pulls = new Map<NodeId, Pull>();
+  /** The partitions of all streams. */
+  readonly #underWay = new Set<Partition>();
+  /** The partitions that were pulled since this node became their owner. One that is still empty must be compared. */
+  readonly #tried = new Set<Partition>();
+
+  constructor(env: Environment, replica: Replica, handOff: HandOff, neighbours: Neighbours) {
+    this.#env = env;
+    this.#replica = replica;
+    this.#handOff = handOff;
+    this.#neighbours = neighbours;
+  }
+
+  isUnderWay(partition: Partition): boolean {
+    return this.#underWay.has(partition);
+  }
+
+  /** The peer has keys of these partitions. If enough of them are new here, this node pulls them. */
+  offered(peer: NodeId, offered: readonly Partition[]): void {
+    const { limits, now, out } = this.#env;
+    if (!this.#replica.isOpen || this.#replica.isRefusing) return;
+    if (this.#pulls.has(peer) || !this.#neighbours.knowsPages(peer)) return;
+    const partitions = [...new Set(offered)].filter((partition) => this.#isNew(partition));
+    if (partitions.length < limits.pullPartitions) return;
+    for (const partition of partitions) {
+      this.#tried.add(partition);
+      this.#underWay.add(partition);
+    }
+    const streams = new Set<Stream>();
+    const share = Math.ceil(partitions.length / STREAMS);
+    for (let at = 0; at < partitions.length; at += share) {
+      streams.add({ partitions: partitions.slice(at, at + share), after: '', state: { kind: 'due' } });
+    }
+    const pull = { streams, heardAt: now };
+    this.#pulls.set(peer, pull);
+    this.#askForPages(peer, pull);
+    out.mark('pull');
+  }
+
+  #isNew(partition: Partition): boolean {
+    if (this.#replica.forest.root(partition) !== '' || this.#tried.has(partition) || this.isUnderWay(partition))
+      return false;
+    // If the partition is whole, the peer's keys are most likely puts that are on their way here.
+    return this.#env.owns(partition) && !this.#handOff.isWhole(partition);
+  }
+
+  #askForPages(peer: NodeId, { streams }: Pull): void {
+    if (streams.size === 0 || !this.#neighbours.knowsPages(peer)) return this.forget(peer);
+    const inState = (kind: Stream['state']['kind']) => [...streams].filter(({ state }) => state.kind === kind);
+    for (const stream of inState('due').slice(0, PAGES_ASKED - inState('asking').length)) {
+      const id = this.#env.calls.nextId();
+      stream.state = { kind: 'asking', id };
+      this.#env.out.send(peer, { type: 'pull', id, partitions: stream.partitions, after: stream.after });
+    }
+  }
+
+  receive(from: NodeId, { id, states, done, after }: MessageOf<'page'>): void {
+    const pull = this.#pulls.get(from);
+    const stream = [...(pull?.streams ?? [])].find(({ state }) => state.kind === 'asking' && state.id === id);
+    if (pull === undefined || stream === undefined) return;
+    // A peer that gets no further would be asked for ever.
+    if (done === 0 && after <= stream.after) return this.forget(from);
+    pull.heardAt = this.#env.now;
+    stream.after = after;
+    let write = 0;
+    for (const { key, seen, live } of states) {
+      // The ring may have changed since this node asked.
+      if (!this.#env.owns(this.#env.partitionOf(key))) continue;
+      write = Math.max(write, this.#neighbours.merge(key, { seen, live }) ?? 0);
+    }
+    // This stream's next page is asked for after the commit. Otherwise a slow disk would let pages pile up in memory.
+    if (write > 0) stream.state = { kind: 'committing', write, done };
+    else this.#stored(pull, stream, done);
+    this.#askForPages(from, pull);
+  }
+
+  /** A write is on disk, or the disk has refused it. */
+  writeEnded(write: number, complete: boolean): void {
+    for (const [peer, pull] of this.#pulls) {
+      for (const stream of pull.streams) {
+        const { state } = stream;
+        if (state.kind !== 'committing' || state.write !== write) continue;
+        if (complete) this.#stored(pull, stream, state.done);
+        else this.forget(peer);
+      }
+      this.#askForPages(peer, pull);
+    }
+  }
+
+  /** A page is on disk, and so are the first `done` partitions of its stream. */
+  #stored(pull: Pull, stream: Stream, done: number): void {
+    for (const partition of stream.partitions.slice(0, done)) this.#underWay.delete(partition);
+    stream.partitions = stream.partitions.slice(done);
+    if (stream.partitions.length === 0) pull.streams.delete(stream);
+    stream.state = { kind: 'due' };
+  }
+
+  /** Gives up the pulls whose peers are silent. */
+  tick(): void {
+    const { now, limits, times } = this.#env;
+    for (const [peer, { heardAt }] of this.#pulls) {
+      if (now >= heardAt + patienceFor(limits.pageBytes, times)) this.forget(peer);
+    }
+  }
+
+  /** Ends the pull from this peer. Comparisons bring whatever has not come. */
+  forget(peer: NodeId): void {
+    const pull = this.#pulls.get(peer);
+    if (pull === undefined) return;
+    this.#pulls.delete(peer);
+    for (const { partitions } of pull.streams) for (const partition of partitions) this.#underWay.delete(partition);
+    pull.streams.clear();
+    this.#neighbours.ended();
+  }
+
+  /** `withManyKeys`: peers that most likely have keys of each of their partitions. No comparison need show that. */
+  ringChanged(withManyKeys: readonly NodeId[]): void {
+    const env = this.#env;
+    // A partition that this node gives away is new again if it comes back.
+    for (const partition of this.#tried) if (!env.owns(partition)) this.#tried.delete(partition);
+    const empty = partitionsOf(env.ring, env.self).filter((partition) => this.#replica.forest.root(partition) === '');
+    for (const peer of withManyKeys) {
+      const isAtPeer = (partition: Partition): boolean =>
+        env.preference(partition).primaries.includes(peer) || env.holders(partition).includes(peer);
+      if (env.isUsable(peer)) this.offered(peer, empty.filter(isAtPeer));
+    }
+  }
+
+  /** Storage was opened again, and may be empty. */
+  clear(): void {
+    this.#pulls.clear();
+    this.#underWay.clear();
+    this.#tried.clear();
+  }
+}
