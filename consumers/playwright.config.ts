@@ -9,7 +9,7 @@ import { launchOptions } from '../e2e/support/launch.ts';
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
-  testIgnore: 'app/**',
+  testIgnore: 'consumers/app/**',
   outputDir: '../test-results/consumers',
   globalSetup: './pack.ts',
   projects: [{ name: 'long', retries: 1 }],
