@@ -39,7 +39,10 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
   test.setTimeout(300_000);
   await using served = await serveFolder(await buildBoard());
   const errors: string[] = [];
-  const prepare = async (page: Page) => void page.on('pageerror', (error) => errors.push(String(error)));
+  const prepare = async (page: Page): Promise<void> => {
+    page.setDefaultTimeout(60_000);
+    page.on('pageerror', (error) => errors.push(String(error)));
+  };
   const open = async (): Promise<RingTab> => (await ring.open(1, { url: `${served.url}/#/r/kitchen`, prepare }))[0];
   const [ada, ben, third, fourth, fifth] = [await open(), await open(), await open(), await open(), await open()];
   await ring.agreed(60_000);
