@@ -95,7 +95,8 @@ test('[BIND-1] [BIND-9] edits wait for the opening, and are written after their 
   await until(() => expect(app.now()).toMatchObject({ status: 'live', pending: 0, items: { size: 1 } }));
   delayMessages(options.ports.transport);
   const { store, patch } = app.now();
-  act(() => void app.returned[0]?.increment('a', 'likes', 2));
+  const early = app.returned.findLast((result) => result.store === undefined);
+  act(() => void early?.increment('a', 'likes', 2));
   for (const title of ['r', 'ru', 'rum']) await act(async () => void patch('a', { title }));
   await unmount();
   await until(() => expect(store?.closed.aborted).toBe(true));
