@@ -85,6 +85,11 @@ export class KeeperRoom {
     return this.#run?.storage.isAtLimit ?? false;
   }
 
+  /** How often it has done so since it was opened. */
+  get overflows(): number {
+    return this.#run?.storage.overflows ?? 0;
+  }
+
   /** Undefined unless the node is open. */
   view(): NodeView | undefined {
     const store = this.#run?.store;

@@ -117,7 +117,7 @@ export class Keeper implements KeeperPort {
     if (!this.#mayOpen(known)) return { refusal: 'full' };
     if (known === undefined) return this.#keepNew(request, address);
     void this.#wake(known);
-    return known.problem() === undefined ? { isFull: known.isFull } : { refusal: 'failed' };
+    return known.problem() === undefined ? { overflows: known.overflows } : { refusal: 'failed' };
   }
 
   #keepNew(request: KeepRequest, address: string): KeepAnswer {

@@ -103,10 +103,10 @@ export function reachesRoom(transport: Pick<TransportPort, 'signaling'>): boolea
 /** 'unknown': the server has not answered. 'none': it has no keeper. 'offered': its keeper does not have this room. */
 export type KeeperState = 'unknown' | 'none' | 'offered' | 'kept';
 
-/** Without a `refusal`, the room is kept. `isFull`: the room is at the keeper's limit. */
+/** Without a `refusal`, the room is kept. `overflows`: how often the keeper has refused a write because of the room's limit. */
 export interface KeeperAnswer {
   readonly refusal?: string | undefined;
-  readonly isFull?: boolean | undefined;
+  readonly overflows?: number | undefined;
 }
 
 /** The way to a keeper. */

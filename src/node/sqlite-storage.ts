@@ -53,6 +53,8 @@ export class SqliteStorage implements StoragePort {
   readonly #maxBytes: number;
   /** Whether a write was refused because of `maxBytes`, and no space was freed since. */
   isAtLimit = false;
+  /** How often that has happened. */
+  overflows = 0;
 
   /** Values that would take the database above `maxBytes` are refused, as by a full disk. */
   constructor(path: string, openSqlite: OpenSqlite, maxBytes = Number.POSITIVE_INFINITY) {
@@ -189,7 +191,9 @@ export class SqliteStorage implements StoragePort {
     const hasValues = writes.some((write) => write.kind === 'key' && write.values.length > 0);
     const isRefused = after > before && after > this.#maxBytes * (hasValues ? 1 : 2);
     if (isRefused || after < before) this.isAtLimit = isRefused;
-    if (isRefused) throw new StorageFailure('full', `${this.#path} is at its limit`);
+    if (!isRefused) return;
+    this.overflows += 1;
+    throw new StorageFailure('full', `${this.#path} is at its limit`);
   }
 
   /** A strict commit waits for the disk itself, and makes all commits before it durable. */

@@ -40,10 +40,10 @@ const keepRequest = v.object({
   token: v.optional(v.pipe(v.string(), v.maxLength(256))),
 });
 
-/** Without a `refusal`, the room is kept. `isFull`: its node refuses values, since the room is at its limit. */
+/** Without a `refusal`, the room is kept. `overflows`: how often its node has refused a write because of the room's limit. */
 const keepAnswer = v.object({
   refusal: v.optional(v.pipe(v.string(), v.maxLength(32))),
-  isFull: v.optional(v.boolean()),
+  overflows: v.optional(v.number()),
 });
 
 const requestId = v.pipe(v.number(), v.safeInteger());

@@ -85,6 +85,8 @@ class Keeping {
   readonly #signal: AbortSignal | undefined;
   #askedAt = 0;
   #progressAt = 0;
+  /** The keeper's refusals before this call say nothing: the room may have shrunk since. */
+  #overflowsBefore = 0;
 
   constructor(host: KeepHost, token: string | undefined, signal: AbortSignal | undefined) {
     this.#host = host;
@@ -97,7 +99,7 @@ class Keeping {
   }
 
   async run(): Promise<void> {
-    await this.#ask();
+    this.#overflowsBefore = (await this.#ask()).overflows ?? 0;
     for (let after: string | undefined = ''; after !== undefined; ) after = await this.#awaitPage(after);
   }
 
@@ -119,6 +121,11 @@ class Keeping {
     }
   }
 
+  async #checkLimit(): Promise<void> {
+    const { overflows = 0 } = await this.#ask();
+    if (overflows > this.#overflowsBefore) throw keepError('too-large');
+  }
+
   /** Waits until the keeper has the next keys. Returns the last of them; undefined if no more follow. */
   async #awaitPage(after: string): Promise<string | undefined> {
     const page = new AwaitedPage();
@@ -132,7 +139,7 @@ class Keeping {
         if (page.missing < before) this.#progressAt = this.#now;
         pauseMs = Math.min(wait.most, 2 * pauseMs);
       }
-      if (this.#now - this.#askedAt >= wait.ask && (await this.#ask()).isFull) throw keepError('too-large');
+      if (this.#now - this.#askedAt >= wait.ask) await this.#checkLimit();
       if (this.#now - this.#progressAt >= wait.progress) throw keeper === undefined ? noLink() : noProgress();
       await pause(this.#host.driver, pauseMs, this.#signal);
     }
