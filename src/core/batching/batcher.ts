@@ -16,8 +16,8 @@ import type { WriteBatch } from '../storage.ts';
 
 /** The pause between two rounds, in ms. */
 export const PAUSE_MS = 60;
-/** How long the messages of a round wait for its commit, in ms. */
-const COMMIT_MS = 60;
+/** How long the messages of a round wait for its commit, in ms. If it takes longer, its acks need frames of their own. */
+const COMMIT_MS = 150;
 /** The longest that one node holds anything back, in ms. */
 export const NODE_WAIT_MS = PAUSE_MS + COMMIT_MS;
 /** The longest that batching adds to a round trip, in ms: the coordinator waits, and then the owner. */
