@@ -61,10 +61,17 @@ export class FinalQuorumChecker implements Observer {
     this.#world.report('L2', `${where} of ${key} is under quorum, with nothing amiss`);
   }
 
-  /** Whether a node that is out may hold data of some partition. A watch of a prefix needs all partitions. */
+  /**
+   * Whether a node that is out may hold data of some partition. A watch of a prefix needs all partitions, and in one of them all
+   * owners may be new. Then they doubt a visitor of a crowd that is out until they have a link to it.
+   */
   missesNode(reader: Host): boolean {
     const out = reader.core?.view().members.filter(({ status }) => status === 'out') ?? [];
-    return out.some(({ id }) => anyKeys.some((key) => this.#isMissed(id, key)));
+    const isUnlinked = (node: NodeId, key: string): boolean =>
+      primariesOf(this.#world, key).every((owner) => !this.#world.network.whole(owner.id, node));
+    const isMissed = (node: NodeId, key: string): boolean =>
+      this.#isMissed(node, key) || (this.#world.host(node)?.lives === true && isUnlinked(node, key));
+    return out.some(({ id }) => anyKeys.some((key) => isMissed(id, key)));
   }
 
   /** Whether the owners of the key cannot know that this node, which is out, holds nothing. */
