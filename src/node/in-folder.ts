@@ -5,7 +5,6 @@ import { StorageError } from '../api/errors.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
 import { fileOf, type KeptNode, keepRoom } from './keep-room.ts';
-import { zoneOfMachine } from './open-node.ts';
 import { isOfSameRing } from './predecessors.ts';
 import type { Opening } from './read-arguments.ts';
 import { sqliteOfNode } from './sqlite.ts';
@@ -29,7 +28,7 @@ export async function openInFolder<T>({ invitation, options }: Opening<T>, given
 
   inUse.set(file, undefined);
   const filesInUse = [...inUse.keys()];
-  const opening = keepRoom(invitation, { zone: zoneOfMachine(), ...options, folder, filesInUse });
+  const opening = keepRoom(invitation, { ...options, folder, filesInUse });
   const node = await opening.catch((error: unknown) => {
     inUse.delete(file);
     throw storageErrorOf(error);

@@ -50,7 +50,8 @@ export async function openNode<T = Uint8Array>(
   } = options;
   const signaling = rest.signaling === undefined ? serverOf(page) : readServer(rest.signaling);
   const natives = await nativesOf(origin === undefined ? page : new URL(origin), udpPorts);
-  const room = { zone: zoneOfMachine(), ...rest, room: invited.room, signaling };
+  // Nodes of one machine fail together.
+  const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // The store takes no secret beside a transport, which has it.
   const linked = { ...room, ...(secret !== undefined && { secret }), natives };
   const transport = roomsOf(linked).transportOf(linked, token);
@@ -77,9 +78,6 @@ export async function openNode<T = Uint8Array>(
     clearTimeout(timer);
   }
 }
-
-/** Nodes of one machine fail together. */
-export const zoneOfMachine = (): string => nodeIdOf(hostname());
 
 const longestTimerMs = 2 ** 31 - 1;
 
