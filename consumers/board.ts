@@ -1,7 +1,8 @@
 /** examples/board, built against the packed package. */
+import { execFile } from 'node:child_process';
 import { cp, mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { build } from 'vite';
+import { promisify } from 'node:util';
 import { project, root } from './pack.ts';
 
 /** The example's folder within the project of all consumers, where it finds `tabring` and React. */
@@ -15,7 +16,9 @@ export async function copyBoard(): Promise<string> {
 /** Returns the folder of the built page. Without `signaling`, the page uses its own server. */
 export async function buildBoard(signaling: string | false = ''): Promise<string> {
   const folder = await copyBoard();
-  const define = { 'import.meta.env.VITE_SIGNALING': JSON.stringify(String(signaling)) };
-  await build({ root: folder, logLevel: 'error', define });
+  // In a process of its own: once Vite has served a page, its builds in that process are for development.
+  const env = { ...process.env, NODE_ENV: 'production', VITE_SIGNALING: String(signaling) };
+  const vite = join(root, 'node_modules/vite/bin/vite.js');
+  await promisify(execFile)(process.execPath, [vite, 'build'], { cwd: folder, env });
   return join(folder, 'dist');
 }
