@@ -131,6 +131,26 @@ describe('the watcher of a prefix', () => {
     expect(valuesIn(trafficOf(cluster, since))).toBe(5);
   });
 
+  test('[PREFIX-1] gets the other changes of a key at once if the only source of a long value goes', () => {
+    const cluster = new Cluster(5, { times: { suspectAfter: 60_000, watchLease: 600_000 } });
+    const { first, second, outsider } = cluster.roles(key);
+    const watcher = new PrefixWatcher(cluster, outsider).until('live');
+    cluster.wait(1000);
+    const since = cluster.world.now;
+    cluster.cut([first], cluster.except(outsider));
+    cluster.begin(first, key, 'x'.repeat(400_000));
+    const isNamed = () => cluster.arrivals('prefix-changed', since).some(({ message }) => message.states.length > 0);
+    cluster.until(isNamed, 'the name of the long value');
+    cluster.isolate(first);
+    cluster.put(second, key, 'tea');
+    cluster.wait(200);
+    expect(watcher.log).toEqual([]);
+    cluster.world.stop(first, 'crash');
+    cluster.heal();
+    cluster.world.network.sever(first.id, outsider.id);
+    watcher.shows(['todo/a=tea'], 30_000);
+  });
+
   test('[PREFIX-3] keeps its keys while the owners are wiped, and in a ring that never had them', () => {
     const cluster = new Cluster(3);
     fill(cluster, 10);

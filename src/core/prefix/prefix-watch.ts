@@ -14,6 +14,7 @@ import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
+import { versionAt } from '../version/state.ts';
 import { differenceOf } from './buckets.ts';
 import { Comparison } from './comparison.ts';
 import { isComplete, lacksOwners, mayBeApart, missesNodes, staysComplete } from './coverage.ts';
@@ -129,9 +130,11 @@ export class PrefixWatch {
     if (query === undefined) return;
     const withNews = new Set(message.states.flatMap((state) => (this.#hear(state, source) ? [state.key] : [])));
     if (query.kind === 'keys') {
+      const named = new Map(message.states.map(({ key, live }) => [key, live]));
       for (const [key] of query.keys.slice(0, Math.max(1, message.next))) {
         source.toAsk.delete(key);
-        this.#searches.answered(key, source, withNews.has(key));
+        const namesMissing = this.keys.missing(key).some(({ dot }) => versionAt(named.get(key) ?? [], dot));
+        this.#searches.answered(key, source, { hasNews: withNews.has(key), namesMissing });
       }
     } else {
       for (const key of source.comparison?.answered(message) ?? []) source.toAsk.add(key);
@@ -180,9 +183,25 @@ export class PrefixWatch {
 
   #askSources(): void {
     for (const source of this.#sources.values()) this.#ask(source);
+    if (this.#isIdle) this.#giveUpValues();
     if (!this.#isIdle) return;
     for (const source of this.#sources.values()) {
       if (source.needsCheck && source.isSynced && source.isCurrent) this.#check(source);
+    }
+  }
+
+  /** No source has some values. Their keys get the states that the sources still have. */
+  #giveUpValues(): void {
+    const keys = this.#searches.failed().filter((key) => !this.keys.lacksOnlyKnown(key));
+    if (keys.length === 0) return;
+    for (const key of keys) {
+      this.keys.giveUp(key);
+      this.#searches.giveUp(key);
+    }
+    for (const source of this.#sources.values()) {
+      // If a source has these values later, its next renewal finds them.
+      source.examined = undefined;
+      this.#ask(source);
     }
   }
 
@@ -265,26 +284,18 @@ export class PrefixWatch {
     this.#shortSince = isShort ? (this.#shortSince ?? env.now) : undefined;
     // A tab that has just opened gets a moment to make its links. A watch that loses owners is offline at once.
     const hasWaited = env.now - (this.#shortSince ?? env.now) >= env.times.suspectAfter;
-    if (this.#isIdle) this.#giveUpValues(isLive);
+    if (isLive && this.#isIdle) this.#giveUpKnown();
     if (hasWaited || (isCut && this.status !== 'loading')) this.status = 'offline';
     else this.status = isLive || staysLive ? 'live' : 'loading';
     this.hasLoaded ||= this.status !== 'loading' || (hasCompared && !isShort);
   }
 
-  /** No source has some values. A version of the client's copy holds up the key's changes only until the watch is live. */
-  #giveUpValues(isLive: boolean): void {
-    for (const key of this.#searches.failed()) {
-      const lacksOnlyKnown = this.keys.lacksOnlyKnown(key);
-      if (lacksOnlyKnown && !isLive) continue;
+  /** A version of the client's copy that no source has holds up the key's changes only until the watch is live. */
+  #giveUpKnown(): void {
+    for (const key of this.#searches.failed().filter((each) => this.keys.lacksOnlyKnown(each))) {
       this.#searches.end(key);
-      if (lacksOnlyKnown) {
-        this.keys.showPart(key);
-        this.#changed.add(key);
-      } else {
-        this.keys.giveUp(key);
-        // The next renewal finds what else the dropped state had.
-        for (const source of this.#sources.values()) source.examined = undefined;
-      }
+      this.keys.showPart(key);
+      this.#changed.add(key);
     }
   }
 }

@@ -5,11 +5,18 @@
 import type { NodeId } from '../ids.ts';
 import type { Source } from './source.ts';
 
+/** What a source has answered for a key. */
+interface Answer {
+  readonly hasNews: boolean;
+  /** Whether it has named a version whose value is still missing. */
+  readonly namesMissing: boolean;
+}
+
 interface Search {
   /** The source that has the key among those to ask for. Undefined if all were tried. */
   at: Source | undefined;
   /** The sources that have brought nothing since the key last changed. */
-  readonly tried: Set<Source>;
+  readonly tried: Map<Source, Answer>;
 }
 
 export class ValueSearches {
@@ -22,7 +29,7 @@ export class ValueSearches {
 
   /** The key has news, and values are missing. */
   begin(key: string, namedBy: Source | undefined): void {
-    const search = this.#searches.get(key) ?? { at: undefined, tried: new Set() };
+    const search = this.#searches.get(key) ?? { at: undefined, tried: new Map() };
     this.#searches.set(key, search);
     search.tried.clear();
     if (search.at === undefined) this.#ask(key, search, namedBy);
@@ -33,11 +40,22 @@ export class ValueSearches {
     this.#searches.delete(key);
   }
 
+  /**
+   * Ends a search that has failed. The state that waited for the values is dropped, and with it what other sources had added. So
+   * these are asked for the key again. A source that names a missing value is not: the search would begin anew, without end.
+   */
+  giveUp(key: string): void {
+    for (const [source, { namesMissing }] of this.#searches.get(key)?.tried ?? []) {
+      if (!namesMissing) source.toAsk.add(key);
+    }
+    this.#searches.delete(key);
+  }
+
   /** A source has answered for the key. If it has brought news, it is asked for the rest. */
-  answered(key: string, source: Source, hasNews: boolean): void {
+  answered(key: string, source: Source, answer: Answer): void {
     const search = this.#searches.get(key);
     if (search?.at !== source) return;
-    if (!hasNews) search.tried.add(source);
+    if (!answer.hasNews) search.tried.set(source, answer);
     this.#ask(key, search, source);
   }
 
