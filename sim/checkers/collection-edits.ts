@@ -100,8 +100,7 @@ export class CollectionEditsChecker implements Observer, TabListener {
   /** An edit may go with a delete that had seen it, or with a destroyed disk that had its put or a later one (see acks.ts). */
   #lostEdits(writes: readonly WriteOperation[], present: ReadonlySet<ItemEdit>): ItemEdit[] {
     const gone = mayBeGone(writes);
-    const takesAlong = ({ kind, status, index }: WriteOperation): boolean =>
-      kind === 'delete' || gone.has(index) || status === 'unknown' || status === 'pending';
+    const takesAlong = ({ kind, index }: WriteOperation): boolean => kind === 'delete' || gone.has(index);
     const lineagesOf = (some: readonly WriteOperation[]) =>
       union(some.flatMap((write) => this.#ofWrites.get(write) ?? []));
     const excused = lineagesOf(writes.filter(takesAlong)).sure;

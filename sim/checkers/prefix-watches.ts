@@ -100,7 +100,8 @@ export class PrefixWatchesChecker implements Observer, TabListener {
         if (textOf(version.value) !== write.value) report('PREFIX-2', write, 'has another value');
         if (covers(before.seen, dot) && !has(before.live, dot)) report('PREFIX-3', write, 'is back');
       } else if (!version && has(before.live, dot) && write.replacedAt === undefined) {
-        const givesWay = !covers(state.seen, dot) && (before.isKnown || write.outnumbered !== undefined);
+        const isOnlyInCopy = before.isKnown && tab.status === 'live';
+        const givesWay = !covers(state.seen, dot) && (isOnlyInCopy || write.outnumbered !== undefined);
         if (!givesWay) report('PREFIX-3', write, 'is gone, though no write has replaced it');
       }
     }
