@@ -14,9 +14,6 @@ import { primariesOf } from './settled.ts';
 /** In ms: for so long a node doubts its misses after a refused write ([STO-12]). */
 const doubtedMs = 60_000;
 
-/** Enough keys to meet each group of owners of a small ring. */
-const anyKeys = Array.from({ length: 64 }, (_, at) => `any${at}`);
-
 export class FinalQuorumChecker implements Observer {
   readonly #world: World;
   /** Hosts whose disk was destroyed, or replaced by an older copy. */
@@ -56,35 +53,21 @@ export class FinalQuorumChecker implements Observer {
 
   /** Judges a read of N through `reader` that has answered `under`. */
   judgeUnder(key: string, reader: Host, where: string): void {
-    const out = reader.core?.view().members.filter(({ status }) => status === 'out') ?? [];
-    if (out.some(({ id }) => this.#isMissed(id, key)) || this.#hasDamagedSingleOwner(key)) return;
+    if (this.missesNode(reader) || this.#hasDamagedSingleOwner(key)) return;
     this.#world.report('L2', `${where} of ${key} is under quorum, with nothing amiss`);
   }
 
-  /**
-   * Whether a node that is out may hold data of some partition. A watch of a prefix needs all partitions, and in one of them all
-   * owners may be new. Then they doubt a visitor of a crowd that is out until they have a link to it.
-   */
+  /** Whether a node is out of which the ring cannot know that it holds nothing. */
   missesNode(reader: Host): boolean {
-    const out = reader.core?.view().members.filter(({ status }) => status === 'out') ?? [];
-    const isUnlinked = (node: NodeId, key: string): boolean =>
-      primariesOf(this.#world, key).every((owner) => !this.#world.network.whole(owner.id, node));
-    const isMissed = (node: NodeId, key: string): boolean =>
-      this.#isMissed(node, key) || (this.#world.host(node)?.lives === true && isUnlinked(node, key));
-    return out.some(({ id }) => anyKeys.some((key) => isMissed(id, key)));
+    return reader.core?.view().members.some(({ id, status }) => status === 'out' && this.#isMissed(id)) ?? false;
   }
 
-  /** Whether the owners of the key cannot know that this node, which is out, holds nothing. */
-  #isMissed(node: NodeId, key: string): boolean {
+  #isMissed(node: NodeId): boolean {
     const host = this.#world.host(node);
     // A liar may invent a member, or make one of a node that is gone.
-    if (host === undefined || (this.#world.plan.liars !== undefined && !host.lives)) return true;
-    if (!host.lives) return this.#destroyed.has(host) || this.#leftUnnoticed.has(node);
-    // It runs as a visitor of a crowd, and has links to its gateways only. Owners learn from each other that they are
-    // complete, so this matters only to a single owner, or after a disk has lost data.
-    const owners = primariesOf(this.#world, key);
-    const mayDoubt = owners.length === 1 || this.#destroyed.size > 0 || this.#lostValue.size > 0;
-    return mayDoubt && owners.some((owner) => !this.#world.network.whole(owner.id, node));
+    if (host === undefined) return true;
+    if (host.lives) return false;
+    return this.#world.plan.liars !== undefined || this.#destroyed.has(host) || this.#leftUnnoticed.has(node);
   }
 
   #hasDamagedSingleOwner(key: string): boolean {

@@ -356,6 +356,24 @@ describe('in a crowd', () => {
     expect([watcher.status, ...watcher.log]).toEqual(['live', 'todo/1=', 'todo/2=']);
   });
 
+  test('[PREFIX-4] [CROWD-14] is live if owners that were out are back as visitors without data', () => {
+    const crowd = new SmallCrowd(8, { times: { outAfter: 20_000 } });
+    crowd.keepVisiting();
+    const owners = crowd.owners(key);
+    const member = must(crowd.others(key)[0], 'another member');
+    for (const host of owners) crowd.world.stop(host, 'close');
+    crowd.until(() => owners.every((host) => crowd.status(member, host) === 'out'), 'them to be out');
+    const watcher = new PrefixWatcher(crowd, member).until('offline');
+    // Only two members that do not own the key can be their gateways.
+    const gateways = crowd.others(key).slice(0, 2);
+    crowd.cut(owners, crowd.except(...gateways), 'wall');
+    for (const host of owners) crowd.world.start(host);
+    crowd.until(() => owners.every((host) => crowd.gatewaysOf(host).length === 2), 'them to visit', 200_000);
+    watcher.until('live', 20_000);
+    expect(owners.map((host) => crowd.status(member, host))).toEqual(['out', 'out', 'out']);
+    expect(crowd.get(member, key).quorum).toBe('met');
+  });
+
   test('[PREFIX-9] a home refuses a prefix above its limit, and serves the others', () => {
     const crowd = new SmallCrowd(4, { limits: { sharedPrefixes: 1 } });
     crowd.keepVisiting();

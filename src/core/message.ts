@@ -63,6 +63,8 @@ export interface GatewayStatus {
   readonly members: readonly GatewayLoad[];
   /** Those of them that it reaches through a relay. It cannot pass a visitor's messages on to them ([RELAY-5]). */
   readonly relayed?: readonly (readonly [member: NodeId, via: NodeId])[];
+  /** For members: the sender's visitors that are out, and have reported that they hold nothing ([CROWD-14]). */
+  readonly empty?: readonly NodeId[];
   /** Asks a visitor for a `status` that confirms this number. */
   readonly confirm?: number;
   /** Asks a visitor to take this member as a gateway in place of the sender, or to become a member. */

@@ -146,6 +146,7 @@ const direct = {
       v.object({
         members: listOf(hosted, limits.partitionsMax),
         relayed: v.exactOptional(listOf(v.strictTuple([nodeId, nodeId]), limits.partitionsMax)),
+        empty: v.exactOptional(nodeIds),
         confirm: v.exactOptional(counter),
         moveTo: v.exactOptional(nodeId),
         join: v.exactOptional(v.literal(true)),

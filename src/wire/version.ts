@@ -10,7 +10,8 @@
  *       Relayed links, which earlier nodes neither get nor carry
  *   6   presence and watches of prefixes, which earlier nodes neither get nor carry.
  *       Requests that may wait, which earlier nodes answer at once.
- *       Pulls: with an earlier node, or through a relay, a new owner gets its keys one by one
+ *       Pulls: with an earlier node, or through a relay, a new owner gets its keys one by one.
+ *       Gateways name their visitors that are out and hold nothing. An earlier owner doubts these until it has a link to them
  */
 import type { Protocols } from './greeting.ts';
 
@@ -23,5 +24,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   3: 'cffcb178e4ddb80d',
   4: '50d16e81dff5fe8e',
   5: '44bc6fb4d2c2a39a',
-  6: '702dc71f764e481b',
+  6: 'b41f2eee3459fb67',
 };

@@ -1,6 +1,7 @@
 /**
  * A member's duties in a crowd. It tells its visitors which members it reaches, until each has confirmed that ([CROWD-3]). It sends
  * visitors on to members with fewer links ([CROWD-5]), and calls visitors to join if members are missing ([CROWD-6]).
+ * It tells the other members which of its visitors are out and hold nothing ([CROWD-14]).
  * The invariant: while nothing changes, it sends nothing.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
@@ -39,6 +40,8 @@ export class GatewayRole {
   #version = 0;
   /** The linked peers that know the present loads. */
   readonly #told = new Set<NodeId>();
+  /** The empty visitors that the other members were told of, as one text. */
+  #toldEmpty = '';
   /** The request to the visitor that is being greeted. */
   #request: Pick<GatewayStatus, 'moveTo' | 'join'> = {};
   #remindedAt = 0;
@@ -70,7 +73,20 @@ export class GatewayRole {
     this.#told.add(peer);
     const confirm = this.#crowd.isGuest(peer) && this.#isBehind(peer) && { confirm: this.#version };
     const relayed = this.#relayed();
-    return { members: this.#loads, ...(relayed.length > 0 && { relayed }), ...confirm, ...this.#request };
+    const empty = this.#crowd.isGuest(peer) ? [] : this.#emptyVisitors();
+    return {
+      members: this.#loads,
+      ...(relayed.length > 0 && { relayed }),
+      ...(empty.length > 0 && { empty }),
+      ...confirm,
+      ...this.#request,
+    };
+  }
+
+  /** The linked nodes that are out and hold nothing. Without this news, owners that have no link to them would doubt their misses. */
+  #emptyVisitors(): NodeId[] {
+    const { partitionHolders, digest } = this.#membership;
+    return [...this.#env.ring.out].filter((node) => partitionHolders.isEmpty(node, digest) && this.#env.isUsable(node));
   }
 
   /** The members that this one reaches through a relay. */
@@ -110,7 +126,7 @@ export class GatewayRole {
   /**
    * Tells peers what has changed, each by at most one `status` a tick:
    * - If the ring or the reachable members have changed, or the crowd has ended, all peers hear at once.
-   * - If this member's own load has changed, the other members hear at once.
+   * - If this member's own load or its empty visitors have changed, the other members hear at once.
    * - Visitors hear of changed loads a few at a time.
    */
   #tell(): void {
@@ -131,7 +147,9 @@ export class GatewayRole {
     const linked = this.#env.linked();
     const behind = isNews ? linked : linked.filter((peer) => reminds && this.#isBehind(peer));
     const ownLoad = (rows: readonly GatewayLoad[]): string => `${rows.find(([node]) => node === self)}`;
-    const members = ownLoad(loads) === ownLoad(before) ? [] : this.#env.peers();
+    const empty = this.#emptyVisitors().join();
+    const members = ownLoad(loads) === ownLoad(before) && empty === this.#toldEmpty ? [] : this.#env.peers();
+    this.#toldEmpty = empty;
     const untold = linked.filter((peer) => this.#crowd.isGuest(peer) && !this.#told.has(peer));
     this.#greet([...new Set([...behind, ...members, ...random.pick(untold, TOLD_AT_ONCE)])]);
   }

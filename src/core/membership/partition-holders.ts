@@ -5,12 +5,18 @@
  * A report leaves out what the peer owns by its own ring, so it counts only once both nodes have the same ring. The report
  * of an absent member is kept, since the member may come back with data that others lack.
  *
+ * In a crowd, a node that is out may be back as a visitor, which reports to its gateways only. If it holds nothing, they pass that
+ * on to the other members ([CROWD-14]).
+ *
  * The invariant: a node that has not reported may hold anything.
  * Scenarios: sim/scenarios/former-owners.test.ts.
  */
 import type { NodeId, Partition } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
 import type { Ring } from '../ring/fold.ts';
 import type { Moves } from '../ring/preference.ts';
+
+type Status = Pick<MessageOf<'status'>, 'digest' | 'extras' | 'hints' | 'census'>;
 
 interface Report {
   /** Digest of the peer's history at that time. */
@@ -19,6 +25,8 @@ interface Report {
   readonly extras: ReadonlySet<Partition>;
   /** The partitions of which it has hints, or writes that are not on its disk yet. */
   readonly hints: ReadonlySet<Partition>;
+  /** The peer's visitors that are out, and have reported with the same digest that they hold nothing. */
+  readonly emptyVisitors: readonly NodeId[];
 }
 
 export class PartitionHolders {
@@ -30,12 +38,8 @@ export class PartitionHolders {
   readonly #presumed = new Map<NodeId, Set<Partition>>();
 
   /** Takes the report of a peer. `ownDigest`: of this node's history. */
-  reported(
-    node: NodeId,
-    { digest, extras, hints }: { digest: string; extras: readonly Partition[]; hints: readonly Partition[] },
-    ownDigest: string,
-  ): void {
-    const report = { digest, extras: new Set(extras), hints: new Set(hints) };
+  reported(node: NodeId, { digest, extras, hints, census }: Status, ownDigest: string): void {
+    const report = { digest, extras: new Set(extras), hints: new Set(hints), emptyVisitors: census?.empty ?? [] };
     this.#latest.set(node, report);
     if (digest === ownDigest) this.#confirm(node, report);
   }
@@ -43,6 +47,17 @@ export class PartitionHolders {
   #confirm(node: NodeId, report: Report): void {
     this.#confirmed.set(node, report);
     this.#presumed.delete(node);
+    for (const visitor of report.emptyVisitors) {
+      // The report of a linked node is more recent than one that was passed on.
+      if (this.#latest.has(visitor)) continue;
+      this.#confirm(visitor, { digest: report.digest, extras: new Set(), hints: new Set(), emptyVisitors: [] });
+    }
+  }
+
+  /** Whether a linked node has reported, with this digest, that it holds nothing at all. */
+  isEmpty(node: NodeId, digest: string): boolean {
+    const report = this.#latest.get(node);
+    return report?.digest === digest && report.extras.size + report.hints.size === 0;
   }
 
   /** A former primary of a partition likely still holds it, unless it has had this ring already. */
