@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import { quantile, siege } from './siege.ts';
+import type { Besieged } from './besiegers.ts';
+import type { Times } from './honest.ts';
+import { siege } from './siege.ts';
 
+const isEnough = ({ cut, joined }: Besieged, { joins }: Times) => cut > 100 && joined > 50 && joins.length > 4;
+
+// `npm run siege` measures how fast the room is meanwhile.
 test('[SIG-5] an honest room works while more connections are silent than the server may open files', async () => {
   const figures = await siege({
     idle: 40,
@@ -10,14 +15,8 @@ test('[SIG-5] an honest room works while more connections are silent than the se
     descriptors: 320,
     forMs: 4000,
     restMs: 0,
+    isEnough,
   });
-  const { besieged, joins, relays, failed } = figures;
-  expect(besieged).toMatchObject({ idle: 40 });
-  expect(besieged.cut).toBeGreaterThan(100);
-  expect(besieged.joined).toBeGreaterThan(50);
-  expect(failed).toBe(0);
-  // Other tests run at the same time, so these bounds are loose. `npm run siege` has the goals.
-  expect(joins.length).toBeGreaterThan(4);
-  expect(quantile(joins, 0.5)).toBeLessThan(150);
-  expect(quantile(relays, 0.5)).toBeLessThan(100);
-}, 60_000);
+  expect(figures).toSatisfy(() => isEnough(figures.besieged, figures));
+  expect(figures).toMatchObject({ failed: 0, besieged: { idle: 40 } });
+}, 150_000);

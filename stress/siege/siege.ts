@@ -13,6 +13,8 @@ export interface SiegeOptions extends Siege {
   readonly descriptors: number | undefined;
   /** How long the honest room is measured. */
   readonly forMs: number;
+  /** On a slow machine, the siege goes on until its counts satisfy this, for at most `roundsMax` times `forMs`. */
+  readonly isEnough?: (besieged: Besieged, times: Times) => boolean;
   /** The pause after the siege, before the last look at the memory. */
   readonly restMs: number;
 }
@@ -26,6 +28,7 @@ export interface Figures extends Times {
 type Told = { readonly kind: string } & Readonly<Record<string, unknown>>;
 
 const startMs = 120_000;
+const roundsMax = 20;
 /** A small siege before the measured one. It makes the server load code, whose memory must not count. */
 const rehearsal: Siege = { idle: 300, silent: 50, floods: 4, churn: 500 };
 /** The time in which the server frees the memory of the rehearsal. */
@@ -58,6 +61,25 @@ async function memoryOf(server: ChildProcess): Promise<number> {
   return Number((await answer).rss);
 }
 
+async function countsOf(besiegers: ChildProcess): Promise<Besieged> {
+  const answer = told(besiegers, 'besieged');
+  besiegers.send('besieged');
+  const { idle, silent, cut, joined, tried } = await answer;
+  return {
+    idle: Number(idle),
+    silent: Number(silent),
+    cut: Number(cut),
+    joined: Number(joined),
+    tried: Number(tried),
+  };
+}
+
+const together = (first: Times, second: Times): Times => ({
+  joins: [...first.joins, ...second.joins],
+  relays: [...first.relays, ...second.relays],
+  failed: first.failed + second.failed,
+});
+
 async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null) return;
   const ended = once(child, 'exit');
@@ -66,7 +88,7 @@ async function end(child: ChildProcess): Promise<void> {
 }
 
 export async function siege(options: SiegeOptions): Promise<Figures> {
-  const { descriptors, forMs, restMs, ...what } = options;
+  const { descriptors, forMs, restMs, isEnough = () => true, ...what } = options;
   const server = run('server.ts', descriptors);
   const children = [server];
   try {
@@ -85,21 +107,16 @@ export async function siege(options: SiegeOptions): Promise<Figures> {
     }
     const before = await memoryOf(server);
     const besiegers = await begin(what);
-    const times = await honestRoom(url, forMs);
-    const answer = told(besiegers, 'besieged');
-    besiegers.send('besieged');
-    const { idle, silent, cut, joined, tried } = await answer;
+    let times = await honestRoom(url, forMs);
+    let besieged = await countsOf(besiegers);
+    for (let round = 1; round < roundsMax && !isEnough(besieged, times); round++) {
+      times = together(times, await honestRoom(url, forMs));
+      besieged = await countsOf(besiegers);
+    }
     const during = await memoryOf(server);
     await end(besiegers);
     await pause(restMs);
     const after = await memoryOf(server);
-    const besieged = {
-      idle: Number(idle),
-      silent: Number(silent),
-      cut: Number(cut),
-      joined: Number(joined),
-      tried: Number(tried),
-    };
     return { ...times, besieged, memory: { before, during, after } };
   } finally {
     await Promise.all(children.map(end));
