@@ -22,6 +22,8 @@ const unnoticed = [
   /\bentry\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
   // A program hands back a store that `openStore` has made, which has all that stores and their results have gained.
   /^(?:playwright|react|lit)\..*\bstore\b.* must be given$/,
+  // The same store, as the first of the pair that a program gives to a KeyController.
+  /^new lit\.KeyController\(what\)\(\)\.0\..* must be given$/,
 ];
 
 for (const build of ['tabring-12d161e', 'tabring-4fdff1c']) {

@@ -5,6 +5,10 @@ import { showLanguage } from './language.ts';
 // Before the document is stubbed: Lit would take the stub for a whole one.
 import './locales/de.ts';
 
+/** The page passes on contexts as it gets them, opens no collection, and asks for no keeper. */
+const neverMet = ['ContextError', 'InvalidItemError', 'MissingItemError', 'KeepError'];
+const names = Object.keys(api).filter((name) => name.endsWith('Error') && !neverMet.includes(name));
+
 test('an error says what happened, and what to do next', () => {
   expect(explained(new api.ClosedError('the store was closed'))).toBe(
     'The store was closed. Reload this page to join again.',
@@ -14,10 +18,9 @@ test('an error says what happened, and what to do next', () => {
 });
 
 test('each error of the store has a next step of its own', () => {
-  const errors = Object.entries(api).filter(([name]) => name.endsWith('Error') && name !== 'ContextError');
-  expect(errors.length).toBeGreaterThan(7);
-  for (const [name] of errors) {
-    expect(explained(Object.assign(new Error('no'), { name })), name).not.toContain('if it stays so');
+  expect(names.length).toBeGreaterThan(7);
+  for (const name of names) {
+    expect(explained(Object.assign(new Error('no'), { name })), name).not.toContain('If it fails again');
   }
 });
 
@@ -32,6 +35,5 @@ test('in German, each error of the store has a summary of its own', async () => 
 
   const fallback = 'Das hat nicht geklappt. Die Meldung auf Englisch: „Odd.“';
   expect(explained(new Error('odd'))).toContain(fallback);
-  const names = Object.keys(api).filter((name) => name.endsWith('Error') && name !== 'ContextError');
   for (const name of names) expect(explained(Object.assign(new Error('odd'), { name })), name).not.toContain(fallback);
 });

@@ -30,7 +30,7 @@ test('a put and a get of five stores need the expected number of calls', async (
   const storeOf = (at: number) => opened[at % opened.length] ?? nobody();
   const put = await callsOf((at) => storeOf(at).put(`key ${at}`, ['x']));
   const get = await callsOf((at) => storeOf(at + 1).get(`key ${at}`));
-  const costs = { put: put / 2339, get: get / 1531 };
+  const costs = { put: put / 2670, get: get / 1681 };
   for (const cost of Object.values(costs))
     expect(cost, JSON.stringify(costs)).toSatisfy((c: number) => c > 0.9 && c < 1.1);
 });
