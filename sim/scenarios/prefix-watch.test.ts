@@ -259,6 +259,19 @@ describe('a watcher with a copy', () => {
     expect(watcher.states.get(key)?.seen.map(([actor]) => actor)).not.toContain(known[0]?.[1].seen[0]?.[0]);
   });
 
+  test('[PREFIX-4] [PREFIX-5] keeps its version beside a new sibling if the only owner is back just now', () => {
+    const cluster = new Cluster(3, { replication: { n: 1, r: 1, w: 1 } });
+    const owner = must(cluster.owners(key)[0], 'an owner');
+    const other = must(cluster.others(key)[0], 'another node');
+    cluster.put(owner, key, 'tea');
+    const known = copyOf(cluster);
+    cluster.crash(owner);
+    cluster.put(other, key, 'jam');
+    const watcher = new PrefixWatcher(cluster, other, 'todo/', known).until('offline');
+    cluster.world.start(owner);
+    expect(watcher.until('live').log).toEqual(['todo/a=jam,tea']);
+  });
+
   test('[PREFIX-5] gets the offline writes and deletes of its own node after a reload', () => {
     const cluster = new Cluster(5);
     const { first, outsider } = cluster.roles(key);

@@ -164,6 +164,7 @@ export class PrefixWatch {
     );
     if (news === 'incomplete') this.#searches.begin(key, from);
     else if (!this.keys.isIncomplete(key)) this.#searches.end(key);
+    else if (from) this.#searches.heardFrom(key, from);
     // A visitor's copy may have a version that is deleted, and that this watch has never shown.
     if (news === 'shown' || (news === 'seen' && this.#options.isShared)) this.#changed.add(key);
     return news !== 'same';
@@ -183,26 +184,23 @@ export class PrefixWatch {
 
   #askSources(): void {
     for (const source of this.#sources.values()) this.#ask(source);
-    if (this.#isIdle) this.#giveUpValues();
+    if (this.#isIdle) this.#finishSearches();
     if (!this.#isIdle) return;
     for (const source of this.#sources.values()) {
       if (source.needsCheck && source.isSynced && source.isCurrent) this.#check(source);
     }
   }
 
-  /** No source has some values. Their keys get the states that the sources still have. */
-  #giveUpValues(): void {
-    const keys = this.#searches.failed().filter((key) => !this.keys.lacksOnlyKnown(key));
-    if (keys.length === 0) return;
-    for (const key of keys) {
+  /** Asks the sources that have come since a search has failed. If none has the values, the key gets the states that they do have. */
+  #finishSearches(): void {
+    this.#searches.update();
+    for (const key of this.#searches.failed().filter((each) => !this.keys.lacksOnlyKnown(each))) {
       this.keys.giveUp(key);
       this.#searches.giveUp(key);
-    }
-    for (const source of this.#sources.values()) {
       // If a source has these values later, its next renewal finds them.
-      source.examined = undefined;
-      this.#ask(source);
+      for (const source of this.#sources.values()) source.examined = undefined;
     }
+    for (const source of this.#sources.values()) this.#ask(source);
   }
 
   #ask(source: Source): void {

@@ -35,6 +35,11 @@ export class ValueSearches {
     if (search.at === undefined) this.#ask(key, search, namedBy);
   }
 
+  /** A source has told the key again. It may have got the values since it was asked. */
+  heardFrom(key: string, source: Source): void {
+    this.#searches.get(key)?.tried.delete(source);
+  }
+
   end(key: string): void {
     this.#searches.get(key)?.at?.toAsk.delete(key);
     this.#searches.delete(key);
