@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { onAbort, throwIfAborted } from './on-abort.ts';
+import { isSignal, onAbort, throwIfAborted } from './on-abort.ts';
 
 test('[API-1] a signal has at most one listener, and none when nothing waits', () => {
   const { signal } = new AbortController();
@@ -26,4 +26,9 @@ test('each call is made once, with the reason of the first signal that aborts', 
 test('a signal without a reason gives an AbortError', () => {
   const old = Object.assign(new EventTarget(), { aborted: true });
   expect(() => throwIfAborted(old as AbortSignal)).toThrow(expect.objectContaining({ name: 'AbortError' }));
+});
+
+test('an object whose listeners cannot be removed is no signal', () => {
+  expect(isSignal(new AbortController().signal)).toBe(true);
+  expect(isSignal({ aborted: false, addEventListener: () => undefined })).toBe(false);
 });

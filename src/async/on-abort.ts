@@ -12,8 +12,10 @@ const waiting = new WeakMap<AbortSignal, Waiting>();
 
 /** Checks its members, since a signal of another window, or of jsdom, is no instance of this window's class. */
 export function isSignal(given: unknown): given is AbortSignal {
-  if (typeof given !== 'object' || given === null || !('aborted' in given && 'addEventListener' in given)) return false;
-  return typeof given.aborted === 'boolean' && typeof given.addEventListener === 'function';
+  if (typeof given !== 'object' || given === null) return false;
+  const signal: Partial<Record<keyof AbortSignal, unknown>> = given;
+  const canListen = typeof signal.addEventListener === 'function' && typeof signal.removeEventListener === 'function';
+  return typeof signal.aborted === 'boolean' && canListen;
 }
 
 /** Calls once, with the reason, when one of the signals aborts: at once if one has. Returns a function that ends the wait. */
