@@ -17,8 +17,20 @@ const changes: readonly Change[] = [
   {
     name: 'a kept node counts as one of the N for W',
     file: 'coordinator/put.ts',
-    find: 'primaries.slice(ring.n);',
-    replace: 'primaries.slice(0, 0);',
+    find: 'tally.owners - this.#acksBeyondN(put).length;',
+    replace: 'tally.owners;',
+  },
+  {
+    name: 'a kept node counts as one of the N for R',
+    file: 'coordinator/get.ts',
+    find: 'get.counted >= get.needed &&',
+    replace: 'get.counted + get.countedBeyondN >= get.needed &&',
+  },
+  {
+    name: 'a kept node counts as one of the N for a watch',
+    file: 'coordinator/watch-quorum.ts',
+    find: '!beyondN.includes(node)',
+    replace: 'true',
   },
   {
     name: 'a hint for an absent owner does not reach the kept node',

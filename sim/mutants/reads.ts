@@ -12,8 +12,8 @@ export const reads: readonly Mutant[] = [
   {
     name: 'R - 1 answers make a quorum',
     file: 'coordinator/get.ts',
-    find: 'get.counted >= get.needed ||',
-    replace: 'get.counted >= get.needed - 1 ||',
+    find: 'get.counted >= get.needed &&',
+    replace: 'get.counted >= get.needed - 1 &&',
   },
   {
     name: 'a get shows one of several siblings, and claims all',
@@ -31,7 +31,7 @@ export const reads: readonly Mutant[] = [
   {
     name: 'a get that fails its session says that all is well',
     file: 'coordinator/get.ts',
-    find: ") return;\n    this.#conclude(get, 'under');",
+    find: ') return;\n    this.#conclude(get, this.#quorumAtEnd(get));',
     replace: ") return;\n    this.#conclude(get, 'met');",
   },
   {

@@ -8,16 +8,24 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const keys = Array.from({ length: 40 }, (_, at) => `key${at}`);
 
+/** `cluster.until` checks after each event. With many nodes, their views then cost more than the simulation. */
+function poll(cluster: Cluster, done: () => boolean, what: string): void {
+  for (let waitedMs = 0; !done(); waitedMs += 100) {
+    if (waitedMs >= 60_000) throw new Error(`waited in vain for ${what}`);
+    cluster.wait(100);
+  }
+}
+
 function addKeptNode(cluster: Cluster): Host {
   const kept = cluster.world.addKeptNode(keptZone('server'));
   cluster.world.start(kept);
   const isKnown = (host: Host): boolean => cluster.status(host, kept) === 'up';
-  cluster.until(() => kept.joined && cluster.world.live().every(isKnown), 'all nodes to know the kept node');
+  poll(cluster, () => kept.joined && cluster.world.live().every(isKnown), 'all nodes to know the kept node');
   return kept;
 }
 
 function untilKept(cluster: Cluster, kept: Host, wanted: readonly string[]): void {
-  cluster.until(() => wanted.every((key) => cluster.onDisk(kept, key).length > 0), 'the kept node to have the keys');
+  poll(cluster, () => wanted.every((key) => cluster.onDisk(kept, key).length > 0), 'the kept node to have the keys');
 }
 
 /** A room in which the kept node is an owner of `key` only because it is kept. */
@@ -49,13 +57,14 @@ function coverageAt(cluster: Cluster, host: Host): number {
 test.each([1, 3])('[KEEP-1] [KEEP-3] with 16 members and N = %i, a fresh tab finds the room in the kept node', (n) => {
   const quorum = Math.min(n, 2);
   const cluster = new Cluster(0, { join: 'auto', times: { probation: 0 }, replication: { n, r: quorum, w: quorum } });
-  for (let i = 0; i < 12; i++) cluster.join();
-  const writer = cluster.host(0);
+  const writer = cluster.join();
+  for (let i = 1; i < 12; i++) cluster.world.start(cluster.world.addHost());
+  poll(cluster, () => cluster.hosts.every(({ joined }) => joined) && cluster.agreed(), '12 members');
   for (const key of keys.slice(0, 20)) cluster.put(writer, key, key);
   const kept = addKeptNode(cluster);
   // The ring changes while the kept node fills.
   for (let i = 0; i < 4; i++) cluster.world.start(cluster.world.addKeptNode());
-  cluster.until(() => cluster.agreed() && cluster.hosts.every(({ isMember }) => isMember), '17 members');
+  poll(cluster, () => cluster.hosts.every(({ isMember }) => isMember) && cluster.agreed(), '17 members');
   for (const key of keys.slice(20)) expect(cluster.put(writer, key, key).kept).toBe(true);
   untilKept(cluster, kept, keys);
   cluster.wait(3000);
@@ -134,10 +143,71 @@ test('[KEEP-2] a kept node does not take the place of one of the W owners', () =
   expect(owners.filter(({ id }) => acks.includes(id)).length).toBeGreaterThanOrEqual(2);
 });
 
+test('[KEEP-2] a receipt names the kept node as a stand-in if W is met only with it', () => {
+  const { cluster, kept, key, owners, other } = roomOf(5);
+  expect(cluster.put(other, key, 'apple').hinted).toEqual([]);
+  const late = owners.slice(1);
+  for (const owner of late) cluster.freeze(owner);
+  const { quorum, hinted } = cluster.put(other, key, 'pear');
+  expect([quorum, hinted]).toEqual(['met', [{ for: late[0]?.id, by: kept.id }]]);
+});
+
+/** Two of three owners have replaced 'apple' by 'pear'. The third owner and the kept node still have 'apple'. */
+function roomWithStaleKeptNode() {
+  const room = roomOf(5);
+  const { cluster, kept, key, owners, other } = room;
+  const { context } = cluster.put(other, key, 'apple');
+  cluster.wait(1000);
+  const stale = must(owners[0], 'an owner');
+  const fresh = owners.slice(1);
+  // For the failure detector, these links stay whole for a while.
+  cluster.cut([...fresh, other], [stale, kept], 'filter');
+  expect(cluster.put(other, key, 'pear', { context })).toMatchObject({ quorum: 'met', hinted: [] });
+  cluster.heal();
+  expect(cluster.onDisk(kept, key)).toEqual(cluster.onDisk(stale, key));
+  expect(cluster.onDisk(kept, key)).not.toEqual(cluster.onDisk(must(fresh[0], 'an owner'), key));
+  return { ...room, fresh };
+}
+
+test('[KEEP-3] a get waits for R owners while they are within reach, and so sees a put that the kept node missed', () => {
+  const { cluster, kept, key, fresh } = roomWithStaleKeptNode();
+  cluster.cut(cluster.except(...fresh), fresh, 'wall');
+  // A first get finds the fresh owners late, so the next one asks the stale nodes first.
+  cluster.beginGet(kept, key);
+  cluster.wait(900);
+  const { replies } = cluster.beginGet(kept, key);
+  cluster.wait(100);
+  cluster.heal();
+  cluster.until(() => replies.length > 0, 'the answer to the get');
+  expect(replies.map((reply) => reply.kind === 'get' && valuesOf(reply.outcome.siblings))).toEqual([['pear']]);
+});
+
+test('[KEEP-3] a watch says met only when R owners have answered, while they are within reach', () => {
+  const { cluster, kept, key, fresh } = roomWithStaleKeptNode();
+  // The stale nodes answer first.
+  cluster.cut([kept], fresh, 'wall');
+  const { replies } = cluster.ask(kept, { kind: 'watch', key });
+  cluster.wait(100);
+  cluster.heal();
+  const firstMet = () =>
+    replies.flatMap((reply) => (reply.kind === 'watch' && reply.outcome.quorum === 'met' ? [reply.outcome] : []))[0];
+  cluster.until(() => firstMet() !== undefined, 'the watch to meet its quorum');
+  expect(valuesOf(firstMet()?.siblings ?? [])).toEqual(['pear']);
+});
+
+test('[KEEP-3] a get is met by the kept node when all owners stay silent', () => {
+  const { cluster, key, owners, other } = roomOf(5, { times: { requestTimeout: 1000 } });
+  cluster.put(other, key, 'apple');
+  cluster.cut([other], owners, 'filter');
+  const { siblings, quorum } = cluster.get(other, key);
+  expect([valuesOf(siblings), quorum]).toEqual([['apple'], 'met']);
+});
+
 test('[KEEP-3] a kept node does not meet an R that the client has named', () => {
   const { cluster, kept, key, other } = roomOf(5, { join: 'auto', times: { probation: 0 } });
   cluster.put(other, key, 'apple');
-  expect(cluster.get(freshTabAfterAllHaveGone(cluster, kept), key, 3).quorum).toBe('under');
+  const fresh = freshTabAfterAllHaveGone(cluster, kept);
+  expect([1, 3].map((r) => cluster.get(fresh, key, r).quorum)).toEqual(['met', 'under']);
 });
 
 test('[KEEP-3] a kept node that is out again and again keeps its data, and learns the deletes of that time', () => {

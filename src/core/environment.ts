@@ -186,6 +186,11 @@ export class Environment {
     return keptNodesOf(this.ring).includes(node);
   }
 
+  /** The kept nodes that own the key beside its N owners. R of the N meet W of the N, so these count only if owners fail to answer. */
+  keptBeyondN(key: string): readonly NodeId[] {
+    return keptNodesOf(this.ring).length === 0 ? [] : this.preferenceOf(key).primaries.slice(this.ring.n);
+  }
+
   /** Whether a request sent now will likely be answered. */
   isUsable(node: NodeId): boolean {
     const { detector, gateways } = this.#sources;

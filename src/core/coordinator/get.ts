@@ -6,8 +6,9 @@
  *                ├ an owner may lack data: the other owners and the old owners are asked
  *                └ the answers lack what the session has seen: the whole preference list is asked
  *
- * The invariant: a client gets one reply. It says `met` only if R answers count, or that of a kept node, and they have all that
- * the session has seen. answers.ts merges the answers. Scenarios: sim/scenarios/gets.test.ts.
+ * The invariant: a client gets one reply. It says `met` only if R answers count, and they have all that the session has seen. A kept
+ * node makes up for missing answers only when no further answer is to come ([KEEP-3]). answers.ts merges the answers.
+ * Scenarios: sim/scenarios/gets.test.ts.
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
@@ -44,6 +45,8 @@ interface Get {
   hasKeptAnswer: boolean;
   /** How many answers count towards R. */
   counted: number;
+  /** How many more would count, but come from kept nodes that are not among the N owners. */
+  countedBeyondN: number;
   /**
    * `asking`: the get waits for answers. `loading`: it waits for long values, which the answers have only named.
    * `replied`: it waits for late answers, so that read repair reaches their owners too.
@@ -79,7 +82,8 @@ export class Gets implements CallOwner {
     const needed = Math.min(r || env.ring.r, env.copies);
     const fanout = readersOf(env, key);
     // Only R of the N nodes are asked at first. The others are kept as spares.
-    fanout.spare(needed, (target) => this.#rank(target));
+    const beyondN = env.keptBeyondN(key);
+    fanout.spare(needed, (target) => this.#rank(target, beyondN));
     const get: Get = {
       id: env.calls.begin('get'),
       client,
@@ -92,6 +96,7 @@ export class Gets implements CallOwner {
       isExplicit: r > 0,
       hasKeptAnswer: false,
       counted: 0,
+      countedBeyondN: 0,
       stage: 'asking',
       isUnsettled: false,
       isWidened: false,
@@ -105,9 +110,9 @@ export class Gets implements CallOwner {
   }
 
   /** The order in which nodes are asked: this node if it is an owner, the other owners, stand-ins, and last the late nodes ([GET-11]). */
-  #rank({ node, primary }: Target): number {
+  #rank({ node, primary }: Target, beyondN: readonly NodeId[]): number {
     if (this.#latencies.isLate(node)) return 3;
-    if (!primary) return 2;
+    if (!primary || beyondN.includes(node)) return 2;
     return node === this.#env.self ? 0 : 1;
   }
 
@@ -143,7 +148,10 @@ export class Gets implements CallOwner {
       this.#askSpares(get);
       this.#askOldOwners(get, answer.holders ?? []);
     }
-    if (countsTowardsR(target, finding)) get.counted += 1;
+    if (countsTowardsR(target, finding)) {
+      if (this.#env.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
+      else get.counted += 1;
+    }
     if (this.#env.isKept(from) && answer.settled && !answer.lost) get.hasKeptAnswer = true;
     this.#settle(get);
   }
@@ -198,15 +206,24 @@ export class Gets implements CallOwner {
       return;
     }
     const { coversSession } = get.answers;
-    const isEnough = get.counted >= get.needed || (get.hasKeptAnswer && !get.isExplicit && !isWaiting);
-    const isMet = isEnough && !this.#awaitsOwners(get) && coversSession;
-    // A miss is not certain while the room may have nodes that this ring has not met: they may have the key ([PUT-15]).
-    if (isMet) return this.#conclude(get, get.answers.isMiss && this.#env.mayBeApart ? 'under' : 'met');
+    const isMet = get.counted >= get.needed && !this.#awaitsOwners(get) && coversSession;
+    if (isMet) return this.#conclude(get, this.#quorumIfEnough(get));
     if (isWaiting) return;
     // All nodes that were asked have answered or failed, and that is not enough.
     if (this.#askSpares(get)) return;
     if (!coversSession && this.#askWholeList(get)) return;
-    this.#conclude(get, 'under');
+    this.#conclude(get, this.#quorumAtEnd(get));
+  }
+
+  /** A miss is not certain while the room may have nodes that this ring has not met: they may have the key ([PUT-15]). */
+  #quorumIfEnough({ answers }: Get): Quorum {
+    return answers.isMiss && this.#env.mayBeApart ? 'under' : 'met';
+  }
+
+  /** The owners' answers do not suffice, and no more will come. Only a kept node can still meet the quorum ([KEEP-3]). */
+  #quorumAtEnd(get: Get): Quorum {
+    const isEnough = !get.isExplicit || get.counted + get.countedBeyondN >= get.needed;
+    return get.hasKeptAnswer && isEnough && get.answers.coversSession ? this.#quorumIfEnough(get) : 'under';
   }
 
   /** Whether the get must wait though R answers count, since the key may be on its way to new owners ([GET-9]). */
@@ -283,7 +300,7 @@ export class Gets implements CallOwner {
     get.fanout.giveUp();
     switch (get.stage) {
       case 'asking':
-        return this.#conclude(get, 'under');
+        return this.#conclude(get, this.#quorumAtEnd(get));
       case 'loading':
         // Loads have deadlines of their own, and the get replies when they end ([REQ-2]).
         return;

@@ -13,8 +13,7 @@ import type { ClientRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
-import type { MessageOf, PutOutcome } from '../message.ts';
-import { keptNodesOf } from '../ring/kept.ts';
+import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyContext, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { dateAfter } from '../version/writer-limit.ts';
@@ -257,15 +256,31 @@ export class Puts implements CallOwner {
     const { isLate, tally, fanout } = put;
     if (isLate) return false;
     if (fanout.waiting.some(({ node }) => this.#env.isKept(node))) return true;
-    return this.#ownersAmongN(put) < tally.needed && fanout.waiting.some(({ primary }) => primary);
+    const ownersAmongN = tally.owners - this.#acksBeyondN(put).length;
+    return ownersAmongN < tally.needed && fanout.waiting.some(({ primary }) => primary);
   }
 
-  /** A kept node beyond the first N does not count: R of the N must meet W of the N. */
-  #ownersAmongN({ key, tally }: Put): number {
-    const { ring } = this.#env;
-    if (keptNodesOf(ring).length === 0) return tally.owners;
-    const beyond = this.#env.preferenceOf(key).primaries.slice(ring.n);
-    return tally.owners - beyond.filter((node) => tally.acks.includes(node)).length;
+  #acksBeyondN({ key, tally }: Put): readonly NodeId[] {
+    return this.#env.keptBeyondN(key).filter((node) => tally.acks.includes(node));
+  }
+
+  /**
+   * The copies that count in place of an owner's. If W needs the ack of a kept node beyond the N, that node is a stand-in like any
+   * other: a get from R owners may miss the write until the owner has it ([KEEP-2]).
+   */
+  #hinted(put: Put): readonly Hinted[] {
+    const { acks, needed } = put.tally;
+    const hinted = put.fanout.hinted(acks);
+    const kept = this.#acksBeyondN(put);
+    const lackingAcks = needed - (acks.length - kept.length);
+    if (kept.length === 0 || lackingAcks <= 0) return hinted;
+    const hasCopy = (owner: NodeId): boolean => acks.includes(owner) || hinted.some((hint) => hint.for === owner);
+    const owners = this.#env.preferenceOf(put.key).primaries.filter((owner) => !hasCopy(owner));
+    const ofKeptNodes = kept.slice(0, lackingAcks).flatMap((by, at) => {
+      const owner = owners[at];
+      return owner === undefined ? [] : [{ for: owner, by }];
+    });
+    return [...hinted, ...ofKeptNodes];
   }
 
   #conclude(put: Put): void {
@@ -280,7 +295,7 @@ export class Puts implements CallOwner {
     }
     // Owners may store a copied write under another name ([REAP-5]).
     if (put.reason === 'put') this.#acknowledged(put.key, write);
-    const hinted = fanout.hinted(acks);
+    const hinted = this.#hinted(put);
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
     const kept = acks.some((node) => this.#env.isKept(node)) && { kept: true as const };

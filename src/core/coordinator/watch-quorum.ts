@@ -44,12 +44,13 @@ export function haveAllAgreed(env: Environment, key: string, { leases, told, hom
     return finding !== undefined && (finding.settled || !mustBeSettled);
   };
   // The home stands for the owners that it reaches.
-  const owners = primaries.filter((node) => (home ? env.isUsable(node) : leases.includes(node)));
+  const owners = primaries.slice(0, env.ring.n).filter((node) => (home ? env.isUsable(node) : leases.includes(node)));
   return !env.mayBeApart && owners.length >= neededBy(env) && leases.every(lacksNothing);
 }
 
 function countOf(env: Environment, key: string, { leases, told, home }: WatchSources): number {
-  const { targets } = readersOf(env, key);
+  const beyondN = env.keptBeyondN(key);
+  const targets = readersOf(env, key).targets.filter(({ node }) => !beyondN.includes(node));
   if (home) return told.has(home.node) ? targets.filter(({ primary }) => primary).length : 0;
   return targets.filter((target) => {
     const finding = told.get(target.node);
