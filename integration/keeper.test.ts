@@ -10,7 +10,7 @@ import { WebSocket } from 'ws';
 import { buildCli } from '../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../scripts/newer-node.mjs';
 import { startServer } from '../signaling-server/server.ts';
-import { createSecret, json, type Store } from '../src/index.ts';
+import { createSecret, json, openCollection, type Store } from '../src/index.ts';
 import { openNode } from '../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
@@ -120,6 +120,28 @@ describe('the keeper', { timeout: 180_000 }, () => {
     socket.close();
     await untilAsleep(server);
     expect(await nameIn(server, place)).toEqual(['kitchen']);
+  });
+
+  test('[KEEP-3] [KEEP-5] refuses tabs at its limit of open rooms, and later makes their collection live', async () => {
+    await using server = await serve({ TABRING_KEEPER_OPEN_ROOMS: '1' });
+    {
+      await using tab = await openTab(server, { room: 'kitchen' });
+      await (await openCollection(tab, 'list/')).set('tea', { done: false });
+      await tab.keep();
+    }
+    await untilAsleep(server);
+    {
+      await using other = await openTab(server, { room: 'garden' });
+      await other.keep();
+      await expect(openTab(server, { room: 'kitchen' })).rejects.toMatchObject({ reason: 'full' });
+      await expect(keepRoom(server, { room: 'attic' })).rejects.toMatchObject({ reason: 'full' });
+      expect(await server.metric('tabring_keep_refused_total{reason="open-rooms"}')).toBeGreaterThan(0);
+    }
+    await untilAsleep(server);
+    await using fresh = await openTab(server, { room: 'kitchen' });
+    const list = await openCollection(fresh, 'list/');
+    await expect.poll(() => list.snapshot().status, patience).toBe('live');
+    expect(list.get('tea')).toEqual({ done: false });
   });
 
   test('[KEEP-9] follows a new secret, also if it was asleep, and the old one no longer leads to the room', async () => {

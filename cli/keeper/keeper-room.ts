@@ -119,9 +119,9 @@ export class KeeperRoom {
     return this.#ended;
   }
 
-  /** Whether a tab is in the room. One that has lost the server may still be linked. */
+  /** Whether a tab is in the room, or waits for its node. A tab that has lost the server may still be linked. */
   hasTabs(): boolean {
-    if (this.#host.server().hasClients(this.name)) return true;
+    if (this.#run?.joining !== undefined || this.#host.server().hasClients(this.name)) return true;
     const { members = [], visitors = [] } = this.view() ?? {};
     const isThere = (status: string): boolean => status === 'up' || status === 'hidden';
     return visitors.length > 0 || members.some(({ zone, status }) => zone !== keeperZone && isThere(status));

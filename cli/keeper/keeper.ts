@@ -93,7 +93,10 @@ export class Keeper implements KeeperPort {
   wake(name: string): Promise<boolean> | undefined {
     const rooms = this.#named.get(name) ?? [];
     // A tab that was let in without the kept node would take the room for empty.
-    if (!rooms.every((room) => this.#mayOpen(room))) return Promise.resolve(false);
+    if (!rooms.every((room) => this.#mayOpen(room))) {
+      this.#countRefusal('open-rooms');
+      return Promise.resolve(false);
+    }
     const joining = rooms.flatMap((room) => this.#wake(room) ?? []);
     return joining.length === 0 ? undefined : Promise.all(joining).then(() => true);
   }
@@ -104,9 +107,12 @@ export class Keeper implements KeeperPort {
 
   keep(name: string, request: KeepRequest, address: string): KeepAnswer {
     const answer = this.#keep(name, request, address);
-    const { refusal } = answer;
-    if (refusal !== undefined) this.#refused.set(refusal, (this.#refused.get(refusal) ?? 0) + 1);
+    if (answer.refusal !== undefined) this.#countRefusal(answer.refusal);
     return answer;
+  }
+
+  #countRefusal(reason: string): void {
+    this.#refused.set(reason, (this.#refused.get(reason) ?? 0) + 1);
   }
 
   #keep(name: string, request: KeepRequest, address: string): KeepAnswer {

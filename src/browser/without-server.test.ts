@@ -58,6 +58,13 @@ test('[SIG-30] [SEC-3] only tabs with the secret link, and they follow a new one
   expect(stranger.view().links).toEqual([]);
 });
 
+test('[SIG-30] [KEEP-5] keep() says that there is no keeper', async () => {
+  for (const secret of [{}, { secret: createSecret() }]) {
+    const store = await open({ room: 'unkept', ...secret });
+    await expect(store.keep()).rejects.toMatchObject({ name: 'KeepError', reason: 'no-keeper' });
+  }
+});
+
 test('[SIG-30] a cut drops messages until it is healed', async () => {
   const [one, other] = [await open({ room: 'cut' }), await open({ room: 'cut' })];
   await agreed([one, other]);

@@ -1,0 +1,32 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { KeeperFolder, newRoomId } from './folder.ts';
+import { KeeperRoom } from './keeper-room.ts';
+
+// The node fails to open, so it needs neither SQLite nor WebRTC.
+vi.mock('../../src/node/sqlite.ts', () => ({
+  sqliteOfNode: () => () => {
+    throw new Error('the disk is gone');
+  },
+}));
+
+test('[KEEP-10] a tab that waits for the node keeps its room from being closed as idle', async () => {
+  const path = mkdtempSync(join(tmpdir(), 'tabring-'));
+  onTestFinished(() => rmSync(path, { recursive: true }));
+  const record = { app: '', room: 'kitchen', usedAt: 0, keys: 0 };
+  const room = new KeeperRoom(newRoomId(), record, {
+    folder: new KeeperFolder(path),
+    natives: Object(),
+    roomBytes: 100_000,
+    // The server does not count a tab whose join waits.
+    server: () => ({ connect: vi.fn(), hasClients: () => false }),
+    renamed: vi.fn(),
+    log: vi.fn(),
+  });
+  const joining = room.wake();
+  expect(room.hasTabs()).toBe(true);
+  await joining;
+  expect(room.hasTabs()).toBe(false);
+});
