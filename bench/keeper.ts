@@ -6,6 +6,7 @@
  *   --open N      rooms with a tab that writes once a second; these tabs are nodes of this process
  *   --keys N      keys of each room, with 200 bytes each
  *   --seconds N   how long the open rooms are written to
+ *   --wakes N     sleeping rooms that a fresh tab enters; with 0, no browser is needed
  */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, rmSync } from 'node:fs';
@@ -31,14 +32,15 @@ const { values } = parseArgs({
     open: { type: 'string', default: '50' },
     keys: { type: 'string', default: '500' },
     seconds: { type: 'string', default: '30' },
+    wakes: { type: 'string', default: '10' },
   },
 });
 const rooms = Number(values.rooms);
 const open = Number(values.open);
 const keys = Number(values.keys);
 const seconds = Number(values.seconds);
-const wakes = 10;
-if (!(open >= wakes && rooms >= open + wakes && keys > 0 && seconds > 0))
+const wakes = Number(values.wakes);
+if (!(wakes >= 0 && open >= wakes && rooms >= open + wakes && keys > 0 && seconds > 0))
   throw new RangeError(`--open must be at least ${wakes}, and --rooms at least ${wakes} more`);
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);
@@ -131,7 +133,7 @@ await withFolder(600_000, async (folder) => {
   }
   console.log(row([`${await server.metric('tabring_kept_rooms_open')} open, most MB`, most.toFixed(0)]));
   console.log(row(['receipts with kept', `${keptPuts}/${seconds * open}`]));
-  await measureWakes(server);
+  if (wakes > 0) await measureWakes(server);
   await Promise.all(tabs.map((tab) => tab.close()));
   await server.stop('SIGTERM');
   rmSync(built, { recursive: true });
