@@ -53,7 +53,7 @@ test('[FILE-1] an exported room can be imported into a new one, and damaged line
   expect((await garden.get('list')).values).toEqual((await kitchen.get('list')).values);
   expect((await garden.get('note')).found).toBe('deleted');
   expect(await tabring(['export', linkTo('garden')])).toEqual(exported);
-}, 60_000);
+});
 
 test('[FILE-1] export and import fail in a room without other nodes', async () => {
   const input = '{"key":"a","value":1}';
@@ -62,7 +62,7 @@ test('[FILE-1] export and import fail in a room without other nodes', async () =
     expect([out, code]).toEqual(['', 1]);
     expect(said).toContain('nobody is in this room now');
   }
-}, 60_000);
+});
 
 test('[FILE-5] [FILE-6] a backup in a file is counted, tried and restored', async () => {
   const link = linkTo('pantry');
@@ -114,4 +114,4 @@ test('export and import refuse arguments that they cannot use, before they enter
   ] as const;
   for (const [args, said] of cases)
     expect(await tabring(args)).toMatchObject({ said: expect.stringContaining(said), code: 1 });
-}, 60_000);
+});

@@ -79,4 +79,4 @@ it('[SIG-15] 300 phones behind one address all get the page, though each opens s
   const results = await Promise.all(firsts.map(load));
   for (const socket of [...firsts, ...spares]) socket.destroy();
   expect(results.filter((status) => status === 200)).toHaveLength(300);
-}, 60_000);
+});

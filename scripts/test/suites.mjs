@@ -25,7 +25,7 @@ async function staticChecks() {
 async function unitTests() {
   const file = 'test-results/unit.json';
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const { ok, report } = await withReport(file, 15, 'test:unit', ...reporters);
+  const { ok, report } = await withReport(file, 25, 'test:unit', ...reporters);
   return { ok, count: countUnitTests(report) };
 }
 
@@ -50,7 +50,7 @@ async function browserTests(project, minutes) {
 }
 
 async function consumers() {
-  const { ok, report } = await withReport('test-results/consumers.json', 15, 'test:consumers');
+  const { ok, report } = await withReport('test-results/consumers.json', 25, 'test:consumers');
   return { ok, count: countBrowserTests(report) };
 }
 

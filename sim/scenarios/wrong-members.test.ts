@@ -73,7 +73,7 @@ describe('a message with more than any honest node says', () => {
     expect(performance.now() - begun).toBeLessThan(30_000);
     expect(cluster.put(first, 'cart', 'z', { ...cluster.get(first, 'cart', 1), w: 3 }).quorum).toBe('met');
     expect(cluster.read(first, 'cart', 3)).toEqual(['z']);
-  }, 60_000);
+  });
 
   test.each([
     ['now', 0],

@@ -202,7 +202,7 @@ test('[BIND-3] [BIND-9] [BIND-10] controllers share items and presence, from bef
   await patched;
   document.body.append(other);
   for (const board of [one, other]) await boardShows(board, 'live rum Ada,Ben');
-}, 60_000);
+});
 
 test('[BIND-6] a key controller has its own edit at once', async () => {
   const element = document.body.appendChild(sharing()());

@@ -389,7 +389,7 @@ test('[BIND-4] more components than a store has watchers can use one key', async
   };
   await render(() => Array.from({ length: 1100 }, (_, at) => createElement(row, { key: at, at })), {});
   await expect.poll(() => act(async () => new Set(states)), { timeout: 20_000 }).toEqual(new Set(['ready']));
-}, 30_000);
+});
 
 test('[BIND-1] [BIND-6] a text field keeps each letter, and its last ones are written after it has gone', async () => {
   const other = await opener.openStore({ room: 'kitchen', signaling, codec: json<string>(), ports: portsOf() });

@@ -72,7 +72,7 @@ test('[ID-5] of two stores of a page, the open one is at once the heir of the cl
   await first.close();
   // The hand-over begins long before `heirAfterMs`. It fails, since no link opens here.
   await vi.waitFor(() => expect(`${warn.mock.lastCall}`).toContain('could not be handed over yet'), 12_000);
-}, 15_000);
+});
 
 test('[ID-1] two stores that a page keeps open are two nodes, and both work', async () => {
   const options = { room: 'twice', signaling };

@@ -74,4 +74,4 @@ test('the teacher’s tab undoes a pupil’s change of N, R and W, also after a 
   await isSet(1);
   await enter(room, key, hub);
   await isSet(3);
-}, 30_000);
+});

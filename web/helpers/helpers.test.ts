@@ -49,7 +49,7 @@ test('a write with a receipt is in the room, also if this tab is cut off from th
   helpers.store.faults.cut([...helpers.nodes]);
   await Promise.all(keys.map((key) => helpers.store.update(key, () => 'new')));
   for (const key of keys) expect(await valuesOf(real, key)).toContain('new');
-}, 30_000);
+});
 
 test('a write has no receipt if the real disk refuses it', async () => {
   const { disk, helpers } = await helped();

@@ -48,7 +48,7 @@ test('a split in which the cart stays the same is not offered, and neither is an
   await here.buy('honey');
   await here.buy('eggs');
   expect(recording()).toBeUndefined();
-}, 30_000);
+});
 
 test('a split with more changes than fit still ends with its merge, in a link that can be read', async () => {
   const { here, there, noted, recording } = await split();
@@ -68,7 +68,7 @@ test('a split with more changes than fit still ends with its merge, in a link th
   const honey = { item: 'honey', quantity: 45 };
   expect(made?.steps.at(-1)).toMatchObject({ kind: 'merged', theirs: [eggs], lines: [eggs, honey] });
   expect(made && (await unpack(await pack(made)))).toEqual({ recording: made });
-}, 60_000);
+});
 
 test('a merge that arrives before the event of the heal is recorded as a merge', async () => {
   const { here, there, noted, holdMembershipEvents, recording } = await split();
@@ -78,4 +78,4 @@ test('a merge that arrives before the event of the heal is recorded as a merge',
   here.store.faults.heal();
   const kinds = () => recording()?.steps.map(({ kind }) => kind);
   await vi.waitFor(() => expect(kinds()).toEqual(['together', 'cut', 'changed', 'healed', 'merged']), 15_000);
-}, 30_000);
+});
