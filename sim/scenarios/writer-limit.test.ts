@@ -1,6 +1,7 @@
 /** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
 import { expect, test } from 'vitest';
 import { dateOf, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
+import type { Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
 
@@ -13,15 +14,15 @@ const writers = (count: number, from: number, letter = 'a'): Seen =>
     return [letter.repeat(9) + String.fromCharCode(97 + index), from + index, [1, 1]];
   });
 
-/** The host gets these replaced writes, as by anti-entropy. */
-function tell(cluster: Cluster, host: Host, seen: Seen): void {
+/** The host gets these writes, as by anti-entropy. Those without a version in `live` are replaced. */
+function tell(cluster: Cluster, host: Host, seen: Seen, live: readonly Version[] = []): void {
   const from = cluster.except(host)[0]?.id ?? '';
   const message = {
     type: 'store',
     id: 1,
     key: 'cart',
     seen,
-    live: [],
+    live,
     hintFor: [],
     reason: 'sync',
     strict: true,
@@ -81,6 +82,23 @@ test('[VER-5] [AE-2] owners whose dates differ end with the same writers, and th
   cluster.wait(30_000);
   expect(cluster.sends('store', since)).toEqual([]);
 });
+
+test.each([0, 2])(
+  '[VER-5] [AE-2] owners end with the same writers if only the date of a live version differs (owner %i)',
+  (at) => {
+    const cluster = new Cluster(3, setup);
+    cluster.put(cluster.host(1), 'cart', 'apple', { w: 3 });
+    const { siblings } = cluster.get(cluster.host(1), 'cart');
+    for (const host of cluster.hosts) tell(cluster, host, [...writers(5, 200), ...writers(11, 1000, 'b')]);
+    // With this date, the version's writer is the twelfth of the newest, and the owner forgets five writers.
+    const host = cluster.host(at);
+    const dots = siblings.map(({ dot }) => dot);
+    tell(cluster, host, seenOf(dots, 1000), siblings);
+    cluster.settle();
+    expect(cluster.hosts.map(({ disk }) => disk.entry('cart')?.seen.length)).toEqual([12, 12, 12]);
+    expect(cluster.read(host, 'cart')).toEqual(['apple']);
+  },
+);
 
 test('[VER-5] time alone does not change which writers an owner keeps', () => {
   const cluster = new Cluster(1, setup);

@@ -17,10 +17,11 @@
 import type { Answer, CallOwner } from '../calls.ts';
 import { mustBeStrict, patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
-import type { NodeId, Partition } from '../ids.ts';
+import type { Dot, NodeId, Partition } from '../ids.ts';
 import type { Listed, MessageOf } from '../message.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
+import { dateOf } from '../version/seen.ts';
 import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
 import { lacksDates } from '../version/writer-limit.ts';
 import type { Backoff } from './backoff.ts';
@@ -262,13 +263,14 @@ export class Sync implements CallOwner {
       const listed = theirs.get(key);
       const has = listed && (listed.stored || shares) ? listed : nothing;
       const state = this.#replica.state(key);
-      return this.#needs(has, state) ? [{ key, known: dotsInBoth(state.live, has.live) }] : [];
+      return this.#needs(has, state) ? [{ key, known: this.#knownTo(has, state) }] : [];
     });
     // A key on its way to the peer's disk is mostly on its way here, too.
     const want = (shares ? [...theirs.values()] : [])
       .filter((listed) => listed.stored && this.#needs(this.#replica.state(listed.key), listed))
-      .map(({ key, live }) => {
-        return { key, known: dotsInBoth(this.#replica.state(key).live, live), bytes: sizeOf(live) };
+      .map((listed) => {
+        const { key, live } = listed;
+        return { key, known: this.#knownTo(this.#replica.state(key), listed), bytes: sizeOf(live) };
       });
     const isFresh = shares && [...theirs.values()].some(({ stored }) => !stored);
     const result = isFresh && listing.result === 'committed' ? 'fresh' : listing.result;
@@ -279,6 +281,13 @@ export class Sync implements CallOwner {
   /** Whether a replica with the state `own` must get `other` for both to become equal. */
   #needs(own: KeyState, other: KeyState): boolean {
     return lacks(own, other) || lacksDates(own.seen, other.seen, this.#env.limits.writersMax);
+  }
+
+  /** The versions of `other` that need not travel to a replica with the state `own`. A writer's date travels only with its version. */
+  #knownTo(own: KeyState, other: KeyState): Dot[] {
+    const inBoth = dotsInBoth(own.live, other.live);
+    if (!lacksDates(own.seen, other.seen, this.#env.limits.writersMax)) return inBoth;
+    return inBoth.filter(([writer]) => (dateOf(own.seen, writer) ?? 0) >= (dateOf(other.seen, writer) ?? 0));
   }
 
   /** Fills both windows, and ends the exchange of each partition that has no keys left or under way. */
