@@ -151,6 +151,22 @@ describe('the watcher of a prefix', () => {
     watcher.shows(['todo/a=tea'], 30_000);
   });
 
+  test('[PREFIX-8] is told of a delete that has overtaken the receipt of its own put', () => {
+    const cluster = new Cluster(5, { times: { suspectAfter: 60_000, hedgeAfter: 60_000 } });
+    const { first, third, outsider } = cluster.roles(key);
+    const watcher = new PrefixWatcher(cluster, outsider).until('live');
+    cluster.wait(200);
+    // The watcher hears only the name of the long value, and the receipt waits for the third owner.
+    cluster.world.network.slow(third.id, outsider.id, 3000);
+    for (const owner of cluster.except(third, outsider)) cluster.world.network.slow(owner.id, outsider.id, 200);
+    const put = cluster.begin(outsider, key, 'x'.repeat(100_000), { w: 3 });
+    cluster.wait(100);
+    replace(cluster, first, key, undefined);
+    expect(cluster.outcome(put).ok).toBe(true);
+    cluster.wait(5000);
+    expect(watcher.log.at(-1)).toBe('todo/a=');
+  });
+
   test('[PREFIX-3] keeps its keys while the owners are wiped, and in a ring that never had them', () => {
     const cluster = new Cluster(3);
     fill(cluster, 10);

@@ -10,10 +10,11 @@
  */
 import type { KnownKey } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
-import type { NodeId } from '../ids.ts';
+import type { Dot, NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
+import { covers } from '../version/seen.ts';
 import { versionAt } from '../version/state.ts';
 import { differenceOf } from './buckets.ts';
 import { Comparison } from './comparison.ts';
@@ -47,6 +48,8 @@ export class PrefixWatch {
   readonly #searches = new ValueSearches(this.#sources);
   /** The keys that have changed since `takeChanged`. */
   readonly #changed = new Set<string>();
+  /** By key, the client's last put, until a state that is shown has seen it. */
+  readonly #ownPuts = new Map<string, Dot>();
   /** The keys of the client's copy that are not in `keys` yet. The watch subscribes after the last one. */
   readonly #toKnow: KnownKey[];
   /** Its own node answers within the step. So the watch pauses after each answer, to keep steps short ([OVR-1]). */
@@ -149,6 +152,7 @@ export class PrefixWatch {
 
   /** A write of this node's client is on some node's disk. The watch shows it before the client gets its receipt ([PREFIX-8]). */
   wrote(state: KeyedState): void {
+    for (const { dot } of state.live) this.#ownPuts.set(state.key, dot);
     // Without the copy's versions of the key, the state would lack them. The sources bring the write later.
     if (this.#toKnow.length > 0) return;
     if (this.#hear(state, undefined) && this.keys.versions(state.key).length === 0) this.#changed.add(state.key);
@@ -167,7 +171,19 @@ export class PrefixWatch {
     else if (from) this.#searches.heardFrom(key, from);
     // A visitor's copy may have a version that is deleted, and that this watch has never shown.
     if (news === 'shown' || (news === 'seen' && this.#options.isShared)) this.#changed.add(key);
+    this.#followOwnPut(key);
     return news !== 'same';
+  }
+
+  /** The client knows its own version from the receipt. So it must hear that the version is gone, even if the watch has never shown it. */
+  #followOwnPut(key: string): void {
+    const dot = this.#ownPuts.get(key);
+    if (dot === undefined || this.keys.isIncomplete(key)) return;
+    const { seen, live } = this.keys.shown(key);
+    if (!covers(seen, dot)) return;
+    this.#ownPuts.delete(key);
+    const hasAllValues = live.length === this.keys.versions(key).length;
+    if (hasAllValues && versionAt(live, dot) === undefined) this.#changed.add(key);
   }
 
   // What the watch asks
