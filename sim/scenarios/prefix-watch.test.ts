@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KnownKey } from '../../src/core/client-requests.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
+import { seenOf } from '../../src/core/version/seen.ts';
 import { Cluster, must } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
 import { bytesIn, fill, PrefixWatcher, replace, trafficOf, valuesIn } from './prefix.fixture.ts';
@@ -286,6 +287,15 @@ describe('a watcher with a copy', () => {
     const watcher = new PrefixWatcher(cluster, other, 'todo/', known).until('offline');
     cluster.world.start(owner);
     expect(watcher.until('live').log).toEqual(['todo/a=jam,tea']);
+  });
+
+  test('[PREFIX-1] gets long siblings beside a long value that only its copy knows as deleted', () => {
+    const cluster = new Cluster(3);
+    for (const host of cluster.hosts) cluster.put(host, key, 'x'.repeat(300_000), { w: 3 });
+    const dots = cluster.get(cluster.host(0), key).siblings.map(({ dot }) => dot);
+    const known: KnownKey[] = [[key, { seen: seenOf(dots.slice(0, 1), 0), live: [] }]];
+    const watcher = new PrefixWatcher(cluster, cluster.host(0), 'todo/', known).until('live');
+    expect(watcher.states.get(key)?.live.map(({ dot }) => dot)).toEqual(dots.slice(1));
   });
 
   test('[PREFIX-5] gets the offline writes and deletes of its own node after a reload', () => {

@@ -47,13 +47,18 @@ function lookUp({ feed, replica, second }: Source, page: Page, questions: readon
     // The watcher's copy may be so old that only the reaped set knows what has replaced its versions ([PREFIX-5]).
     const suspects = dots.map((dot) => ({ dot }));
     const state = replica.reaped.applyTo(key, feed.state(key), suspects, second);
-    page.add(key, state, state.live.filter(isLacking(dots, wanted)));
+    page.add(key, state, versionsToSend(state.live, dots, wanted));
   }
   return questions.length;
 }
 
-function isLacking(dots: readonly Dot[], wanted: readonly Dot[]): (version: Told) => boolean {
+/**
+ * The wanted versions, or else those that the watcher does not have. The wanted ones go alone: the watcher may know another one
+ * as replaced, and its value would fill each page.
+ */
+function versionsToSend(live: readonly Told[], dots: readonly Dot[], wanted: readonly Dot[]): readonly Told[] {
+  const wantedNames = new Set(wanted.map(dotName));
   const atWatcher = new Set(dots.map(dotName));
-  for (const dot of wanted) atWatcher.delete(dotName(dot));
-  return ({ dot }) => !atWatcher.has(dotName(dot));
+  const found = live.filter(({ dot }) => wantedNames.has(dotName(dot)));
+  return found.length > 0 ? found : live.filter(({ dot }) => !atWatcher.has(dotName(dot)));
 }
