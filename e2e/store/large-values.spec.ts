@@ -8,6 +8,8 @@ const bytes = 1_000_000;
 test('[VER-4] [NET-1] 100 values of 1 MB are read at once by a tab that keeps none of them, and no link breaks', async ({
   cluster,
 }) => {
+  // It moves 400 MB, which takes most of a minute on two free cores.
+  test.slow();
   await cluster.open(4);
   await cluster.agreed();
   const writer = nth(cluster.tabs, 0);

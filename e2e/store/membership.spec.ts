@@ -43,6 +43,8 @@ test('[PUT-1] [GET-1] [RING-3] a put anywhere is read everywhere, and exactly th
 test('[XFER-1] [RING-4] through six joins and two leaves, every key is readable, and ends on its owners alone', async ({
   cluster,
 }) => {
+  // Eight pages keep both cores busy.
+  test.slow();
   const [writer] = await cluster.open(2);
   await cluster.agreed();
   if (writer === undefined) throw new Error('a writer');
