@@ -1,4 +1,4 @@
-/** What requests cost the platform, counted in the pages. Unlike times, these counts hardly depend on the machine. */
+/** Counts the platform's work for requests, in the pages. Unlike times, these counts hardly depend on the machine. */
 import type { Page } from '@playwright/test';
 
 export interface Costs {

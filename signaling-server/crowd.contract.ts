@@ -37,7 +37,7 @@ class Hall {
     return client;
   }
 
-  /** What the client has heard until now, without the pong that ends it. */
+  /** The messages that the client has heard until now, without the final pong. */
   async heard(id: string): Promise<string[]> {
     const client = this.client(id);
     // Not the heartbeat's exact text, which a Worker's runtime answers without the room logic.

@@ -1,5 +1,5 @@
 /**
- * What the signaling server does with each message of a client, on any host ([SIG-1], [SIG-4]). The host owns the
+ * The signaling server handles each message of a client here, on any host ([SIG-1], [SIG-4]). The host owns the
  * sockets and the clock, admits clients, and finds dead sockets. No log or metric has the clients' messages.
  */
 import { sha256 } from '@noble/hashes/sha2.js';

@@ -1,4 +1,4 @@
-/** What the signaling server and the keeper of `tabring serve --keep` know of each other. `room` is a room's name at the server. */
+/** The interface between the signaling server and the keeper of `tabring serve --keep`. `room` is a room's name at the server. */
 import type { KeepAnswer, KeepRequest } from '../src/signaling/protocol.ts';
 
 export interface KeeperPort {

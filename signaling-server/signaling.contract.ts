@@ -1,4 +1,4 @@
-/** What every host of signaling does, over real sockets: the Node server and the Worker run these tests ([EDGE-1]). */
+/** The behaviour of every host of signaling, over real sockets: the Node server and the Worker run these tests ([EDGE-1]). */
 import { createHmac } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import type { Limits } from './limits.ts';

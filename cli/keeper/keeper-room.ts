@@ -96,7 +96,7 @@ export class KeeperRoom {
     return store?.closed.aborted === false ? store.view() : undefined;
   }
 
-  /** What keeps the room from being stored, apart from its limit. */
+  /** The reason why the room cannot be stored, apart from its limit. */
   problem(view = this.view()): string | undefined {
     const codes = this.isFull ? ['storage-failed', 'storage-lost'] : ['storage-failed', 'storage-lost', 'storage-full'];
     const alarm = view?.alarms.find(({ code }) => codes.includes(code));

@@ -9,7 +9,7 @@ import { bytesIn, fill, PrefixWatcher, replace, trafficOf, valuesIn } from './pr
 const key = 'todo/a';
 const forgetful = { day: 5000, reapMemory: 5000, alive: 1000 };
 
-/** What a copy has after it has watched the prefix. */
+/** The content of a copy after it has watched the prefix. */
 const copyOf = (cluster: Cluster): KnownKey[] => new PrefixWatcher(cluster, cluster.host(0)).until('live').close();
 
 function forget(cluster: Cluster): void {
