@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Browser, chromium } from '@playwright/test';
 import { launchOptions } from './launch.ts';
+import { addNamespace, untilCableIsUp } from './network-namespace.ts';
 
 const run = promisify(execFile);
 
@@ -192,9 +193,8 @@ export class Internet implements AsyncDisposable {
   }
 
   async #addNamespace(name: string): Promise<void> {
-    await run('ip', ['netns', 'add', name]);
+    await addNamespace(name);
     this.#namespaces.push(name);
-    await ip(name, 'link set lo up');
   }
 
   async #plug(namespace: string, router: Router): Promise<Host> {
@@ -207,6 +207,7 @@ export class Internet implements AsyncDisposable {
       `link set lan${number} up`,
     );
     await ip(namespace, `address add ${subnet}.2/24 dev eth`, 'link set eth up', `route add default via ${subnet}.1`);
+    await untilCableIsUp(namespace, 'eth');
     return { namespace, subnet, router };
   }
 }

@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { launchOptions } from '../launch.ts';
+import { addNamespace, untilCableIsUp } from '../network-namespace.ts';
 
 const run = promisify(execFile);
 /** The program that sets up namespaces, cables and addresses. */
@@ -137,21 +138,20 @@ export class Namespaces implements AsyncDisposable {
   }
 
   async #connect(): Promise<void> {
-    await run(ip, ['netns', 'add', this.#hub]);
+    await addNamespace(this.#hub);
     await this.#inHub(ip, 'link', 'add', 'bridge', 'type', 'bridge');
     await this.#inHub(ip, 'address', 'add', `${hubAddress}/24`, 'dev', 'bridge');
     await this.#inHub(ip, 'link', 'set', 'bridge', 'up');
-    await this.#inHub(ip, 'link', 'set', 'lo', 'up');
     for (let node = 0; node < this.#count; node++) {
       const name = this.#of(node);
-      await run(ip, ['netns', 'add', name]);
+      await addNamespace(name);
       await this.#inHub(ip, 'link', 'add', `port${node}`, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', name);
       await this.#inHub(ip, 'link', 'set', `port${node}`, 'master', 'bridge', 'up');
       await run(ip, ['-n', name, 'address', 'add', `${addressOf(node)}/24`, 'dev', 'eth0']);
       await run(ip, ['-n', name, 'link', 'set', 'eth0', 'up']);
-      await run(ip, ['-n', name, 'link', 'set', 'lo', 'up']);
       // Browsers offer the address from which the world would be reached; the hub passes nothing on.
       await run(ip, ['-n', name, 'route', 'add', 'default', 'via', hubAddress]);
+      await untilCableIsUp(name, 'eth0');
     }
     await this.#inHub('nft', 'add table bridge faults');
     await this.#inHub('nft', 'add chain bridge faults forward { type filter hook forward priority 0; }');
