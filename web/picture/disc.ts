@@ -1,6 +1,7 @@
 /** A node as a disc with its code. Each state has a shape and a sign, so no meaning depends on colour alone. */
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { colorCount } from '../theme/shared.ts';
+import { initialsOf } from './letters.ts';
 import type { NodeState, SceneNode } from './scene.ts';
 
 const octagon = 'M-8-20H8L20-8V8L8 20H-8L-20 8V-8z';
@@ -35,7 +36,8 @@ const shapes: Readonly<Record<NodeState, Shape>> = {
 };
 
 /** Around 0; its disc has a radius of 20, and all of it is within 27. */
-export function disc({ code, slot, state, isSelf }: SceneNode): SVGTemplateResult {
+export function disc({ name, initials, slot, state, isSelf }: SceneNode): SVGTemplateResult {
+  const code = initials ?? initialsOf(name);
   const { outline, dash } = shapes[state];
   const size = code.length > 4 ? 8.5 : code.length > 2 ? 10 : 15;
   return svg`

@@ -48,6 +48,7 @@ export class Picture extends LitElement {
     flights: { attribute: false },
     now: { attribute: false },
     everyOwner: { attribute: false },
+    isChoosable: { attribute: false },
     taken: { attribute: false },
     size: { state: true },
   };
@@ -71,6 +72,8 @@ export class Picture extends LitElement {
   declare now: number;
   /** Whether all partitions have the colours of their owners, which is harder to read. */
   declare everyOwner: boolean;
+  /** Whether the discs are buttons. Turn it off where a press would do nothing. */
+  declare isChoosable: boolean;
   /** The place of another element at the top of the picture, such as a title. */
   declare taken: KeptFree | undefined;
   declare size: { readonly width: number; readonly height: number };
@@ -94,6 +97,7 @@ export class Picture extends LitElement {
     this.flights = [];
     this.now = 0;
     this.everyOwner = false;
+    this.isChoosable = true;
     this.size = { width: 0, height: 0 };
     updateWhenLocaleChanges(this);
   }

@@ -9,19 +9,28 @@ export type NodeState = 'up' | 'hidden' | 'suspect' | 'unreachable' | 'closed' |
 export interface SceneNode {
   /** The other parts of the scene refer to the node by it. */
   readonly id: string;
-  /** About ten letters are easy to read: "Otter 47". */
+  /** Of any length: the picture shortens it between two characters. */
   readonly name: string;
-  /** The text in the disc: two to four letters. */
-  readonly code: string;
+  /** The text in the disc: one or two characters. By default the initials of the name. */
+  readonly initials?: string;
+  /** Not drawn. */
+  readonly code?: string;
   /** Its colour in the palette of `theme/shared.ts`: 0–11 solid, 12–23 the same hatched. */
   readonly slot: number;
   readonly state: NodeState;
+  /**
+   * The side of a split that the node is on, from 0. With two sides, the lower one is on the left. By default 1 for a node whose
+   * state is `cut`, and 0 for all other nodes.
+   */
+  readonly side?: number;
   /** A word or two below its name, such as "you" or "one way only". By default its state, unless it is up. */
   readonly note?: string;
   /** In a crowd: the number of visitors that this member serves. */
   readonly visitors?: number;
   /** The viewer's own node: its disc has a second ring. */
   readonly isSelf?: boolean;
+  /** A kept node runs outside any browser. Its disc has a sign. */
+  readonly isKept?: boolean;
 }
 
 /** Whether it answers. */
@@ -45,7 +54,7 @@ export interface SceneKey {
   readonly met?: number;
 }
 
-/** A line between two nodes. Links that are open are drawn faintly. */
+/** A link between two nodes. The picture draws only a cut link within one side: the discs show the other states. */
 export interface SceneLink {
   readonly from: string;
   readonly to: string;
