@@ -4,8 +4,9 @@
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
 import type { Edit } from '../../src/collection/edit.ts';
+import { collectionLimits } from '../../src/collection/limits.ts';
 import { CollectionModel, type ItemPut } from '../../src/collection/model.ts';
-import type { StoredItem } from '../../src/collection/stored-item.ts';
+import type { KeyVersions, StoredItem } from '../../src/collection/stored-item.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/prefix-messages.ts';
@@ -43,16 +44,25 @@ export interface Copy {
   update(id: string, stored: StoredItem | undefined): void;
 }
 
+const versionsOf = (key: string, versions: readonly Version[], context: KeyContext): KeyVersions => ({
+  values: versions.map(({ value }) => value),
+  dots: versions.map(({ dot }) => dotName(dot)),
+  context: encodeToken(key, context),
+});
+
 export class CollectionTab {
   readonly host: Host;
-  readonly openedAt: number;
+  /** When the present watch began. */
+  openedAt = 0;
   status: PrefixStatus = 'loading';
   readonly #world: World;
   readonly #session: ClientSession;
   readonly #copy: Copy;
   readonly #listener: TabListener;
   readonly #model: CollectionModel<ItemEdit>;
-  readonly #watch: number;
+  #watch = 0;
+  /** Since when the model has had a version that the watch does not know. */
+  #unwatchedSince: number | undefined;
   /** The edits that have not ended, and those of them that have no put yet. */
   readonly #pending = new Set<ItemEdit>();
   readonly #queued = new Set<ItemEdit>();
@@ -66,12 +76,9 @@ export class CollectionTab {
     this.#copy = copy;
     this.#listener = listener;
     this.host = session.host;
-    this.openedAt = world.now;
     this.#model = new CollectionModel(prefix, editor);
     for (const [id, stored] of copy.items) this.#model.restore(id, stored);
-    const known = [...copy.items.keys()].map((id): KnownKey => [prefix + id, this.contextOf(id)]);
-    listener.opened?.(this, known);
-    this.#watch = world.ask(this.host, { kind: 'watch-prefix', prefix, known }, (reply) => this.#watched(reply));
+    this.#beginWatch();
   }
 
   get items(): ReadonlyMap<string, Readonly<Record<string, unknown>>> {
@@ -103,20 +110,56 @@ export class CollectionTab {
     this.#send();
   }
 
+  /** The get before an edit of an item that the tab does not have. No put follows, as when the schema then refuses the edit. */
+  read(id: string): void {
+    const key = prefix + id;
+    this.#world.ask(this.host, { kind: 'get', key, r: 0, session: nothing }, (reply) => {
+      if (!this.#isOpen || reply.kind !== 'get' || reply.outcome.lacksSiblings) return;
+      this.#model.read(id, versionsOf(key, reply.outcome.siblings, reply.outcome.context));
+      this.#save();
+    });
+  }
+
   /** Edits that have no put yet are lost, as in a tab that crashes. */
   close(): void {
     this.#isOpen = false;
+    this.#endWatch();
+  }
+
+  #beginWatch(): void {
+    const known = this.#model.beginWatch().map(([key, token]): KnownKey => [key, decodeToken(token, key) ?? nothing]);
+    const now = this.#world.now;
+    this.openedAt = now;
+    this.status = 'loading';
+    this.#listener.opened?.(this, known);
+    this.#watch = this.#world.ask(this.host, { kind: 'watch-prefix', prefix, known }, (reply) => {
+      if (this.openedAt === now) this.#watched(reply);
+    });
+  }
+
+  #endWatch(): void {
     if (this.host.lives) this.#world.ask(this.host, { kind: 'unwatch', watch: this.#watch }, () => undefined);
+  }
+
+  #timeUnwatched(): void {
+    const isDue = this.#model.hasUnwatched && this.status !== 'loading';
+    if (!isDue) this.#unwatchedSince = undefined;
+    if (!isDue || this.#unwatchedSince !== undefined) return;
+    const since = this.#world.now;
+    this.#unwatchedSince = since;
+    this.#world.after(collectionLimits.unwatchedMs, () => {
+      if (!this.#isOpen || this.#unwatchedSince !== since) return;
+      this.#unwatchedSince = undefined;
+      this.#world.mark('collection watched again');
+      this.#endWatch();
+      this.#beginWatch();
+    });
   }
 
   #watched(reply: ClientReply): void {
     if (!this.#isOpen) return;
     if (reply.kind !== 'prefix') return this.#world.report('PREFIX-9', `a watch has ended with ${reply.kind}`);
-    for (const [key, state] of reply.changes) {
-      const values = state.live.map(({ value }) => value);
-      const dots = state.live.map(({ dot }) => dotName(dot));
-      this.#model.watched(key, { values, dots, context: encodeToken(key, state) });
-    }
+    for (const [key, state] of reply.changes) this.#model.watched(key, versionsOf(key, state.live, state));
     const was = this.status;
     this.status = reply.status;
     this.#save();
@@ -125,6 +168,7 @@ export class CollectionTab {
 
   #save(): void {
     for (const id of this.#model.takeChanged()) this.#copy.update(id, this.#model.storedItems.get(id));
+    this.#timeUnwatched();
   }
 
   #send(): void {

@@ -101,6 +101,7 @@ export class Collections implements Workload, Observer {
     if (random.chance(0.03)) return this.open(host, random.chance(0.8));
     const fields = tab.items.get(id);
     if (fields !== undefined && random.chance(0.92)) return tab.edit(this.#change(id), true);
+    if (fields === undefined && random.chance(0.4)) return tab.read(id);
     // A set is put at once, so that it applies to the item that the tab shows. It leaves the counter as it is.
     if (tab.isEditing(id)) return;
     const texts = textFields.slice(0, 2).map((field) => [field, this.#newValue()]);

@@ -4,6 +4,7 @@ import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableEr
 import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
+import type { Collection } from './api.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
 import { CollectionModel } from './model.ts';
@@ -182,6 +183,47 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   await expect(within(todos.patch('3', { done: true }))).rejects.toThrow(MissingItemError);
   await until(() => first.snapshot().items.size === 2 && first.get('2')?.likes === 0 && first.get('1')?.done === true);
   expect([...first.snapshot().items.values()]).toEqual([{ ...tea, tags: [], done: true, likes: 1 }, tea]);
+});
+
+test.each([
+  [
+    'a get',
+    (todos: Collection<Todo>) => expect(todos.increment('old', 'title' as 'likes')).rejects.toThrow('no number'),
+  ],
+  ['a receipt', (todos: Collection<Todo>) => todos.set('new', tea)],
+])('[COLL-2] an item that is known only from %s goes when it is deleted', async (_, learn) => {
+  const { a, b } = await ring(3);
+  const other = await todosOf(a);
+  await within(other.set('old', tea));
+  // The watch begins only after the delete. It has never yielded the item, so it does not yield the deletion.
+  const { watchPrefix } = b.bytes;
+  let begin = (): void => undefined;
+  const begun = new Promise<void>((resolve) => {
+    begin = resolve;
+  });
+  vi.spyOn(b.bytes, 'watchPrefix').mockImplementationOnce(async function* (...request) {
+    await begun;
+    yield* watchPrefix(...request);
+  });
+  const todos = await within(openCollection<Todo>(b, 'todo/'));
+  await within<unknown>(learn(todos));
+  const [id = ''] = todos.snapshot().items.keys();
+  await until(() => other.get(id) !== undefined);
+  await within(other.delete(id));
+  await until(async () => (await within(b.get(`todo/${id}`, { r: 3 }))).values.length === 0);
+  begin();
+  await until(() => isLive(todos) && todos.get(id) === undefined);
+});
+
+test('[COLL-2] a watch that yields what the tab has read and put is not begun again', async () => {
+  const { a, b } = await ring(3);
+  await within((await todosOf(a)).set('old', tea));
+  const watchPrefix = vi.spyOn(b.bytes, 'watchPrefix');
+  const todos = await within(openCollection<Todo>(b, 'todo/'));
+  await within(Promise.all([todos.increment('old', 'likes'), todos.set('new', tea), todos.set('brief', tea)]));
+  await within(todos.delete('brief'));
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(watchPrefix).toHaveBeenCalledOnce();
 });
 
 test('[COLL-8] a visitor deletes offline what it has seen, and nothing else', async () => {

@@ -8,8 +8,8 @@ import { randomId } from '../runtime/random-id.ts';
 import type { CollectionSnapshot } from './api.ts';
 import type { CollectionCopy } from './copy.ts';
 import type { Edit } from './edit.ts';
+import { collectionLimits as limits } from './limits.ts';
 import { CollectionModel, type ItemPut } from './model.ts';
-import type { StoredItem } from './stored-item.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {
@@ -33,6 +33,10 @@ export class CollectionDriver {
   readonly #copy: CollectionCopy | undefined;
   readonly #events: DriverEvents;
   readonly #stopper = new AbortController();
+  /** Ends the present watch. */
+  #watch = new AbortController();
+  /** Runs while the model has a version that the watch does not know. */
+  #unwatchedTimer: ReturnType<typeof setTimeout> | undefined;
   /** New items whose put waits until the tab knows whether the key has a value. */
   readonly #held = new Set<string>();
   /** Called after the next news from the watch. */
@@ -64,11 +68,7 @@ export class CollectionDriver {
     signal.throwIfAborted();
     for (const [id, stored] of copied) this.model.restore(id, stored);
     this.#events.changed(this.model.takeChanged());
-    this.#follow(copied).catch((error: unknown) => {
-      if (signal.aborted) return;
-      this.#setStatus('offline');
-      this.#events.watchFailed(error);
-    });
+    void this.#follow(this.#watch.signal);
   }
 
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
@@ -92,6 +92,7 @@ export class CollectionDriver {
   publish(): void {
     const ids = this.model.takeChanged();
     for (const id of ids) this.#copy?.update(id, this.model.storedItems.get(id));
+    this.#timeUnwatched();
     this.#events.changed(ids);
   }
 
@@ -105,6 +106,7 @@ export class CollectionDriver {
   /** Ends the watch, and fails the edits that were not sent. Resolves when the copy is saved. */
   async stop(reason: unknown): Promise<void> {
     this.#stopper.abort(reason);
+    this.#watch.abort(reason);
     clearTimeout(this.#timer);
     const dropped = this.model.dropQueued();
     this.#setStatus('offline');
@@ -112,17 +114,41 @@ export class CollectionDriver {
     await this.#copy?.close();
   }
 
-  async #follow(copied: readonly [id: string, StoredItem][]): Promise<void> {
-    // The application shows the copy before the watch takes time to read its contexts.
-    if (copied.length > 0) await nextTask();
-    const { signal } = this.#stopper;
-    signal.throwIfAborted();
-    const known = copied.map(([id, { context }]) => [this.#prefix + id, context] as const);
-    for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, known })) {
+  async #follow(signal: AbortSignal): Promise<void> {
+    try {
+      // The application shows the copy before the watch takes time to read its contexts.
+      if (this.model.storedItems.size > 0) await nextTask();
+      signal.throwIfAborted();
+      const known = this.model.beginWatch();
+      for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, known })) {
+        if (signal.aborted) return;
+        for (const [key, versions] of changes) this.model.watched(key, versions);
+        this.#setStatus(status);
+      }
+    } catch (error) {
       if (signal.aborted) return;
-      for (const [key, versions] of changes) this.model.watched(key, versions);
-      this.#setStatus(status);
+      this.#watch.abort(error);
+      this.#setStatus('offline');
+      this.#events.watchFailed(error);
     }
+  }
+
+  /** A watch nearly always yields what a get or a receipt has brought. If it does not, the version may be deleted already. */
+  #timeUnwatched(): void {
+    if (this.model.hasUnwatched && this.#status !== 'loading' && !this.#watch.signal.aborted) {
+      this.#unwatchedTimer ??= setTimeout(() => this.#watchAgain(), limits.unwatchedMs);
+    } else {
+      clearTimeout(this.#unwatchedTimer);
+      this.#unwatchedTimer = undefined;
+    }
+  }
+
+  /** The new watch is given all that the tab has, so it yields whatever has become of it ([PREFIX-5]). */
+  #watchAgain(): void {
+    this.#watch.abort();
+    this.#watch = new AbortController();
+    this.#setStatus('loading');
+    void this.#follow(this.#watch.signal);
   }
 
   #setStatus(status: CollectionSnapshot<unknown>['status']): void {

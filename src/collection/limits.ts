@@ -12,6 +12,8 @@ export const collectionLimits = {
   pendingEdits: 50_000,
   /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
   paceMs: 150,
+  /** [COLL-2] If the watch has not yielded a version that a get or a receipt has brought after this time, it begins again. */
+  unwatchedMs: 2000,
   /** [COLL-7] How often a put is sent while its outcome is unknown. */
   putAttempts: 3,
   /** [COLL-9] The editors that an item remembers, beside those whose values it has. */

@@ -72,6 +72,8 @@ export class CollectionModel<Ticket> {
   readonly #stored = new Map<string, StoredItem>();
   /** Items of which a receipt or a get has told more than the watch so far. */
   readonly #aheadOfWatch = new Set<string>();
+  /** Those of them with a version that the watch does not know. It would not yield the deletion of that version. */
+  readonly #unwatched = new Set<string>();
   readonly #editing = new Map<string, Editing<Ticket>>();
   /** Items with queued edits. */
   readonly #queued = new Set<string>();
@@ -107,6 +109,11 @@ export class CollectionModel<Ticket> {
     return this.#pending;
   }
 
+  /** Whether a version is shown that the watch does not know. If that lasts, the driver begins a new watch ([COLL-2]). */
+  get hasUnwatched(): boolean {
+    return this.#unwatched.size > 0;
+  }
+
   /** The ids whose stored state, shown fields or conflicts may have changed since the last call. */
   takeChanged(): ReadonlySet<string> {
     const changed = this.#changed;
@@ -131,6 +138,13 @@ export class CollectionModel<Ticket> {
     this.#show(id);
   }
 
+  /** Returns the `known` of a new watch, which replaces the last one. */
+  beginWatch(): [key: string, context: Context][] {
+    this.#aheadOfWatch.clear();
+    this.#unwatched.clear();
+    return Array.from(this.#stored, ([id, { context }]) => [this.#prefix + id, context]);
+  }
+
   /** The latest state of a key, from the watch of the prefix. It replaces the state from the copy. */
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
@@ -138,6 +152,7 @@ export class CollectionModel<Ticket> {
     const ahead = this.#aheadOfWatch.has(id) ? this.#stored.get(id) : undefined;
     const stored = ahead ? joinStored(key, watched, ahead) : watched;
     if (stored === watched) this.#aheadOfWatch.delete(id);
+    if (stored === watched || !hasOtherVersion(stored, watched)) this.#unwatched.delete(id);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
     this.#show(id);
@@ -269,6 +284,8 @@ export class CollectionModel<Ticket> {
     if (stored === known || isForgotten(key, stored)) return;
     this.#stored.set(id, stored);
     this.#aheadOfWatch.add(id);
+    if (hasOtherVersion(stored, known)) this.#unwatched.add(id);
+    else if (stored.dots.length === 0) this.#unwatched.delete(id);
   }
 
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
@@ -323,6 +340,9 @@ export class CollectionModel<Ticket> {
     return flight;
   }
 }
+
+const hasOtherVersion = ({ dots }: StoredItem, than: StoredItem | undefined): boolean =>
+  dots.some((dot) => !than?.dots.includes(dot));
 
 /** Two puts of an item may be under way at once, since they merge. A delete needs the receipt of the put before it, and the reverse. */
 function canOvertake({ flights, queue }: Editing<unknown>): boolean {
