@@ -53,6 +53,7 @@ const notMissed = {
   'IDBFactory.databases': 'a tab finds the node that it was by its session',
   'Symbol.asyncDispose': '`await using` is for those that have it',
   'AbortSignal.reason': 'a reason is made up',
+  'Intl.Segmenter': 'texts are shortened by code points',
   reportError: 'the console is told',
   'Navigator.permissions': 'such a browser has no Local Network Access either',
   'Permissions.query': 'as above',

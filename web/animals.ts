@@ -5,12 +5,15 @@
  */
 import { msg, str } from '@lit/localize';
 import type { NodeId } from '../src/index.ts';
+import { clipped, initialsOf } from './graphemes.ts';
 import { translate } from './language.ts';
 
 export interface NodeName {
   readonly id: NodeId;
   readonly code: string;
   readonly name: string;
+  /** One or two whole characters, for its disc. */
+  readonly initials: string;
   /** Whether a person has typed the name. */
   readonly isTyped?: boolean;
   /** If the node is not a real tab, this says what kind of node it is. */
@@ -84,36 +87,60 @@ const numbers = { from: 10, count: 90 };
 
 /** If two nodes would share a name, a part of their ids is added. They share a colour only if there are more nodes than colours. */
 export function nameMembers(members: readonly { readonly id: NodeId }[]): Names {
-  const bearers = new Map<string, number>();
-  for (const { id } of members) bearers.set(nameOf(id).code, (bearers.get(nameOf(id).code) ?? 0) + 1);
+  const bearers = tally(members.map(({ id }) => nameOf(id).code));
   const slots = slotsOf(members);
   return (id) => {
     const { code, name } = nameOf(id);
     const more = (bearers.get(code) ?? 0) > 1 ? id.slice(-3) : '';
     const said = { code: `${code}${more}`, name: more ? `${name} ${more}` : name };
-    return { id, ...said, label: `${said.code} · ${said.name}`, slot: slots.get(id) ?? hashOf(id) % solidCount };
+    const slot = slots.get(id) ?? hashOf(id) % solidCount;
+    return { id, ...said, initials: clipped(name, 2), label: `${said.code} · ${said.name}`, slot };
   };
 }
 
-/** The names that people have typed stand in place of the animals. The codes stay, and tell equal names apart. */
-export const withTyped =
-  (names: Names, typed: ReadonlyMap<NodeId, string>): Names =>
-  (id) => {
-    const animal = names(id);
-    const name = typed.get(id);
-    return name === undefined ? animal : { ...animal, name, label: `${animal.code} · ${name}`, isTyped: true };
-  };
+/** The nodes that go by another name than their animal. */
+interface OtherNames {
+  readonly typed?: ReadonlyMap<NodeId, string> | undefined;
+  readonly simulated: readonly NodeId[];
+  readonly kept: readonly NodeId[];
+}
 
-/** Helper tabs have no animals, so that they are not taken for real tabs. `twin` stands among them for the node `real`. */
-export const withHelpers =
-  (names: Names, helpers: readonly NodeId[], twin: NodeId, real: NodeId): Names =>
-  (id) => {
-    const number = helpers.indexOf(id) + 1;
-    if (number === 0) return { ...names(id === twin ? real : id), id };
-    const code = `H${number}`;
-    const name = msg(str`Helper ${number}`);
-    return { ...names(id), code, name, label: `${code} · ${name}`, note: msg('simulated') };
+/**
+ * The one name of each node. Helpers and kept nodes have no animals, so that they are not taken for tabs. If several of these nodes
+ * have the same typed name, each one's animal tells them apart.
+ */
+export function nameNodes(ids: readonly NodeId[], { typed, simulated, kept }: OtherNames): Names {
+  const byAnimal = nameMembers(ids.map((id) => ({ id })));
+  const bearers = tally(ids.flatMap((id) => typed?.get(id) ?? []));
+  return (id) => {
+    const animal = byAnimal(id);
+    if (simulated.includes(id)) {
+      const number = simulated.indexOf(id) + 1;
+      return { ...renamed({ ...animal, code: `H${number}` }, msg(str`Helper ${number}`)), note: msg('simulated') };
+    }
+    if (kept.includes(id)) {
+      const name = msg('Kept node');
+      return renamed(animal, kept.length > 1 ? `${name} ${kept.toSorted().indexOf(id) + 1}` : name);
+    }
+    const name = typed?.get(id);
+    if (name === undefined) return animal;
+    const unique = (bearers.get(name) ?? 0) > 1 ? `${name} (${animal.name})` : name;
+    return { ...renamed(animal, unique), initials: initialsOf(name), isTyped: true };
   };
+}
+
+const renamed = (animal: NodeName, name: string): NodeName => ({
+  ...animal,
+  name,
+  initials: initialsOf(name),
+  label: `${animal.code} · ${name}`,
+});
+
+function tally(texts: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return counts;
+}
 
 /** Each node has its own colour, or the next free one: hatched colours once the solid ones are taken. */
 function slotsOf(members: readonly { readonly id: NodeId }[]): Map<NodeId, number> {

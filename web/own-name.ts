@@ -1,5 +1,6 @@
 /** The name that the user has typed. It is stored for this tab alone: a reload keeps it, and another tab has none. */
 import { tidied } from '../src/invitations/room-names.ts';
+import { clipped } from './graphemes.ts';
 
 const entry = 'tabring/own-name';
 
@@ -7,8 +8,7 @@ const entry = 'tabring/own-name';
 export const longestName = 16;
 
 /** Makes a name one line without characters that hide or reorder the text around them. Names from other tabs pass here, too. */
-export const asName = (text: string): string =>
-  [...tidied(text.slice(0, 8 * longestName))].slice(0, longestName).join('').trim();
+export const asName = (text: string): string => clipped(tidied(clipped(text, 8 * longestName)), longestName).trim();
 
 export function ownName(): string {
   try {

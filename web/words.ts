@@ -1,5 +1,6 @@
 /** Numbers, times and lists in words. Intl formats everything that depends on the locale. */
 import { msg, str } from '@lit/localize';
+import { clipped } from './graphemes.ts';
 import { forLanguage, forVisitor } from './language.ts';
 
 const number = forVisitor((tag) => new Intl.NumberFormat(tag));
@@ -23,6 +24,7 @@ const nouns = {
   copy: () => [msg('copy'), msg('copies')],
   disk: () => [msg('disk'), msg('disks')],
   item: () => [msg('item'), msg('items')],
+  'kept node': () => [msg('kept node'), msg('kept nodes')],
   key: () => [msg('key'), msg('keys')],
   'other tab': () => [msg('other tab'), msg('other tabs')],
   partition: () => [msg('partition'), msg('partitions')],
@@ -73,5 +75,8 @@ export const milliseconds = (ms: number): string =>
 export const timeOfDay = (moment: number, withMilliseconds = false): string =>
   (withMilliseconds ? thousandths : seconds)().format(moment);
 
-/** The beginning of a key or value that is too long to read. */
-export const shortened = (text: string, most = 60): string => (text.length > most ? `${text.slice(0, most)}…` : text);
+/** The beginning of a text that is too long to read, with an ellipsis. */
+export function shortened(text: string, most = 60): string {
+  const head = clipped(text, most);
+  return head === text ? text : `${head}…`;
+}

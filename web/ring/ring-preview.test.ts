@@ -8,7 +8,7 @@ type Status = Scene['members'][number]['status'];
 const second = 'fixturebbbbb';
 const viewOf = (statuses: readonly Status[]) =>
   new FixtureStore({ members: statuses.map((status) => ({ status })) }).view();
-const names = (id: string) => ({ id, name: id.slice(-1), code: '', label: '', slot: 0 });
+const names = (id: string) => ({ id, name: id.slice(-1), initials: '', code: '', label: '', slot: 0 });
 const told = (planned: Planned, ...statuses: Status[]): string[] =>
   ringPreview(viewOf(statuses), names, planned).map(({ text, isWarning }) => (isWarning ? `! ${text}` : text));
 

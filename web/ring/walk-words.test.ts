@@ -12,7 +12,7 @@ const walk: Placement['walk'] = [
 ];
 
 test('[RING-3] each stop of a walk names the tab, and why it keeps the key or does not', () => {
-  const names = (id: string) => ({ id, name: id.toUpperCase(), code: id, label: id, slot: 0 });
+  const names = (id: string) => ({ id, name: id.toUpperCase(), initials: '', code: id, label: id, slot: 0 });
   const isThere = (node: string) => !['d', 'e'].includes(node);
   expect(walk.map((_, at) => stopText({ walk }, at + 1, names, isThere, 600_000))).toEqual([
     'A is owner 1 of 2',

@@ -67,9 +67,10 @@ test('both halves have equally many nodes with data, also with visitors and clos
   expect(values).toMatchObject([
     {
       halves: [
-        [a, b, 'visitorbbbbb', 'visitorccccc'],
-        [d, 'fixtureeeeee', c, 'visitoraaaaa'],
+        [a, b, 'visitorccccc'],
+        [d, 'fixtureeeeee', 'visitoraaaaa', 'visitorbbbbb', c],
       ],
+      absent: [c],
     },
   ]);
   control.dispose();

@@ -14,7 +14,7 @@ import {
   isCutCommand,
   type SplitCommand,
   secondsLeft,
-  sideOf,
+  sideIn,
   untilHealedS,
 } from './network-partition.ts';
 import { type Authority, leadMs, RoomCommands } from './room-commands.ts';
@@ -28,6 +28,19 @@ export interface CutState {
   readonly splitting: boolean;
   /** Whether the room was split before this tab joined. */
   readonly isLate: boolean;
+  /** The command that this tab follows; undefined if it has cut its links by itself. */
+  readonly split?: SplitCommand | undefined;
+  /** The members that were not open when the cut began; undefined if that is not known. */
+  readonly absent?: readonly NodeId[] | undefined;
+  /** Whether only the teacher can end the cut. */
+  readonly isHeld?: boolean;
+}
+
+/** The cuts of any store, as its view alone shows them. */
+export function linkCuts({ links, members }: NodeView): CutState {
+  const left = new Set(members.filter(({ status }) => status === 'left').map(({ id }) => id));
+  const cut = new Set(links.filter(({ state, peer }) => state === 'cut' && !left.has(peer)).map(({ peer }) => peer));
+  return { cut, endsAt: undefined, splitting: false, isLate: false };
 }
 
 /** An older command is ignored, however much the clocks of two devices differ. */
@@ -39,7 +52,8 @@ export type CutDirection = 'both' | 'send' | 'receive';
 export class CutControl {
   readonly #store: Store<unknown>;
   readonly #changed: () => void;
-  readonly #mayCommand: boolean;
+  readonly #authority: Authority | undefined;
+  readonly #present: () => Iterable<NodeId>;
   readonly #closing = new AbortController();
   readonly #commands: RoomCommands<CutCommand>;
   /** The direction of each cut that was made in this tab. */
@@ -47,12 +61,21 @@ export class CutControl {
   /** The split that this tab is in, and the nodes that it has placed on a side. */
   #split: SplitCommand | undefined;
   #placed = new Set<NodeId>();
+  /** The members that were not open when this tab cut itself off. */
+  #absent: readonly NodeId[] | undefined;
   #endsAt: number | undefined;
   #end: ReturnType<typeof setTimeout> | undefined;
   #lead: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: Store<unknown>, changed: () => void, authority?: Authority) {
-    this.#mayCommand = authority?.mayCommand ?? true;
+  /** `present`: the tabs that presence shows. In a crowd, this tab has no link to most of them. */
+  constructor(
+    store: Store<unknown>,
+    changed: () => void,
+    authority?: Authority,
+    present: () => Iterable<NodeId> = () => [],
+  ) {
+    this.#authority = authority;
+    this.#present = present;
     this.#store = store;
     this.#changed = changed;
     store.addEventListener('membership', () => this.#place(), { signal: this.#closing.signal });
@@ -61,17 +84,20 @@ export class CutControl {
 
   /** Whether a teacher has split the room, and this tab is a pupil's: then its links stay as they are. */
   get isHeld(): boolean {
-    return !this.#mayCommand && (this.#split !== undefined || this.#lead !== undefined);
+    return this.#authority?.mayCommand === false && (this.#split !== undefined || this.#lead !== undefined);
   }
 
-  state({ self, links, members, crowd }: NodeView): CutState {
-    const left = new Set(members.filter(({ status }) => status === 'left').map(({ id }) => id));
-    const cut = new Set(links.filter(({ state, peer }) => state === 'cut' && !left.has(peer)).map(({ peer }) => peer));
+  state(view: NodeView): CutState {
+    const { cut } = linkCuts(view);
+    const split = this.#split;
     return {
       cut,
       endsAt: cut.size > 0 ? this.#endsAt : undefined,
       splitting: this.#lead !== undefined,
-      isLate: this.#split !== undefined && !crowd && !this.#split.halves.flat().includes(self.id),
+      isLate: split !== undefined && isLateFor(split, view),
+      split,
+      absent: split?.absent ?? this.#absent,
+      isHeld: this.isHeld,
     };
   }
 
@@ -93,7 +119,9 @@ export class CutControl {
 
   /** Cuts this tab off from everybody. */
   isolate(): void {
-    this.#store.faults.cut(others(this.#store.view()));
+    const view = this.#store.view();
+    this.#absent ??= absentOf(view);
+    this.#store.faults.cut(others(view));
     this.#changed();
   }
 
@@ -103,13 +131,19 @@ export class CutControl {
    */
   split(seconds: number | undefined, apart?: readonly NodeId[]): Promise<void> {
     const view = this.#store.view();
-    const all = [view.self.id, ...others(view)];
+    const all = [...new Set([view.self.id, ...others(view), ...this.#present()])];
+    const absent = absentOf(view);
+    const open = all.filter((node) => !absent.includes(node));
+    const visitors = open.filter((node) => !view.members.some(({ id }) => id === node));
+    const served = view.crowd?.members.reduce((sum, member) => sum + member.visitors, 0) ?? 0;
     const halves = apart
       ? ([all.filter((node) => !apart.includes(node)), apart] as const)
-      : halve(keepersOf(view), all);
+      : halve(keepersOf(view), all, absent);
     return this.#commands.tell({
       type: 'split',
       halves,
+      absent,
+      isComplete: visitors.length >= served,
       ...(apart && view.crowd && { restFirst: true }),
       ...(seconds ? { seconds } : {}),
     });
@@ -134,6 +168,7 @@ export class CutControl {
   #heal(): void {
     this.#leaveSplit();
     this.#directions.clear();
+    this.#absent = undefined;
     this.#store.faults.heal();
     this.#changed();
   }
@@ -153,8 +188,8 @@ export class CutControl {
     if (left <= (wasThere ? 0 : -staleS)) return;
     clearTimeout(this.#lead);
     // A tab that joins later may have missed the heal command. It waits a moment for that command, and limits the time of the split.
-    // It has one for a pupil's tab, too, since the teacher may be gone.
-    const seconds = wasThere ? left : (command.seconds ?? (this.#mayCommand ? undefined : untilHealedS));
+    // All tabs of a teacher's room have that limit, since the teacher may be gone.
+    const seconds = wasThere ? left : (command.seconds ?? (this.#authority ? untilHealedS : undefined));
     this.#lead = setTimeout(() => this.#begin(command, seconds), leadMs);
     this.#changed();
   }
@@ -173,14 +208,13 @@ export class CutControl {
 
   /** Places nodes that are new to the split on their sides. */
   #place(): void {
-    if (!this.#split) return;
-    const { halves, restFirst } = this.#split;
-    const side = (node: NodeId): number => (restFirst ? Number(halves[1].includes(node)) : sideOf(halves, node));
+    const split = this.#split;
+    if (!split) return;
     const view = this.#store.view();
     const news = others(view).filter((node) => !this.#placed.has(node));
     if (news.length === 0) return;
     for (const node of news) this.#placed.add(node);
-    const isNear = (node: NodeId): boolean => side(node) === side(view.self.id);
+    const isNear = (node: NodeId): boolean => sideIn(split, node) === sideIn(split, view.self.id);
     this.#store.faults.heal(news.filter(isNear));
     this.#store.faults.cut(news.filter((node) => !isNear(node)));
   }
@@ -191,12 +225,25 @@ function others(view: NodeView): NodeId[] {
   return [...new Set([...members, ...view.visitors])].filter((id) => id !== view.self.id);
 }
 
+/** A command that does not name all visitors of a crowd says nothing about when one of them came. */
+function isLateFor({ halves, absent = [], isComplete }: SplitCommand, { self, crowd }: NodeView): boolean {
+  if (halves.flat().includes(self.id)) return absent.includes(self.id);
+  return isComplete ?? !crowd;
+}
+
+/** The members whose tabs are not open. */
+function absentOf(view: NodeView): NodeId[] {
+  const open = new Set([view.self.id, ...view.visitors, ...keepersOf(view)]);
+  return view.members.filter(({ id, status }) => status !== 'left' && !open.has(id)).map(({ id }) => id);
+}
+
 /** The members that are present, also behind a cut. */
 function keepersOf({ self, members, links, crowd, relayed = [] }: NodeView): NodeId[] {
   const linked = new Set(links.filter(({ state }) => state === 'open' || state === 'cut').map(({ peer }) => peer));
   for (const { peer } of relayed) linked.add(peer);
   for (const { id } of crowd?.members ?? []) linked.add(id);
   return members
-    .filter(({ id, status }) => status !== 'left' && status !== 'out' && (id === self.id || linked.has(id)))
+    .filter(({ status, closed }) => status !== 'left' && status !== 'out' && !closed)
+    .filter(({ id }) => id === self.id || linked.has(id))
     .map(({ id }) => id);
 }

@@ -12,6 +12,10 @@ export interface SplitCommand extends Command {
   readonly halves: readonly [readonly NodeId[], readonly NodeId[]];
   /** Whether all nodes that it does not name are on the first side. No tab knows all visitors of a crowd. */
   readonly restFirst?: boolean;
+  /** The nodes of `halves` whose tabs were not open. They have a side in case they come back. */
+  readonly absent?: readonly NodeId[];
+  /** Whether `halves` names every open tab. */
+  readonly isComplete?: boolean;
   /** After this time each page heals its own side; undefined: until a tab heals the room. */
   readonly seconds?: number;
 }
@@ -22,13 +26,21 @@ export interface HealCommand extends Command {
 
 export type CutCommand = SplitCommand | HealCommand;
 
-/** Gives each side half of the keepers, and half of the other nodes: a side with only visitors or closed tabs would show nothing. */
-export function halve(keepers: readonly NodeId[], all: readonly NodeId[]): [NodeId[], NodeId[]] {
+/**
+ * Gives each side half of the keepers, half of the other open tabs, and half of the absent ones: a side with only visitors or closed tabs
+ * would show nothing.
+ */
+export function halve(
+  keepers: readonly NodeId[],
+  all: readonly NodeId[],
+  absent: readonly NodeId[] = [],
+): [NodeId[], NodeId[]] {
   const [first, second] = inTwo(keepers);
-  const [more, fewer] = inTwo(all.filter((node) => !keepers.includes(node)));
+  const [more, fewer] = inTwo(all.filter((node) => !keepers.includes(node) && !absent.includes(node)));
+  const [moreAbsent, fewerAbsent] = inTwo(absent);
   return [
-    [...first, ...fewer],
-    [...second, ...more],
+    [...first, ...fewer, ...fewerAbsent],
+    [...second, ...more, ...moreAbsent],
   ];
 }
 
@@ -47,7 +59,11 @@ export function sideOf([first, second]: SplitCommand['halves'], node: NodeId): 0
   return drawn % (first.length + second.length) < first.length ? 0 : 1;
 }
 
-/** A split without a time limit still ends after this many seconds for a pupil's tab, and for a tab that joins later. */
+/** The side of any node in a split. */
+export const sideIn = ({ halves, restFirst }: SplitCommand, node: NodeId): number =>
+  restFirst ? Number(halves[1].includes(node)) : sideOf(halves, node);
+
+/** A split without a time limit still ends after this many seconds in a teacher's room, and for a tab that joins later. */
 export const untilHealedS = 600;
 
 /** The seconds of a split that are left for a tab that joins now. The split is over if the result is not positive. */
@@ -56,7 +72,7 @@ export const secondsLeft = ({ at, seconds = untilHealedS }: SplitCommand, now: n
 
 export function isCutCommand(value: unknown): value is CutCommand {
   if (typeof value !== 'object' || value === null) return false;
-  const { type, id, halves, seconds, at }: { readonly [field: string]: unknown } = { ...value };
+  const { type, id, halves, absent = [], seconds, at }: { readonly [field: string]: unknown } = { ...value };
   if (typeof id !== 'string' || typeof at !== 'number') return false;
   if (type === 'heal') return true;
   return (
@@ -64,7 +80,7 @@ export function isCutCommand(value: unknown): value is CutCommand {
     (seconds === undefined || (typeof seconds === 'number' && seconds > 0 && seconds <= 3600)) &&
     Array.isArray(halves) &&
     halves.length === 2 &&
-    halves.every((half) => Array.isArray(half) && half.every((node) => typeof node === 'string')) &&
+    [...halves, absent].every((half) => Array.isArray(half) && half.every((node) => typeof node === 'string')) &&
     halves.flat().length > 0
   );
 }

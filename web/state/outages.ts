@@ -21,7 +21,16 @@ export const outageSeconds = 15;
 
 export const outageKey = `${commandKeys}outage`;
 
+/** The latest outage that this page has heard of. */
+export interface OutageState {
+  readonly kind: OutageKind;
+  isFor(node: NodeId): boolean;
+  /** On the clock of `performance.now()`. */
+  readonly endsAt: number;
+}
+
 export class Outages {
+  latest: OutageState | undefined;
   readonly #commands: RoomCommands<OutageCommand>;
   #lead: ReturnType<typeof setTimeout> | undefined;
 
@@ -33,7 +42,10 @@ export class Outages {
       const self = store.view().self.id;
       // A late command is ignored: the tabs on the other side of a cut do not stop when it is healed.
       const isOver = wasThere || at < performance.timeOrigin || Date.now() > at + 1000 * outageSeconds;
-      if (isOver || followed.has(id) || !(isForAll ? giverOf(command) !== self : nodes.includes(self))) return;
+      if (isOver) return;
+      const isFor = (node: NodeId): boolean => (isForAll ? giverOf(command) !== node : nodes.includes(node));
+      this.latest = { kind: type, isFor, endsAt: performance.now() + leadMs + 1000 * outageSeconds };
+      if (followed.has(id) || !isFor(self)) return;
       followed.add(id);
       clearTimeout(this.#lead);
       this.#lead = setTimeout(begin[type], leadMs);

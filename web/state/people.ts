@@ -1,30 +1,43 @@
 /**
- * The names that people have given to their tabs. They travel by presence, so no disk has them. Invariant: a tab keeps the
- * last name that it has heard of each node, since the cart and the ring also name tabs that are closed or cut off.
+ * Who is in the room: the names that people have given to their tabs, and the names under which the tabs write. Both travel by presence,
+ * so the store has neither. Invariant: a tab keeps what it has last heard of each node, also over a reload, since the cart and the ring
+ * also name tabs that are closed or cut off.
  */
 import { type NodeId, type NodeView, openPresence, type Presence, type Store } from '../../src/index.ts';
 import { asName, keepName, ownName } from '../own-name.ts';
+import { Remembered } from '../remembered.ts';
 import { isPresent } from './reachability.ts';
+import type { Company } from './room-tabs.ts';
 import { watchStoredNames } from './stored-names.ts';
 
-/** Older names are forgotten. A room has no more tabs by default. */
-const mostNames = 500;
+interface Person {
+  readonly name: string;
+  /** The node's latest actors: it takes a new one at each opening. Pages of earlier builds send none. */
+  readonly actors?: unknown;
+}
+
+/** A tab tells so many of its actors. */
+const mostActors = 16;
 
 export class People {
   /** The name of this tab; '' if it has none. */
   own = ownName();
-  readonly #presence: Presence<{ name: string }>;
+  readonly #presence: Presence<Person>;
   readonly #changed: () => void;
   readonly #closing = new AbortController();
-  /** The node that was heard longest ago is first. */
-  readonly #heard = new Map<NodeId, string>();
+  /** By node. Names belong to people, so they end with this tab. */
+  readonly #names = new Remembered('tabring/heard-names', () => sessionStorage);
+  /** The node of each actor. Later tabs of this browser need them, too: versions outlive their writers. */
+  readonly #writers = new Remembered('tabring/writers', () => localStorage);
   #stored: ReadonlyMap<NodeId, string> = new Map();
 
   constructor(store: Store<unknown>, changed: () => void) {
     this.#changed = changed;
     this.#presence = openPresence(store, { name: 'people', accepts: ({ name }) => typeof name === 'string' });
+    const { actor, id } = store.view().self;
+    this.#writers.add([[actor, id]]);
     // An empty name counts, too: this node may have been another tab before, with a name.
-    this.#presence.set({ name: this.own });
+    this.#tell();
     this.#presence.subscribe(() => this.#hear());
     // If the stored names cannot be read, those tabs go by their animals.
     watchStoredNames(store, this.#closing.signal, (names) => {
@@ -34,16 +47,31 @@ export class People {
   }
 
   names({ self, members }: NodeView): ReadonlyMap<NodeId, string> {
-    const names = new Map([...this.#stored, ...this.#heard]);
-    for (const member of members) if (!isPresent(member)) names.delete(member.id);
-    return new Map([...names.set(self.id, this.own)].filter(([, name]) => name !== ''));
+    const gone = new Set(members.filter((member) => !isPresent(member)).map(({ id }) => id));
+    const stored = [...this.#stored].filter(([node]) => !gone.has(node));
+    const names = new Map([...stored, ...this.#names.all, [self.id, this.own]]);
+    return new Map([...names].filter(([, name]) => name !== ''));
+  }
+
+  company(): Company {
+    return { present: new Set(this.#presence.snapshot().keys()), met: new Set(this.#names.all.keys()) };
+  }
+
+  writerOf(actor: string): NodeId | undefined {
+    return this.#writers.all.get(actor);
+  }
+
+  /** Remembers the actor of a node in this page. A node also changes its actor while it runs. */
+  noteWriter({ actor, id }: Pick<NodeView['self'], 'actor' | 'id'>): void {
+    if (this.writerOf(actor) === id) return;
+    this.#writers.add([[actor, id]]);
+    if (this.#isOpen) this.#tell();
   }
 
   rename(text: string): void {
     this.own = asName(text);
     keepName(this.own);
-    // The presence ends with its store, and then has no state.
-    if (this.#presence.snapshot().size > 0) this.#presence.set({ name: this.own });
+    if (this.#isOpen) this.#tell();
     this.#changed();
   }
 
@@ -52,13 +80,28 @@ export class People {
     this.#presence.close();
   }
 
+  /** The presence ends with its store, and then has no state. */
+  get #isOpen(): boolean {
+    return this.#presence.snapshot().size > 0;
+  }
+
+  #tell(): void {
+    const own = [...this.#writers.all].filter(([, node]) => node === this.#presence.self);
+    this.#presence.set({ name: this.own, actors: own.slice(-mostActors).map(([actor]) => actor) });
+  }
+
   #hear(): void {
     if (this.#closing.signal.aborted) return;
-    for (const [node, { name }] of this.#presence.snapshot()) {
-      this.#heard.delete(node);
-      this.#heard.set(node, asName(name));
-    }
-    for (const node of [...this.#heard.keys()].slice(0, -mostNames)) this.#heard.delete(node);
+    const people = [...this.#presence.snapshot()];
+    this.#names.add(people.map(([node, { name }]) => [node, asName(name)]));
+    const writers = people.flatMap(([node, person]) => actorsOf(person).map((actor) => [actor, node] as const));
+    // The first claim holds, so that no tab takes the credit for the changes of another.
+    this.#writers.add(writers.filter(([actor]) => this.writerOf(actor) === undefined));
     this.#changed();
   }
 }
+
+const isActor = (value: unknown): value is string => typeof value === 'string' && /^[a-z2-7]{10}$/.test(value);
+
+const actorsOf = ({ actors }: Person): string[] =>
+  Array.isArray(actors) ? actors.filter(isActor).slice(-mostActors) : [];

@@ -14,14 +14,14 @@ import {
   type Store,
   type WaitsFor,
 } from '../../src/index.ts';
-import { type Names, nameMembers, withHelpers, withTyped } from '../animals.ts';
+import type { Names } from '../animals.ts';
 import { isClassRoom } from '../class-rooms.ts';
 import { CutControl, type CutState } from './cut-control.ts';
 import { EventLog } from './event-log.ts';
 import { Outages, outageSeconds } from './outages.ts';
 import { People } from './people.ts';
-import { nodesOf } from './reachability.ts';
 import type { Authority } from './room-commands.ts';
+import { type RoomModel, roomModel } from './room-model.ts';
 
 export type OpenStore = (
   room: string,
@@ -63,6 +63,9 @@ export interface OpenSession {
   /** Commands and settings for the shown store. The helpers obey the tab that has added them. */
   readonly authority: Pick<Authority, 'mayCommand' | 'configure'>;
   readonly view: NodeView;
+  /** The source of every count and name that the page shows. */
+  readonly model: RoomModel;
+  /** The same as `model.names`. */
   readonly names: Names;
   readonly people: People;
   readonly cutControl: CutControl;
@@ -207,7 +210,7 @@ export class RoomController implements ReactiveController {
     const store = helpers?.store ?? real;
     const teacher = helpers ? undefined : classroom;
     const authority = teacher ?? { mayCommand: true, configure: store.configure.bind(store) };
-    const cutControl = new CutControl(store, this.#refresh, teacher);
+    const cutControl = new CutControl(store, this.#refresh, teacher, () => (helpers ? [] : people.company().present));
     const outages = new Outages(store, this.#followed, () => void this.#die(room, real), teacher);
     store.addEventListener('membership', this.#refresh);
     store.addEventListener('alarm', this.#refresh);
@@ -240,12 +243,22 @@ export class RoomController implements ReactiveController {
     }, inMs);
   }
 
-  #take(open: Omit<OpenSession, 'state' | 'view' | 'names' | 'cuts'>): void {
-    const { store, cutControl } = open;
+  #take(open: Omit<OpenSession, 'state' | 'view' | 'model' | 'names' | 'cuts'>): void {
+    const { store, cutControl, people, helpers, outages, eventLog } = open;
     const view = store.view();
     this.#takenAt = performance.now();
-    const names = namesOf(open, view);
-    this.#set({ ...open, state: 'open', view, names, cuts: cutControl.state(view) });
+    people.noteWriter(view.self);
+    const cuts = cutControl.state(view);
+    const model = roomModel(view, {
+      cuts,
+      company: helpers ? undefined : people.company(),
+      typed: people.names(view),
+      simulated: helpers?.nodes,
+      outage: outages.latest,
+      writerOf: (actor) => people.writerOf(actor) ?? eventLog.writers.get(actor),
+      now: this.#takenAt,
+    });
+    this.#set({ ...open, state: 'open', view, model, names: model.names, cuts });
     this.#schedule(refreshMs);
   }
 
@@ -253,11 +266,4 @@ export class RoomController implements ReactiveController {
     this.session = session;
     this.#host.requestUpdate();
   }
-}
-
-function namesOf({ real, people, helpers }: Pick<OpenSession, 'real' | 'people' | 'helpers'>, shown: NodeView): Names {
-  if (!helpers) return withTyped(nameMembers(nodesOf(shown)), people.names(shown));
-  const view = real.view();
-  const all = nameMembers([view.self, ...helpers.nodes.map((id) => ({ id }))]);
-  return withHelpers(withTyped(all, people.names(view)), helpers.nodes, shown.self.id, view.self.id);
 }

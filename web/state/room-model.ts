@@ -1,0 +1,147 @@
+/**
+ * The room as this tab knows it. Invariant: every count and name on the page comes from here, so no two views disagree.
+ *
+ * The model is a pure function of a store's view. The demo adds what it knows besides: names, presence, and the commands of its room.
+ */
+import type { NodeId, NodeView } from '../../src/index.ts';
+import type { Names } from '../animals.ts';
+import { type CutState, linkCuts } from './cut-control.ts';
+import type { OutageKind, OutageState } from './outages.ts';
+import { isOpen, isReached, type Tab, type TabFacts, tabsOf } from './room-tabs.ts';
+
+export interface RoomModel {
+  readonly view: NodeView;
+  readonly you: Tab;
+  /** Each node once, also members that are closed or have left. */
+  readonly tabs: readonly Tab[];
+  /** The name of any node, also of one that is no longer in the room. */
+  readonly names: Names;
+  /** The tabs that are open, on both sides of a cut. */
+  readonly open: Group;
+  /** The tabs that answer, with this one. */
+  readonly reached: Group;
+  /** The tabs that should answer and do not: silent ones, and closed members that still own data. None is behind a cut of this tab. */
+  readonly missing: Group;
+  /** Whether a split begins in a moment. */
+  readonly isSplitting: boolean;
+  readonly cut: Cut | undefined;
+  readonly outage: Outage | undefined;
+  /** The node that has written the versions of an actor; undefined if this tab has never heard of that. */
+  writerOf(actor: string): NodeId | undefined;
+}
+
+/** Some nodes of the room. room-words.ts counts and names them. */
+export interface Group {
+  /** Those that this tab can name, with kept nodes. */
+  readonly tabs: readonly Tab[];
+  /** The number of tabs, with the visitors of a crowd that this tab cannot name. A kept node is no tab. */
+  readonly count: number;
+  /** If false, there are at least `count`. */
+  readonly isExact: boolean;
+}
+
+export interface Cut {
+  /** Whether all tabs follow a command to split. Otherwise only this tab has cut its links. */
+  readonly isSplit: boolean;
+  /** The side of this tab, with this tab. */
+  readonly here: Group;
+  /** The other side as it was when the cut began: no news crosses a cut. It is empty if all tabs there were closed by then. */
+  readonly there: Group;
+  readonly end: CutEnd;
+  /** Whether this tab can end the cut. */
+  readonly mayHeal: boolean;
+  /** Whether the room was split before this tab joined. */
+  readonly isLate: boolean;
+}
+
+/** `you`: this tab ends it, or in a split any tab that may. */
+export type CutEnd = { readonly by: 'time'; readonly seconds: number } | { readonly by: 'you' | 'teacher' };
+
+/** Tabs that a command has paused or killed, and that do not answer. */
+export interface Outage {
+  readonly kind: OutageKind;
+  readonly stopped: Group;
+  /** Until they continue. */
+  readonly seconds: number;
+}
+
+export interface RoomFacts extends Partial<TabFacts> {
+  readonly outage?: OutageState | undefined;
+  readonly writerOf?: ((actor: string) => NodeId | undefined) | undefined;
+  /** The time of `performance.now()`, for what ends by itself. */
+  readonly now?: number | undefined;
+}
+
+export function roomModel(view: NodeView, facts: RoomFacts = {}): RoomModel {
+  const { cuts = linkCuts(view), now = 0 } = facts;
+  const { tabs, names } = tabsOf(view, { ...facts, cuts });
+  const you = tabs.find(({ isYou }) => isYou);
+  if (!you) throw new Error('the model lacks the tab of its own view');
+  const isCut = cuts.cut.size > 0;
+  const isWhole = !view.crowd || !isCut || isNamedInFull(cuts);
+  // While the sides part, the members still count visitors that are on the other side.
+  const unnamed = isCut && isNamedInFull(cuts) && facts.company ? 0 : unnamedVisitors(view, tabs);
+  const onSide = (side: Tab['side']) => tabs.filter((tab) => tab.side === side);
+  const cut: Cut = {
+    isSplit: cuts.split !== undefined,
+    here: groupOf(onSide('here'), unnamed),
+    there: groupOf(onSide('there'), 0, isWhole),
+    end: endOf(cuts, now),
+    mayHeal: !cuts.isHeld,
+    isLate: cuts.isLate,
+  };
+  return {
+    view,
+    you,
+    tabs,
+    names,
+    open: groupOf(tabs.filter(isOpen), unnamed, isWhole),
+    reached: groupOf(tabs.filter(isReached), unnamed),
+    missing: groupOf(tabs.filter(isMissing)),
+    isSplitting: cuts.splitting,
+    cut: isCut ? cut : undefined,
+    outage: facts.outage && outageOf(facts.outage, tabs, now),
+    writerOf: (actor) => (actor === view.self.actor ? you.id : facts.writerOf?.(actor)),
+  };
+}
+
+export const groupOf = (tabs: readonly Tab[], unnamed = 0, isExact = true): Group => ({
+  tabs,
+  count: tabs.filter(({ role }) => role !== 'kept').length + unnamed,
+  isExact,
+});
+
+const isMissing = ({ state, side }: Tab): boolean =>
+  side !== 'there' && state !== 'reached' && state !== 'out' && state !== 'left';
+
+/** Whether the command to split names every open tab. Commands of earlier builds do not say so. */
+const isNamedInFull = ({ split }: CutState): boolean => split?.isComplete === true;
+
+/** In a crowd, the members count their visitors. This tab may know fewer of them by name. */
+function unnamedVisitors({ crowd }: NodeView, tabs: readonly Tab[]): number {
+  const reached = tabs.filter(isReached);
+  const gateways = crowd?.members.filter(({ id }) => reached.some((tab) => tab.id === id)) ?? [];
+  const served = gateways.reduce((sum, { visitors }) => sum + visitors, 0);
+  return Math.max(0, served - reached.filter(({ role }) => role === 'visitor').length);
+}
+
+/** A split without a time limit has one for safety. The page counts down only its last seconds. */
+const announcedS = 60;
+
+const secondsUntil = (moment: number, now: number): number => Math.max(0, Math.ceil((moment - now) / 1000));
+
+function endOf({ endsAt, split, isHeld }: CutState, now: number): CutEnd {
+  const seconds = endsAt === undefined ? undefined : secondsUntil(endsAt, now);
+  const isOpenEnded = split !== undefined && split.seconds === undefined;
+  if (seconds !== undefined && (!isOpenEnded || seconds <= announcedS)) return { by: 'time', seconds };
+  return { by: isHeld ? 'teacher' : 'you' };
+}
+
+function outageOf({ kind, isFor, endsAt }: OutageState, tabs: readonly Tab[], now: number): Outage | undefined {
+  // A kept node follows no commands.
+  const stopped = tabs.filter(
+    (tab) => tab.role !== 'kept' && isMissing(tab) && tab.state !== 'closed' && isFor(tab.id),
+  );
+  if (endsAt <= now || stopped.length === 0) return undefined;
+  return { kind, stopped: groupOf(stopped), seconds: secondsUntil(endsAt, now) };
+}

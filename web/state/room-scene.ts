@@ -1,0 +1,73 @@
+/** The room's model as the nodes of the picture. */
+import { msg } from '@lit/localize';
+import type { NodeState, SceneLink, SceneNode } from '../picture/scene.ts';
+import type { Reach } from './reachability.ts';
+import type { RoomModel } from './room-model.ts';
+import { isReached, type Tab } from './room-tabs.ts';
+
+/** In a larger crowd, the picture shows the visitors as a number on the member that serves them. */
+const mostDiscs = 30;
+
+const states: Readonly<Record<Reach, NodeState>> = {
+  reached: 'up',
+  suspect: 'suspect',
+  'one-way': 'suspect',
+  cut: 'cut',
+  away: 'unreachable',
+  closed: 'closed',
+  out: 'out',
+  left: 'left',
+};
+
+/** All nodes that are open or may come back, in the same order in every tab. This tab is on side 0. */
+export function sceneNodes(model: RoomModel): readonly SceneNode[] {
+  const tabs = model.tabs.filter(({ state }) => state !== 'left').toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  const { open, view } = model;
+  const areAllNamed = open.count === open.tabs.filter(({ role }) => role !== 'kept').length;
+  const isDrawnWhole = !view.crowd || (areAllNamed && tabs.length <= mostDiscs);
+  const drawn = isDrawnWhole ? tabs : tabs.filter(({ role, isYou }) => role !== 'visitor' || isYou);
+  const hasSides = isInTwo(model);
+  return drawn.map((tab) => ({
+    id: tab.id,
+    name: tab.name,
+    initials: tab.initials,
+    slot: tab.slot,
+    state: stateOf(tab, hasSides),
+    side: hasSides && tab.side === 'there' ? 1 : 0,
+    isSelf: tab.isYou,
+    isKept: tab.role === 'kept',
+    visitors: isDrawnWhole ? 0 : hiddenVisitors(tab, model),
+    ...noteOf(tab),
+  }));
+}
+
+/** The links that this tab has cut one by one. */
+export function sceneLinks(model: RoomModel): readonly SceneLink[] {
+  const { cut, you } = model;
+  if (!cut || isInTwo(model)) return [];
+  return cut.there.tabs.map(({ id }) => ({ from: you.id, to: id, state: 'cut' }));
+}
+
+/** If this tab has cut only some of its links, the other tabs still reach each other. */
+const isInTwo = ({ cut }: RoomModel): boolean => cut !== undefined && (cut.isSplit || cut.here.tabs.length === 1);
+
+function stateOf({ role, state, member }: Tab, hasSides: boolean): NodeState {
+  if (role === 'visitor' && (state === 'reached' || (state === 'cut' && hasSides))) return 'visitor';
+  return state === 'reached' && member?.status === 'hidden' ? 'hidden' : states[state];
+}
+
+/** The visitors that a member serves, without this tab, which has a disc of its own. */
+function hiddenVisitors(tab: Tab, { view: { crowd } }: RoomModel): number {
+  if (!crowd || !isReached(tab)) return 0;
+  const served = crowd.members.find(({ id }) => id === tab.id)?.visitors ?? 0;
+  return Math.max(0, served - (crowd.gateways[0] === tab.id ? 1 : 0));
+}
+
+/** Without a note, the picture says the state. */
+function noteOf({ isYou, role, state, note }: Tab): { readonly note?: string } {
+  if (isYou) return { note: role === 'visitor' ? msg('you, visiting') : msg('you') };
+  if (state === 'one-way') return { note: msg('one way only') };
+  // The name of a kept node says what it is.
+  if (role === 'kept' && state === 'reached') return { note: '' };
+  return note !== undefined && (state === 'reached' || state === 'cut') ? { note } : {};
+}

@@ -1,0 +1,122 @@
+/** Each node of a room once, with its name, role and state. Invariant: a node is `isReached` only if it answers this tab. */
+import { isKeptZone } from '../../src/core/ring/kept.ts';
+import type { NodeId, NodeView } from '../../src/index.ts';
+import { type Names, type NodeName, nameNodes } from '../animals.ts';
+import type { CutState } from './cut-control.ts';
+import { sideIn } from './network-partition.ts';
+import { type Reach, reachOf } from './reachability.ts';
+
+/** `kept`: a member outside of a browser. `simulated`: a member that runs in this page. */
+export type Role = 'member' | 'visitor' | 'kept' | 'simulated';
+
+export interface Tab extends NodeName {
+  readonly role: Role;
+  /** `cut` for each open tab on the other side of a cut, whether or not this tab had a link to it. */
+  readonly state: Reach;
+  readonly isYou: boolean;
+  /** Its side of the cut; undefined without a cut, and for a tab that is not open. */
+  readonly side: 'here' | 'there' | undefined;
+  /** Its row in `view.members`; undefined for a visitor. */
+  readonly member: Member | undefined;
+}
+
+/** What presence says of the room. In a crowd, only presence names the visitors to which this tab has no link. */
+export interface Company {
+  /** The tabs within reach that have a presence. */
+  readonly present: ReadonlySet<NodeId>;
+  /** The tabs that have had one. Others may be of a build without presence. */
+  readonly met: ReadonlySet<NodeId>;
+}
+
+export interface TabFacts {
+  readonly cuts: CutState;
+  readonly company?: Company | undefined;
+  /** The names that people have typed. */
+  readonly typed?: ReadonlyMap<NodeId, string> | undefined;
+  /** The members that run in this page. */
+  readonly simulated?: readonly NodeId[] | undefined;
+}
+
+type Member = NodeView['members'][number];
+
+export const isReached = ({ state }: Tab): boolean => state === 'reached';
+
+/** Whether the tab is open, as far as this tab knows. A tab that has only just stopped answering still counts. */
+export const isOpen = ({ state }: Pick<Tab, 'state'>): boolean =>
+  state === 'reached' || state === 'cut' || state === 'suspect' || state === 'one-way';
+
+/** Members in the order of the view, then visitors in the order of their ids. */
+export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readonly Tab[]; readonly names: Names } {
+  const { cuts, typed, simulated = [] } = facts;
+  const members = new Map(view.members.map((member) => [member.id, member]));
+  const far = farSide(view, cuts);
+  const visitors = visitorsOf(view, far, facts).filter((id) => !members.has(id));
+  const kept = view.members.filter(({ zone }) => isKeptZone(zone)).map(({ id }) => id);
+  const ids = [...members.keys(), ...visitors];
+  const names = nameNodes(ids, { typed, simulated, kept });
+  const roleOf = (id: NodeId): Role => {
+    if (simulated.includes(id)) return 'simulated';
+    if (kept.includes(id)) return 'kept';
+    return members.has(id) && !(id === view.self.id && view.self.visits) ? 'member' : 'visitor';
+  };
+  const stateOf = (id: NodeId): Reach => {
+    const member = members.get(id);
+    if (member) return memberState(member, view, cuts, far.has(id));
+    if (far.has(id)) return 'cut';
+    return hasFallenSilent(id, view, facts.company) ? 'suspect' : 'reached';
+  };
+  const tabs = ids.map((id): Tab => {
+    const state = stateOf(id);
+    const hasSide = cuts.cut.size > 0 && isOpen({ state });
+    return {
+      ...names(id),
+      role: roleOf(id),
+      state,
+      isYou: id === view.self.id,
+      side: hasSide ? (far.has(id) ? 'there' : 'here') : undefined,
+      member: members.get(id),
+    };
+  });
+  return { tabs, names };
+}
+
+/**
+ * The open tabs behind the cut. No news crosses a cut, so these are the tabs that were open when it began, and those that this tab has
+ * cut off since.
+ */
+function farSide(view: NodeView, { cut, split, absent }: CutState): ReadonlySet<NodeId> {
+  if (cut.size === 0) return cut;
+  const isAbsent = new Set(absent ?? absentNow(view, cut));
+  const ofRing = new Set(view.members.map(({ id }) => id));
+  const linked = new Set(view.links.filter(({ state }) => state === 'open').map(({ peer }) => peer));
+  // This tab cuts each member, but only those visitors that it has met.
+  const unmet = (split?.halves.flat() ?? []).filter(
+    (id) => split && !ofRing.has(id) && !linked.has(id) && sideIn(split, id) !== sideIn(split, view.self.id),
+  );
+  return new Set([...cut, ...unmet].filter((id) => !isAbsent.has(id)));
+}
+
+/** The best guess for a cut whose beginning this page has not seen. A long cut makes all members behind it `out`. */
+function absentNow({ members }: NodeView, cut: ReadonlySet<NodeId>): NodeId[] {
+  const closed = members.filter((member) => member.closed).map(({ id }) => id);
+  const out = members.filter((member) => !member.closed && member.status === 'out').map(({ id }) => id);
+  const areAllGone = [...cut].every((id) => closed.includes(id) || out.includes(id));
+  return areAllGone ? closed : [...closed, ...out];
+}
+
+function visitorsOf(view: NodeView, far: ReadonlySet<NodeId>, { cuts, company }: TabFacts): NodeId[] {
+  const near = [...view.visitors, ...(company?.present ?? [])].filter((id) => !cuts.cut.has(id));
+  return [...new Set([view.self.id, ...near, ...far])].toSorted();
+}
+
+function memberState(member: Member, view: NodeView, cuts: CutState, isFar: boolean): Reach {
+  const reach = reachOf(member, view, cuts);
+  // For a moment after a split, the last messages from the other side look like a link that works one way.
+  if (isFar) return reach === 'one-way' && !cuts.split ? reach : 'cut';
+  if (reach !== 'cut') return reach;
+  return member.closed ? 'closed' : 'away';
+}
+
+/** The view has no status for visitors, and their links stay open for a while after they have stopped answering. */
+const hasFallenSilent = (id: NodeId, { self }: NodeView, company: Company | undefined): boolean =>
+  id !== self.id && company !== undefined && company.met.has(id) && !company.present.has(id);

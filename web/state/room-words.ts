@@ -1,0 +1,31 @@
+/** The groups and times of the room's model, in words. */
+import { msg, str } from '@lit/localize';
+import { count, listed } from '../words.ts';
+import type { CutEnd, Group } from './room-model.ts';
+
+/** "3 tabs", "at least 5 tabs", "2 tabs and 1 kept node" */
+export function counted({ tabs, count: amount, isExact }: Group): string {
+  const kept = tabs.filter(({ role }) => role === 'kept').length;
+  const parts = [
+    ...(amount > 0 || kept === 0 ? [count(amount, 'tab')] : []),
+    ...(kept > 0 ? [count(kept, 'kept node')] : []),
+  ];
+  return isExact ? listed(parts) : msg(str`at least ${listed(parts)}`);
+}
+
+/** "Ben and Chloé" for a few nodes that all have a name; otherwise their number, as `counted` says it. */
+export function named(group: Group, most = 3): string {
+  const { tabs, isExact } = group;
+  const areAllNamed = isExact && tabs.filter(({ role }) => role !== 'kept').length === group.count;
+  if (!areAllNamed || tabs.length === 0 || tabs.length > most) return counted(group);
+  return listed(
+    tabs.map(({ name }) => name),
+    most,
+  );
+}
+
+/** The end of a sentence about a cut: "for 12 s more", "until the teacher reconnects". */
+export function untilText(end: CutEnd): string {
+  if (end.by === 'time') return msg(str`for ${end.seconds} s more`);
+  return end.by === 'teacher' ? msg('until the teacher reconnects') : msg('until you reconnect');
+}
