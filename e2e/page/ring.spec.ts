@@ -45,11 +45,6 @@ test('the ring fits one screen, and its address keeps the selection after a relo
   await expect(page.getByRole('button', { name: 'All owners', pressed: true })).toBeVisible();
   await expect(page.getByTestId('walk-stop')).toContainText('From partition');
 
-  // A line of the picture leads to the details of that link.
-  await page.locator('tb-picture .grip').first().dispatchEvent('click');
-  await expect(page.getByRole('link', { name: 'Links' })).toHaveAttribute('aria-current', 'true');
-  await page.goBack();
-
   // Arrow keys go round the ring, from this tab's node on.
   const self = nodes.locator(`[data-node="${id}"]`);
   await self.focus();

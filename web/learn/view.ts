@@ -12,15 +12,25 @@ const slots: Readonly<Record<string, number>> = { Ant: 0, Bee: 1, Cat: 3, Dog: 6
 export const slotOf = (name: string): number => slots[name] ?? 0;
 
 /** `notes` stand below the names. */
-export const nodesOf = ({ nodes }: LessonMoment, notes: Readonly<Record<string, string>> = {}): readonly SceneNode[] =>
-  nodes.map(({ name, isOpen }) => ({
+export const nodesOf = (moment: LessonMoment, notes: Readonly<Record<string, string>> = {}): readonly SceneNode[] =>
+  moment.nodes.map(({ name, isOpen }) => ({
     id: name,
     name: translateNames(name),
-    code: name.slice(0, 1),
+    initials: name.slice(0, 1),
+    side: sideOf(name, moment),
     slot: slotOf(name),
     state: isOpen ? 'up' : 'unreachable',
     note: notes[name] ?? (isOpen ? '' : msg('closed')),
   }));
+
+/** A side is all nodes that reach each other, directly or through others. Its number is the place of its first node. */
+function sideOf(node: string, { nodes, cuts }: LessonMoment): number {
+  const names = nodes.map(({ name }) => name);
+  const isCut = (a: string, b: string): boolean => cuts.some((ends) => ends.includes(a) && ends.includes(b));
+  const reached = new Set([node]);
+  for (const from of reached) for (const to of names) if (!isCut(from, to)) reached.add(to);
+  return names.findIndex((name) => reached.has(name));
+}
 
 export const linksOf = ({ cuts }: LessonMoment): readonly SceneLink[] =>
   cuts.map(([from, to]) => ({ from, to, state: 'cut' }));

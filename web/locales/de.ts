@@ -847,6 +847,7 @@
 'sda5bd8fde3af522a': `Der Browser hat zugesagt.`,
 'sda833bb8c263aee8': `Der Raum teilt sich in zwei Hälften.`,
 'sdaa333b8c29a0150': `Der Raum teilt sich in zwei Hälften…`,
+'sdb595a1f4c03f959': str`Ein Schnitt trennt diese Gruppen: ${0}.`,
 'sdbe1450b45b686a8': `Die Teilung ist vorbei. Du kannst sie noch einmal ansehen und als Link verschicken.`,
 'sdca05b2ea904a032': `Ameise und Dachs sind Tabs eines Browsers, Biene und Elch eines anderen. Elch ist gerade dazugekommen.`,
 'sdcea4d2bfa11ceeb': `Ring`,

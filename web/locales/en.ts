@@ -847,6 +847,7 @@
 'sda5bd8fde3af522a': `The browser has agreed.`,
 'sda833bb8c263aee8': `The room splits in two halves.`,
 'sdaa333b8c29a0150': `The room splits in two halves…`,
+'sdb595a1f4c03f959': str`A cut parts these groups: ${0}.`,
 'sdbe1450b45b686a8': `The split is over. You can watch it again, and send it as a link.`,
 'sdca05b2ea904a032': `Ant and Dog are tabs of one browser, Bee and Elk of another one. Elk has just joined.`,
 'sdcea4d2bfa11ceeb': `Ring`,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lengthOf, runPath, runsOf, scaleOf, shareOf, stopsOf, threadPath } from './band.ts';
+import { pointAt } from './geometry.ts';
 import type { SceneStop } from './scene.ts';
-import { pointAt } from './seats.ts';
 
 const turn = 2 * Math.PI;
 
@@ -88,7 +88,7 @@ test('a position is a share of the ring', () => {
 
 test('no thread goes through the words in the middle, nor along the band', () => {
   for (let away = 0; away < turn; away += 0.1) {
-    const seat = { id: 'a', angle: away, ...pointAt(away, 160), name: undefined };
+    const seat = { angle: away, ...pointAt(away, 160) };
     const path = threadPath(0, seat, { inner: 100, outer: 120, disc: 20 });
     const [x0 = 0, y0 = 0, ...more] = (path.match(/-?[\d.]+/g) ?? []).map(Number);
     const isStraight = more.length === 2;

@@ -3,10 +3,9 @@
  * begins at its true place. Partitions at which the walk stops are drawn wider, at the cost of all others.
  */
 import { arc } from 'd3-shape';
+import { pointAt, type Span, turn } from './geometry.ts';
 import type { SceneKey, SceneStop } from './scene.ts';
-import { pointAt, type Seat, type Seating } from './seats.ts';
-
-const turn = 2 * Math.PI;
+import type { Seat, Seating } from './seats.ts';
 
 /** The angle in radians of a place on the ring, which is counted in partitions. */
 export type Scale = (place: number) => number;
@@ -116,11 +115,17 @@ export function runsOf<T>(partitions: readonly T[]): Run<T>[] {
   return runs;
 }
 
-const drawn = arc<{ from: number; to: number; inner: number; outer: number }>()
-  .innerRadius(({ inner }) => inner)
-  .outerRadius(({ outer }) => outer)
-  .startAngle(({ from }) => from)
-  .endAngle(({ to }) => to);
+/** The outline of a span between two radii. `isLoose`: with round corners, and a gap to its neighbours. */
+export function spanPath({ from, to }: Span, inner: number, outer: number, isLoose = false): string {
+  const width = isLoose ? outer - inner : 0;
+  const drawn = arc()
+    .cornerRadius(width / 5)
+    .padRadius(width * 15);
+  return (
+    drawn({ startAngle: from, endAngle: to, innerRadius: inner, outerRadius: outer, padAngle: isLoose ? 0.01 : 0 }) ??
+    ''
+  );
+}
 
 /** The outline of a run between two radii. */
 export function runPath(
@@ -132,7 +137,7 @@ export function runPath(
   const start = scale(from);
   // The end of the last partition is the start of the first, a full turn later.
   const end = scale(from + length);
-  return drawn({ from: start, to: end > start ? end : end + turn, inner, outer }) ?? '';
+  return spanPath({ from: start, to: end > start ? end : end + turn }, inner, outer);
 }
 
 /** The place of a position of 32 hex digits on the ring, from 0 to 1. */
@@ -153,8 +158,8 @@ export function arrowPath(from: number, to: number, radius: number): string {
  */
 export function threadPath(
   angle: number,
-  seat: Seat,
-  { inner, outer, disc }: Omit<Seating, 'seats' | 'centre'>,
+  seat: Pick<Seat, 'x' | 'y' | 'angle'>,
+  { inner, outer, disc }: Pick<Seating, 'inner' | 'outer' | 'disc'>,
 ): string {
   const away = Math.atan2(Math.sin(seat.angle - angle), Math.cos(seat.angle - angle));
   const far = Math.hypot(seat.x, seat.y);

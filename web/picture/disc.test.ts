@@ -26,7 +26,7 @@ const states: readonly NodeState[] = [
 
 test('each state of a node has a drawing of its own, colours left out', () => {
   const drawings = states.map((state) => {
-    const node = { id: 'a', name: 'Otter 47', code: 'OT47', slot: 3, state };
+    const node = { id: 'a', name: 'Otter 47', slot: 3, state };
     return written([disc(node), signs(node, undefined, 'left')]).replace(/data-tone="?\w+"?/g, '');
   });
   expect(drawings[1]).toContain('class="badge"');

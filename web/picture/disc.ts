@@ -1,7 +1,7 @@
-/** A node as a disc with its code. Each state has a shape and a sign, so no meaning depends on colour alone. */
+/** A node as a disc with its initials. Each state has a shape and a sign, so no meaning depends on colour alone. */
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { initialsOf } from '../graphemes.ts';
 import { colorCount } from '../theme/shared.ts';
-import { initialsOf } from './letters.ts';
 import type { NodeState, SceneNode } from './scene.ts';
 
 const octagon = 'M-8-20H8L20-8V8L8 20H-8L-20 8V-8z';
@@ -9,6 +9,8 @@ const square = 'M-14-18H14Q18-18 18-14V14Q18 18 14 18H-14Q-18 18-18 14V-14Q-18-1
 const circle = 'M0-20A20 20 0 1 1 0 20A20 20 0 1 1 0-20z';
 /** Two halves that have come apart. */
 const halves = 'M-9-20A20 20 0 0 0 5 19M9 20A20 20 0 0 0-5-19';
+/** The sign of a kept node. */
+const server = 'M-4.500-4.500h9v3.500h-9zM-4.500 1h9v3.500h-9z';
 
 interface Shape {
   readonly outline: string;
@@ -37,19 +39,24 @@ const shapes: Readonly<Record<NodeState, Shape>> = {
 
 /** Around 0; its disc has a radius of 20, and all of it is within 27. */
 export function disc({ name, initials, slot, state, isSelf }: SceneNode): SVGTemplateResult {
-  const code = initials ?? initialsOf(name);
   const { outline, dash } = shapes[state];
-  const size = code.length > 4 ? 8.5 : code.length > 2 ? 10 : 15;
+  const face = state === 'cut' ? circle : outline;
   return svg`
     ${isSelf ? svg`<circle class="self" r="25.500"/>` : nothing}
-    <path class="face" d=${state === 'cut' ? circle : outline} />
+    <path class="face" d=${face} />
+    ${slot >= colorCount ? svg`<path class="tint" d=${face}/><path class="hatch" d=${face}/>` : nothing}
     <path class="outline" d=${outline} stroke-dasharray=${dash ?? 'none'} />
-    ${slot >= colorCount ? svg`<path class="hatched" d=${outline} stroke-dasharray="3 3"/>` : nothing}
-    <text class="code" font-size=${size}>${code}</text>`;
+    <text class="initials">${initials ?? initialsOf(name)}</text>`;
 }
 
 /** The most visitors that are drawn behind a member. The count on it says the rest. */
 const drawnMost = 27;
+
+/** How far the drawing of a node reaches, in radii of its disc. */
+export function reachOf({ visitors = 0, isSelf }: SceneNode): number {
+  if (visitors > 0) return 1.2 + 0.25 * Math.ceil(Math.min(visitors, drawnMost) / 9);
+  return isSelf ? 1.32 : 1.2;
+}
 
 /** A member's visitors as rows of small squares, on the side away from the ring. `angle`: of the member's seat, in radians. */
 export function crowd(visitors: number, angle: number): SVGTemplateResult[] {
@@ -68,7 +75,7 @@ export function crowd(visitors: number, angle: number): SVGTemplateResult[] {
  * `isLow`: the disc is in the lower half of the ring, and has its visitors below it.
  */
 export function signs(
-  { state, visitors }: SceneNode,
+  { state, visitors, isKept }: SceneNode,
   stop: string | undefined,
   side: 'left' | 'right',
   isLow = false,
@@ -77,6 +84,7 @@ export function signs(
   const { sign, tone } = shapes[state];
   return svg`
     ${sign ? svg`<g class="badge" data-tone=${tone ?? 'soft'} transform="translate(${x} 16)"><circle r="8.500"/><path d=${sign}/></g>` : nothing}
+    ${isKept ? svg`<g class="kept" transform="translate(${sign ? -x : x} 16)"><circle r="9.500"/><path d=${server}/></g>` : nothing}
     ${visitors ? svg`<g class="served" transform="translate(0 ${isLow ? -20 : 20})"><rect x="-13" y="-7" width="26" height="14" rx="4"/><text>+${visitors}</text></g>` : nothing}
     ${stop === undefined ? nothing : svg`<g class="stop" transform="translate(${x} -16)"><circle r="9.500"/><text>${stop}</text></g>`}`;
 }

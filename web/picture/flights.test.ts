@@ -4,9 +4,8 @@ import type { Flight } from './scene.ts';
 import { seatingOf } from './seats.ts';
 
 const seating = seatingOf(
-  ['a', 'b', 'c'].map((id) => ({ id, name: id, note: '' })),
-  560,
-  560,
+  ['a', 'b', 'c'].map((id) => ({ id, name: id, note: '', side: 0, share: 0, reach: 1, isSelf: false, isGuest: false })),
+  { width: 560, height: 560, widthOf: ({ length }) => length },
 );
 const seat = (id: string) => seating.seats.get(id) ?? { x: 0, y: 0 };
 

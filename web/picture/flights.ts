@@ -3,8 +3,9 @@
  * This file has no clock: the caller gives the time of each frame.
  */
 import { msg, str } from '@lit/localize';
+import { type Point, pointAt } from './geometry.ts';
 import type { Flight } from './scene.ts';
-import type { Point, Seating } from './seats.ts';
+import type { Seat, Seating } from './seats.ts';
 
 /** `data` carries versions of a key; `ask` and `answer` belong to requests; `talk` is all other traffic between nodes. */
 type Sort = 'data' | 'ask' | 'answer' | 'talk';
@@ -151,7 +152,7 @@ interface Path {
 }
 
 /** The path leads through the ring, also between neighbours, and bends to the left, so that the two directions are apart. */
-function pathOf({ from, to }: Flight, { seats, disc }: Seating): Path | undefined {
+function pathOf({ from, to }: Flight, { seats, disc, orbit, cuts }: Seating): Path | undefined {
   const start = seats.get(from);
   const end = seats.get(to);
   if (!start || !end || start === end) return undefined;
@@ -160,12 +161,17 @@ function pathOf({ from, to }: Flight, { seats, disc }: Seating): Path | undefine
   const length = Math.hypot(across, down) || 1;
   const aside = (down / length) * bow;
   const up = (-across / length) * bow;
-  const inward = 1 - disc / Math.hypot(start.x, start.y);
-  return {
-    from: { x: start.x * inward, y: start.y * inward },
-    to: { x: end.x * inward, y: end.y * inward },
-    bend: { x: ((start.x + end.x) / 2) * depth + aside, y: ((start.y + end.y) / 2) * depth + up },
-  };
+  const edgeOf = ({ angle, shift }: Seat): Point => pointAt(angle, orbit - disc, shift);
+  const halfWay = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
+  const path = { from: edgeOf(start), to: edgeOf(end) };
+  if (cuts.length === 0) return { ...path, bend: { x: halfWay.x * depth + aside, y: halfWay.y * depth + up } };
+  // Within a side the path stays near its nodes, so that it keeps clear of the cut.
+  if (start.shift.x === end.shift.x && start.shift.y === end.shift.y)
+    return { ...path, bend: { x: halfWay.x * 0.7 + aside / 2, y: halfWay.y * 0.7 + up / 2 } };
+  // A lost message ends half way, so the middle of the path lies on the cut.
+  const x = cuts.length === 1 ? (cuts[0]?.from.x ?? 0) : 0;
+  const y = cuts.length === 1 ? halfWay.y * 0.7 + up / 2 : 0;
+  return { ...path, bend: { x: 2 * x - (path.from.x + path.to.x) / 2, y: 2 * y - (path.from.y + path.to.y) / 2 } };
 }
 
 function along({ from, to, bend }: Path, part: number): Point {

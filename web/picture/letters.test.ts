@@ -1,20 +1,11 @@
 import { expect, test } from 'vitest';
-import { initialsOf } from './letters.ts';
+import { fitted } from './letters.ts';
 
-test.each([
-  ['Ada Lovelace', 'AL'],
-  ['  ada  king lovelace ', 'AL'],
-  ['Ms Rossi (teacher)', 'MR'],
-  ['Helper 2', 'H2'],
-  ['Otter 47', 'O'],
-  ['“Bo”', 'B'],
-  ['e\u0301mile', 'E\u0301'],
-  ['ßen', 'S'],
-  ['👩‍👩‍👧‍👦 family', '👩‍👩‍👧‍👦'],
-  ['🇩🇪🇫🇷', '🇩🇪'],
-  ['Ana 🦊', 'A'],
-  ['?!', '?'],
-  ['', ''],
-])('the initials of “%s” are “%s”', (name, initials) => {
-  expect(initialsOf(name)).toBe(initials);
+test('a long name is shortened between two characters, at any width', () => {
+  const family = '👩‍👩‍👧‍👦';
+  const widthOf = ({ length }: string): number => length;
+  for (let width = 1; width < 5 * family.length; width++)
+    expect(fitted(family.repeat(5), width, widthOf).replaceAll(family, '')).toBe('…');
+  expect(fitted('Ada Lovelace', 5, widthOf)).toBe('Ada…');
+  expect(fitted('Ada', 3, widthOf)).toBe('Ada');
 });

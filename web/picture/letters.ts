@@ -1,21 +1,31 @@
-/** Short forms of names. Invariant: a name is cut only between two characters as a reader sees them, so an emoji stays whole. */
+/** Names that fit a width. Invariant: a name is cut only between two characters as a reader sees them, so an emoji stays whole. */
+import { firstGraphemes } from '../graphemes.ts';
 
-const segmenter = new Intl.Segmenter();
+/** The width of a text, in em. */
+export type WidthOf = (text: string) => number;
 
-const charactersOf = (text: string): string[] => Array.from(segmenter.segment(text), ({ segment }) => segment);
+/** No name that fits has more characters. */
+const mostCharacters = 40;
 
-const isLetter = (character: string): boolean => /^\p{L}/u.test(character);
-const isLetterOrDigit = (character: string): boolean => /^[\p{L}\p{N}]/u.test(character);
-
-/** "Ada Lovelace" gives "AL", "Helper 2" gives "H2", "Otter 47" gives "O", and "🦊 Fox" gives "🦊". */
-export function initialsOf(name: string): string {
-  const [first = [], ...others] = name.trim().split(/\s+/).map(charactersOf);
-  const initial = first.find((character) => !/^\p{P}/u.test(character)) ?? first[0] ?? '';
-  if (!isLetterOrDigit(initial)) return initial;
-  // A longer number has no initial: "O4" would look like a code.
-  const last = others.findLast(([start = '', next]) => isLetter(start) || (isLetterOrDigit(start) && !next));
-  return capital(initial) + capital(last?.[0] ?? '');
+/** The text, or as much of its start as fits into the width together with "…". */
+export function fitted(text: string, width: number, widthOf: WidthOf): string {
+  if (widthOf(text) <= width) return text;
+  const characters = firstGraphemes(text, mostCharacters);
+  const start = (length: number): string => `${characters.slice(0, length).join('').trimEnd()}…`;
+  let length = 1;
+  while (length < characters.length && widthOf(start(length + 1)) <= width) length += 1;
+  return start(length);
 }
 
-/** The capital of "ß" has two letters, so only the first one stays. */
-const capital = (character: string): string => charactersOf(character.toUpperCase())[0] ?? '';
+/** Measures texts in the font of the names. */
+export function widthsIn(fontFamily: string): WidthOf {
+  const context = document.createElement('canvas').getContext('2d');
+  if (!context) return ({ length }) => 0.7 * length;
+  context.font = `600 16px ${fontFamily}`;
+  const widths = new Map<string, number>();
+  return (text) => {
+    const width = widths.get(text) ?? context.measureText(text).width / 16;
+    widths.set(text, width);
+    return width;
+  };
+}

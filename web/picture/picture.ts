@@ -1,6 +1,6 @@
 /**
- * The ring as a picture: nodes around a band of partitions, the walk that finds a key's owners, and messages under way. Invariant: it
- * shows its properties and nothing else; it knows no store and has no clock. It fills its box, which needs a height. Its content stands
+ * The ring as a picture: nodes around a band that shows who owns what, the sides of a split, the walk that finds a key's owners, and messages under way. Invariant: it
+ * shows its properties and nothing else; it knows no store. It fills its box, which needs a height. Its content stands
  * in the middle, which has room for a few words.
  *
  *   <tb-picture .nodes=${…} .owners=${…} .key=${…} .now=${…} @choose-node=${…}>cart/main</tb-picture>
@@ -9,33 +9,27 @@
  * the text beside the picture has the same content: `choose-partition`, with the number of the partition; `choose-link`, with the node
  * at its other end; and `choose-message`.
  */
-import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
+import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { base, colorCount, nodes } from '../theme/shared.ts';
-import { count, listed } from '../words.ts';
-import {
-  arrowPath,
-  pinPath,
-  runPath,
-  runsOf,
-  type Scale,
-  type Stop,
-  scaleOf,
-  shareOf,
-  stopsOf,
-  type Takers,
-  takersOf,
-  threadPath,
-} from './band.ts';
-import { crowd, disc, signs } from './disc.ts';
+import { base, nodes } from '../theme/shared.ts';
+import { type Scale, type Stop, scaleOf, stopsOf } from './band.ts';
+import { angleAt, cuts, partitions, shares, signOf } from './band-drawing.ts';
+import { crowd, disc, reachOf, signs } from './disc.ts';
 import { drawFlights, flightAt } from './flights.ts';
+import { clockwise, type Point } from './geometry.ts';
+import { widthsIn } from './letters.ts';
+import { isMotionReduced, Motion } from './motion.ts';
+import { noteOf, shownState, spokenName, spokenRing } from './node-words.ts';
 import { pictureStyles } from './picture-styles.ts';
-import { type Flight, isThere, type NodeState, type SceneKey, type SceneLink, type SceneNode } from './scene.ts';
-import { type KeptFree, pointAt, type Seat, type Seating, seatingOf } from './seats.ts';
+import { type Flight, isThere, type SceneKey, type SceneLink, type SceneNode, sideOf } from './scene.ts';
+import { type KeptFree, type Seat, type Seated, type Seating, seatingOf } from './seats.ts';
 
-/** How wide a stop of the walk is drawn, in pixels along the band. */
+/** How wide a stop of the walk is drawn at least, in pixels along the band. */
 const stopWidth = 40;
+/** The eye can tell this many partitions apart. More are drawn as shares, unless their places matter. */
+const fewPartitions = 32;
+const fewNodes = 8;
 
 export class Picture extends LitElement {
   static override properties = {
@@ -52,7 +46,7 @@ export class Picture extends LitElement {
     taken: { attribute: false },
     size: { state: true },
   };
-  /** Clockwise from the top. With a width of 560, up to 24 have their names. */
+  /** Clockwise. During a split, the nodes of each side sit together. */
   declare nodes: readonly SceneNode[];
   /** The node that owns each partition, '' for none; as many as there are partitions. */
   declare owners: readonly string[];
@@ -60,7 +54,7 @@ export class Picture extends LitElement {
   declare primaries: readonly (readonly string[])[];
   /** The chosen key: its place, and the walk from there. */
   declare key: SceneKey | undefined;
-  /** The chosen node: its partitions have its colour. */
+  /** The chosen node: its partitions stand out. */
   declare node: string | undefined;
   declare links: readonly SceneLink[];
   /** In any order. Messages that are not under way at `now` may stay; they are not drawn. */
@@ -70,7 +64,7 @@ export class Picture extends LitElement {
    * dots again. With reduced motion, a line stands for each message.
    */
   declare now: number;
-  /** Whether all partitions have the colours of their owners, which is harder to read. */
+  /** Whether each partition is drawn at its place in the full colour of its owner, which is harder to read than shares. */
   declare everyOwner: boolean;
   /** Whether the discs are buttons. Turn it off where a press would do nothing. */
   declare isChoosable: boolean;
@@ -80,7 +74,11 @@ export class Picture extends LitElement {
 
   static override styles = [base, nodes, pictureStyles];
 
-  #seating: Seating = seatingOf([], 0, 0);
+  /** The layout at rest, with what it was made from. */
+  #layout: { readonly inputs: string; readonly sides: string; readonly seating: Seating } | undefined;
+  /** The layout on screen. */
+  #seating: Seating | undefined;
+  readonly #motion = new Motion(this);
   /** The node that Tab leads to. */
   #entry: string | undefined;
   readonly #watch = new ResizeObserver(([entry]) => {
@@ -116,9 +114,12 @@ export class Picture extends LitElement {
   /** If only the time has changed, the dots are drawn again, and nothing is rendered. */
   protected override shouldUpdate(changed: PropertyValues<this>): boolean {
     const names = [...changed.keys()];
-    // If no property has changed, the language has.
+    // If no property has changed, the language has, or the sides move.
     const isTimeAlone =
-      this.hasUpdated && names.length > 0 && names.every((name) => name === 'now' || name === 'flights');
+      this.hasUpdated &&
+      !this.hasAttribute('moving') &&
+      names.length > 0 &&
+      names.every((name) => name === 'now' || name === 'flights');
     if (isTimeAlone) this.#draw();
     return !isTimeAlone;
   }
@@ -130,7 +131,8 @@ export class Picture extends LitElement {
   #draw(): void {
     const canvas = this.renderRoot.querySelector('canvas');
     const context = canvas?.getContext('2d');
-    if (!canvas || !context) return;
+    const seating = this.#seating;
+    if (!canvas || !context || !seating) return;
     const { width, height } = this.size;
     const sharpness = globalThis.devicePixelRatio || 1;
     const across = Math.round(width * sharpness);
@@ -139,7 +141,7 @@ export class Picture extends LitElement {
     context.setTransform(1, 0, 0, 1, 0, 0);
     context.clearRect(0, 0, across, down);
     if (this.flights.length === 0) return;
-    context.setTransform(sharpness, 0, 0, sharpness, across / 2, this.#seating.centre * sharpness);
+    context.setTransform(sharpness, 0, 0, sharpness, seating.centre.x * sharpness, seating.centre.y * sharpness);
     // The browser resolves `light-dark()` only for `color`.
     const ink = (name: string): string => getComputedStyle(canvas.querySelector(`.${name}`) ?? canvas).color;
     const inks = {
@@ -149,14 +151,7 @@ export class Picture extends LitElement {
       soft: ink('soft'),
       bad: ink('bad'),
     };
-    const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    drawFlights(context, {
-      flights: this.flights,
-      now: this.now,
-      seating: this.#seating,
-      inks,
-      still,
-    });
+    drawFlights(context, { flights: this.flights, now: this.now, seating, inks, still: isMotionReduced() });
   }
 
   #choose(node: string): void {
@@ -167,208 +162,170 @@ export class Picture extends LitElement {
   /** Messages are drawn above all but the nodes, so they take the press. */
   readonly #catch = (event: MouseEvent): void => {
     if (event.composedPath().some((each) => each instanceof Element && each.matches('.node-place'))) return;
-    const { left, top } = this.getBoundingClientRect();
-    const point = { x: event.clientX - left - this.size.width / 2, y: event.clientY - top - this.#seating.centre };
-    const flight = flightAt(point, { flights: this.flights, now: this.now, seating: this.#seating });
+    const seating = this.#seating;
+    const flight =
+      seating && flightAt(this.#pointOf(event, seating), { flights: this.flights, now: this.now, seating });
     if (!flight) return;
     event.stopPropagation();
     this.dispatchEvent(new CustomEvent('choose-message', { detail: flight }));
   };
+
+  /** From the centre of the ring. */
+  #pointOf({ clientX, clientY }: MouseEvent, { centre }: Seating): Point {
+    const { left, top, width } = this.getBoundingClientRect();
+    // A page may zoom the picture.
+    const zoom = width / this.offsetWidth;
+    return { x: (clientX - left) / zoom - centre.x, y: (clientY - top) / zoom - centre.y };
+  }
 
   /** Arrow keys move the focus around the ring. */
   readonly #turn = (event: KeyboardEvent): void => {
     const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    const buttons = [...this.renderRoot.querySelectorAll<HTMLElement>('button.node-place')];
-    const at = buttons.findIndex((button) => button.matches(':focus'));
+    const all = [...this.renderRoot.querySelectorAll<HTMLElement>('button.node-place')];
+    const buttons = [...(this.#seating?.seats.keys() ?? [])].map((id) =>
+      all.find(({ dataset }) => dataset.node === id),
+    );
+    const at = buttons.findIndex((button) => button?.matches(':focus'));
     buttons.at((at + step) % buttons.length)?.focus();
   };
+
+  /** Lays the picture out again only if something has changed that moves a disc or a name. */
+  #laidOut(): Seating {
+    const { nodes, owners, size, taken } = this;
+    const seated = nodes.map(
+      (node): Seated => ({
+        id: node.id,
+        name: node.name,
+        note: noteOf(node, nodes.length > fewNodes),
+        side: sideOf(node),
+        share: owners.filter((owner) => owner === node.id).length / Math.max(1, owners.length),
+        reach: reachOf(node),
+        isSelf: node.isSelf === true,
+        isGuest: node.state === 'visitor' || node.state === 'out' || node.isKept === true,
+      }),
+    );
+    const inputs = JSON.stringify([seated, size, taken]);
+    const last = this.#layout;
+    if (last?.inputs === inputs) return last.seating;
+    const seating = seatingOf(seated, { ...size, taken, widthOf: widthsIn(getComputedStyle(this).fontFamily) });
+    const sides = seating.apart > 0 ? JSON.stringify(seated.map(({ id, side }) => [id, side])) : '';
+    if (sides !== last?.sides) this.#motion.start();
+    this.#layout = { inputs, sides, seating };
+    return seating;
+  }
 
   protected override render() {
     const { width, height } = this.size;
     if (width === 0 || height === 0) return nothing;
     const { nodes, owners, key } = this;
-    const seated = nodes.map((node) => ({ id: node.id, name: node.name, note: noteOf(node) }));
-    this.#seating = seatingOf(
-      seated,
-      width,
-      height,
-      this.taken,
-      nodes.some(({ visitors }) => visitors),
-    );
-    const there = new Set(nodes.filter(isThere).map(({ id }) => id));
-    const stopsOn = (walk: SceneKey) => stopsOf(walk, owners, (node) => there.has(node));
-    const stops = key ? stopsOn(key) : [];
-    const { centre, outer, inner } = this.#seating;
-    // Includes later stops, so that nothing moves when the walk reaches them.
-    const all = key?.met === undefined ? stops : stopsOn({ ...key, met: key.walk.length });
-    const large = new Set(all.map(({ partition }) => partition));
-    const scale = scaleOf(owners.length, key?.partition ?? 0, large, stopWidth / Math.max(1, (outer + inner) / 2));
-    const title = this.#title();
-    return html`<svg class="band" role="img" aria-label=${title} viewBox="${-width / 2} ${-centre} ${width} ${height}">
+    const seating = this.#motion.toward(this.#laidOut());
+    this.#seating = seating;
+    const { centre, inner, fontSize } = seating;
+    const stops = key ? this.#stopsOf(key) : [];
+    const hasPartitions =
+      key !== undefined || this.node !== undefined || this.everyOwner || owners.length <= fewPartitions;
+    const onCut = seating.cuts.length === 1 ? (seating.cuts[0]?.from.x ?? 0) * seating.apart : 0;
+    const middle = `left: ${centre.x + onCut}px; top: ${centre.y}px; --room: ${Math.floor(inner * 1.3)}px`;
+    return html`<svg class="band" role="img" aria-label=${spokenRing(nodes, owners, key)} viewBox="${-centre.x} ${-centre.y} ${width} ${height}">
         <defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="hatch-line" d="M0 0v6"/></pattern></defs>
-        ${this.#links('grip')}${this.#band(scale, there)}${this.#links('link')}${key ? this.#walk(key, stops, scale) : nothing}
+        ${hasPartitions && owners.length > 0 ? this.#partitions(stops, seating) : shares(nodes, seating)}${this.#links(seating)}${cuts(seating)}
       </svg>
-      <div class="middle" .style=${`top: ${centre}px; --room: ${Math.floor(inner * 1.3)}px`}><slot></slot></div>
+      <div class="middle" .style=${middle}><slot></slot></div>
       <canvas aria-hidden="true"><i class="ink"></i><i class="paper"></i><i class="accent"></i><i class="soft"></i><i class="bad"></i></canvas>
-      <div role="group" aria-label=${msg('Tabs')} @keydown=${this.#turn}>${repeat(
+      <div role="group" aria-label=${msg('Tabs')} .style=${`font-size: ${fontSize}px`} @keydown=${this.#turn}>${repeat(
         nodes,
         ({ id }) => id,
-        (node) => this.#node(node, stops),
+        (node) => this.#node(node, stops, seating),
       )}</div>`;
   }
 
-  #title(): string {
-    const names = new Map(this.nodes.map(({ id, name }) => [id, name]));
-    const said = (ids: Iterable<string>, most: number) =>
-      listed(
-        [...ids].map((id) => names.get(id) ?? id),
-        most,
-      );
-    const owning = new Set(this.owners.filter((owner) => owner !== ''));
-    const primaries = this.key?.walk.filter(({ role }) => role === 'primary').map(({ node }) => node) ?? [];
-    const key =
-      this.key && primaries.length > 0 ? ` ${msg(str`${this.key.key} is kept by ${said(primaries, 6)}.`)}` : '';
-    const partitions = count(this.owners.length, 'partition');
-    return `${msg(str`The ring: ${partitions}, owned by ${said(owning, 8) || msg('no tab')}.`)}${key}`;
+  #stopsOf(key: SceneKey): readonly Stop[] {
+    const there = new Set(this.nodes.filter(isThere).map(({ id }) => id));
+    return stopsOf(key, this.owners, (node) => there.has(node));
   }
 
-  #band(scale: Scale, there: ReadonlySet<string>) {
-    const { owners, primaries, node } = this;
-    const { outer, inner } = this.#seating;
-    const slots = new Map(this.nodes.map(({ id, slot }) => [id, slot]));
-    const whole = { from: 0, length: owners.length };
-    const shown = runsOf(owners).filter(({ is }) => is !== '' && (this.everyOwner || is === node));
-    const copies = node === undefined ? [] : runsOf(primaries.map((some) => some.includes(node)));
-    const takers = runsOf(takersOf(primaries, there));
-    return svg`<g @click=${(event: MouseEvent) => this.#press(event, scale)}>
-      <path class="quiet" d=${runPath(scale, whole, inner, outer)}/>
-      ${copies.filter(({ is }) => is).map((run) => svg`<path class="part copy" data-slot=${slots.get(node ?? '') ?? 0} d=${runPath(scale, run, inner, outer)}/>`)}
-      ${shown.map((run) => colored('part', slots.get(run.is) ?? 0, runPath(scale, run, inner, outer)))}
-      ${takers.map((run) => svg`<path class="health" data-health=${run.is} d=${runPath(scale, run, outer + 2, outer + 2 + heights[run.is])}/>`)}
+  #partitions(stops: readonly Stop[], seating: Seating) {
+    const { nodes, owners, primaries, key, node } = this;
+    // Includes later stops, so that nothing moves when the walk reaches them.
+    const all = key?.met === undefined ? stops : this.#stopsOf({ ...key, met: key.walk.length });
+    const large = new Set(all.map(({ partition }) => partition));
+    const radius = Math.max(1, (seating.outer + seating.inner) / 2);
+    const scale = scaleOf(
+      owners.length,
+      key?.partition ?? 0,
+      large,
+      Math.max(stopWidth, 1.7 * (seating.outer - seating.inner)) / radius,
+    );
+    const isPale = !this.everyOwner && (key !== undefined || node !== undefined);
+    return svg`<g @click=${(event: MouseEvent) => this.#press(event, scale, seating)}>
+      ${partitions({ nodes, owners, primaries, key, stops, node, isPale, scale }, seating)}
     </g>`;
   }
 
-  #press({ offsetX, offsetY }: MouseEvent, scale: Scale): void {
-    const angle = Math.atan2(offsetX - this.size.width / 2, this.#seating.centre - offsetY);
-    const turned = (of: number) => (((of - angle) % (2 * Math.PI)) + 2 * Math.PI) % (2 * Math.PI);
+  #press(event: MouseEvent, scale: Scale, seating: Seating): void {
+    const angle = angleAt(this.#pointOf(event, seating), seating);
     // The partition whose end is the next one clockwise.
-    const ends = this.owners.map((_, partition) => turned(scale(partition + 1)));
-    const partition = ends.indexOf(Math.min(...ends));
-    if (partition >= 0) this.dispatchEvent(new CustomEvent('choose-partition', { detail: partition }));
+    const ends = this.owners.map((_, partition) => clockwise(angle, scale(partition + 1)));
+    this.dispatchEvent(new CustomEvent('choose-partition', { detail: ends.indexOf(Math.min(...ends)) }));
   }
 
-  /** `link`: the visible line; `grip`: a wider one to press, below all else. */
-  #links(kind: 'link' | 'grip') {
-    const { seats } = this.#seating;
+  /** Lines from one node to all others would look like a star, so only single cut links are drawn. `grip` is wider, to be pressed. */
+  #links({ seats }: Seating) {
+    const sides = new Map(this.nodes.map((node) => [node.id, sideOf(node)]));
     return this.links.map(({ from, to, state }) => {
       const a = seats.get(from);
       const b = seats.get(to);
+      if (!a || !b || state !== 'cut' || sides.get(from) !== sides.get(to)) return nothing;
+      const path = `M${a.x} ${a.y}L${b.x} ${b.y}`;
       const press = () => this.dispatchEvent(new CustomEvent('choose-link', { detail: to }));
-      return a && b
-        ? svg`<line class=${kind} data-state=${state} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y} @click=${press}/>`
-        : nothing;
+      return svg`<path class="link" d=${path}/><path class="grip" d=${path} @click=${press}/>`;
     });
   }
 
-  /** The walk from the key's place clockwise, with a line from each stop to its node. */
-  #walk(key: SceneKey, stops: readonly Stop[], scale: Scale) {
-    const { outer, inner, seats } = this.#seating;
-    const start = scale(shareOf(key.position) * this.owners.length);
-    const end = stops.reduce((last, { partition }) => {
-      const at = scale(partition + 1);
-      return Math.max(last, at > start ? at : at + 2 * Math.PI);
-    }, start);
-    const slots = new Map(this.nodes.map(({ id, slot }) => [id, slot]));
-    const middle = (outer + inner) / 2;
-    const slotOf = ({ node }: Stop) => slots.get(node) ?? 0;
-    return svg`
-      ${stops.map((stop) => {
-        const seat = seats.get(stop.node);
-        if (!seat || (stop.role === 'skipped' && !stop.isLatest)) return nothing;
-        const path = threadPath(scale(stop.partition + 0.5), seat, this.#seating);
-        return svg`<path class="thread" data-role=${stop.role} data-slot=${slotOf(stop)} d=${path}/>`;
-      })}
-      ${stops.map((stop) => {
-        const { x, y } = pointAt(scale(stop.partition + 0.5), middle);
-        const cell = runPath(scale, { from: stop.partition, length: 1 }, inner - 3, outer + 3);
-        return svg`<g class="stop" data-role=${stop.role} ?data-latest=${stop.isLatest}>
-          ${colored('cell', slotOf(stop), cell)}
-          <circle class="count" cx=${x} cy=${y} r="9"/><text x=${x} y=${y}>${numbers[stop.role](stop)}</text>
-        </g>`;
-      })}
-      ${stops.length > 0 ? svg`<path class="way" d=${arrowPath(start, end, inner - 9)}/>` : nothing}
-      <path class="pin" d=${pinPath(start, inner)}/>`;
-  }
-
-  #node(node: SceneNode, stops: readonly Stop[]) {
-    const { centre, seats, disc: radius } = this.#seating;
+  #node(node: SceneNode, stops: readonly Stop[], { centre, seats, disc: radius }: Seating) {
     const seat = seats.get(node.id);
     if (!seat) return nothing;
-    const { width } = this.size;
     const stop = stops.find(({ node: id, role, isLatest }) => id === node.id && (isLatest || role !== 'skipped'));
-    const note = noteOf(node);
-    const entry = [this.#entry, this.node, this.nodes[0]?.id].find((id) => id !== undefined && seats.has(id));
-    const isChosen = this.node === node.id;
-    const state = stateWords()[node.state];
-    const served = node.visitors ? count(node.visitors, 'visitor') : '';
-    const label = [node.name, state, note === state ? '' : note, served, stop ? roleWords(stop) : ''].filter(
-      (part) => part !== '',
-    );
-    const half = (radius / 20) * 28;
-    const box = `${placed(width / 2 + seat.x - half, centre + seat.y - half, 2 * half)}; block-size: ${2 * half}px`;
+    const shown = { ...node, state: shownState(node) };
+    const place = { x: centre.x + seat.x, y: centre.y + seat.y };
+    const box = placed(place, 2.8 * radius, 2.8 * radius);
+    const isAside = this.key !== undefined && (stop?.role ?? 'skipped') === 'skipped';
+    const inward = Math.sin(seat.angle) > 0.01 ? 'left' : 'right';
     // The drawing stands beside the button, so its letters are no part of the button's name.
-    return html`<button class="node-place" data-node=${node.id} aria-label=${label.join(', ')} aria-pressed=${isChosen ? 'true' : 'false'}
-        tabindex=${entry === node.id ? 0 : -1} .style=${box} @click=${() => this.#choose(node.id)}></button>
-      <svg class="disc" viewBox="-28 -28 56 56" aria-hidden="true" data-slot=${node.slot} ?data-aside=${this.key !== undefined && (stop?.role ?? 'skipped') === 'skipped'}
-        .style=${box}>${crowd(node.visitors ?? 0, seat.angle)}${disc(node)}</svg>
-      <svg class="signs" viewBox="-28 -28 56 56" aria-hidden="true" .style=${box}>${signs(node, stop && numbers[stop.role](stop), seat.x > 1 ? 'left' : 'right', seat.y > 1)}</svg>
-      ${this.#name(node, note, seat)}`;
+    return html`${this.#handle(node, spokenName(node, stop), placed(place, 2.5 * radius, 2.5 * radius))}
+      <svg class="disc" viewBox="-28 -28 56 56" aria-hidden="true" data-slot=${node.slot} ?data-aside=${isAside}
+        .style=${box}>${crowd(node.visitors ?? 0, seat.angle)}${disc(shown)}</svg>
+      <svg class="signs" viewBox="-28 -28 56 56" aria-hidden="true" .style=${box}>${signs(shown, stop && signOf(stop), inward, seat.y > 1)}</svg>
+      ${label(node, place, seat)}`;
   }
 
-  #name({ name, state }: SceneNode, note: string, { name: box }: Seat) {
-    if (!box) return nothing;
-    const left = this.size.width / 2 + box.x - box.width / 2;
-    const top = this.#seating.centre + box.y - box.height / 2;
-    const place = placed(left, top, box.width);
-    return html`<span class="name" aria-hidden="true" data-state=${state} .style=${place}>${name}${note ? html`<span class="note">${note}</span>` : nothing}</span>`;
+  /** What the pointer, the keyboard and a screen reader find of a node. */
+  #handle(node: SceneNode, name: string, box: string) {
+    const { id } = node;
+    if (!this.isChoosable)
+      return html`<span class="node-place" role="img" data-node=${id} data-side=${sideOf(node)} aria-label=${name} title=${node.name} .style=${box}></span>`;
+    const isShown = (wanted: string | undefined) => this.nodes.some((each) => each.id === wanted);
+    const own = this.nodes.find(({ isSelf }) => isSelf) ?? this.nodes[0];
+    const entry = [this.#entry, this.node, own?.id].find(isShown);
+    return html`<button class="node-place" data-node=${id} data-side=${sideOf(node)} aria-label=${name} title=${node.name}
+      aria-pressed=${this.node === id ? 'true' : 'false'} tabindex=${entry === id ? 0 : -1} .style=${box} @click=${() => this.#choose(id)}></button>`;
   }
 }
 
-/** For `.style`: the page's security policy allows no style attributes. */
-const placed = (left: number, top: number, width: number): string =>
-  `left: ${left}px; top: ${top}px; inline-size: ${width}px`;
+function label({ state, isSelf }: SceneNode, disc: Point, { label: box }: Seat) {
+  if (!box) return nothing;
+  const place = placed({ x: disc.x + box.x, y: disc.y + box.y }, box.width, box.height);
+  // Two lines beside a disc are flush with it.
+  const flush = Math.abs(box.x) < box.width / 2 ? 'none' : box.x < 0 ? 'right' : 'left';
+  return html`<span class="name" aria-hidden="true" data-state=${state} data-flush=${flush} ?data-self=${isSelf} .style=${place}>${
+    box.name ? html`<bdi>${box.name}</bdi>` : nothing
+  }${box.note ? html`<span class="note">${box.note}</span>` : nothing}</span>`;
+}
 
-/** A path in the colour of a slot, hatched if the slot is in the second dozen. */
-const colored = (name: string, slot: number, path: string) =>
-  svg`<path class=${name} data-slot=${slot} d=${path}/>${slot >= colorCount ? svg`<path class="hatch" d=${path}/>` : nothing}`;
-
-/** The sign at a stop. */
-const numbers: Readonly<Record<Stop['role'], (stop: Stop) => string>> = {
-  primary: ({ number }) => String(number),
-  fallback: () => '+',
-  skipped: () => '×',
-};
-
-const roleWords = ({ role, number }: Stop): string =>
-  ({ primary: msg(str`keeps copy ${number}`), fallback: msg('stands in'), skipped: msg('skipped for now') })[role];
-
-const stateWords = (): Readonly<Record<NodeState, string>> => ({
-  up: msg('up'),
-  hidden: msg('hidden'),
-  suspect: msg('not answering'),
-  unreachable: msg('unreachable'),
-  closed: msg('tab closed'),
-  cut: msg('cut'),
-  visitor: msg('visitor'),
-  out: msg('replaced'),
-  left: msg('left'),
-});
-
-const noteOf = ({ note, state }: SceneNode): string => note ?? (state === 'up' ? '' : stateWords()[state]);
-
-/** A worse state has a higher line, so that it also stands out without colours. */
-const heights: Readonly<Record<Takers, number>> = { all: 1.5, some: 3, 'stand-ins': 5, none: 7 };
+/** For `.style`, which a strict security policy allows, unlike a style attribute. */
+const placed = ({ x, y }: Point, width: number, height: number): string =>
+  `left: ${x - width / 2}px; top: ${y - height / 2}px; inline-size: ${width}px; block-size: ${height}px`;
 
 customElements.define('tb-picture', Picture);

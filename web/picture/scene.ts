@@ -13,8 +13,6 @@ export interface SceneNode {
   readonly name: string;
   /** The text in the disc: one or two characters. By default the initials of the name. */
   readonly initials?: string;
-  /** Not drawn. */
-  readonly code?: string;
   /** Its colour in the palette of `theme/shared.ts`: 0–11 solid, 12–23 the same hatched. */
   readonly slot: number;
   readonly state: NodeState;
@@ -32,6 +30,8 @@ export interface SceneNode {
   /** A kept node runs outside any browser. Its disc has a sign. */
   readonly isKept?: boolean;
 }
+
+export const sideOf = ({ side, state }: SceneNode): number => side ?? (state === 'cut' ? 1 : 0);
 
 /** Whether it answers. */
 export const isThere = ({ state }: SceneNode): boolean => state === 'up' || state === 'hidden';

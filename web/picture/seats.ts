@@ -1,12 +1,24 @@
 /**
- * The places of nodes and names around the ring. Invariant: no name and no disc covers another one or the band. If names do not
- * fit, there are none, and the codes in the discs have to do.
+ * The picture's layout in pixels: the largest ring that leaves room for the names. Invariant: all discs and names are within the
+ * box, and a cut passes between the sides without touching one.
  */
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import {
+  type Box,
+  boxAround,
+  type Circle,
+  clamp,
+  distanceTo,
+  isWithin,
+  middleOf,
+  origin,
+  type Point,
+  pointAt,
+  type Span,
+  turn,
+} from './geometry.ts';
+import { type Anchor, type Label, labelsOf, type Named } from './labels.ts';
+import type { WidthOf } from './letters.ts';
+import { type Side, type Sitter, sidesOf } from './sides.ts';
 
 /** A place at the top that the picture leaves free, in pixels from its left edge and its top. */
 export interface KeptFree {
@@ -15,201 +27,210 @@ export interface KeptFree {
   readonly bottom: number;
 }
 
-/** Around its centre. */
-interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
+export interface Seated extends Sitter, Named {
+  /** How far its signs reach, in radii of the disc. */
+  readonly reach: number;
 }
 
 export interface Seat extends Point {
-  readonly id: string;
-  /** Clockwise from the top, in radians. */
   readonly angle: number;
-  /** The box of its name and note; undefined where names do not fit. */
-  readonly name: Box | undefined;
+  /** How far its side has moved from the centre. */
+  readonly shift: Point;
+  /** Its share of the band. */
+  readonly arc: Span;
+  readonly label: Label | undefined;
 }
 
-/** All in pixels, from the centre of the ring. */
+/** The sector of a side, and how far it has moved from the centre. */
+export interface Piece extends Span {
+  readonly shift: Point;
+}
+
+export interface Line {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** Points are counted from the centre of the ring. */
 export interface Seating {
-  /** The distance of the ring's centre from the top of the picture: few nodes do not fill the whole circle. */
-  readonly centre: number;
+  /** The centre of the ring, from the top left corner of the picture. */
+  readonly centre: Point;
   readonly seats: ReadonlyMap<string, Seat>;
-  /** The radius of a node's disc. */
+  /** One for a whole ring. */
+  readonly pieces: readonly Piece[];
+  readonly cuts: readonly Line[];
+  /** 0 for a whole ring, 1 for a split, and in between while the sides move. */
+  readonly apart: number;
+  /** The radius of a disc, and that of the circle on which the discs sit. */
   readonly disc: number;
-  /** The radii of the band of partitions. */
+  readonly orbit: number;
+  /** The radii of the band. */
   readonly outer: number;
   readonly inner: number;
+  readonly fontSize: number;
 }
 
-export interface Seated {
-  readonly id: string;
-  readonly name: string;
-  /** Below the name; '' for none. */
-  readonly note: string;
+export interface Space {
+  readonly width: number;
+  readonly height: number;
+  readonly taken?: KeptFree | undefined;
+  readonly widthOf: WidthOf;
 }
 
-const turn = 2 * Math.PI;
-/** The size of names at 12 px, for a wide font. */
-const letterWidth = 7.5;
-const lineHeight = 15;
-/** Between a disc and its name, and between the picture and its edge. */
-const gap = 8;
-/** Between a disc and the band. */
-const apart = 20;
-/** The room for visitors behind the discs. */
-const crowdRim = 14;
-const discs = { largest: 27, named: 17, smallest: 12 };
+/** Each try has a ring of this part of the size of the one before. */
+const shrink = 0.95;
+/** The ring gives up at most this part of its size for names. */
+const mostForNames = 0.36;
+/** What a ring of the full size is worth, if all names together are worth 1. A small ring has less to spare. */
+const worthOfSize = (orbit: number): number => (orbit < 100 ? 1.2 : 0.35);
+const margin = 2;
 
-/** Where names stand: above and below the discs; at their outer corners; beside them, if the picture is wide and low. */
-const placings = ['stacked', 'beside', 'level'] as const;
-type Placing = (typeof placings)[number] | 'none';
-
-/**
- * Places the ring beside the taken area, and as far below it as needed, so that the area covers no node and no name. In a crowd,
- * visitors stand where the names would.
- */
-export function seatingOf(
-  nodes: readonly Seated[],
-  width: number,
-  height: number,
-  taken = nothing,
-  isCrowd = false,
-): Seating {
-  const from = (top: number): Seating => {
-    const rim = isCrowd ? crowdRim : 0;
-    const seating = fitted(nodes, width - 2 * rim, height - top - 2 * rim, isCrowd ? [] : placings);
-    return { ...seating, centre: seating.centre + top + rim };
-  };
-  for (let top = 0; top < taken.bottom; top += 12) {
-    const seating = from(top);
-    if (!covers(seating, width, taken)) return seating;
+export function seatingOf(nodes: readonly Seated[], space: Space): Seating {
+  const sides = sidesOf(nodes);
+  const largest = largestOrbit(sides, space);
+  let best = { seating: labelled(ringOf(sides, largest, space), space), size: 1 };
+  const worthOf = ({ seating, size }: typeof best): number => told(seating) + worthOfSize(largest) * size;
+  for (let size = shrink; size > 1 - mostForNames && told(best.seating) < 1; size *= shrink) {
+    const next = { seating: labelled(ringOf(sides, largest * size, space), space), size };
+    if (worthOf(next) > worthOf(best)) best = next;
   }
-  return from(taken.bottom);
+  return best.seating;
 }
 
-const nothing: KeptFree = { left: 0, right: 0, bottom: 0 };
+/** Bisects to about a pixel. */
+function largestOrbit(sides: readonly Side<Seated>[], space: Space): number {
+  let fitting = 1;
+  let tooLarge = 0.7 * Math.min(space.width, space.height);
+  for (let step = 0; step < 8; step++) {
+    const orbit = (fitting + tooLarge) / 2;
+    if (isInSpace(ringOf(sides, orbit, space), space)) fitting = orbit;
+    else tooLarge = orbit;
+  }
+  return fitting;
+}
 
-function covers({ seats, disc, centre }: Seating, width: number, { left, right, bottom }: KeptFree): boolean {
-  // With the badges at its edge.
-  const whole = 2.8 * disc;
-  return [...seats.values()].some(({ x, y, name }) =>
-    [{ x, y, width: whole, height: whole }, ...(name ? [name] : [])].some((box) => {
-      const middle = width / 2 + box.x;
-      const isBeside = middle + box.width / 2 <= left || middle - box.width / 2 >= right;
-      return !isBeside && centre + box.y - box.height / 2 < bottom;
+/** How much the labels tell, from 0 to 1. */
+function told({ seats }: Seating): number {
+  const worths = [...seats.values()].map(({ label }) => label?.worth ?? 0);
+  return worths.length === 0 ? 1 : worths.reduce((sum, worth) => sum + worth) / worths.length;
+}
+
+/** A ring without names. */
+interface Ring extends Omit<Seating, 'seats' | 'centre'> {
+  readonly anchors: readonly (Anchor & Pick<Seat, 'arc'>)[];
+  readonly band: readonly Circle[];
+  readonly bounds: Box;
+}
+
+function ringOf(sides: readonly Side<Seated>[], orbit: number, { width, height }: Space): Ring {
+  const closest = Math.min(turn / 2, ...sides.map(({ from, to, places }) => (to - from) / places.length));
+  const spacing = 2 * orbit * Math.sin(closest / 2);
+  const disc = Math.min(7 + orbit / 9, 0.39 * spacing);
+  const outer = Math.max(0, orbit - 1.3 * disc - orbit / 20);
+  const inner = Math.max(0, outer - 4 - outer / 7);
+  const shapesOf = (side: Side<Seated>, shift: Point) => ({
+    band: bandOf(side, shift, inner, outer),
+    anchors: side.places.map(({ node, angle, arc }) => {
+      const { x, y } = pointAt(angle, orbit, shift);
+      return { node, angle, arc, x, y, radius: disc * node.reach, shift };
     }),
-  );
-}
-
-/** Chooses the places of names that leave the largest ring; if names do not fit, there are none. */
-function fitted(nodes: readonly Seated[], width: number, height: number, allowed: readonly Placing[]): Seating {
-  const largest = Math.min(discs.largest, Math.max(discs.named, Math.min(width, height) / 18));
-  const named = allowed.flatMap((placing) => {
-    for (let disc = largest; disc >= discs.named; disc -= 2) {
-      const seating = tried(nodes, width, height, disc, placing);
-      if (seating.inner > Math.min(width, height) / 5.9 && !isCrowded(seating)) return [seating];
-    }
-    return [];
   });
-  const [best] = named.toSorted((a, b) => b.inner - a.inner);
-  if (best) return best;
-  let disc = largest;
-  while (disc > discs.smallest && isCrowded(tried(nodes, width, height, disc, 'none'))) disc -= 1;
-  return tried(nodes, width, height, disc, 'none');
-}
-
-function tried(nodes: readonly Seated[], width: number, height: number, disc: number, placing: Placing): Seating {
-  const boxes = nodes.map((node) => (placing === 'none' ? { width: 0, height: 0 } : boxOf(node)));
-  const widest = Math.max(0, ...boxes.map((box) => box.width));
-  const highest = Math.max(0, ...boxes.map((box) => box.height));
-  const asides = { stacked: widest / 2 + 2, beside: disc + gap + widest, level: levelWith(disc) + widest, none: 0 };
-  const aside = Math.max(disc + gap, asides[placing]);
-  const above = placing === 'level' ? Math.max(levelWith(disc), highest / 2) : disc + gap + highest + 2;
-  const angles = nodes.map((_, at) => (at / nodes.length) * turn);
-  // How far the nodes reach to the sides and to the bottom, in radii.
-  const side = Math.max(0, ...angles.map((angle) => Math.abs(Math.sin(angle))));
-  const bottom = Math.max(-1, ...angles.map((angle) => -Math.cos(angle)));
-  const radius = Math.max(
-    0,
-    Math.min(
-      (width / 2 - aside) / Math.max(side, 0.1),
-      width / 2 - gap + disc + apart,
-      (height - 2 * above) / Math.max(1 + bottom, 0.1),
-      (height - above - gap + disc + apart) / 2,
-    ),
-  );
-  const outer = Math.max(0, radius - disc - apart);
-  const spare = height - above - radius - Math.max(outer + gap, radius * bottom + above);
-  const seats = nodes.map(({ id }, at): [string, Seat] => {
-    const angle = angles[at] ?? 0;
-    const place = pointAt(angle, radius);
-    const box = boxes[at] ?? { width: 0, height: 0 };
-    return [
-      id,
-      { id, angle, ...place, name: placing === 'none' ? undefined : named(place, angle, disc, box, placing) },
-    ];
+  const closed = sides.map((side) => shapesOf(side, origin)).map(({ band, anchors }) => [...band, ...anchors]);
+  const { shifts, cuts } = parted(sides, closed.map(boxAround), orbit, disc);
+  const shapes = sides.map((side, at) => shapesOf(side, shifts[at] ?? origin));
+  const anchors = shapes.flatMap((shape) => shape.anchors);
+  const band = shapes.flatMap((shape) => shape.band);
+  const bounds = boxAround([...anchors, ...band]);
+  // The cuts are as long as the picture allows.
+  const within = ({ x, y }: Point): Point => ({
+    x: clamp(x, bounds.x - width / 2, bounds.x + width / 2),
+    y: clamp(y, bounds.y - height / 2, bounds.y + height / 2),
   });
   return {
-    centre: above + radius + spare / 2,
-    seats: new Map(seats),
+    anchors,
+    band,
+    bounds,
+    pieces: sides.map(({ from, to }, at) => ({ from, to, shift: shifts[at] ?? origin })),
+    cuts: cuts.map(({ from, to }) => ({ from: within(from), to: within(to) })),
+    apart: sides.length > 1 ? 1 : 0,
     disc,
+    orbit,
     outer,
-    inner: Math.max(0, outer - Math.min(26, 12 + outer / 12)),
+    inner,
+    fontSize: Math.round(clamp(Math.min(Math.min(width, height) / 28, spacing / 4), 11, 26)),
   };
 }
 
-/** Past the second ring of the viewer's node, and past the signs. */
-const levelWith = (disc: number): number => 1.3 * disc + 4;
-
-const boxOf = ({ name, note }: Seated) => ({
-  width: Math.max(name.length, note.length) * letterWidth,
-  height: note === '' ? lineHeight : 2 * lineHeight,
-});
-
-function named(
-  { x, y }: Point,
-  angle: number,
-  disc: number,
-  box: Pick<Box, 'width' | 'height'>,
-  placing: Placing,
-): Box {
-  const away = disc + gap + box.height / 2;
-  if (placing === 'stacked') return { ...box, x, y: y + (y < -1 ? -away : away) };
-  if (placing === 'level') return { ...box, x: x + (x < -1 ? -1 : 1) * (levelWith(disc) + box.width / 2), y };
-  // The corner of the box is next to the disc.
-  const aside = (part: number, half: number): number =>
-    part * (disc + gap) + Math.max(-1, Math.min(1, 1.5 * part)) * half;
-  return { ...box, x: x + aside(Math.sin(angle), box.width / 2), y: y - aside(Math.cos(angle), box.height / 2) };
+/** A piece of the band as a row of circles. */
+function bandOf({ from, to }: Span, shift: Point, inner: number, outer: number): Circle[] {
+  const steps = Math.ceil(((to - from) / turn) * 48);
+  return Array.from({ length: steps + 1 }, (_, step) => {
+    const { x, y } = pointAt(from + ((to - from) * step) / steps, (inner + outer) / 2, shift);
+    return { x, y, radius: (outer - inner) / 2 };
+  });
 }
 
-export function isCrowded({ seats, disc, outer }: Seating): boolean {
-  const all = [...seats.values()];
-  return all.some(
-    (one, at) =>
-      (one.name && Math.hypot(...nearest(one.name, { x: 0, y: 0 })) < outer + 6) ||
-      all.some((other, there) => {
-        if (one.name && Math.hypot(...nearest(one.name, other)) < disc + 2) return true;
-        if (at === there) return false;
-        if (Math.hypot(one.x - other.x, one.y - other.y) < 2 * disc + 4) return true;
-        return one.name !== undefined && other.name !== undefined && at < there && doOverlap(one.name, other.name);
-      }),
-  );
+/** Two sides move left and right of one straight cut. More sides move outward, and the cuts meet in the centre. */
+function parted(sides: readonly Span[], boxes: readonly Box[], orbit: number, disc: number) {
+  const gap = 5 + orbit / 9;
+  const length = orbit + 2.2 * disc;
+  const [left, right, third] = boxes;
+  if (!left || !right) return { shifts: [origin], cuts: [] };
+  if (third) {
+    const away = ({ from, to }: Span): number => (0.6 * gap) / Math.sin(Math.min(turn / 4, (to - from) / 2));
+    return {
+      shifts: sides.map((side) => pointAt(middleOf(side), away(side))),
+      cuts: sides.map(({ from }) => ({ from: pointAt(from, length + gap), to: origin })),
+    };
+  }
+  const leftEnd = left.x + left.width / 2;
+  const rightStart = right.x - right.width / 2;
+  const shift = (leftEnd - rightStart) / 2 + 0.7 * gap;
+  const x = (leftEnd + rightStart) / 2;
+  return {
+    shifts: [
+      { x: -shift, y: 0 },
+      { x: shift, y: 0 },
+    ],
+    cuts: [{ from: { x, y: -length }, to: { x, y: length } }],
+  };
 }
 
-/** From the point to the nearest one of the box. */
-const nearest = (box: Box, { x, y }: Point): [number, number] => [
-  Math.max(0, Math.abs(box.x - x) - box.width / 2),
-  Math.max(0, Math.abs(box.y - y) - box.height / 2),
-];
+/** The picture's box and its taken area, with the ring in the middle of the box. */
+function frameOf({ bounds }: Ring, { width, height, taken }: Space) {
+  const centre = { x: width / 2 - bounds.x, y: height / 2 - bounds.y };
+  const frame = { x: bounds.x, y: bounds.y, width: width - 2 * margin, height: height - 2 * margin };
+  if (!taken) return { centre, frame, boxes: [] };
+  const { left, right, bottom } = taken;
+  const box = { x: (left + right) / 2 - centre.x, y: bottom / 2 - centre.y, width: right - left, height: bottom };
+  return { centre, frame, boxes: [box] };
+}
 
-const doOverlap = (a: Box, b: Box): boolean =>
-  Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
+function isInSpace(ring: Ring, space: Space): boolean {
+  const { frame, boxes } = frameOf(ring, space);
+  const isClear = (circle: Circle): boolean => boxes.every((box) => distanceTo(box, circle) > 1.42 * circle.radius);
+  return isWithin(ring.bounds, frame) && [...ring.anchors, ...ring.band].every(isClear);
+}
 
-/** Angle 0 is at the top, clockwise. */
-export const pointAt = (angle: number, radius: number): Point => ({
-  x: round(Math.sin(angle) * radius),
-  y: round(-Math.cos(angle) * radius),
-});
+function labelled(ring: Ring, space: Space): Seating {
+  const { anchors, band, bounds: _, ...sizes } = ring;
+  const { centre, frame, boxes } = frameOf(ring, space);
+  const { inner, fontSize, cuts } = ring;
+  const circles = [...band, ...cuts.flatMap(dotsOf)];
+  const labels = labelsOf(anchors, { frame, circles, boxes, inner, fontSize, widthOf: space.widthOf });
+  const seats = anchors.map(({ node: { id }, x, y, angle, shift, arc }): [string, Seat] => [
+    id,
+    { x, y, angle, shift, arc, label: labels.get(id) },
+  ]);
+  return { ...sizes, centre, seats: new Map(seats) };
+}
 
-/** Two digits are enough on screen; `+ 0` turns -0 into 0. */
-const round = (value: number): number => Math.round(value * 100) / 100 + 0;
+/** A line as a row of circles, so close that no name fits between two. */
+function dotsOf({ from, to }: Line): Circle[] {
+  const steps = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / 12) || 1;
+  return Array.from({ length: steps + 1 }, (_, step) => ({
+    x: from.x + ((to.x - from.x) * step) / steps,
+    y: from.y + ((to.y - from.y) * step) / steps,
+    radius: 6,
+  }));
+}

@@ -20,10 +20,9 @@ export function viewOfStep({ tabs, owners, steps }: SplitRecording, at: number) 
   const names = tabs.map(({ name }) => asName(name));
   const [own = ''] = names;
   const nodes = tabs.map(
-    ({ code, slot }, place): SceneNode => ({
+    ({ slot }, place): SceneNode => ({
       id: `${place}`,
       name: names[place] ?? '',
-      code: asName(code),
       slot,
       isSelf: place === 0,
       state: isBehindCut(place) ? 'cut' : 'up',
