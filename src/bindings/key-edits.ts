@@ -6,9 +6,10 @@
  * The invariant: `values` is the result of all these edits, in their order. While it is defined, components show it in
  * place of the watcher's values, which may be older than the last letter typed.
  */
-import type { Context, Receipt, RequestOptions, Store } from '../api/api.ts';
+import type { Context, Receipt, RequestOptions } from '../api/api.ts';
 import { ValueTooLargeError } from '../api/errors.ts';
 import { hasSeen } from '../store/answers.ts';
+import type { KeyStore } from './key-store.ts';
 import { copyOf, isSame } from './same.ts';
 import { WritePause } from './write-pause.ts';
 
@@ -39,7 +40,7 @@ export class KeyEdits {
   values: unknown[] | undefined;
   /** Why the last edit was taken back, until the next edit. */
   error: unknown;
-  readonly #store: Store<unknown>;
+  readonly #store: KeyStore<unknown>;
   readonly #key: string;
   readonly #changed: () => void;
   readonly #pause = new WritePause(() => this.#writeNext());
@@ -49,7 +50,7 @@ export class KeyEdits {
   /** The result of the last write, until a reading has seen it. */
   #written: Required<Read> | undefined;
 
-  constructor(store: Store<unknown>, key: string, changed: () => void) {
+  constructor(store: KeyStore<unknown>, key: string, changed: () => void) {
     this.#store = store;
     this.#key = key;
     this.#changed = changed;

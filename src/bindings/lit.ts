@@ -9,13 +9,14 @@ import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
 import { type CollectionMethods, CollectionUse } from './collection-use.ts';
+import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { type KeyValues, WatchedKey } from './watched-key.ts';
 
-export type { CollectionMethods, CollectionValues, KeyValues, Opening, PresenceValues, SharedStoreOptions };
+export type { CollectionMethods, CollectionValues, KeyStore, KeyValues, Opening, PresenceValues, SharedStoreOptions };
 
 /** Follows an object while its host is connected. Each update of the host names the object. */
 class Following<F extends { follow(changed: () => void): () => void }> implements ReactiveController {
@@ -117,7 +118,7 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
 
   constructor(
     host: ReactiveControllerHost,
-    what: () => readonly [store: Store<T> | undefined, key: string],
+    what: () => readonly [store: KeyStore<T> | undefined, key: string],
     merge: (siblings: T[]) => V = () => undefined as V,
   ) {
     super(host, (watched) => watched?.next(...what()) ?? new WatchedKey(...what()));

@@ -10,13 +10,14 @@ import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
 import { type CollectionMethods, CollectionUse } from './collection-use.ts';
+import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
-export type { CollectionMethods, CollectionValues, KeyValues, Opening, PresenceValues, SharedStoreOptions };
+export type { CollectionMethods, CollectionValues, KeyStore, KeyValues, Opening, PresenceValues, SharedStoreOptions };
 
 /**
  * The result of `useKey`. `update` and `delete` are those of the store, for this key, and show their result at once.
@@ -41,13 +42,13 @@ export function useStore<T = Uint8Array>(options: SharedStoreOptions<T>): Openin
  * Follows a key. `store` is undefined while the store opens. With `merge`, such as `union.union`, the result also has a `value`: all
  * versions merged into one. `merge` gets an empty list while the key loads, and for a key without a value.
  */
-export function useKey<T>(store: Store<T> | undefined, key: string): UsedKey<T>;
+export function useKey<T>(store: KeyStore<T> | undefined, key: string): UsedKey<T>;
 export function useKey<T, V>(
-  store: Store<T> | undefined,
+  store: KeyStore<T> | undefined,
   key: string,
   merge: (siblings: T[]) => V,
 ): UsedKey<T> & { readonly value: V };
-export function useKey<T>(store: Store<T> | undefined, key: string, merge?: (siblings: T[]) => unknown): UsedKey<T> {
+export function useKey<T>(store: KeyStore<T> | undefined, key: string, merge?: (siblings: T[]) => unknown): UsedKey<T> {
   const [held, hold] = useState(() => new WatchedKey(store, key));
   const watched = held.next(store, key);
   if (watched !== held) hold(watched);

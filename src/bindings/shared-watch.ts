@@ -2,9 +2,10 @@
  * One watcher for all components that use a key of a store ([BIND-4]). The invariant: it runs while it has a listener,
  * and begins again after an error that another tab can mend. Listeners get its readings with the edits of all components.
  */
-import type { Context, Receipt, Store, Versions } from '../api/api.ts';
+import type { Context, Receipt, Versions } from '../api/api.ts';
 import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
 import { type Edit, KeyEdits } from './key-edits.ts';
+import type { KeyStore } from './key-store.ts';
 
 /** Milliseconds until a key is read again that could not be read, or was out of reach. */
 const retryMs = 3000;
@@ -18,10 +19,10 @@ export type Reading =
 /** `editError`: why the last edit was taken back. */
 type Listener = (reading: Reading, editError: unknown) => void;
 
-const watches = new WeakMap<Store<unknown>, Map<string, SharedWatch>>();
+const watches = new WeakMap<KeyStore<unknown>, Map<string, SharedWatch>>();
 
 /** Calls the listener with each reading, and at once if there is one already. Returns a function that ends this. */
-export function listenToKey(store: Store<unknown>, key: string, listener: Listener): () => void {
+export function listenToKey(store: KeyStore<unknown>, key: string, listener: Listener): () => void {
   const watch = watchOf(store, key);
   watch.listeners.add(listener);
   if (watch.reading !== undefined) listener(watch.withEdits(watch.reading), watch.edits.error);
@@ -33,13 +34,13 @@ export function listenToKey(store: Store<unknown>, key: string, listener: Listen
 }
 
 /** Shows the edit to all listeners of the key at once, and writes it. */
-export function editKey(store: Store<unknown>, key: string, edit: Edit): Promise<Receipt> {
+export function editKey(store: KeyStore<unknown>, key: string, edit: Edit): Promise<Receipt> {
   // An edit outlasts its component, and the next component must find it.
   const stop = listenToKey(store, key, () => undefined);
   return watchOf(store, key).edits.add(edit).finally(stop);
 }
 
-function watchOf(store: Store<unknown>, key: string): SharedWatch {
+function watchOf(store: KeyStore<unknown>, key: string): SharedWatch {
   const byKey = watches.get(store) ?? new Map<string, SharedWatch>();
   const watch = byKey.get(key) ?? new SharedWatch(store, key);
   watches.set(store, byKey.set(key, watch));
@@ -50,13 +51,13 @@ class SharedWatch {
   readonly listeners = new Set<Listener>();
   reading: Reading | undefined;
   readonly edits: KeyEdits;
-  readonly #store: Store<unknown>;
+  readonly #store: KeyStore<unknown>;
   readonly #key: string;
   readonly #end = new AbortController();
   #retry: ReturnType<typeof setTimeout> | undefined;
   #editCheck: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: Store<unknown>, key: string) {
+  constructor(store: KeyStore<unknown>, key: string) {
     this.#store = store;
     this.#key = key;
     this.edits = new KeyEdits(store, key, () => this.#tell());

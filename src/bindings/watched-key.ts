@@ -1,10 +1,11 @@
 /** A key as a component shows it. The invariant: an unchanged value stays the same object, so that nothing is painted again. */
-import type { Codec, Receipt, Store } from '../api/api.ts';
+import type { Codec, Receipt } from '../api/api.ts';
 import { ClosedError, DecodeError } from '../api/errors.ts';
 import { decoded } from '../store/answers.ts';
 import { encodedBy } from '../store/validation.ts';
 import { decodeReading, readsDifferently } from './decoded-reading.ts';
 import type { Edit, WriteOptions } from './key-edits.ts';
+import type { KeyStore } from './key-store.ts';
 import { isSame } from './same.ts';
 import { editKey, listenToKey, type Reading } from './shared-watch.ts';
 import { type HandleParts, partsOf } from './store-handle.ts';
@@ -30,19 +31,19 @@ export interface KeyValues<T> {
 export const loading: KeyValues<never> = { state: 'loading', values: [], error: undefined };
 
 export class WatchedKey<T> {
-  readonly #store: Store<T> | undefined;
+  readonly #store: KeyStore<T> | undefined;
   readonly #key: string;
   #now: KeyValues<T> = loading;
   #merged: { readonly merge?: unknown; readonly values?: T[]; readonly value?: unknown } = {};
 
   /** Without a store the key is loading. */
-  constructor(store: Store<T> | undefined, key: string) {
+  constructor(store: KeyStore<T> | undefined, key: string) {
     this.#store = store;
     this.#key = key;
   }
 
   /** This one, if it follows the same key; else another one. */
-  next(store: Store<T> | undefined, key: string): WatchedKey<T> {
+  next(store: KeyStore<T> | undefined, key: string): WatchedKey<T> {
     return store === this.#store && key === this.#key ? this : new WatchedKey(store, key);
   }
 
@@ -126,7 +127,7 @@ export class WatchedKey<T> {
     return this.#merged.value as V;
   }
 
-  #opened(): Store<T> {
+  #opened(): KeyStore<T> {
     if (this.#store) return this.#store;
     throw new ClosedError('nothing was written: the store is not open yet; wait until its state is ready');
   }

@@ -4,7 +4,7 @@
  */
 import type { NodeId, Store } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
-import type { KeysOptions } from '../api/request-options.ts';
+import type { KeyListing, KeysOptions } from '../api/request-options.ts';
 import { lineOf, textOf } from './record.ts';
 
 /** The result of `exportRoom`: iterate it for the lines of the file. */
@@ -21,6 +21,11 @@ export interface RoomExport extends AsyncIterable<string> {
   readonly coverage: number;
 }
 
+/** A store, or a wrapper or test double of one, whose list may lack `coverage`. */
+interface Source<T> extends Pick<Store<T>, 'getCopy'> {
+  keys(options?: KeysOptions): Omit<KeyListing, 'coverage'> & { readonly coverage?: number };
+}
+
 /** The keys that are read at once, and the length of all their values: no line may come out of turn. */
 const atOnce = 128;
 const bytesAtOnce = 16_777_216;
@@ -30,7 +35,7 @@ const bytesAtOnce = 16_777_216;
  * signal's reason.
  */
 export function exportRoom<T>(
-  store: Pick<Store<T>, 'keys' | 'getCopy'>,
+  store: Source<T>,
   { prefix = '', signal }: Omit<KeysOptions, 'deleted'> = {},
 ): RoomExport {
   const keys = store.keys({ prefix, deleted: true, ...(signal && { signal }) });
@@ -94,7 +99,7 @@ export function exportRoom<T>(
       return keys.unreached;
     },
     get coverage() {
-      return keys.coverage;
+      return keys.coverage ?? (keys.unreached.length === 0 ? 1 : 0);
     },
   };
 }

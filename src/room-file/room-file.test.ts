@@ -78,6 +78,14 @@ const shop = (): Room =>
     .write('old', '1')
     .write('old', undefined, { seen: [['aaaaaaaaaa', 1, [1, 99]]], live: [] });
 
+test('[FILE-1] the export of a list without `coverage` counts as covered only if all nodes were reached', () => {
+  const { keys, getCopy } = new Room();
+  const { coverage: _, ...listing } = keys();
+  const coverageWith = (unreached: string[]) =>
+    exportRoom({ getCopy, keys: () => ({ ...listing, unreached }) }).coverage;
+  expect([coverageWith([]), coverageWith(['aaaaaaaaaaaa'])]).toEqual([1, 0]);
+});
+
 describe('a room’s file', () => {
   test('[FILE-1] has a line for each key, with values that a person can read', async () => {
     const lines = (await fileOf(shop())).trimEnd().split('\n');
