@@ -1,8 +1,9 @@
-/** Programs that were written against the types of an earlier build compile with those of the packed package. */
+/** Programs that were written against an earlier build compile and run with the packed package. */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { breaksIn } from './declarations.ts';
+import { run } from './empty.ts';
 import { project, root } from './pack.ts';
 
 /** The entries of the package, by their namespaces in the recorded types. */
@@ -16,14 +17,16 @@ const entries = {
   vite: './vite',
 };
 
-/** Differences that no program notices. */
+/** Differences that docs/COMPATIBILITY.md leaves open, or that no program notices. */
 const unnoticed = [
   // A storage keeps the core's entries as plain data and never reads their fields, so the core may change them.
-  /\bentry\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
-  // A program hands back a store that `openStore` has made, which has all that stores and their results have gained.
-  /^(?:playwright|react|lit)\..*\bstore\b.* must be given$/,
-  // The same store, as the first of the pair that a program gives to a KeyController.
-  /^new lit\.KeyController\(what\)\(\)\.0\..* must be given$/,
+  /\b(?:entry|rest\.1)\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
+  // A simulation gets the core's own times and limits from `makePlan`.
+  /^sim\..*\.node\.(?:times|limits)\.\w+ (?:is gone|must be given)$/,
+  // A test hands back a tab whose store `openStore` has made, with all that stores and their results have gained.
+  /^playwright\..*\bstore\b.* must be given$/,
+  // A controller keeps the options that the program has given it, and an earlier program never gives `false`.
+  /^lit\.StoreController\..*followed\.options\.signaling may be false$/,
 ];
 
 for (const build of ['tabring-12d161e', 'tabring-4fdff1c']) {
@@ -34,10 +37,17 @@ for (const build of ['tabring-12d161e', 'tabring-4fdff1c']) {
     const files = Object.entries(entries).map(
       ([name, entry]) => [name, join(installed, exports[entry].types)] as const,
     );
-    const breaks = breaksIn(join(root, `e2e/builds/${build}.d.ts`), Object.fromEntries(files));
-    expect(breaks.filter((each) => !unnoticed.some((pattern) => pattern.test(each)))).toEqual([]);
+    expect(breaksIn(join(root, `e2e/builds/${build}.d.ts`), Object.fromEntries(files), unnoticed)).toEqual([]);
   });
 }
+
+test('programs of both builds compile and run', async () => {
+  const folder = join(project(), 'earlier');
+  const compiler = join(root, 'consumers/node_modules/typescript/bin/tsc');
+  await run(folder, process.execPath, compiler, '--outDir', 'compiled');
+  expect(await run(folder, process.execPath, 'compiled/of-12d161e.js')).toBe('as before\n');
+  expect(await run(folder, process.execPath, 'compiled/of-4fdff1c.js')).toBe('as before\n');
+});
 
 const before = `
   export interface Options { room: string; zone?: string; told?: (alarm: Alarm) => void }
@@ -45,6 +55,8 @@ const before = `
   export interface View { keys: number; alarm: Alarm | undefined; members: { id: string }[] }
   export declare class Store { #view; view(at?: number): View }
   export declare function open(options: Options): Promise<Store>;
+  export interface Settings { copies: number; waitMs: number }
+  export declare function configure(change: Partial<Settings>): void;
   export declare const version: string;
 `;
 
@@ -55,6 +67,7 @@ const breaking = {
   anOption: ['zone?: string;', '', 'Options.zone is gone'],
   anOptionIsAskedFor: ['zone?: string', 'zone: string', 'open(options).zone must be given'],
   anOptionTakesLess: ['room: string', "room: 'kitchen'", 'open(options).room was string, and is "kitchen"'],
+  aPartOfAType: ['waitMs: number', '', 'configure(change).waitMs is gone'],
   anArgument: ['view(at?: number)', 'view()', 'view(at) is gone'],
   anArgumentIsAskedFor: ['options: Options', 'options: Options, room: string', 'open(room) must be given'],
   aField: ['keys: number;', '', 'open().view().keys is gone'],

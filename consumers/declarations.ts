@@ -18,17 +18,24 @@ const compilerOptions: ts.CompilerOptions = {
   types: [],
 };
 
-/** `before` exports a namespace for each entry; `entries` has the file of each by the same name. */
-export function breaksIn(before: string, entries: Readonly<Record<string, string>>): string[] {
+/**
+ * `before` exports a namespace for each entry; `entries` has the file of each by the same name. Differences that match a pattern of
+ * `unnoticed` do not count.
+ */
+export function breaksIn(
+  before: string,
+  entries: Readonly<Record<string, string>>,
+  unnoticed: readonly RegExp[] = [],
+): string[] {
   const program = ts.createProgram([before, ...Object.values(entries)], compilerOptions);
   const exportsOf = (file: string): Map<string, ts.Symbol> => {
     const source = program.getSourceFile(file);
     const module = source && program.getTypeChecker().getSymbolAtLocation(source);
     if (module === undefined) throw new Error(`${file} exports nothing`);
-    return new Comparison(program.getTypeChecker()).exportsOf(module);
+    return new Comparison(program.getTypeChecker(), unnoticed).exportsOf(module);
   };
   const breaks = [...exportsOf(before)].flatMap(([name, namespace]) => {
-    const comparison = new Comparison(program.getTypeChecker());
+    const comparison = new Comparison(program.getTypeChecker(), unnoticed);
     const file = entries[name];
     return file === undefined
       ? [`${name} is gone`]
@@ -39,11 +46,13 @@ export function breaksIn(before: string, entries: Readonly<Record<string, string
 
 class Comparison {
   readonly #checker: ts.TypeChecker;
+  readonly #unnoticed: readonly RegExp[];
   /** Types may contain themselves: what is being compared counts as the same until then. */
   readonly #known = { given: new Map<ts.Type, Map<ts.Type, string[]>>(), returned: new Map() };
 
-  constructor(checker: ts.TypeChecker) {
+  constructor(checker: ts.TypeChecker, unnoticed: readonly RegExp[]) {
     this.#checker = checker;
+    this.#unnoticed = unnoticed;
   }
 
   exportsOf(module: ts.Symbol): Map<string, ts.Symbol> {
@@ -65,18 +74,22 @@ class Comparison {
     if (old.flags & ts.SymbolFlags.Value) {
       if (!(now.flags & ts.SymbolFlags.Value)) return [`${path} is no value`];
       breaks.push(
-        ...this.#types(this.#checker.getTypeOfSymbol(old), this.#checker.getTypeOfSymbol(now), 'returned', path),
+        ...this.#noticed(this.#checker.getTypeOfSymbol(old), this.#checker.getTypeOfSymbol(now), 'returned', path),
       );
     }
     if (old.flags & ts.SymbolFlags.Type) {
       if (!(now.flags & ts.SymbolFlags.Type)) return [`${path} is no type`];
       const types = [this.#checker.getDeclaredTypeOfSymbol(old), this.#checker.getDeclaredTypeOfSymbol(now)] as const;
       // The functions that take or return the value say which way it goes.
-      const given = this.#types(...types, 'given', path);
-      const returned = this.#types(...types, 'returned', path);
+      const given = this.#noticed(...types, 'given', path);
+      const returned = this.#noticed(...types, 'returned', path);
       if (given.length > 0 && returned.length > 0) breaks.push(...(given.length < returned.length ? given : returned));
     }
     return breaks;
+  }
+
+  #noticed(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
+    return this.#types(old, now, way, path).filter((each) => !this.#unnoticed.some((pattern) => pattern.test(each)));
   }
 
   #types(old: ts.Type, now: ts.Type, way: Way, path: string): string[] {
@@ -153,6 +166,8 @@ class Comparison {
 
   /** Of `Promise<A>` and `Promise<B>`, only A and B can differ. */
   #argumentsOfSame(type: ts.Type, same: ts.Type): readonly ts.Type[] | undefined {
+    // All `Pick<…>` and `Partial<…>` have one target too, but no type arguments: their properties must be compared.
+    if ((type as ts.ObjectType).objectFlags & ts.ObjectFlags.Mapped) return undefined;
     const targetOf = (type: ts.Type) => ('target' in type ? type.target : undefined);
     const isReference = targetOf(type) !== undefined && targetOf(type) === targetOf(same);
     return isReference ? this.#checker.getTypeArguments(type as ts.TypeReference) : undefined;

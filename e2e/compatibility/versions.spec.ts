@@ -4,7 +4,7 @@ import { encode } from '@msgpack/msgpack';
 import { test as base, expect, type Page } from '@playwright/test';
 import type { RunningServer } from '../../signaling-server/server.ts';
 import { databaseVersion } from '../../src/browser/indexeddb/version.ts';
-import { addWinsMap, type NodeView } from '../../src/index.ts';
+import { addWinsMap, createSecret, type NodeView } from '../../src/index.ts';
 import { readDatabases, writeDatabases } from '../builds/databases.ts';
 import { type BuildName, buildAll, firstRelease, lastRelease, secondRelease } from '../builds/other-builds.ts';
 import { heldBy, recordingOf } from '../builds/recording.ts';
@@ -226,6 +226,39 @@ for (const release of [secondRelease, lastRelease] as const)
     for (const tab of cluster.tabs)
       expect((await tab.getAll(keys)).map(({ values }) => values)).toEqual(keys.map(() => ['replaced']));
   });
+
+test('[STO-4] [ID-1] [SEC-1] this build finds the nodes of earlier builds in rooms with an application or a secret', async ({
+  cluster,
+  server,
+}) => {
+  const page = await (await cluster.newContext()).newPage();
+  const secret = createSecret();
+  const kinds = [{ app: 'shop' }, { secret }, { app: 'shop', secret }];
+  /** Opens each kind of room, adds the build's name to a list in it, and returns the node and the list. */
+  const visitAs = async (build: BuildName, room: string) => {
+    await page.goto(addressOf(server, build));
+    await page.waitForFunction(() => 'openRoom' in globalThis);
+    return page.evaluate(
+      ({ build, room, kinds }) => {
+        const visit = async (options: (typeof kinds)[number]) => {
+          const codec = library.json<string[]>();
+          const store = await library.openStore({ room, signaling: `ws://${location.host}/`, codec, ...options });
+          await store.update('builds', (lists) => [...lists.flat(), build]);
+          const found = { node: store.view().self.id, lists: (await store.get('builds')).values };
+          await store.close();
+          return found;
+        };
+        return Promise.all(kinds.map(visit));
+      },
+      { build, room, kinds },
+    );
+  };
+  for (const release of [secondRelease, lastRelease] as const) {
+    const room = `${cluster.room}-${release}`;
+    const before = await visitAs(release, room);
+    expect(await visitAs('this', room)).toEqual(before.map(({ node }) => ({ node, lists: [[release, 'this']] })));
+  }
+});
 
 test('[NET-5] two builds that both greet, and cannot talk, each say so, and what to do there', async ({
   cluster,
