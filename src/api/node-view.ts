@@ -31,7 +31,7 @@ export interface RingConfig {
    * ([REQ-1]).
    */
   requestTimeoutMs: number;
-  /** Has no effect. It is kept for programs that set it. */
+  /** @deprecated It is accepted, and has no effect: deletions leave no tombstones. `reapMemoryMs` says how long they are remembered. */
   tombstoneMs: number;
   /** Keys remember replaced and deleted versions at least this long while a tab runs; from 1,000, default 7 days ([DEL-2]). */
   reapMemoryMs: number;

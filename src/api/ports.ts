@@ -160,7 +160,7 @@ interface CleanMark {
 
 /** The contents of a database, without the values. */
 export interface Stored extends Opened {
-  /** Ignored. */
+  /** @deprecated The store ignores it. Leave it out. */
   readonly mark?: CleanMark;
   /** The entries that are not in `entries`, each key once: where there are many, the node is of use before all are read ([STO-7]). */
   readonly rest?: AsyncIterable<StoredEntries>;
@@ -182,7 +182,7 @@ export interface StoragePort {
   write(batch: WriteBatch): Promise<void>;
   /** Reads the entry of a key, or values of it. */
   read(read: Read): Promise<Found>;
-  /** Not called any more. */
+  /** @deprecated The store never calls it. Leave it out. */
   mark?(mark: CleanMark): void;
   /** Closes the database. */
   close(): Promise<void>;

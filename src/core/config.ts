@@ -95,7 +95,7 @@ export interface Times {
   /** The first pause after a round of anti-entropy that moved something; it doubles, up to `syncInterval`. */
   readonly syncAgain: number;
   readonly watchLease: number;
-  /** Accepted, stored and sent, but without effect: deletions leave no tombstones. */
+  /** @deprecated It is accepted, stored and sent, and has no effect: deletions leave no tombstones. */
   readonly tombstone: number;
   /** Replaced and deleted versions are remembered for at least this long, counted while any node of the room runs ([DEL-2]). */
   readonly reapMemory: number;

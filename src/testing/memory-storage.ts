@@ -65,7 +65,7 @@ export class MemoryDisk {
     this.lose();
   }
 
-  /** Never called, as in `StoragePort`. */
+  /** @deprecated It does nothing, and no storage calls it. */
   mark(_: NonNullable<Stored['mark']>): void {}
 
   /** Opens the disk for a storage. An earlier one loses its connection. */
@@ -159,7 +159,7 @@ export class MemoryStorage implements StoragePort {
     return { entry, values: read.dots.map((dot) => stored?.values.get(dotName(dot))?.slice()) };
   }
 
-  /** Does nothing: for storages that pass on each call to this one. */
+  /** @deprecated It does nothing. It is here for storages that pass on each call to this one. */
   mark(_: NonNullable<Stored['mark']>): void {}
 
   async close(): Promise<void> {
