@@ -1,10 +1,11 @@
 /**
  * Installs the programs that the tests lack: a Chromium (Playwright's, or else the distribution's), a WebKit, a Firefox, a
- * Node.js with SQLite, and tools for tests of networks, power cuts and proxies. If none is missing, it runs nothing.
+ * Node.js with SQLite, actionlint, and tools for tests of networks, power cuts and proxies. If none is missing, it runs nothing.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { actionlintFolder, findActionlint, withoutActionlint } from './actionlint.mjs';
 import { findChromium } from './chromium.mjs';
 import { findNewerNode, newerNodeFolder, withoutNewerNode } from './newer-node.mjs';
 
@@ -67,9 +68,25 @@ export function provideChromium() {
 export function provideNewerNode() {
   if (findNewerNode() !== undefined) return;
   console.log('Installing a Node.js that has SQLite, for the tests of kept nodes …');
-  if (isThere('micromamba'))
-    run('micromamba', ['create', '-y', '-q', '-p', newerNodeFolder, '-c', 'conda-forge', 'nodejs=24'], 5);
+  installFromCondaForge('nodejs=24', newerNodeFolder);
   if (findNewerNode() === undefined) console.log(`There is ${withoutNewerNode}.`);
+}
+
+/** The test of the GitHub workflow needs it, and is skipped without it. */
+export function provideActionlint() {
+  if (findActionlint() !== undefined) return;
+  console.log('Installing actionlint, for the test of the GitHub workflow …');
+  installFromCondaForge('actionlint=1.7', actionlintFolder);
+  if (findActionlint() === undefined) console.log(`There is ${withoutActionlint}.`);
+}
+
+/**
+ * Does nothing on a machine without micromamba.
+ * @param {string} name
+ * @param {string} folder
+ */
+function installFromCondaForge(name, folder) {
+  if (isThere('micromamba')) run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', name], 5);
 }
 
 /**

@@ -19,10 +19,11 @@ if (suite === undefined || others.length > 0) {
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 
 // This module needs packages, which are there only after the set-up.
-const { provideChromium, provideNewerNode, provideTools } = await import('../install-programs.mjs');
+const { provideActionlint, provideChromium, provideNewerNode, provideTools } = await import('../install-programs.mjs');
 process.env.CHROMIUM = provideChromium();
 provideTools();
 provideNewerNode();
+provideActionlint();
 
 /**
  * @param {() => Promise<import('./suites.mjs').Result>} part
