@@ -14,7 +14,7 @@ export default defineConfig({
   description: 'An always-writeable key-value store whose nodes are browser tabs',
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
   srcDir: root,
-  srcExclude: ['test-results/**'],
+  srcExclude: ['checks/api/**', 'test-results/**'],
   rewrites: addressOf,
   outDir: join(root, 'site/html'),
   markdown: {
