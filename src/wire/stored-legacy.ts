@@ -1,5 +1,5 @@
 /**
- * Turns entries of builds up to 0.2.0, in which each version has what its writer had seen, into states of their keys
+ * Turns entries of databases 1 and 2, in which each version has what its writer had seen, into states of their keys
  * ([STO-4]). They are upgraded when they are read, since a storage of one's own keeps them as plain data. The invariant:
  * all versions that nothing had replaced are there, and all that had been replaced or deleted are remembered.
  */
