@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { KnownKey } from '../../src/core/client-requests.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
-import { seenOf } from '../../src/core/version/seen.ts';
+import { joinSeen, type Seen, seenOf } from '../../src/core/version/seen.ts';
+import { bytesOf } from '../world/text.ts';
 import { Cluster, must } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
 import { bytesIn, fill, PrefixWatcher, replace, trafficOf, valuesIn } from './prefix.fixture.ts';
@@ -166,6 +167,28 @@ describe('the watcher of a prefix', () => {
     expect(cluster.outcome(put).ok).toBe(true);
     cluster.wait(5000);
     expect(watcher.log.at(-1)).toBe('todo/a=');
+  });
+
+  test('[PREFIX-3] [VER-5] does not get a replaced version back if its sources together know too many writers', () => {
+    const cluster = new Cluster(3, { limits: { writersMax: 2 } });
+    const watcher = new PrefixWatcher(cluster, cluster.host(0)).until('live');
+    cluster.wait(200);
+    const source = cluster.host(1);
+    const page = must(
+      cluster.sends('prefix-changed', 0).findLast(({ from }) => from === source.id),
+      'a page',
+    ).message;
+    const tell = (writer: string, at: number, replaced: Seen = []): void => {
+      const live = [{ dot: [writer.repeat(10), 1] as const, size: 1, time: 0, value: bytesOf(writer) }];
+      const seen = joinSeen(seenOf([[writer.repeat(10), 1]], at), replaced);
+      cluster.host(0).feed({ type: 'message', from: source.id, message: { ...page, states: [{ key, seen, live }] } });
+      cluster.wait(10);
+    };
+    // No source has more than two writers. The last one is behind.
+    tell('b', 100, seenOf([['a'.repeat(10), 1]], 0));
+    tell('c', 100);
+    tell('a', 0);
+    expect(watcher.log).toEqual(['todo/a=b', 'todo/a=b,c']);
   });
 
   test('[PREFIX-3] keeps its keys while the owners are wiped, and in a ring that never had them', () => {

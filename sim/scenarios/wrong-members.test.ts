@@ -10,6 +10,7 @@ import type { Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { bytesOf } from '../world/text.ts';
 import { Cluster, must } from './cluster.ts';
+import { PrefixWatcher } from './prefix.fixture.ts';
 
 const [a, b] = ['aaaaaaaaaa', 'bbbbbbbbbb'];
 
@@ -58,6 +59,22 @@ test('[VER-8] if two writes have one name, all owners keep the same one, and its
     expect(values).toContain(reads[0]);
     expectUsable(cluster);
   }
+});
+
+test('[VER-8] while a write with the same name replaces a version on disk, a watcher gets no value of the wrong one', () => {
+  const cluster = new Cluster(5);
+  const { first, outsider } = cluster.roles('cart');
+  cluster.cut([first], cluster.except(first, outsider));
+  tell(cluster, first, [version([a, 1], 'fig')]);
+  cluster.wait(100);
+  cluster.freeze(first);
+  tell(cluster, first, [version([a, 1], 'apple')]);
+  new PrefixWatcher(cluster, outsider, 'cart');
+  cluster.wait(500);
+  const versions = cluster
+    .sends('prefix-fetched', 0)
+    .flatMap(({ message }) => message.states.flatMap(({ live }) => live));
+  expect(versions.filter(({ size, value }) => value && value.length !== size)).toEqual([]);
 });
 
 describe('a message with more than any honest node says', () => {

@@ -13,6 +13,12 @@ import { type Dotted, type KeyState, merge, nothing, partOf, type Version, versi
 import { isOutnumbered, remembered } from '../version/writer-limit.ts';
 import { Buckets } from './buckets.ts';
 
+/**
+ * A watch remembers so many times as many writers of a key as a replica ([VER-5]). It merges all sources, which may know different
+ * writers. With their limit, it would forget a delete that each owner still remembers.
+ */
+const WRITERS_FACTOR = 2;
+
 /** A version of which the watch has the value, or only the name. Of the client's own copy it has only names. */
 type Heard = Dotted | Version;
 
@@ -79,7 +85,8 @@ export class WatchedKeys {
     const before = this.#latest(key);
     const merged = withoutReaped(merge<Heard>(this.#withoutOutnumbered(before, told), told));
     const live = merged.live.map((version) => (hasValue(version) ? version : (copyIn(told, version) ?? version)));
-    const state = { seen: remembered(merged.seen, live, Number.NEGATIVE_INFINITY, this.#writersMax), live };
+    const writersMax = WRITERS_FACTOR * this.#writersMax;
+    const state = { seen: remembered(merged.seen, live, Number.NEGATIVE_INFINITY, writersMax), live };
     const isSameAsShown = haveSameDots(live, this.#shown.get(key)?.live ?? []);
     if (!isSameAsShown && !live.every(hasValue)) {
       this.#wait(key, state);

@@ -205,9 +205,10 @@ export class KeyIndex {
     return this.#pending.keys();
   }
 
-  /** The value, if it is in memory. */
+  /** The value, if it is in memory. One of another length belongs to a write to which a faulty member gave the same name ([VER-8]). */
   value(key: string, { dot, size }: VersionMetadata): Uint8Array | undefined {
-    return size === 0 ? new Uint8Array(0) : this.#values.get(key, dot);
+    const value = size === 0 ? new Uint8Array(0) : this.#values.get(key, dot);
+    return value?.length === size ? value : undefined;
   }
 
   /** Adds a value that was read. If it is in memory already, that one stays: a write that stores it may be under way. */
