@@ -3,7 +3,8 @@
  * value or metadata.
  * - [COLL-5] An acknowledged edit is in a live version, unless a delete had seen it.
  * - [COLL-6] A field shows a write that no other write of the field had seen. All other such writes are its conflicts.
- * - [COLL-7] A counter is the sum of the increments in the live versions, each once.
+ * - [COLL-7] A counter is the sum of the increments in the live versions, each once. If the item was deleted and made again, the
+ *   counter may lack only the increments that its first new increment had seen.
  * - [COLL-8] An item is there if, and only if, its key has a live version.
  *
  * The record covers only honest writes. So an item with a version that a liar has made up or touched is not judged.
@@ -22,7 +23,7 @@ const valuesOfField = 9;
 /** The edits that a put or an edit builds on. */
 interface Lineage {
   readonly sure: ReadonlySet<ItemEdit>;
-  /** With those of an item that the same tab had deleted before it made the item again. The new item may replace them. */
+  /** With those of an item that the same tab had deleted before it made the item again. The new item replaces them. */
   readonly perhaps: ReadonlySet<ItemEdit>;
 }
 
@@ -36,7 +37,11 @@ export class CollectionEditsChecker implements Observer, TabListener {
   readonly #collections: Collections;
   readonly #ofWrites = new Map<WriteOperation, Lineage>();
   readonly #ofEdits = new Map<ItemEdit, Lineage>();
-  /** By tab and key, the lineage of the tab's last delete. */
+  /** The edits of each put. A put that is sent again has the same list. */
+  readonly #ofPuts = new Map<readonly ItemEdit[], Lineage>();
+  /** The increments that have found no counter in their item, and so have begun one at 0. */
+  readonly #firstIncrements = new Set<ItemEdit>();
+  /** By tab and key, the lineage of the tab's last write, if that was a delete. */
   readonly #deleted = new Map<CollectionTab, Map<string, Lineage>>();
 
   constructor(world: World, collections: Collections) {
@@ -45,7 +50,12 @@ export class CollectionEditsChecker implements Observer, TabListener {
   }
 
   put(tab: CollectionTab, write: WriteOperation, edits: readonly ItemEdit[]): void {
-    const { key, token } = write;
+    const lineage = this.#ofPuts.get(edits) ?? this.#lineageOf(tab, write, edits);
+    this.#ofPuts.set(edits, lineage);
+    this.#ofWrites.set(write, lineage);
+  }
+
+  #lineageOf(tab: CollectionTab, { kind, key, token }: WriteOperation, edits: readonly ItemEdit[]): Lineage {
     const deleted = this.#deleted.get(tab) ?? new Map<string, Lineage>();
     this.#deleted.set(tab, deleted);
     const parents = this.#writesIn(key, token.context.live);
@@ -54,11 +64,33 @@ export class CollectionEditsChecker implements Observer, TabListener {
     if (parents.length > 1) this.#world.mark('item merged');
     for (const edit of edits) {
       this.#ofEdits.set(edit, union([lineage]));
+      if (edit.edit.kind === 'increment' && this.#countersIn(lineage).length === 0) this.#firstIncrements.add(edit);
       lineage.sure.add(edit);
       lineage.perhaps.add(edit);
     }
-    this.#ofWrites.set(write, lineage);
-    if (write.kind === 'delete') deleted.set(key, lineage);
+    if (kind === 'delete') deleted.set(key, lineage);
+    else deleted.delete(key);
+    return lineage;
+  }
+
+  /** Whether a tab has deleted an item with this edit, and has made it again. The new item replaces the fields that it does not have. */
+  #isRemade(edit: ItemEdit, within: Lineage): boolean {
+    return [...within.sure].some((other) => {
+      const lineage = this.#ofEdits.get(other);
+      return lineage?.perhaps.has(edit) && !lineage.sure.has(edit);
+    });
+  }
+
+  /** The first increments that no new item has replaced. The item has a counter if there is one. */
+  #countersIn(within: Lineage): ItemEdit[] {
+    return [...within.sure].filter((edit) => this.#firstIncrements.has(edit) && !this.#isRemade(edit, within));
+  }
+
+  /** The values that the counter may have: one for each first increment, without the increments that it had seen. */
+  #countsOf(within: Lineage): number[] {
+    const seenBy = (first: ItemEdit): number => sumOf(this.#ofEdits.get(first)?.perhaps ?? new Set());
+    const counts = this.#countersIn(within).map((first) => sumOf(within.perhaps) - seenBy(first));
+    return counts.length > 0 ? counts : [0];
   }
 
   #writesIn(key: string, live: Parameters<typeof has>[0]): WriteOperation[] {
@@ -87,9 +119,10 @@ export class CollectionEditsChecker implements Observer, TabListener {
     if (fields === undefined) return;
 
     const likes = fields[counterField] ?? 0;
-    const least = within.sure.size === within.perhaps.size ? sumOf(within.sure) : 0;
-    if (typeof likes !== 'number' || likes < least || likes > sumOf(within.perhaps))
-      report('COLL-7', `the counter is ${likes}, and its increments add up to ${sumOf(within.sure)}`);
+    const counts = this.#countsOf(within);
+    if (!counts.some((count) => count === likes))
+      report('COLL-7', `the counter is ${likes}, and its increments add up to ${counts.join(' or ')}`);
+    if (likes !== 0 && within.sure.size < within.perhaps.size) this.#world.mark('counter of a remade item judged');
     for (const field of textFields) {
       const fault = this.#faultOf(field, within, fields[field], tab.conflicts(id).get(field) ?? []);
       if (fault) report('COLL-6', `${field} ${fault}`);
@@ -123,13 +156,7 @@ export class CollectionEditsChecker implements Observer, TabListener {
     const may = valuesOf(lastOf('sure'));
     if (shown !== undefined && !may.includes(shown))
       return `is ${shown}, which was replaced; its last writes are ${may}`;
-    // A new item also replaces the fields that it does not have.
-    const isRemade = (edit: ItemEdit): boolean =>
-      [...within.sure].some((other) => {
-        const lineage = this.#ofEdits.get(other);
-        return lineage?.perhaps.has(edit) && !lineage.sure.has(edit);
-      });
-    const must = valuesOf(lastOf('perhaps').filter((edit) => !isRemade(edit)));
+    const must = valuesOf(lastOf('perhaps').filter((edit) => !this.#isRemade(edit, within)));
     if (must.length > 1) this.#world.mark('field in conflict');
     const lost = must.filter((value) => value !== shown && !conflicts.includes(value));
     return lost.length > 0 && may.length <= valuesOfField

@@ -26,8 +26,11 @@ import type { World } from '../world/world.ts';
 import type { FinalQuorumChecker } from './final-quorum.ts';
 import { primariesOf, type Unsettled } from './settled.ts';
 
-/** In ms. A watch that becomes live again may still lack a later write, whose page was lost and is being repeated. */
-const lagMs = 60_000;
+/**
+ * In ms. A watch that becomes live again may still lack a later write, whose page was lost and is being repeated. But a source counts
+ * only until a renewal has gone unanswered for one lease. A visitor adds that time of its home. docs/LIMITS.md has both numbers.
+ */
+const lagMs = { atMember: 15_000, atVisitor: 35_000 };
 
 export class PrefixWatchesChecker implements Observer, TabListener {
   /** Set at rest: a watch that becomes live must then equal the owners. */
@@ -113,7 +116,7 @@ export class PrefixWatchesChecker implements Observer, TabListener {
     const { core } = home ?? tab.host;
     const begunAt = home ? this.#sharedSince.get(home) : tab.openedAt;
     if (core === undefined || begunAt === undefined) return;
-    const since = Math.max(begunAt, now - lagMs);
+    const since = Math.max(begunAt, now - (home ? lagMs.atVisitor : lagMs.atMember));
     for (const key of this.#collections.keys) {
       const owners = core.explain(key).walk.flatMap(({ node, role }) => (role === 'primary' ? [node] : []));
       const { seen } = tab.contextOf(key.slice(prefix.length));

@@ -1,6 +1,7 @@
 /** The knowledge from which a liar makes its lies. Invariant: it knows only what a member hears. */
 import type { Dot, NodeId } from '../../src/core/ids.ts';
-import type { Message } from '../../src/core/message.ts';
+import type { Message, MessageOf } from '../../src/core/message.ts';
+import type { KeyedState } from '../../src/core/prefix-messages.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Seen } from '../../src/core/version/seen.ts';
 import { type KeyState, merge, nothing, type Version } from '../../src/core/version/state.ts';
@@ -13,12 +14,19 @@ import type { World } from '../world/world.ts';
 /** Returns the messages that the liar sends in place of this one. */
 export type Lie = (forger: Forger, message: Message) => readonly Message[];
 
+export type PrefixPage = MessageOf<'prefix-changed' | 'prefix-fetched'>;
+
+export const isPrefixPage = (message: Message): message is PrefixPage =>
+  message.type === 'prefix-changed' || message.type === 'prefix-fetched';
+
 export class Forger {
   readonly random: SeededRandom;
   readonly #world: World;
   readonly #host: Host;
   /** The last known state of each key. */
   readonly #states = new Map<string, KeyState<Version>>();
+  /** The last state of each key in a page of a prefix watch. */
+  readonly #watched = new Map<string, KeyedState>();
   /** The last write of each writer that it has heard of. */
   readonly #writers = new Map<string, number>();
   /** The keys that other nodes asked it for, by the ids of the questions. */
@@ -33,6 +41,7 @@ export class Forger {
 
   /** Learns from a message that the liar has received, or that its core was about to send. */
   learn(message: Message): void {
+    if (isPrefixPage(message)) for (const state of message.states) this.#watched.set(state.key, state);
     if (!('key' in message)) return;
     if ('id' in message) this.#asked.set(message.id, message.key);
     if (message.type !== 'store') return;
@@ -63,6 +72,11 @@ export class Forger {
   /** A random key, and what is known of it. */
   state(): readonly [key: string, state: KeyState<Version>] {
     return this.random.pick([...this.#states]) ?? ['key0', nothing];
+  }
+
+  /** A random state from the pages of prefix watches, however old. */
+  watchedState(): KeyedState | undefined {
+    return this.random.pick([...this.#watched.values()]);
   }
 
   /** The id of a recent question, or a number close to it. */

@@ -9,7 +9,7 @@ import type { Host } from '../world/host.ts';
 import type { Liar } from '../world/lies.ts';
 import type { LieKind, Plan } from '../world/plan.ts';
 import type { World } from '../world/world.ts';
-import { Forger, type Lie } from './forger.ts';
+import { Forger, isPrefixPage, type Lie } from './forger.ts';
 import { up } from './kind.ts';
 import { liesOfKeys } from './lies-of-keys.ts';
 import { liesOfMembers } from './lies-of-members.ts';
@@ -50,12 +50,17 @@ class LyingMember implements Liar {
     const said = lies[kind](this.#forger, message);
     if (said.length === 1 && said[0] === message) return said;
     this.#world.mark(`lie ${kind}`);
-    for (const each of said) if (each !== message) this.#claim(each);
+    for (const each of said) if (each !== message) this.#claim(each, message);
     return said;
   }
 
   /** Tells the checkers what the liar has claimed. */
-  #claim(message: Message): void {
+  #claim(message: Message, truth: Message): void {
+    if (isPrefixPage(message)) {
+      const trueStates = new Set(isPrefixPage(truth) ? truth.states : []);
+      for (const state of message.states) if (!trueStates.has(state)) this.#world.lies.claim(state.key, state.seen);
+      return this.#world.mark('lie to a watcher');
+    }
     const key = this.#forger.keyOf(message);
     if (key === undefined) return;
     if ('seen' in message) this.#world.lies.claim(key, message.seen);

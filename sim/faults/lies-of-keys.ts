@@ -1,14 +1,15 @@
 /** Lies about keys: versions, answers and votes. */
 import { compareDots, type Dot } from '../../src/core/ids.ts';
 import { limits } from '../../src/core/limits.ts';
-import type { Message } from '../../src/core/message.ts';
+import type { Message, Told } from '../../src/core/message.ts';
 import { joinSeen, type Seen, seenOf } from '../../src/core/version/seen.ts';
-import type { KeyState, Version } from '../../src/core/version/state.ts';
+import { type KeyState, metadataOf, type Version } from '../../src/core/version/state.ts';
 import { has } from '../world/oracle.ts';
-import type { Forger, Lie } from './forger.ts';
+import { type Forger, isPrefixPage, type Lie } from './forger.ts';
+import { withChangedState, withEverything, withNothing } from './lies-of-prefixes.ts';
 
 /** A state that peers accept: each live version is there once, in order, and in `seen`. */
-const sound = (seen: Seen, versions: readonly Version[]): KeyState<Version> => {
+const sound = <T extends Told>(seen: Seen, versions: readonly T[]): KeyState<T> => {
   const live = versions
     .filter(({ dot }, at) => !has(versions.slice(0, at), dot))
     .toSorted((a, b) => compareDots(a.dot, b.dot));
@@ -28,8 +29,9 @@ const sound = (seen: Seen, versions: readonly Version[]): KeyState<Version> => {
 function told(
   forger: Forger,
   message: Message,
-  change: (state: KeyState<Version>) => KeyState<Version>,
+  change: <T extends Told>(state: KeyState<T>) => KeyState<T | Version>,
 ): readonly Message[] {
+  if (isPrefixPage(message)) return [withChangedState(forger, message, change)];
   if (message.type === 'store') return [{ ...message, ...change(message) }];
   const [key, state] = forger.state();
   return [message, storeOf(forger, key, change(state))];
@@ -90,6 +92,9 @@ const nothing: Lie = (_, message) => {
       return [{ ...message, entries: [], more: false }];
     case 'page':
       return [{ ...message, states: [] }];
+    case 'prefix-changed':
+    case 'prefix-fetched':
+      return [withNothing(message)];
     case 'store':
     case 'changed':
       return [];
@@ -111,6 +116,9 @@ const everything: Lie = (forger, message) => {
       return [{ ...message, leaves: partitions.slice(0, 256).map((leaf) => [leaf, 'ff'] as const) }];
     case 'listed':
       return [{ ...message, more: true }];
+    case 'prefix-changed':
+    case 'prefix-fetched':
+      return [withEverything(forger, message)];
     case 'want':
       return [message, ...message.keys.map(([key]) => storeOf(forger, key, { seen: forger.all(), live: [] }))];
     case 'status':
@@ -136,15 +144,13 @@ const votes: Lie = (forger, message) => {
 
 /** Names long values, and never sends one: see `LyingMember.hears`. */
 const endless: Lie = (forger, message) => {
+  const withNamed = ({ seen, live }: KeyState<Told>): KeyState<Told> => {
+    const dot: Dot = ['yyyyyyyyyy', forger.random.int(1, 100)];
+    return sound(seen, [{ ...metadataOf(forger.forge(dot)), size: limits.valueBytes }, ...live]);
+  };
+  if (isPrefixPage(message)) return [withChangedState(forger, message, withNamed)];
   if (message.type !== 'fetched' && message.type !== 'changed') return [message];
-  const dot: Dot = ['yyyyyyyyyy', forger.random.int(1, 100)];
-  const { seen, live } = sound(message.seen, [forger.forge(dot)]);
-  const others = message.live.filter((version) => !has(live, version.dot));
-  const [forged] = live;
-  if (forged === undefined) return [message];
-  const { value: _, ...named } = forged;
-  const all = [...others, { ...named, size: limits.valueBytes }].toSorted((a, b) => compareDots(a.dot, b.dot));
-  return [{ ...message, seen, live: all }];
+  return [{ ...message, ...withNamed(message) }];
 };
 
 export const liesOfKeys = { dots, contexts, twins, acks, nothing, everything, votes, endless };
