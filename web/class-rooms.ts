@@ -8,6 +8,7 @@
  * Invariant: the key does not stay in the address bar, which pupils see on the projector and get as the invitation. This tab keeps it.
  */
 import { decodeAll } from '../src/invitations/room-names.ts';
+import { Remembered } from './remembered.ts';
 
 export const isClassRoom = (room: string): boolean => /^~class-[a-z]{16}-[a-z]{4}$/.test(room);
 
@@ -34,3 +35,10 @@ export function teacherKeyOf(room: string): string | undefined {
     return undefined;
   }
 }
+
+/** By room. The choice outlives a reload, and the pause of a tab that the teacher has killed. */
+const following = new Remembered('tabring/follows-teacher', () => sessionStorage);
+
+export const followsTeacher = (room: string): boolean => following.all.get(room) === 'yes';
+
+export const keepFollowing = (room: string, follows: boolean): void => following.add([[room, follows ? 'yes' : 'no']]);

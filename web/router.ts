@@ -10,6 +10,7 @@ import { msg, str } from '@lit/localize';
 import { isClosed, longestRoom, readRoom, roomIn, type WrongRoom } from '../src/invitations/invitation-url.ts';
 import { ownPartOf } from '../src/invitations/pasted-invitation.ts';
 import { decode, decodeAll, nameIn, segmentOf, tidied } from '../src/invitations/room-names.ts';
+import { shortened } from './words.ts';
 
 export type Route =
   /** The first visit, which makes a room. */
@@ -96,7 +97,7 @@ export function parseRoute(link: string): Route {
     return wrong(
       isClosed(room) && secret === undefined
         ? cutShort()
-        : msg(str`A room has no page “${decode(below ?? '').slice(0, 40)}”.`),
+        : msg(str`A room has no page “${shortened(decode(below ?? ''), 40)}”.`),
     );
   const cart = nameIn(rest, readCart);
   const spelledCart = nameIn(rest, decode);

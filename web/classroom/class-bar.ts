@@ -1,6 +1,7 @@
 /** Says in a teacher's room who this tab is and what the teacher did last. The teacher's tab leads the view, and pupils may follow it. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
-import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
+import { css, html, LitElement, nothing } from 'lit';
+import { followsTeacher, keepFollowing } from '../class-rooms.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, parseRoute, type Route } from '../router.ts';
 import { announce } from '../shell/announce.ts';
@@ -24,7 +25,6 @@ export class ClassBar extends LitElement {
     route: { attribute: false },
     keyName: {},
     link: {},
-    follows: { state: true },
   };
   declare session: OpenSession | undefined;
   declare route: Route;
@@ -32,7 +32,6 @@ export class ClassBar extends LitElement {
   declare keyName: string;
   /** The link for pupils. */
   declare link: string;
-  declare follows: boolean;
   /** The address that this tab has last told, or followed. */
   #hash: string | undefined;
   #told: Deed | undefined;
@@ -59,7 +58,6 @@ export class ClassBar extends LitElement {
     this.route = { page: 'home' };
     this.keyName = '';
     this.link = '';
-    this.follows = false;
     updateWhenLocaleChanges(this);
   }
 
@@ -67,11 +65,14 @@ export class ClassBar extends LitElement {
     return this.session?.classroom instanceof Classroom ? this.session.classroom : undefined;
   }
 
-  protected override updated(changed: PropertyValues<this>): void {
+  protected override updated(): void {
     const classroom = this.#classroom;
     if (!classroom || !this.session) return;
-    if (changed.has('follows')) this.#hash = undefined;
-    const hash = classroom.mayCommand ? viewOf(this.route) : this.follows ? classroom.hash : undefined;
+    const hash = classroom.mayCommand
+      ? viewOf(this.route)
+      : followsTeacher(this.session.room)
+        ? classroom.hash
+        : undefined;
     if (hash !== undefined && hash !== this.#hash) {
       this.#hash = hash;
       if (classroom.mayCommand) classroom.lead(hash);
@@ -80,6 +81,12 @@ export class ClassBar extends LitElement {
     if (classroom.deed && classroom.deed !== this.#told)
       announce(this, deedText(classroom.deed, this.session.names), 'teacher');
     this.#told = classroom.deed;
+  }
+
+  #toggleFollowing(room: string): void {
+    keepFollowing(room, !followsTeacher(room));
+    this.#hash = undefined;
+    this.requestUpdate();
   }
 
   #follow(route: Route, room: string): void {
@@ -99,7 +106,7 @@ export class ClassBar extends LitElement {
       : msg('Only the teacher can split the room, stop tabs and change the settings.');
     return html`<section class="notice" aria-label=${msg('The class')} data-testid="class">
         <p class="said"><strong>${role}</strong> ${deed ? html`${msg('Last action:')} ${deedText(deed, session.names)}` : rule}</p>
-        ${key ? this.#teacher(session, key) : html`<label><input type="checkbox" .checked=${this.follows} @change=${() => (this.follows = !this.follows)} />${msg('Follow the teacher’s view')}</label>`}
+        ${key ? this.#teacher(session, key) : html`<label><input type="checkbox" .checked=${followsTeacher(session.room)} @change=${() => this.#toggleFollowing(session.room)} />${msg('Follow the teacher’s view')}</label>`}
       </section>
       ${problem ? html`<p class="notice warn" role="alert">${problems[problem]()}</p>` : nothing}`;
   }

@@ -12,3 +12,9 @@ test.each([
 ])('[FILE-1] the file of the room %j is %s', (room, name) => {
   expect(fileNameOf(room, new Date(2026, 1, 3))).toBe(name);
 });
+
+test('a long name ends before an emoji that does not fit', () => {
+  expect(fileNameOf(`${'a'.repeat(38)}👨‍👩‍👧`, new Date(2026, 0, 2))).toBe(
+    `tabring-${'a'.repeat(38)}-2026-01-02.jsonl`,
+  );
+});

@@ -1,5 +1,6 @@
 /** The products of the shop. Prices are in cents. Carts hold only ids, so ids never change. */
 import { msg } from '@lit/localize';
+import { shortened } from '../words.ts';
 
 export interface Product {
   readonly id: string;
@@ -28,7 +29,7 @@ export function productOf(id: string): Product {
   return (
     products().find((product) => product.id === id) ?? {
       id,
-      name: id.slice(0, 40),
+      name: shortened(id, 40),
       unit: msg('not sold here'),
       price: 0,
     }

@@ -17,6 +17,7 @@ import {
   sideIn,
   untilHealedS,
 } from './network-partition.ts';
+import { others, rollCall } from './roll-call.ts';
 import { type Authority, leadMs, RoomCommands } from './room-commands.ts';
 
 export interface CutState {
@@ -30,10 +31,20 @@ export interface CutState {
   readonly isLate: boolean;
   /** The command that this tab follows; undefined if it has cut its links by itself. */
   readonly split?: SplitCommand | undefined;
-  /** The members that were not open when the cut began; undefined if that is not known. */
-  readonly absent?: readonly NodeId[] | undefined;
+  /** Undefined for cuts of single links. */
+  readonly beginning?: CutBeginning | undefined;
   /** Whether only the teacher can end the cut. */
   readonly isHeld?: boolean;
+}
+
+/** The room when a cut began. Commands of earlier builds say only who is on which side. */
+interface CutBeginning {
+  /** The nodes on the other side. */
+  readonly far: readonly NodeId[];
+  /** The members whose tabs were not open. */
+  readonly absent: readonly NodeId[] | undefined;
+  /** Whether every open tab was known by name. */
+  readonly isComplete: boolean | undefined;
 }
 
 /** The cuts of any store, as its view alone shows them. */
@@ -61,8 +72,8 @@ export class CutControl {
   /** The split that this tab is in, and the nodes that it has placed on a side. */
   #split: SplitCommand | undefined;
   #placed = new Set<NodeId>();
-  /** The members that were not open when this tab cut itself off. */
-  #absent: readonly NodeId[] | undefined;
+  /** Set while this tab has cut itself off from everybody. */
+  #isolation: CutBeginning | undefined;
   #endsAt: number | undefined;
   #end: ReturnType<typeof setTimeout> | undefined;
   #lead: ReturnType<typeof setTimeout> | undefined;
@@ -96,7 +107,7 @@ export class CutControl {
       splitting: this.#lead !== undefined,
       isLate: split !== undefined && isLateFor(split, view),
       split,
-      absent: split?.absent ?? this.#absent,
+      beginning: split ? beginningOf(split, view.self.id) : this.#isolation,
       isHeld: this.isHeld,
     };
   }
@@ -104,6 +115,7 @@ export class CutControl {
   /** Cuts this tab's link to a node, in one direction or both; undefined: restores it. */
   setCut(node: NodeId, direction: CutDirection | undefined): void {
     this.#directions.delete(node);
+    this.#isolation = undefined;
     if (direction === undefined) this.#store.faults.heal([node]);
     else {
       this.#directions.set(node, direction);
@@ -120,7 +132,10 @@ export class CutControl {
   /** Cuts this tab off from everybody. */
   isolate(): void {
     const view = this.#store.view();
-    this.#absent ??= absentOf(view);
+    const { all, absent, isComplete } = rollCall(view, this.#present());
+    // During a cut, this tab knows less of the room than it did before.
+    if (linkCuts(view).cut.size === 0)
+      this.#isolation = { far: all.filter((node) => node !== view.self.id), absent, isComplete };
     this.#store.faults.cut(others(view));
     this.#changed();
   }
@@ -131,19 +146,15 @@ export class CutControl {
    */
   split(seconds: number | undefined, apart?: readonly NodeId[]): Promise<void> {
     const view = this.#store.view();
-    const all = [...new Set([view.self.id, ...others(view), ...this.#present()])];
-    const absent = absentOf(view);
-    const open = all.filter((node) => !absent.includes(node));
-    const visitors = open.filter((node) => !view.members.some(({ id }) => id === node));
-    const served = view.crowd?.members.reduce((sum, member) => sum + member.visitors, 0) ?? 0;
+    const { all, keepers, absent, isComplete } = rollCall(view, this.#present());
     const halves = apart
       ? ([all.filter((node) => !apart.includes(node)), apart] as const)
-      : halve(keepersOf(view), all, absent);
+      : halve(keepers, all, absent);
     return this.#commands.tell({
       type: 'split',
       halves,
       absent,
-      isComplete: visitors.length >= served,
+      isComplete,
       ...(apart && view.crowd && { restFirst: true }),
       ...(seconds ? { seconds } : {}),
     });
@@ -168,7 +179,7 @@ export class CutControl {
   #heal(): void {
     this.#leaveSplit();
     this.#directions.clear();
-    this.#absent = undefined;
+    this.#isolation = undefined;
     this.#store.faults.heal();
     this.#changed();
   }
@@ -220,30 +231,13 @@ export class CutControl {
   }
 }
 
-function others(view: NodeView): NodeId[] {
-  const members = view.members.filter(({ status }) => status !== 'left').map(({ id }) => id);
-  return [...new Set([...members, ...view.visitors])].filter((id) => id !== view.self.id);
+function beginningOf(split: SplitCommand, self: NodeId): CutBeginning {
+  const far = split.halves.flat().filter((node) => sideIn(split, node) !== sideIn(split, self));
+  return { far, absent: split.absent, isComplete: split.isComplete };
 }
 
 /** A command that does not name all visitors of a crowd says nothing about when one of them came. */
 function isLateFor({ halves, absent = [], isComplete }: SplitCommand, { self, crowd }: NodeView): boolean {
   if (halves.flat().includes(self.id)) return absent.includes(self.id);
   return isComplete ?? !crowd;
-}
-
-/** The members whose tabs are not open. */
-function absentOf(view: NodeView): NodeId[] {
-  const open = new Set([view.self.id, ...view.visitors, ...keepersOf(view)]);
-  return view.members.filter(({ id, status }) => status !== 'left' && !open.has(id)).map(({ id }) => id);
-}
-
-/** The members that are present, also behind a cut. */
-function keepersOf({ self, members, links, crowd, relayed = [] }: NodeView): NodeId[] {
-  const linked = new Set(links.filter(({ state }) => state === 'open' || state === 'cut').map(({ peer }) => peer));
-  for (const { peer } of relayed) linked.add(peer);
-  for (const { id } of crowd?.members ?? []) linked.add(id);
-  return members
-    .filter(({ status, closed }) => status !== 'left' && status !== 'out' && !closed)
-    .filter(({ id }) => id === self.id || linked.has(id))
-    .map(({ id }) => id);
 }

@@ -1,6 +1,6 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { json, openStore } from '../../src/index.ts';
-import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
+import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { FixtureStore } from '../fixtures/fixture-store.ts';
 import { People } from './people.ts';
 import { peopleKey } from './stored-names.ts';
@@ -62,3 +62,42 @@ test('a name reaches other tabs without being stored, and they remember it when 
   await vi.waitFor(() => expect(other.changed).toHaveBeenCalled(), { timeout });
   expect(names()).toEqual(['Ben']);
 });
+
+/** Gives the page a browser's two storages. */
+function stubStorages(): void {
+  for (const name of ['sessionStorage', 'localStorage']) {
+    const entries = new Map<string, string>();
+    vi.stubGlobal(name, { getItem: (key: string) => entries.get(key) ?? null, setItem: entries.set.bind(entries) });
+  }
+}
+
+async function openPage(hub: MemoryHub, disk: MemoryDisk, join: 'now' | 'visit') {
+  const ports = { transport: hub.transport(), storage: new MemoryStorage(disk) };
+  const store = await openStore({ room: 'kitchen', signaling: '', codec: json(), join, ports });
+  onTestFinished(() => store.close());
+  return { store, self: store.view().self, people: new People(store, () => undefined) };
+}
+
+test.each(['now', 'visit'] as const)(
+  'after a reload, a tab knows who wrote before, also if that tab has closed: join %s',
+  async (join) => {
+    const hub = new MemoryHub();
+    const disk = new MemoryDisk();
+    const other = await openPage(hub, new MemoryDisk(), 'now');
+    other.people.rename('Ben');
+    stubStorages();
+    const before = await openPage(hub, disk, join);
+    await expect.poll(() => before.people.names(before.store.view()).get(other.self.id)).toBe('Ben');
+    await Promise.all([other.store.close(), before.store.close()]);
+
+    const { people, store, self } = await openPage(hub, disk, join);
+    expect(self.actor).not.toBe(before.self.actor);
+    expect([before, other].map((page) => people.writerOf(page.self.actor))).toEqual([self.id, other.self.id]);
+    expect(people.names(store.view()).get(other.self.id)).toBe('Ben');
+
+    // A tab of another browser learns the earlier actor from the tab itself.
+    stubStorages();
+    const newcomer = await openPage(hub, new MemoryDisk(), 'now');
+    await expect.poll(() => newcomer.people.writerOf(before.self.actor)).toBe(self.id);
+  },
+);

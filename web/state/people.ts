@@ -3,6 +3,7 @@
  * so the store has neither. Invariant: a tab keeps what it has last heard of each node, also over a reload, since the cart and the ring
  * also name tabs that are closed or cut off.
  */
+import { isKeptZone } from '../../src/core/ring/kept.ts';
 import { type NodeId, type NodeView, openPresence, type Presence, type Store } from '../../src/index.ts';
 import { asName, keepName, ownName } from '../own-name.ts';
 import { Remembered } from '../remembered.ts';
@@ -29,6 +30,8 @@ export class People {
   readonly #names = new Remembered('tabring/heard-names', () => sessionStorage);
   /** The node of each actor. Later tabs of this browser need them, too: versions outlive their writers. */
   readonly #writers = new Remembered('tabring/writers', () => localStorage);
+  /** By node. The view has no zone for a member that is out or has left. */
+  readonly #keptZones = new Remembered('tabring/kept-nodes', () => localStorage);
   #stored: ReadonlyMap<NodeId, string> = new Map();
 
   constructor(store: Store<unknown>, changed: () => void) {
@@ -46,23 +49,30 @@ export class People {
     }).catch(() => undefined);
   }
 
-  names({ self, members }: NodeView): ReadonlyMap<NodeId, string> {
+  names({ members }: NodeView): ReadonlyMap<NodeId, string> {
     const gone = new Set(members.filter((member) => !isPresent(member)).map(({ id }) => id));
     const stored = [...this.#stored].filter(([node]) => !gone.has(node));
-    const names = new Map([...stored, ...this.#names.all, [self.id, this.own]]);
+    const names = new Map([...stored, ...this.#names.all, [this.#presence.self, this.own]]);
     return new Map([...names].filter(([, name]) => name !== ''));
   }
 
   company(): Company {
-    return { present: new Set(this.#presence.snapshot().keys()), met: new Set(this.#names.all.keys()) };
+    return {
+      present: new Set(this.#presence.snapshot().keys()),
+      met: new Set(this.#names.all.keys()),
+      kept: new Set(this.#keptZones.all.keys()),
+    };
   }
 
   writerOf(actor: string): NodeId | undefined {
     return this.#writers.all.get(actor);
   }
 
-  /** Remembers the actor of a node in this page. A node also changes its actor while it runs. */
-  noteWriter({ actor, id }: Pick<NodeView['self'], 'actor' | 'id'>): void {
+  /** Remembers what later views may lack: the actor of this node, which also changes while it runs, and which members are kept nodes. */
+  note({ self: { actor }, members }: NodeView): void {
+    // The view may be that of this node's twin among helpers.
+    const id = this.#presence.self;
+    this.#keptZones.add(members.filter(({ zone }) => isKeptZone(zone)).map((member) => [member.id, member.zone]));
     if (this.writerOf(actor) === id) return;
     this.#writers.add([[actor, id]]);
     if (this.#isOpen) this.#tell();

@@ -247,13 +247,14 @@ export class RoomController implements ReactiveController {
     const { store, cutControl, people, helpers, outages, eventLog } = open;
     const view = store.view();
     this.#takenAt = performance.now();
-    people.noteWriter(view.self);
+    people.note(view);
     const cuts = cutControl.state(view);
     const model = roomModel(view, {
       cuts,
       company: helpers ? undefined : people.company(),
       typed: people.names(view),
       simulated: helpers?.nodes,
+      realSelf: helpers && open.real.view().self.id,
       outage: outages.latest,
       writerOf: (actor) => people.writerOf(actor) ?? eventLog.writers.get(actor),
       now: this.#takenAt,

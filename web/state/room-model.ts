@@ -78,9 +78,9 @@ export function roomModel(view: NodeView, facts: RoomFacts = {}): RoomModel {
   const you = tabs.find(({ isYou }) => isYou);
   if (!you) throw new Error('the model lacks the tab of its own view');
   const isCut = cuts.cut.size > 0;
-  const isWhole = !view.crowd || !isCut || isNamedInFull(cuts);
+  const isWhole = !isCut || (cuts.beginning?.isComplete ?? !view.crowd);
   // While the sides part, the members still count visitors that are on the other side.
-  const unnamed = isCut && isNamedInFull(cuts) && facts.company ? 0 : unnamedVisitors(view, tabs);
+  const unnamed = isCut && cuts.beginning?.isComplete && facts.company ? 0 : unnamedVisitors(view, tabs);
   const onSide = (side: Tab['side']) => tabs.filter((tab) => tab.side === side);
   const cut: Cut = {
     isSplit: cuts.split !== undefined,
@@ -113,9 +113,6 @@ export const groupOf = (tabs: readonly Tab[], unnamed = 0, isExact = true): Grou
 
 const isMissing = ({ state, side }: Tab): boolean =>
   side !== 'there' && state !== 'reached' && state !== 'out' && state !== 'left';
-
-/** Whether the command to split names every open tab. Commands of earlier builds do not say so. */
-const isNamedInFull = ({ split }: CutState): boolean => split?.isComplete === true;
 
 /** In a crowd, the members count their visitors. This tab may know fewer of them by name. */
 function unnamedVisitors({ crowd }: NodeView, tabs: readonly Tab[]): number {

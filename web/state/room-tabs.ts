@@ -3,7 +3,6 @@ import { isKeptZone } from '../../src/core/ring/kept.ts';
 import type { NodeId, NodeView } from '../../src/index.ts';
 import { type Names, type NodeName, nameNodes } from '../animals.ts';
 import type { CutState } from './cut-control.ts';
-import { sideIn } from './network-partition.ts';
 import { type Reach, reachOf } from './reachability.ts';
 
 /** `kept`: a member outside of a browser. `simulated`: a member that runs in this page. */
@@ -20,12 +19,14 @@ export interface Tab extends NodeName {
   readonly member: Member | undefined;
 }
 
-/** What presence says of the room. In a crowd, only presence names the visitors to which this tab has no link. */
+/** What presence and earlier views say of the room. In a crowd, only presence names the visitors to which this tab has no link. */
 export interface Company {
   /** The tabs within reach that have a presence. */
   readonly present: ReadonlySet<NodeId>;
   /** The tabs that have had one. Others may be of a build without presence. */
   readonly met: ReadonlySet<NodeId>;
+  /** The nodes that earlier views have shown as kept nodes. */
+  readonly kept: ReadonlySet<NodeId>;
 }
 
 export interface TabFacts {
@@ -35,6 +36,8 @@ export interface TabFacts {
   readonly typed?: ReadonlyMap<NodeId, string> | undefined;
   /** The members that run in this page. */
   readonly simulated?: readonly NodeId[] | undefined;
+  /** Among simulated members, a twin stands for this tab's real node, and has its name. */
+  readonly realSelf?: NodeId | undefined;
 }
 
 type Member = NodeView['members'][number];
@@ -47,23 +50,27 @@ export const isOpen = ({ state }: Pick<Tab, 'state'>): boolean =>
 
 /** Members in the order of the view, then visitors in the order of their ids. */
 export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readonly Tab[]; readonly names: Names } {
-  const { cuts, typed, simulated = [] } = facts;
+  const { cuts, company, simulated = [] } = facts;
   const members = new Map(view.members.map((member) => [member.id, member]));
   const far = farSide(view, cuts);
   const visitors = visitorsOf(view, far, facts).filter((id) => !members.has(id));
-  const kept = view.members.filter(({ zone }) => isKeptZone(zone)).map(({ id }) => id);
+  const kept = view.members.filter(({ id, zone }) => isKeptZone(zone) || company?.kept.has(id)).map(({ id }) => id);
   const ids = [...members.keys(), ...visitors];
-  const names = nameNodes(ids, { typed, simulated, kept });
+  const names = namesOf(ids, kept, view.self.id, facts);
+  const isVisitor = (id: NodeId): boolean => {
+    const member = members.get(id);
+    return !member || (id === view.self.id && view.self.visits) || (!far.has(id) && isBack(member, view, company));
+  };
   const roleOf = (id: NodeId): Role => {
     if (simulated.includes(id)) return 'simulated';
     if (kept.includes(id)) return 'kept';
-    return members.has(id) && !(id === view.self.id && view.self.visits) ? 'member' : 'visitor';
+    return isVisitor(id) ? 'visitor' : 'member';
   };
   const stateOf = (id: NodeId): Reach => {
     const member = members.get(id);
-    if (member) return memberState(member, view, cuts, far.has(id));
+    if (member && (!isVisitor(id) || member.status === 'left')) return memberState(member, view, cuts, far.has(id));
     if (far.has(id)) return 'cut';
-    return hasFallenSilent(id, view, facts.company) ? 'suspect' : 'reached';
+    return hasFallenSilent(id, view, company) ? 'suspect' : 'reached';
   };
   const tabs = ids.map((id): Tab => {
     const state = stateOf(id);
@@ -80,20 +87,31 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   return { tabs, names };
 }
 
+function namesOf(ids: readonly NodeId[], kept: readonly NodeId[], self: NodeId, facts: TabFacts): Names {
+  const { typed, simulated = [], realSelf = self } = facts;
+  const real = (id: NodeId): NodeId => (id === self ? realSelf : id);
+  const names = nameNodes(ids.map(real), { typed, simulated, kept });
+  return (id) => ({ ...names(real(id)), id });
+}
+
+/** Whether a member that is out has come back. It visits until it joins again. */
+function isBack({ id, status, heardMsAgo }: Member, view: NodeView, company: Company | undefined): boolean {
+  if (status !== 'out') return false;
+  const isHeard = heardMsAgo !== undefined && heardMsAgo < view.ring.config.suspectAfterMs;
+  return id === view.self.id || company?.present.has(id) === true || (isHeard && view.visitors.includes(id));
+}
+
 /**
  * The open tabs behind the cut. No news crosses a cut, so these are the tabs that were open when it began, and those that this tab has
  * cut off since.
  */
-function farSide(view: NodeView, { cut, split, absent }: CutState): ReadonlySet<NodeId> {
+function farSide(view: NodeView, { cut, beginning }: CutState): ReadonlySet<NodeId> {
   if (cut.size === 0) return cut;
-  const isAbsent = new Set(absent ?? absentNow(view, cut));
-  const ofRing = new Set(view.members.map(({ id }) => id));
-  const linked = new Set(view.links.filter(({ state }) => state === 'open').map(({ peer }) => peer));
-  // This tab cuts each member, but only those visitors that it has met.
-  const unmet = (split?.halves.flat() ?? []).filter(
-    (id) => split && !ofRing.has(id) && !linked.has(id) && sideIn(split, id) !== sideIn(split, view.self.id),
-  );
-  return new Set([...cut, ...unmet].filter((id) => !isAbsent.has(id)));
+  const absent = new Set(beginning?.absent ?? absentNow(view, cut));
+  // This tab cuts each member and each visitor that it meets. If such a link is not cut, one of its ends has healed it.
+  const met = new Set([...view.members.map(({ id }) => id), ...view.visitors]);
+  const unmet = beginning?.far.filter((id) => !met.has(id)) ?? [];
+  return new Set([...cut, ...unmet].filter((id) => !absent.has(id)));
 }
 
 /** The best guess for a cut whose beginning this page has not seen. A long cut makes all members behind it `out`. */
