@@ -69,7 +69,14 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
   const compile = (module: string, resolution: string, ...rest: readonly string[]) =>
     node([compiler, ...strict, '--module', module, '--moduleResolution', resolution, ...rest]);
   const board = join(await copyBoard(), 'src/board.tsx');
-  const components = ['in-lit.ts', 'in-react.tsx', 'todos-in-lit.ts', 'todos-in-react.tsx', board];
+  const components = [
+    'in-lit.ts',
+    'in-react.tsx',
+    'todos-in-lit.ts',
+    'todos-in-react.tsx',
+    'inspector-in-react.tsx',
+    board,
+  ];
   await Promise.all([
     compile('esnext', 'bundler', 'types.ts', ...components, '--jsx', 'react-jsx'),
     compile('nodenext', 'nodenext', 'types.ts', 'cut.spec.ts', ...nodeTypes),

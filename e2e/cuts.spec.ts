@@ -8,6 +8,7 @@ import { type Cluster, nth, patienceMs } from './support/cluster.ts';
 import { Networks } from './support/faults/network.ts';
 import { figure, test } from './support/fixtures.ts';
 import { keepLinks } from './support/page-scripts.ts';
+import { openPanel, openRing } from './support/ring.ts';
 import type { Tab } from './support/tab.ts';
 
 const carts = Array.from({ length: 10 }, (_, at) => `basket/${at}`);
@@ -133,14 +134,15 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   const tabs = await cluster.open(3);
   await cluster.agreed();
   const { page } = nth(tabs, 0);
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(page, 'Faults');
   await page.getByLabel('How long the split lasts').selectOption('no limit');
   await page.getByRole('button', { name: 'Split in two halves' }).click();
   const banner = (tab: Tab) => tab.page.getByTestId('cut-banner');
   for (const tab of tabs) await expect(banner(tab)).toContainText('cut off from');
-  // The page stores a key of its own for this, which is not in the list of its visitors' keys.
-  await expect(page.getByRole('list', { name: 'Commands to all tabs of the room' })).toHaveText('~control/partition');
-  await expect(page.getByRole('list', { name: 'Stored in this tab' })).toHaveCount(0);
+  // The page stores a key of its own for this, which the list of keys marks.
+  await openPanel(page, 'Key');
+  await page.getByRole('button', { name: 'All keys' }).click();
+  await expect(page.getByTestId('keys')).toHaveText('~control/partition a command to all tabs');
   const late = nth(await cluster.open(1), 0);
   await expect(banner(late)).toContainText('This tab joined while the room was split');
   await banner(nth(tabs, 0)).getByRole('button', { name: 'Reconnect' }).click();
@@ -155,7 +157,7 @@ test('Heal reaches a tab that was alone on its side and was reloaded meanwhile',
   await cluster.agreed();
   const banner = ({ page }: Tab) => page.getByTestId('cut-banner');
   const { page } = nth(tabs, 0);
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(page, 'Faults');
   await page.getByLabel('How long the split lasts').selectOption('no limit');
   await page.getByRole('button', { name: 'Split in two halves' }).click();
   for (const tab of tabs) await expect(banner(tab)).toContainText('cut off from');

@@ -8,6 +8,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { buildCli } from './build-cli.mjs';
+import { buildInspector } from './inspector/build.mjs';
 import { buildSimplePeer, simplePeer } from './simple-peer/build.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
@@ -41,3 +42,4 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
 }
 rmSync('lib/cli/vite.js.map');
 buildCli('lib/cli');
+await buildInspector();

@@ -47,7 +47,7 @@ export interface RingRoute extends InRoom {
   readonly page: 'ring';
   readonly key?: string;
   readonly node?: string;
-  /** The panel beside the ring; by default that of the node, if there is one, else that of the key. */
+  /** The open details, or the open part of the drawer; `browser` has the files and the browser's storage. */
   readonly show?: Beside;
   /** How many stops of the key's walk the reader has met; without it the whole walk is shown. */
   readonly stop?: number;
@@ -61,7 +61,7 @@ export interface RingRoute extends InRoom {
   readonly find?: string;
 }
 
-const details = ['key', 'nodes', 'links', 'log', 'browser'] as const;
+const details = ['key', 'write', 'nodes', 'links', 'log', 'faults', 'settings', 'browser'] as const;
 export type Beside = (typeof details)[number];
 
 /** The longest key that a store takes ([KEY-1]). */

@@ -79,7 +79,7 @@ test('[NET-1] [SEC-1] [ID-1] Firefox and Chromium share a cart through a partiti
   });
 
   await test.step('both edit it during a partition, and the edits merge', async () => {
-    for (const name of ['Ring', 'Split in two halves', 'Shop']) await press(firefox, name);
+    for (const name of ['Ring', 'Faults, settings, files', 'Split in two halves', 'Shop']) await press(firefox, name);
     for (const tab of both) await expectHealth(tab, 'cut off from');
     await press(firefox, 'Add Lemons');
     await press(chromium, 'Add Eggs');

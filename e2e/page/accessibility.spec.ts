@@ -79,6 +79,7 @@ test('with reduced motion a change waits at its first step; in forced colours it
   expect(Object.keys(inks)).toHaveLength(4);
   for (const [ink, color] of Object.entries(inks)) expect(color, ink).not.toBe(paper);
   // If the legend explains something by a mark alone, the mark must still be visible.
+  await page.getByRole('link', { name: 'Key', exact: true }).click();
   const mark = page.locator('tb-ring .legend i').first();
   await expect(mark).not.toHaveCSS('background-color', paper);
 });

@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 
 /**
  * KiB after gzip, for all scripts and styles that a visitor can load. This is no goal: it is far above their size, and
@@ -58,7 +59,7 @@ test('nothing is painted while nothing happens', async ({ browser, server }) => 
   await page.close();
 });
 
-test('[MON-3] a page asks other nodes what they see only while it shows the ring, and is not hidden', async ({
+test('[MON-3] a page asks other nodes what they see only while it shows their links, and is not hidden', async ({
   cluster,
 }) => {
   const { page } = nth(await cluster.open(2), 0);
@@ -87,7 +88,7 @@ test('[MON-3] a page asks other nodes what they see only while it shows the ring
       document.dispatchEvent(new Event('visibilitychange'));
     }, hidden);
   expect(await askedIn(2500)).toBe(0);
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(page, 'Links');
   await expect.poll(asked).toBeGreaterThan(2);
   await hide(true);
   expect(await askedIn(2500)).toBe(0);

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import type { Cluster } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openPanel, openRing } from '../support/ring.ts';
 import { invitation, type Tab } from '../support/tab.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name });
@@ -29,12 +30,13 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
 }) => {
   const [{ page }, pupil] = await openClass(cluster);
   await pupil.page.getByRole('checkbox', { name: 'Follow the teacher’s view' }).check();
-  await visit(page, 'Ring');
+  await openRing(page, 'Faults');
   await expect(button(pupil.page, 'Disconnect this tab')).toBeVisible();
   for (const name of ['Split in two halves', 'Pause others', 'Kill others']) {
     await expect(button(page, name)).toBeVisible();
     await expect(button(pupil.page, name)).toBeHidden();
   }
+  await openPanel(page, 'Settings');
   await expect(pupil.page.getByLabel('A save waits for (W)')).toBeDisabled();
   await page.getByLabel('A save waits for (W)').fill('3');
   await button(page, 'Apply').click();
@@ -51,6 +53,7 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
   });
   // The change is undone later than a page would follow the commands.
   await expect.poll(async () => (await pupil.view()).ring.config.version).toBeGreaterThan(changed);
+  await openPanel(page, 'Tabs');
   for (const each of [page, pupil.page]) {
     await expect(each.getByTestId('figures')).toContainText('3 / 2 / 3');
     await expect(each.getByTestId('health')).toHaveText('2 tabs connected');
@@ -67,7 +70,7 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
   await expect(bar(pupil.page)).toContainText('Ada (teacher) reconnected the room.');
   await visit(page, 'Lessons');
   await expect(pupil.page.getByRole('heading', { name: 'How it works' })).toBeVisible();
-  await visit(page, 'Ring');
+  await openRing(page, 'Faults');
   await button(page, 'Pause others').click();
   await expect(pupil.page.getByTestId('health')).toHaveText('This tab is paused');
   await expect(bar(pupil.page)).toContainText('Ada (teacher) paused');
@@ -92,7 +95,7 @@ test('the teacher’s link works in another browser and after a reload, and one 
 
 test('a pupil whose tab is killed reads who did it', async ({ cluster }) => {
   const [{ page }, pupil] = await openClass(cluster);
-  await visit(page, 'Ring');
+  await openRing(page, 'Faults');
   await button(page, 'Kill others').click();
   await expect(pupil.page.getByTestId('killed')).toContainText('The teacher is demonstrating a crash');
   await button(pupil.page, 'Start it now').click();

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
 const visit = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
@@ -33,7 +34,7 @@ test('four marked helpers join one tab and leave for a real one; neither that no
   await expect(health).toHaveText('Only you');
   await expect(page.getByTestId('item-count')).toHaveText('3 items');
   await press(page, 'Add helper tabs');
-  await visit(page, 'Ring');
+  await openRing(page, 'Faults');
   await expect(page.locator('tb-picture').getByText('simulated')).toHaveCount(4);
   await press(page, 'Split in two halves');
   await expect(page.getByTestId('cut-banner')).toContainText('cut off from Helper');

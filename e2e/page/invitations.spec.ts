@@ -25,7 +25,7 @@ test('[HOST-3] the address bar is the invitation on each page of the room, and e
   const [guest] = await cluster.open(1, { url: link });
   const { page } = guest;
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await expect(page.getByTestId('walk')).toBeVisible();
+  await expect(page.getByTestId('ring-sentence')).toBeVisible();
   const [onRing] = await cluster.open(1, { url: page.url() });
   expect(onRing?.page.url()).toBe(page.url());
   await page.goBack();

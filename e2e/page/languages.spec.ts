@@ -20,6 +20,7 @@ test('German applies at once, everywhere and for the next visit, and the store s
   await expect(page.getByTestId('receipt')).toContainText('Gespeichert auf 1 Tab');
   await expect(page.getByTestId('total')).toHaveText(/^4,80\s€$/);
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await page.getByRole('link', { name: 'Schlüssel', exact: true }).click();
   await expect(page.getByTestId('walk')).toContainText('im Uhrzeigersinn');
   await page.getByRole('link', { name: 'Lektionen' }).click();
   await page.getByRole('link', { name: 'Was, wenn ein Besitzer fehlt?' }).click();

@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { problemsOf } from '../support/accessibility.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openPanel } from '../support/ring.ts';
 
 const isLessons = (address: URL | string): boolean => /\/learn-[^/]*\.js$/.test(String(address));
 
@@ -148,8 +149,9 @@ test('the goal of a lesson follows the user into the room, where two united vers
   const other = nth(cluster.tabs, 1);
   await page.setViewportSize({ width: 1280, height: 800 });
   await setOut(page, 'siblings');
-  expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
+  await expect(page.getByTestId('ring-sentence')).toBeInViewport({ ratio: 1 });
   expect(await problemsOf(page)).toEqual([]);
+  await openPanel(page, 'Faults');
   await press(page, 'Disconnect this tab');
   await open(page, 'Shop');
   await press(page, 'Add Honey');
@@ -173,6 +175,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   const { page } = nth(cluster.tabs, 0);
 
   await setOut(page, 'walk');
+  await openPanel(page, 'Key');
   await page.getByLabel('Any key, stored or not').fill('Ada');
   await press(page, 'Find');
   await page.getByRole('button', { name: /keeps copy 2$/ }).press('Enter');
@@ -182,6 +185,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await reached(page);
 
   await setOut(page, 'quorum');
+  await openPanel(page, 'Faults');
   await press(page, 'Disconnect this tab');
   await open(page, 'Shop');
   await notYet(page);
@@ -191,6 +195,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await expect(receipt(page)).toContainText('Saved on 2 tabs');
 
   await setOut(page, 'delete');
+  await openPanel(page, 'Faults');
   await press(page, 'Disconnect this tab');
   await open(page, 'Shop');
   await press(page, 'Remove Honey');
@@ -200,6 +205,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await reached(page);
 
   await setOut(page, 'repair');
+  await openPanel(page, 'Faults');
   await press(page, 'Disconnect this tab');
   await open(page, 'Shop');
   await press(page, 'Add Milk');

@@ -2,12 +2,10 @@
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import { nameOf } from '../support/tab.ts';
 
-const openLinks = async (page: Page) => {
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await page.getByRole('link', { name: 'Links', exact: true }).click();
-};
+const openLinks = (page: Page) => openRing(page, 'Links');
 const cells = (page: Page, state: string) => page.getByTestId('links').locator(`td[data-state="${state}"]`);
 const summary = (page: Page) => page.getByTestId('links-summary');
 const health = (page: Page) => page.getByTestId('health');
@@ -29,7 +27,7 @@ test('[MON-3] a one-way cut is one cell, and a sentence that names both tabs', a
   await expectCells(page, { open: 6 });
   await expect(summary(page)).toHaveText('All tabs hear each other.');
 
-  await sender.page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(sender.page, 'Faults');
   await sender.page.getByText('Cut single connections').click();
   await sender.page.getByRole('combobox', { name: to }).selectOption('receives only');
   await expectCells(page, { 'one-way': 1, open: 5 });

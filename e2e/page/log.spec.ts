@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 
 /** How often the chart is drawn while the page looks at its store this many times. */
 const drawnWithin = (page: Page, looks: number): Promise<number> =>
@@ -37,8 +38,7 @@ test('[MON-2] puts are in the log and in the chart; the log is filtered, paused 
   await cluster.agreed();
   const tab = nth(tabs, 0);
   const { page } = tab;
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await page.getByRole('link', { name: 'Log', exact: true }).click();
+  await openRing(page, 'Log');
   await expect(page).toHaveURL(/show=log/);
   const puts = page.getByTestId('log').getByRole('listitem').filter({ hasText: 'asked put' });
   const timed = page.getByTestId('latencies').getByRole('row', { name: /^put/ });
@@ -46,9 +46,7 @@ test('[MON-2] puts are in the log and in the chart; the log is filtered, paused 
   await tab.put('notes/two', 2);
   await expect(puts).toHaveCount(2);
   await expect(timed).toHaveAccessibleName(/^put 2 [\d.]+ ms [\d.]+ ms$/);
-  // These figures differ from those below the ring, and each says what it covers.
   await expect(page.getByTestId('latencies')).toHaveAccessibleName('The latest requests, while you were watching');
-  await expect(page.getByTestId('figures')).toContainText('Saves, p99');
 
   // The filter stays while events come, and is in the address.
   await page.getByRole('searchbox', { name: 'Filter' }).fill('notes/two');
@@ -80,15 +78,14 @@ test('[MON-2] puts are in the log and in the chart; the log is filtered, paused 
   await expect(rows.nth(1)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/key=notes%2Ftwo&show=log/);
-  await expect(page.getByRole('region', { name: 'The ring', exact: true })).toContainText('notes/two');
+  await expect(page.getByTestId('ring-sentence')).toContainText('notes/two');
 });
 
 test('[MON-2] the log shows reads and saves, but not the watches of other tabs', async ({ cluster }) => {
   const tab = nth(await cluster.open(2), 0);
   await cluster.agreed();
   const { page } = tab;
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await page.getByRole('link', { name: 'Log', exact: true }).click();
+  await openRing(page, 'Log');
   // A tab that shows another cart watches its key at both of these tabs.
   await cluster.open(1, { url: cluster.address.replace('/cart/main', '/cart/other') });
   await tab.put('notes', 1);
@@ -100,8 +97,7 @@ test('[MON-2] the log shows reads and saves, but not the watches of other tabs',
 test('the chart is drawn after a request, and not at rest', async ({ cluster }) => {
   const [tab] = await cluster.open(1);
   const { page } = tab;
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await page.getByRole('link', { name: 'Log', exact: true }).click();
+  await openRing(page, 'Log');
   await tab.put('notes/one', 1);
   await expect(page.getByTestId('latencies')).toBeVisible();
   // The page draws the chart after the look that finds the request.

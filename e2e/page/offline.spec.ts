@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
@@ -31,7 +32,7 @@ test('[HOST-2] a page that is reloaded without its server is the same node with 
     `without its server the page was loaded, and had saved a change, after ${Math.round(performance.now() - from)} ms`,
   );
   expect(await idOf(page)).toBe(node);
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(page, 'Key');
   await expect(page.getByTestId('walk')).toContainText('owner');
   await page.getByRole('link', { name: 'Lessons' }).click();
   await page.getByRole('link', { name: 'Which tabs hold a key?' }).click();

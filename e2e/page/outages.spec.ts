@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import { nameOf } from '../support/tab.ts';
 
 const openPage = (page: Page, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();
@@ -16,7 +17,7 @@ test('one press kills all other tabs of the room, and each comes back as the sam
   const { page } = nth(tabs, 0);
   await add(page, 'Honey');
   for (const each of pages) await expect(each.getByTestId('line-honey')).toBeVisible();
-  await openPage(page, 'Ring');
+  await openRing(page, 'Faults');
   await page.getByRole('button', { name: 'Kill others' }).click();
   for (const each of pages.slice(1)) await expect(each.getByTestId('killed')).toBeVisible();
   await expect(page.getByTestId('health')).toContainText('1 of 3 tabs connected');
@@ -40,8 +41,7 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
   const { page } = nth(tabs, 0);
   const { page: paused } = nth(tabs, 1);
   const name = await nameOf(paused);
-  await openPage(page, 'Ring');
-  await page.getByRole('link', { name: 'Tabs', exact: true }).click();
+  await openRing(page, 'Tabs');
   await page.getByTestId('members').getByRole('button', { name }).click();
   await page.getByRole('button', { name: 'Pause for 15 s' }).click();
   await expect(paused.locator('[data-code="paused"]')).toBeVisible();

@@ -7,6 +7,7 @@ import type { Invite } from '../../web/shell/invite.ts';
 import { problemsOf } from '../support/accessibility.ts';
 import { Cluster, nth } from '../support/cluster.ts';
 import { figure, test } from '../support/fixtures.ts';
+import { openPanel, openRing } from '../support/ring.ts';
 import { nameOf } from '../support/tab.ts';
 
 declare global {
@@ -53,7 +54,6 @@ async function scanned(code: Locator): Promise<string> {
 
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 const line = (page: Page, item: string) => page.getByTestId(`line-${item}`);
-const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
 const openShop = (page: Page) => page.getByRole('link', { name: 'Shop', exact: true }).click();
 
 test('no request leaves the origin, nothing violates the policy, and the clock runs in a worker', {
@@ -73,9 +73,9 @@ test('no request leaves the origin, nothing violates the policy, and the clock r
   await page.getByRole('button', { name: /^Theme/ }).click();
   await page.getByRole('button', { name: 'More about this link' }).click();
   await page.getByRole('button', { name: 'Close' }).click();
-  await openRing(page);
+  await openRing(page, 'Key');
   await page.getByRole('textbox', { name: 'Any key, stored or not' }).fill('cart/main');
-  await page.getByRole('button', { name: 'Find' }).click();
+  await page.keyboard.press('Enter');
   await expect(page.getByTestId('walk')).toContainText('owner');
   await page.getByRole('link', { name: 'Log', exact: true }).click();
   await expect(page.getByTestId('latencies')).toBeVisible();
@@ -122,8 +122,9 @@ test('markup in values, keys and the name of a room is shown as text and runs no
     const { page } = reader;
     await expect(page.getByTestId('cart')).toContainText('<img src=x onerror=');
     await expect(page.getByTestId('cart')).toContainText('cannot be read');
-    await openRing(page);
-    await page.getByRole('button', { name: markup }).first().click();
+    await openRing(page, 'Key');
+    await page.getByRole('button', { name: 'All keys' }).click();
+    await page.getByTestId('keys').getByRole('button', { name: markup }).first().click();
     await expect(page.getByTestId('walk')).toContainText(markup);
     await expect(page.locator('.room')).toContainText(markup);
     await expect(page.locator('img, script[src=x], svg[onload]')).toHaveCount(0);
@@ -149,7 +150,7 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
   await theirs.getByRole('button', { name: 'One Sourdough more' }).click();
   await expect(line(mine, 'loaf').getByRole('spinbutton')).toHaveValue('2');
 
-  await openRing(theirs);
+  await openRing(theirs, 'Faults');
   await theirs.getByRole('button', { name: 'Disconnect this tab' }).click();
   await expect(theirs.getByTestId('cut-banner')).toContainText('cut off');
   await openShop(theirs);
@@ -234,7 +235,7 @@ test('[MAP-1] everything that is pressed and typed in two tabs counts once, link
   }
 
   const apart = async (edit: (page: Page) => Promise<void>) => {
-    await openRing(theirs);
+    await openRing(theirs, 'Faults');
     await theirs.getByRole('button', { name: 'Disconnect this tab' }).click();
     await openShop(theirs);
     for (const page of both) await edit(page);
@@ -335,12 +336,15 @@ test('neither the shop nor the ring scrolls sideways at 360 px', async ({ cluste
   for (const product of ['Sourdough', 'Olive oil']) await add(page, product);
   await expect(page.getByTestId('receipt')).toContainText('Saved on');
   expect(await excess()).toBe(0);
-  await openRing(page);
+  await openRing(page, 'Key');
   await page.getByRole('textbox', { name: 'Any key, stored or not' }).fill('cart/main');
-  await page.getByRole('button', { name: 'Find' }).click();
+  await page.keyboard.press('Enter');
   await expect(page.getByTestId('walk')).toBeVisible();
+  expect(await excess()).toBe(0);
+  await openPanel(page, 'Faults');
   await page.getByRole('button', { name: 'Disconnect this tab' }).click();
   await expect(page.getByTestId('cut-banner')).toBeVisible();
+  await openPanel(page, 'Settings');
   await page.getByRole('spinbutton', { name: 'A save waits for (W)' }).fill('1');
   await expect(page.getByTestId('effects')).toContainText('R + W is not more than N');
   await expect(page.getByTestId('settings-bar')).toBeInViewport();
@@ -362,7 +366,7 @@ test('a picture of the shop and of the ring', async ({ cluster, browser }, info)
   await settle();
   const shop = await page.screenshot();
   await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
-  await expect(page.getByTestId('walk')).toContainText('1 version');
+  await expect(page.getByTestId('life')).toContainText('Done');
   await settle();
   const ring = await page.screenshot();
 

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openPanel } from '../support/ring.ts';
 
 const phone = { width: 390, height: 844 };
 
@@ -51,6 +52,7 @@ for (const scene of scenes) {
 
 test('on a phone, the split button is right below the ring, which stays in view', async ({ page, server }) => {
   await show(page, server.url, 'ring-three');
+  await openPanel(page, 'Faults');
   const split = page.getByRole('button', { name: 'Split in two halves' });
   // Scrolls down until the button appears, as a user does.
   await split.evaluate((button) => button.scrollIntoView({ block: 'end' }));

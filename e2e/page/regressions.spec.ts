@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { addWinsMap } from '../../src/index.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openPanel, openRing } from '../support/ring.ts';
 
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
@@ -76,7 +77,7 @@ test('a wrong quantity is reported until it is corrected, in the language of the
 
 test('messages about an answer, and about a refused key, follow the language', async ({ cluster, server }) => {
   const { page } = nth(await cluster.open(1), 0);
-  await link(page, 'Ring');
+  await openRing(page, 'Key');
   await page.getByLabel('Any key, stored or not').fill('k'.repeat(1030));
   await page.getByRole('button', { name: 'Find' }).click();
   await expect(page.getByTestId('key-problem')).toContainText('shorten it');
@@ -117,13 +118,14 @@ test('the ring covers none of its buttons, with a goal and a cut above it, in bo
   await add(page, 'Honey');
   await page.evaluate(() => (location.hash = '#/learn/siblings?step=99'));
   await link(page, 'Do it in your room');
+  await openPanel(page, 'Faults');
   await page.getByRole('button', { name: 'Disconnect this tab' }).click();
   await expect(page.getByTestId('cut-banner')).toBeVisible();
   /** How far the lowest name of the picture reaches below the top of what is under the picture. */
   const overlap = () =>
-    page.locator('tb-ring').evaluate((ring) => {
+    page.locator('tb-ring-view').evaluate((ring) => {
       const picture = ring.shadowRoot?.querySelector('tb-picture')?.shadowRoot;
-      const bar = ring.shadowRoot?.querySelector('tb-walk')?.getBoundingClientRect().top ?? 0;
+      const bar = ring.shadowRoot?.querySelector('.foot')?.getBoundingClientRect().top ?? 0;
       const names = [...(picture?.querySelectorAll('.name, .disc') ?? [])];
       return Math.round(Math.max(...names.map((name) => name.getBoundingClientRect().bottom)) - bar);
     });
@@ -137,24 +139,21 @@ test('the ring covers none of its buttons, with a goal and a cut above it, in bo
   }
   await speakGerman(page);
   await expect.poll(overlap).toBeLessThanOrEqual(0);
-  const title = page.locator('tb-life h2');
-  const box = await title.boundingBox();
-  const text = await title.evaluate((heading) => heading.scrollWidth);
-  expect(text).toBeLessThanOrEqual(Math.ceil(box?.width ?? 0));
 });
 
-test('a long key neither covers the ring nor makes a phone scroll sideways', async ({ cluster, server }) => {
+test('a long key is shortened in the sentence, and does not make a phone scroll sideways', async ({
+  cluster,
+  server,
+}) => {
   const cart = `party-${'y'.repeat(200)}`;
   const { page } = nth(await cluster.open(1, { url: `${server.url}/#/r/kitchen/cart/${cart}` }), 0);
   await page.setViewportSize({ width: 360, height: 740 });
   await add(page, 'Honey');
-  await link(page, 'Ring');
+  await openRing(page, 'Write');
   await expect(page.getByTestId('life')).toContainText('This tab saves');
   const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   await expect.poll(excess).toBe(0);
-  const middle = await page.locator('p.middle').boundingBox();
-  const picture = await page.locator('tb-picture').boundingBox();
-  expect(middle?.height).toBeLessThan((picture?.height ?? 0) / 2);
+  await expect(page.getByTestId('ring-sentence')).toHaveText(/^cart\/party-y{29}… belongs to/);
 });
 
 test('a key of the greatest length leaves room for its walk, its last write and the log', async ({ cluster }) => {
@@ -162,11 +161,12 @@ test('a key of the greatest length leaves room for its walk, its last write and 
   const { page } = tab;
   const key = 'party '.repeat(170);
   await page.evaluate(
-    (key) => (location.hash = `#/r/${location.hash.split('/')[2]}/ring?key=${encodeURIComponent(key)}`),
+    (key) => (location.hash = `#/r/${location.hash.split('/')[2]}/ring?show=key&key=${encodeURIComponent(key)}`),
     key,
   );
   await expect(page.getByTestId('walk')).toContainText('party');
   await tab.put(key, 1);
+  await openPanel(page, 'Write');
   const life = page.getByTestId('life');
   await expect(life).toContainText('This tab saves party');
   await expect(life).toBeInViewport();
@@ -257,8 +257,7 @@ test('a long name in the cart stays within it', async ({ cluster }) => {
 
 test('the times beside the chart of requests are whole, however long they are', async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
-  await link(page, 'Ring');
-  await link(page, 'Log');
+  await openRing(page, 'Log');
   // No request of this test takes so long. So the test sets these figures, before the page looks again.
   const spare = await page.locator('tb-latencies').evaluate(async (chart) => {
     const requests = [4, 20_000].map((ms, at) => ({ name: 'get', at: 1000 * at, ms }));
@@ -275,8 +274,7 @@ test('the times beside the chart of requests are whole, however long they are', 
 
 test('each time beside the chart of requests belongs to its line', async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
-  await link(page, 'Ring');
-  await link(page, 'Log');
+  await openRing(page, 'Log');
   const times = await page.locator('tb-latencies').evaluate(async (chart) => {
     const written: string[] = [];
     const { prototype } = CanvasRenderingContext2D;
@@ -294,45 +292,10 @@ test('each time beside the chart of requests belongs to its line', async ({ clus
   expect(times).toEqual(['0.1 ms', '1.0 ms', '10 ms', '100 ms', '1,000 ms']);
 });
 
-test('if all others are away, neither the title of the ring nor the words in it cover any of it', async ({
-  page,
-  server,
-}) => {
-  await page.goto(`${server.url}/#/states/ring-away`);
-  const covered = () =>
-    page.locator('tb-ring').evaluate((ring) => {
-      const inRing = (name: string) => ring.shadowRoot?.querySelector(name);
-      const picture = inRing('tb-picture')?.shadowRoot;
-      const boxOf = (element?: Element | null) => element?.getBoundingClientRect() ?? new DOMRect();
-      const title = boxOf(inRing('.title'));
-      const names = [...(picture?.querySelectorAll('.name, .disc') ?? [])].filter((name) => {
-        const { left, top } = boxOf(name);
-        return left < title.right && top < title.bottom && boxOf(name).bottom > title.top;
-      });
-      const words = boxOf(inRing('.middle'));
-      const band = boxOf(picture?.querySelector('.quiet'));
-      // The band is a tenth to a fifth of the radius.
-      const beyond = Math.hypot(words.width, words.height) - 0.85 * band.width;
-      return [names.map((name) => name.textContent), Math.max(0, Math.round(beyond))];
-    });
-  for (const viewport of [
-    { width: 1280, height: 720 },
-    { width: 1100, height: 700 },
-    { width: 1920, height: 1080 },
-    { width: 900, height: 900 },
-    { width: 390, height: 844 },
-  ]) {
-    await page.setViewportSize(viewport);
-    for (const language of ['DE, Deutsch', 'EN, English']) {
-      await page.getByRole('button', { name: language }).click();
-      await expect.poll(covered, { message: `${language} ${viewport.width}` }).toEqual([[], 0]);
-    }
-  }
-});
-
 test('on a small phone the figures of the ring are whole, in German, too', async ({ page, server }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto(`${server.url}/#/states/ring-states`);
+  await openPanel(page, 'Tabs');
   await speakGerman(page);
   const figures = page.getByTestId('figures');
   await expect(figures).toContainText('Schlüssel hier');

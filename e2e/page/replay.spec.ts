@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 
 test('a link replays a split and its merge in another browser, by a slider; a cut or damaged link says which it is', async ({
   cluster,
@@ -12,7 +13,7 @@ test('a link replays a split and its merge in another browser, by a slider; a cu
   const { page } = nth(tabs, 0);
   const other = nth(tabs, 1);
   await page.getByRole('button', { name: 'Add Honey' }).click();
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(page, 'Faults');
   await page.getByRole('button', { name: 'Split in two halves' }).click();
   await page.getByRole('link', { name: 'Shop', exact: true }).click();
   for (const { page } of tabs) await expect(page.getByTestId('cut-banner')).toContainText('cut off from');

@@ -4,12 +4,12 @@ import type { TraceEvent } from '../../src/index.ts';
 import type { Picture } from '../../web/picture/picture.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openPanel, openRing } from '../support/ring.ts';
 import { nameOf, type Tab } from '../support/tab.ts';
 
 const addHoney = (page: Page) => page.getByRole('button', { name: 'Add Honey' }).click();
-const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
 
-test('the ring fits one screen, and its address keeps the selection after a reload and Back', {
+test('the ring and its sentence fit one screen, and the address keeps the selection after a reload and Back', {
   tag: '@short',
 }, async ({ cluster }) => {
   const tabs = await cluster.open(4);
@@ -19,13 +19,13 @@ test('the ring fits one screen, and its address keeps the selection after a relo
   await addHoney(page);
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
   await openRing(page);
-  const excess = () =>
-    page.evaluate(() => {
-      const { scrollWidth, scrollHeight } = document.documentElement;
-      return [scrollWidth - innerWidth, scrollHeight - innerHeight];
-    });
+  const sentence = page.getByTestId('ring-sentence');
+  await expect(sentence).toHaveText(/^cart\/main belongs to .+, .+, and .+\.$/);
+  for (const part of [sentence, page.locator('tb-picture')]) await expect(part).toBeInViewport({ ratio: 1 });
+  // Beside the four tabs: five links to details, and the handle of the drawer.
+  await expect(page.locator('tabring-inspector').locator('a, button, input, select')).toHaveCount(4 + 6);
+  await openPanel(page, 'Key');
   await expect(page.getByTestId('walk')).toContainText('1 version');
-  expect(await excess()).toEqual([0, 0]);
 
   // The picture numbers the owners in the order of the store.
   const nodes = page.getByRole('group', { name: 'Tabs' });
@@ -40,9 +40,11 @@ test('the ring fits one screen, and its address keeps the selection after a relo
   // The chosen view is in the address, too, but adds no step to the browser's history.
   const walk = page.getByRole('group', { name: 'Walk' });
   await walk.getByRole('button', { name: 'Next' }).click();
+  await openPanel(page, 'Tabs');
   await page.getByRole('button', { name: 'All owners' }).click();
   await page.reload();
   await expect(page.getByRole('button', { name: 'All owners', pressed: true })).toBeVisible();
+  await page.goBack();
   await expect(page.getByTestId('walk-stop')).toContainText('From partition');
 
   // Arrow keys go round the ring, from this tab's node on.
@@ -70,7 +72,7 @@ test('[RING-3] for twenty keys, the picture, the table and the store name the sa
   await cluster.agreed();
   const tab = nth(cluster.tabs, 0);
   const { page } = tab;
-  await openRing(page);
+  await openRing(page, 'Key');
   const keys = Array.from({ length: 20 }, (_, at) => `key ${at}`);
   const owners = await tab.owners(keys);
   const drawn = () =>
@@ -88,16 +90,16 @@ test('[RING-3] for twenty keys, the picture, the table and the store name the sa
     .filter({ has: page.locator('.stop', { hasText: /^\d$/ }) });
   const look = async (key: string) => {
     await page.evaluate((key) => {
-      location.hash = location.hash.replace(/\?.*|$/, `?key=${encodeURIComponent(key)}`);
+      location.hash = location.hash.replace(/\?.*|$/, `?show=key&key=${encodeURIComponent(key)}`);
     }, key);
-    await expect(page.getByTestId('walk')).toContainText(`${key} is at`);
+    await expect(page.getByTestId('walk')).toContainText(`${key} is in`);
   };
   for (const [at, key] of keys.entries()) {
     await look(key);
     await expect.poll(async () => (await drawn()).map(({ id }) => id)).toEqual(owners[at]);
     const shown = await drawn();
     const named = await ownerRows.locator('th').allTextContents();
-    expect(named.map((text) => text.split(' · ')[1]?.trim())).toEqual(shown.map(({ name }) => name));
+    expect(named.map((text) => text.split(' · ').at(-1)?.trim())).toEqual(shown.map(({ name }) => name));
   }
 
   // Arrow keys go along the walk of a key, stop by stop, and a button goes back. Each stop has its reason, and the
@@ -184,7 +186,7 @@ test('[RING-4] before a weight changes or a tab leaves, the page predicts what m
   cluster.forget(tab);
   expect(Math.max(...(await errors(heavy, gone)))).toBeLessThanOrEqual(2);
   // The tab has left the ring, and can join it again.
-  await expect(page.getByRole('button', { name: 'Split in two halves' })).toHaveCount(0);
+  await expect(page.locator('tabring-inspector')).toHaveCount(0);
   await page.getByTestId('left').getByRole('button', { name: 'Reload' }).click();
   await expect(page.getByTestId('health')).toContainText('5 tabs connected');
 });
@@ -213,6 +215,7 @@ test('the legend explains the marks in the picture, and no others', async ({ pag
   ] as const) {
     await page.goto(`${server.url}/#/states/${scene}`);
     await expect(page.locator(`tb-gallery[data-shown="${scene}"]`)).toBeAttached();
+    await openPanel(page, 'Key');
     const band = page.locator('tb-picture .health');
     const healths = () => band.evaluateAll((all) => all.map((run) => run.getAttribute('data-health')));
     await expect.poll(async () => [...new Set(await healths())].toSorted()).toEqual(seen);
@@ -222,11 +225,12 @@ test('the legend explains the marks in the picture, and no others', async ({ pag
 
 test('[RING-3] the ring names the rules by which a walk skips tabs', async ({ page, server }) => {
   await page.goto(`${server.url}/#/states/ring-walk`);
-  const ring = page.getByRole('region', { name: 'The ring', exact: true });
-  await expect(ring).toContainText('is stored by 3 tabs, clockwise: other browsers first');
   await expect(page.getByTestId('walk').getByRole('row', { name: 'skipped for now' })).toContainText(
     'same browser as copy 1',
   );
+  await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await openPanel(page, 'Key');
+  await expect(page.getByTestId('walk-stop')).toHaveText('Clockwise: other browsers first');
 });
 
 test('a closed tab cannot be chosen to be cut off, paused or killed', async ({ page, server }) => {
@@ -235,13 +239,14 @@ test('a closed tab cannot be chosen to be cut off, paused or killed', async ({ p
   const kill = page.getByTestId('members').getByRole('button', { name: 'Kill for 15 s' });
   await rows.nth(1).getByRole('button').first().click();
   await expect(kill).toBeVisible();
+  await page.getByRole('button', { name: 'All tabs' }).click();
   await rows.filter({ hasText: 'tab closed' }).getByRole('button').first().click();
   await expect(page.getByTestId('chosen-node')).toContainText('Last heard');
   await expect(rows.filter({ hasText: 'tab closed' })).toHaveAttribute('aria-current', 'true');
   await expect(kill).toHaveCount(0);
 });
 
-test('in a window of 1280 names cover neither nodes, nor each other, nor the title: 3, 8, 16 and 24 nodes', async ({
+test('in a window of 1280 names cover neither nodes nor each other: 3, 8, 16 and 24 nodes', async ({
   page,
   server,
 }) => {
@@ -262,7 +267,7 @@ test('in a window of 1280 names cover neither nodes, nor each other, nor the tit
         };
         const card = picture.closest('.card');
         const names = [...picture.renderRoot.querySelectorAll('.name')].map(boxOf);
-        const texts = [...names, ...[...(card?.querySelectorAll('.title > *') ?? [])].map(boxOf)];
+        const texts = names;
         const discs = [...picture.renderRoot.querySelectorAll('.disc .face')].map((disc) =>
           disc.getBoundingClientRect(),
         );
@@ -292,6 +297,34 @@ test('in a window of 1280 names cover neither nodes, nor each other, nor the tit
   }
 });
 
+test('no part of the ring view scrolls by itself, and none is wider than a phone', async ({ page, server }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const view = page.locator('tabring-inspector');
+  const scrolling = () =>
+    view.locator('*').evaluateAll((all) =>
+      all
+        .filter((part) => /auto|scroll/.test(getComputedStyle(part).overflow))
+        .filter((part) => part.scrollHeight > part.clientHeight || part.scrollWidth > part.clientWidth)
+        .map((part) => `${part.localName}.${part.className}`),
+    );
+  for (const [scene, panels] of [
+    ['links-twenty-four', ['Links', 'Tabs', 'Faults', 'Settings']],
+    ['ring-requests', ['Log']],
+    ['ring-long-names', ['Key', 'Write', 'Tabs', 'Links', 'Faults']],
+  ] as const) {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`${server.url}/#/states/${scene}`);
+    await expect(page.locator(`tb-gallery[data-shown="${scene}"]`)).toBeAttached();
+    for (const panel of panels) {
+      await openPanel(page, panel);
+      expect(await scrolling(), panel).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), panel).toBeLessThanOrEqual(
+        0,
+      );
+    }
+  }
+});
+
 /** Records what the store of this tab reports from now on. */
 const overhear = ({ page }: Tab) =>
   page.evaluateHandle(() => {
@@ -315,8 +348,14 @@ test('the ring shows the write of the receipt, even if another tab has written s
   const steps = page.getByTestId('life').getByRole('listitem');
   await expect(steps.first()).toContainText('This tab saves cart/main');
   await other.page.getByRole('button', { name: 'Add Lemons' }).click();
-  await page.getByRole('link', { name: 'Watch the last change by any tab' }).click();
+  await page.getByRole('button', { name: 'Watch the last change by any tab' }).click();
   await expect(steps.first()).toContainText('sends a new version');
+  // An earlier write can be chosen again.
+  await page
+    .getByTestId('writes')
+    .getByRole('button', { name: await nameOf(page) })
+    .click();
+  await expect(steps.first()).toContainText('This tab saves cart/main');
 });
 
 test('[MON-2] a write is shown step by step as its nodes have traced it, and then nothing moves', async ({
@@ -377,8 +416,8 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   }
 
   // Of another tab's write, this tab sees only the messages that it gets.
-  await page.getByRole('link', { name: 'Watch the last change by any tab' }).click();
-  await openRing(other.page);
+  await page.getByRole('button', { name: 'Watch the last change by any tab' }).click();
+  await openRing(other.page, 'Write');
   await other.page.getByRole('button', { name: 'Save it again' }).click();
   await expect(steps.first()).toContainText('sends a new version');
   await expect(steps).toHaveCount(3);
@@ -389,7 +428,7 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
     tabs.filter((tab) => !owners.includes(tab.id)),
     0,
   );
-  await openRing(stranger.page);
+  await openRing(stranger.page, 'Write');
   await stranger.page.getByRole('button', { name: 'Save it again' }).click();
   const life = stranger.page.getByTestId('life').getByRole('listitem');
   await expect(life.filter({ hasText: /Done: it is on [23] disks$/ })).toHaveCount(1);
@@ -402,8 +441,7 @@ test('[AE-1] the ring shows how two tabs found the keys that one of them lacked,
   await cluster.agreed();
   const { page } = nth(tabs, 0);
   const other = nth(tabs, 1);
-  await openRing(page);
-  await page.getByRole('link', { name: 'Links', exact: true }).click();
+  await openRing(page, 'Links');
   await expect(page.getByTestId('compared')).toContainText('All copies were equal');
   await cluster.cut([nth(tabs, 0)], [other]);
   expect((await other.put('tea', 1)).quorum).toBe('under');

@@ -1,10 +1,9 @@
 /** A room is saved to a file, and read into another one. */
 import { readFile } from 'node:fs/promises';
-import { expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
-
-const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
+import { openRing } from '../support/ring.ts';
 
 test('[FILE-1] the page saves a room to a file, and merges a file into a room', { tag: '@short' }, async ({
   cluster,
@@ -16,7 +15,7 @@ test('[FILE-1] the page saves a room to a file, and merges a file into a room', 
   await page.getByRole('button', { name: 'Add Honey' }).click();
   await expect(page.getByTestId('receipt')).toContainText('Saved on 2 tabs');
   await page.evaluate(() => tabring.put('note', 'Grüße'));
-  await openRing(page);
+  await openRing(page, 'Files');
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save to a file' }).click();
   const download = await saving;
@@ -33,6 +32,8 @@ test('[FILE-1] the page saves a room to a file, and merges a file into a room', 
   const other = await (await browser.newContext({ locale: 'de' })).newPage();
   await other.goto(server.url);
   await other.getByRole('link', { name: 'Ring', exact: true }).click();
+  await other.getByRole('button', { name: 'Störungen, Einstellungen, Dateien' }).click();
+  await other.getByRole('link', { name: 'Dateien' }).click();
   const buffer = Buffer.from(`\uFEFFdamaged\r\n${file.replaceAll('\n', '\r\n')}`);
   await other.locator('input[type=file]').setInputFiles({ name: 'room.jsonl', mimeType: 'text/plain', buffer });
   await expect(other.getByTestId('room-file-end')).toHaveText(
@@ -48,7 +49,7 @@ test('[FILE-5] the page shows what a backup would restore, and restores the keys
   await page.evaluate(async () => {
     for (const key of ['list/deleted', 'list/overwritten', 'note', 'same']) await tabring.put(key, 'good');
   });
-  await openRing(page);
+  await openRing(page, 'Files');
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save to a file' }).click();
   const backup = await readFile(await (await saving).path());

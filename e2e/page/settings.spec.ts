@@ -2,8 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
-
-const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
+import { openPanel, openRing } from '../support/ring.ts';
 
 test('[CFG-1] settings of the ring are previewed, refused beside their field, and applied in every tab', async ({
   cluster,
@@ -16,7 +15,7 @@ test('[CFG-1] settings of the ring are previewed, refused beside their field, an
   const copies = async () => (await cluster.all((tab) => tab.held())).flat().length;
   const before = await copies();
   for (const { page } of tabs) {
-    await openRing(page);
+    await openRing(page, 'Settings');
     await page.getByText('Timeouts, deletions, absent tabs').click();
   }
   const page = nth(tabs, 0).page;
@@ -52,12 +51,13 @@ test('[CFG-1] settings of the ring are previewed, refused beside their field, an
     await expect(page.getByTestId('settings-version')).toHaveText(/^Version \d+\.$/);
     await expect(page.getByTestId('settings-latest')).toContainText('Copies of a key (N) 3 → 4');
     await expect(page.getByTestId('settings-bar')).toHaveCount(0);
-    await expect(page.getByTestId('figures')).toContainText('4 / 2 / 3');
   }
   // The bar has gone, so this text has the focus.
   await expect(page.getByText('They apply to all tabs of this room.')).toBeFocused();
   const versions = await cluster.all(async ({ page }) => page.getByTestId('settings-version').textContent());
   expect(new Set(versions).size).toBe(1);
+  await openPanel(other, 'Tabs');
+  await expect(other.getByTestId('figures')).toContainText('4 / 2 / 3');
   // As previewed: a quarter of all copies is new.
   await cluster.expectHeld(keys);
   const after = await copies();

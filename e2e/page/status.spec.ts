@@ -3,10 +3,10 @@ import { expect, type Page } from '@playwright/test';
 import { problemsOf } from '../support/accessibility.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import { nameOf } from '../support/tab.ts';
 
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
-const openRing = (page: Page) => page.getByRole('link', { name: 'Ring', exact: true }).click();
 const openShop = (page: Page) => page.getByRole('link', { name: 'Shop', exact: true }).click();
 const health = (page: Page) => page.getByTestId('health');
 
@@ -49,8 +49,7 @@ test('[PUT-3] [HINT-1] a stand-in keeps the copy of an owner that is gone, which
     tabs.filter((tab) => ![id, gone.id, standIn?.id].includes(tab.id)),
     0,
   ).page;
-  await openRing(onlooker);
-  await onlooker.getByRole('link', { name: 'Links', exact: true }).click();
+  await openRing(onlooker, 'Links');
   await onlooker.getByTestId('links').getByRole('button', { name: keeper }).click();
   const hints = onlooker.getByTestId('viewpoint').getByTestId('hints');
   await expect(hints).toHaveText(`1 for ${goneName}`);
@@ -135,7 +134,7 @@ test('[MEM-3] a one-way link, a silent tab and a closed tab each have their own 
   await expect(health(page)).toHaveAttribute('data-level', 'good');
 
   // A tab that is killed after the end of a cut is out of reach, and not cut off.
-  await openRing(page);
+  await openRing(page, 'Faults');
   await page.getByRole('button', { name: 'Disconnect this tab' }).click();
   await expect(health(page)).toContainText(`cut off from ${name}`);
   await page.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).click();
@@ -250,7 +249,7 @@ test('[KEY-1] wrong addresses and keys that are too long are reported, and open 
   await page.close();
 
   const tab = nth(await cluster.open(1), 0);
-  await openRing(tab.page);
+  await openRing(tab.page, 'Key');
   const field = tab.page.getByRole('textbox', { name: 'Any key, stored or not' });
   await field.fill('k'.repeat(1030));
   await field.press('Enter');

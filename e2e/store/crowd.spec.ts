@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { test as base, pageFolder } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 const test = base.extend({
@@ -41,7 +42,7 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   const visitor = nth(await openCrowd(cluster), 0);
   await press(visitor, 'Add Honey');
   await expectInAll(cluster, 'honey');
-  await show(visitor, 'Ring');
+  await openRing(visitor.page, 'Faults');
   await expect(visitor.page.getByTestId('health')).toContainText('Connected to 5 tabs as a visitor; 3 visitors');
   await expect(visitor.page.locator('tb-picture .guest')).toHaveCount(3);
 
@@ -70,7 +71,7 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
 
 test('one press of a visitor kills all other tabs, also visitors that it does not know', async ({ cluster }) => {
   const visitor = nth(await openCrowd(cluster), 0);
-  await show(visitor, 'Ring');
+  await openRing(visitor.page, 'Faults');
   await press(visitor, 'Kill others');
   for (const { page } of cluster.tabs.filter((tab) => tab !== visitor))
     await expect(page.getByTestId('killed')).toBeVisible();

@@ -3,6 +3,7 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/faults/fixtures.ts';
 import { figure } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 const keys = Array.from({ length: 60 }, (_, at) => `key ${at}`);
@@ -40,8 +41,7 @@ test('[STO-5] the page asks the browser to keep what it stores when somebody pre
   await cluster.until(async () => expect((await tab.view()).storage).toBeDefined());
   const { usageBytes = 0, quotaBytes = 0, persisted } = (await tab.view()).storage ?? {};
   expect({ persisted, isWithin: usageBytes < quotaBytes }).toEqual({ persisted: false, isWithin: true });
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await page.getByRole('link', { name: 'Browser', exact: true }).click();
+  await openRing(page, 'Files');
   const panel = page.getByTestId('disk');
   await expect(panel).toContainText('that this browser allows');
   // The page has no data yet that a user would miss.

@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { addWinsMap } from '../../src/index.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 const putsOfAWriter = 100;
@@ -96,7 +97,7 @@ test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press e
   const versions = first.page.getByTestId('versions');
   await expect(versions.getByText('25 versions, written apart')).toBeVisible();
   const kept = (await first.get('notes')).values[6];
-  await expect(versions.getByRole('listitem').nth(6)).toContainText(JSON.stringify(kept));
+  await expect(versions.getByRole('listitem').nth(6)).toContainText(JSON.stringify(kept).replace(':', ': '));
   await versions.getByRole('button', { name: 'Keep version 7', exact: true }).click();
   await expect(versions.getByText('written apart')).toBeHidden();
   await expect(alarm).toBeHidden();
@@ -109,13 +110,13 @@ test('[VER-2] the ring shows two versions written apart as siblings, and one pre
   const [first, second] = await cluster.open(2);
   await cluster.agreed();
   const { page } = first;
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(page, 'Key');
   await page.getByLabel('Any key, stored or not').fill('basket');
   await page.getByRole('button', { name: 'Find' }).click();
   const basket = addWinsMap.add(addWinsMap.emptyMap(), 'lemon', 1, 'both#1');
   await second.put('basket', basket);
   const versions = page.getByTestId('versions');
-  await expect(versions).toContainText('One version');
+  await expect(versions.getByRole('listitem')).toHaveCount(1);
   await expect(versions).toContainText('1 × lemon');
 
   const { context } = await first.get('basket', { r: 2 });
@@ -135,7 +136,7 @@ test('[VER-2] the ring shows two versions written apart as siblings, and one pre
   await expect.poll(held).toEqual([dots, dots]);
 
   await versions.getByRole('button', { name: 'Keep all of them, merged' }).click();
-  await expect(versions).toContainText('One version');
+  await expect(versions.getByRole('listitem')).toHaveCount(1);
   for (const item of ['lemon', 'pear', 'loaf']) await expect(versions).toContainText(`1 × ${item}`);
   const merged = await versions.locator('[data-dot]').getAttribute('data-dot');
   const replicas = (await second.inspect('basket')).map((replica) => replica.versions);

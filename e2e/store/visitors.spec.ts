@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { figure, test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 const keys = Array.from({ length: 200 }, (_, at) => `key ${at}`);
@@ -92,8 +93,7 @@ test('[MEM-7] one press lets all visitors take part', async ({ cluster }) => {
   await cluster.open(2);
   const { page } = member;
   await cluster.until(async () => expect((await member.view()).visitors).toHaveLength(2));
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await page.getByRole('link', { name: 'Tabs', exact: true }).click();
+  await openRing(page, 'Tabs');
   await page.getByRole('button', { name: 'Let all tabs store data' }).click();
   await cluster.until(async () => expect(new Set((await member.view()).ring.owners).size).toBe(7));
   await expect(page.getByRole('button', { name: 'Let all tabs store data' })).toHaveCount(0);

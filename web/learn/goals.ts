@@ -65,7 +65,7 @@ export function catchesUp(observations: readonly Observation[]): boolean {
   return now?.isApart === false && now.copies > before;
 }
 
-const isolate = () => msg('On the ring, press “Disconnect this tab”.');
+const isolate = () => msg('On the ring, open “Faults, settings, files”, and press “Disconnect this tab”.');
 const heal = () => msg('Once the cart says “Saved”, press “Reconnect”.');
 
 /** By the name of the lesson. */
@@ -73,7 +73,7 @@ export const goals: Readonly<Record<string, Goal>> = {
   walk: {
     title: () => msg('Find out which tab keeps a key of your own'),
     steps: () => [
-      msg('On the ring, type your name as a key, and press “Find”.'),
+      msg('On the ring, open “Key”, type your name, and press “Find”.'),
       msg('Choose the tab with the number 1: it keeps the first copy.'),
     ],
     tabs: 2,

@@ -101,6 +101,7 @@ msg("Two tabs have found the key that one of them lacked");
 msg("Links of twenty-four tabs");
 msg("The walk of a key, at a stop that is skipped");
 msg("What will happen, before a tab leaves the ring");
+msg("The ring with the longest names");
 msg("A tab that cut itself off");
 msg("A tab that is paused");
 msg("A tab that was killed");

@@ -4,10 +4,10 @@ import { css, html, LitElement, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { announce } from '../shell/announce.ts';
 import { isPresent } from '../state/reachability.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
+import { hasRoomFaults, type Inspected } from './inspected.ts';
 import './outage-buttons.ts';
 import { announceFailure } from './announce-failure.ts';
 
@@ -25,7 +25,7 @@ const ways = () =>
 
 export class CutPanel extends LitElement {
   static override properties = { session: { attribute: false }, seconds: { state: true }, failed: { state: true } };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   declare seconds: number;
   declare failed: string | undefined;
 
@@ -34,18 +34,18 @@ export class CutPanel extends LitElement {
     controls,
     nodes,
     css`
-      .panel { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; }
+      .panel { display: grid; grid-template-columns: minmax(0, 1fr); gap: 20px; }
       summary { min-block-size: var(--compact, 44px); align-content: center; cursor: pointer; }
       fieldset { border: 0; margin: 0; padding: 0; display: grid; gap: 2px; }
-      .others { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(220px, 100%), 1fr)); }
+      .others { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(260px, 100%), 1fr)); column-gap: 20px; }
       label.talk { display: flex; align-items: center; justify-content: space-between; gap: 8px; min-block-size: 44px; }
       label.talk select { max-inline-size: none; inline-size: auto; }
-      label.talk .node { white-space: normal; }
+      label.talk .node { white-space: normal; overflow-wrap: anywhere; }
       .split { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }
       .row { gap: 6px; }
       .split button { white-space: nowrap; padding-inline: 8px; gap: 6px; }
       .split label { flex: 1 1 3.5rem; min-inline-size: 0; }
-      select { inline-size: 100%; min-block-size: var(--compact, 44px); padding-inline: 6px 2px; max-inline-size: 4.75rem; }
+      select { inline-size: 100%; min-block-size: var(--compact, 44px); padding-inline: 6px 2px; max-inline-size: 7rem; }
     `,
   ];
 
@@ -78,10 +78,12 @@ export class CutPanel extends LitElement {
     if (others.length === 0)
       return html`<p class="soft small">${msg('Open another tab first. Then you can cut the connection between the two here.')}</p>`;
     const apart = others.map(({ id }) => id).filter((id) => cuts.cut.has(id));
-    const isPupil = !session.authority.mayCommand;
+    const isForRoom = hasRoomFaults(session);
+    // In an application's page, the inspector's status line goes offline and online.
+    const { embedded } = session;
     if (cutControl.isHeld) return html`<p class="soft small">${msg('Only the teacher can end the split.')}</p>`;
     return html`<div class="panel">
-      <div class="split" ?hidden=${isPupil}>
+      <div class="split" ?hidden=${!isForRoom}>
         <div class="row">
           <button class="compact" ?disabled=${cuts.splitting} @click=${() => this.#split()}>${icon('cut')} ${msg('Split in two halves')}</button>
           <label class="row small">
@@ -90,15 +92,15 @@ export class CutPanel extends LitElement {
             </select>
           </label>
         </div>
-        <p class="small soft" ?hidden=${session.classroom}>${msg('This splits the room for everybody. “Reconnect” in any tab ends the split for everybody.')}</p>
+        <p class="small soft" ?hidden=${session.classroom}>${embedded ? msg('Only tabs whose inspector has “roomFaults” take part.') : msg('This splits the room for everybody. “Reconnect” in any tab ends the split for everybody.')}</p>
         ${this.failed ? html`<p class="notice bad small">${this.failed}</p>` : nothing}
       </div>
-      <div class="row">
+      <div class="row" ?hidden=${embedded}>
         <button class="compact" @click=${() => cutControl.isolate()}>${msg('Disconnect this tab')}</button>
         <button class="primary compact" ?disabled=${cuts.cut.size === 0 && !cuts.splitting} @click=${() => cutControl.heal()}>${msg('Reconnect')}</button>
       </div>
-      <tb-outage ?hidden=${isPupil} .session=${session}></tb-outage>
-      <details>
+      <tb-outage ?hidden=${!isForRoom} .session=${session}></tb-outage>
+      <details ?open=${embedded && !isForRoom}>
         <summary class="small">${msg('Cut single connections')}</summary>
         <fieldset aria-label=${msg('This tab talks to')}>
         <div class="others">
@@ -112,7 +114,7 @@ export class CutPanel extends LitElement {
           )}
         </div>
         </fieldset>
-        <button class="compact" ?hidden=${isPupil} ?disabled=${apart.length === 0 || cuts.splitting} @click=${() => this.#split(apart)}>${msg('Split the whole room this way')}</button>
+        <button class="compact" ?hidden=${!isForRoom} ?disabled=${apart.length === 0 || cuts.splitting} @click=${() => this.#split(apart)}>${msg('Split the whole room this way')}</button>
       </details>
     </div>`;
   }

@@ -6,9 +6,9 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { bytes } from '../words.ts';
+import type { Inspected } from './inspected.ts';
 
 export class DiskPanel extends LitElement {
   static override properties = {
@@ -16,7 +16,7 @@ export class DiskPanel extends LitElement {
     asking: { state: true },
     answer: { state: true },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   declare asking: boolean;
   /** The browser's answer; a function, because the visitor may change the language. */
   declare answer: (() => string) | undefined;
@@ -59,7 +59,7 @@ export class DiskPanel extends LitElement {
   }
 
   /** While nothing is stored, there is nothing to ask for. */
-  #evictable({ view }: OpenSession) {
+  #evictable({ view }: Inspected) {
     if (view.keys === 0) return nothing;
     return html`<p class="notice warn small">${msg('While no tab of this page is open, the browser may delete all of this data: if space runs short, or if you have not used the page for long.')}</p>
       <button ?disabled=${this.asking} @click=${this.#ask}>${msg('Ask the browser to keep it')}</button>`;

@@ -25,7 +25,7 @@ export const effectList = (effects: readonly Effect[]) =>
 
 export const effectStyles = css`
   .effects { display: grid; gap: 6px; padding: 12px 16px; border-radius: var(--radius); background: var(--sunken); border-inline-start: 3px solid var(--accent); }
-  .effects li { display: grid; grid-template-columns: 20px minmax(0, 1fr); gap: 8px; }
+  .effects li { display: grid; grid-template-columns: 20px minmax(0, 1fr); gap: 8px; overflow-wrap: anywhere; }
   .effects svg { margin-block-start: 0.15em; color: var(--accent); }
   .effects svg:dir(rtl) { scale: -1 1; }
   .effects .warning svg { color: var(--warn); }

@@ -4,11 +4,11 @@ import { css, html, LitElement, nothing } from 'lit';
 import { exportRoom, type ImportOptions } from '../../src/index.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count, listed, share } from '../words.ts';
 import { fileNameOf } from './file-name.ts';
 import { doneInWords, readFile } from './file-reading.ts';
+import type { Inspected } from './inspected.ts';
 import './restore-question.ts';
 
 class FileJob {
@@ -22,11 +22,11 @@ class FileJob {
 }
 
 /** The last work of each store. */
-const jobs = new WeakMap<OpenSession['store'], FileJob>();
+const jobs = new WeakMap<Inspected['store'], FileJob>();
 
 export class FilePanel extends LitElement {
   static override properties = { session: { attribute: false } };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
 
   /** The button that has opened the browser's list of files. */
   #choosesFor: 'reading' | 'restoring' = 'reading';
@@ -49,7 +49,7 @@ export class FilePanel extends LitElement {
     updateWhenLocaleChanges(this);
   }
 
-  async #do(run: (session: OpenSession, job: FileJob) => Promise<() => string>): Promise<void> {
+  async #do(run: (session: Inspected, job: FileJob) => Promise<() => string>): Promise<void> {
     const { session } = this;
     if (!session) return;
     const job = new FileJob();
@@ -135,7 +135,7 @@ export class FilePanel extends LitElement {
     this.renderRoot.querySelector<HTMLElement>('.restore')?.focus();
   }
 
-  #question(store: OpenSession['store'], file: File) {
+  #question(store: Inspected['store'], file: File) {
     const restore = async ({ detail: prefix }: CustomEvent<string>): Promise<void> => {
       await this.#import(file, { restore: true, prefix });
       await this.#closeQuestion();

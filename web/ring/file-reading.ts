@@ -2,8 +2,8 @@
 import { msg, str } from '@lit/localize';
 import { type ImportOptions, importRoom, type LineEffect, OtherFileError } from '../../src/index.ts';
 import { explained } from '../errors.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { count, listed, shortened } from '../words.ts';
+import type { Inspected } from './inspected.ts';
 
 /** How many lines and keys are named one by one. */
 const namedMax = 5;
@@ -19,7 +19,7 @@ export interface Reading {
 
 /** `onProgress`: the share of the file that was read, and the keys so far. */
 export async function readFile(
-  store: OpenSession['store'],
+  store: Inspected['store'],
   file: File,
   options: ImportOptions,
   onProgress: (done: number, keys: number) => void,

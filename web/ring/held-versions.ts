@@ -9,6 +9,8 @@ export interface HeldVersion {
   readonly actor: string;
   readonly number: number;
   readonly deleted: boolean;
+  /** The size of the encoded value. */
+  readonly bytes: number;
   /** The replicas that hold it. */
   readonly holders: readonly NodeId[];
   /** Whether no replica has replaced it; otherwise its holders lag behind. */
@@ -19,10 +21,10 @@ export interface HeldVersion {
 export function heldVersions(replicas: readonly ReplicaState[]): HeldVersion[] {
   const found = new Map<string, HeldVersion>();
   for (const { node, versions } of replicas) {
-    for (const { dot, deleted } of versions) {
+    for (const { dot, deleted, bytes } of versions) {
       // All deletions count as one, whichever write each replica names.
       const name = deleted ? '' : dot;
-      const known = found.get(name) ?? { dot, ...partsOf(dot), deleted, holders: [], isSibling: !deleted };
+      const known = found.get(name) ?? { dot, ...partsOf(dot), deleted, bytes, holders: [], isSibling: !deleted };
       found.set(name, { ...known, holders: [...known.holders, node] });
     }
   }

@@ -6,10 +6,10 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { isPresent, ownFirst } from '../state/reachability.ts';
-import type { OpenSession } from '../state/room-controller.ts';
+import { isPresent } from '../state/reachability.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
 import { ago, listed, milliseconds } from '../words.ts';
+import type { Inspected } from './inspected.ts';
 import { type CellState, cellOf, missedBy } from './link-matrix.ts';
 import { linksStyles } from './links-styles.ts';
 
@@ -40,7 +40,7 @@ export class LinksPanel extends LitElement {
     node: { attribute: false },
     digests: { attribute: false },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   /** The node whose figures are shown; by default this tab's. */
   declare node: NodeId | undefined;
   /** The last digest of each node that can be reached. */
@@ -55,15 +55,15 @@ export class LinksPanel extends LitElement {
   }
 
   #choose(id: NodeId): void {
-    this.dispatchEvent(new CustomEvent('choose-node', { detail: id, bubbles: true, composed: true }));
+    this.dispatchEvent(new CustomEvent('choose-node', { detail: id }));
   }
 
   protected override render() {
     const { session } = this;
     if (!session) return nothing;
-    const { self, members } = session.view;
-    const present = ownFirst(members.filter(isPresent), session.view);
-    const all = [...new Set([self.id, ...present.map(({ id }) => id)])];
+    const { you: self, tabs } = session.model;
+    const others = tabs.filter(({ member, isYou }) => member && isPresent(member) && !isYou);
+    const all = [self.id, ...others.map(({ id }) => id)];
     if (all.length === 1)
       return html`<p class="soft">${msg('Open another tab: the connection of the two then appears here.')}</p>`;
     const now = performance.now();
@@ -78,19 +78,20 @@ export class LinksPanel extends LitElement {
       ${this.#viewpoint(session, viewpoint)}`;
   }
 
-  #table({ names }: OpenSession, rows: readonly (readonly MatrixCell[])[], viewpoint: NodeId) {
+  #table({ names }: Inspected, rows: readonly (readonly MatrixCell[])[], viewpoint: NodeId) {
     const all = rows.flatMap(([first]) => first?.from ?? []);
+    const isMany = all.length > 8;
     return html`<p class="soft small" id="links">${msg('Which tab hears which: rows send, columns receive')}</p>
-    <div class="scroll"><table class=${all.length > 12 ? 'many' : ''} data-testid="links" aria-labelledby="links">
-      <thead><tr><td></td>${all.map((id) => html`<th scope="col" title=${names(id).name}><span aria-hidden="true">${names(id).code}</span><span class="hidden-text">${names(id).name}</span></th>`)}</tr></thead>
+    <div class="scroll"><table class=${isMany ? 'many' : ''} data-testid="links" aria-labelledby="links">
+      <thead><tr><td></td>${all.map((id) => html`<th scope="col" title=${names(id).name}><span aria-hidden="true">${names(id).initials}</span><span class="hidden-text">${names(id).name}</span></th>`)}</tr></thead>
       <tbody>${repeat(
         rows,
         (_, at) => all[at],
         (row, at) => {
-          const { code, name, label, id } = names(all[at] ?? '');
+          const { initials, name, id } = names(all[at] ?? '');
           const isChosen = id === viewpoint;
           return html`<tr aria-current=${isChosen ? 'true' : 'false'}>
-          <th scope="row"><button title=${name} aria-label=${label} aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${code}</button></th>
+          <th scope="row"><button title=${name} aria-label=${name} aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${isMany ? initials : name}</button></th>
           ${row.slice(0, at).map(cell)}<td class="self"></td>${row.slice(at).map(cell)}
         </tr>`;
         },
@@ -99,7 +100,7 @@ export class LinksPanel extends LitElement {
   }
 
   /** The table in sentences, for readers who do not go through its cells. */
-  #summary({ names }: OpenSession, cells: readonly MatrixCell[]) {
+  #summary({ names }: Inspected, cells: readonly MatrixCell[]) {
     const oneWay = cells.filter(({ state }) => state === 'one-way');
     const isWhole = cells.every(({ state }) => state === 'open');
     const deaf = oneWay.map(({ from, to }) => msg(str`${names(to).name} does not hear ${names(from).name}.`));
@@ -108,7 +109,7 @@ export class LinksPanel extends LitElement {
     </div>`;
   }
 
-  #viewpoint({ names, view }: OpenSession, id: NodeId) {
+  #viewpoint({ names, view }: Inspected, id: NodeId) {
     const digest = this.digests.get(id);
     const { name } = names(id);
     return html`<section aria-labelledby="viewpoint" data-testid="viewpoint">

@@ -1,18 +1,19 @@
-/** The table of links has a column for each node, so columns are narrow, and their heads stand upright. */
+/** The table of links has a column for each node, so their heads are initials. Of many nodes, the columns share the width. */
 import { css } from 'lit';
 
 export const linksStyles = css`
   :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; }
-  .scroll { max-block-size: 400px; overflow: auto; margin-block-start: -8px; }
+  .scroll { margin-block-start: -8px; }
   table { inline-size: auto; font-size: 0.8125rem; }
   th, td { padding: 0; border: 0; text-align: center; vertical-align: middle; }
-  td, thead th { min-inline-size: 24px; block-size: 24px; }
-  .many :is(td, thead th) { min-inline-size: 12px; }
-  .many svg { inline-size: 11px; block-size: 11px; }
-  thead th { position: sticky; inset-block-start: 0; z-index: 1; background: var(--card); block-size: 3.25rem; vertical-align: bottom; }
-  thead th span { writing-mode: vertical-rl; rotate: 180deg; }
-  tbody th { position: sticky; inset-inline-start: 0; background: var(--card); }
-  tbody button { min-block-size: 24px; padding: 0 6px; background: none; border-color: transparent; border-radius: 6px; font-size: inherit; }
+  td, thead th { min-inline-size: 28px; block-size: 28px; }
+  .many { inline-size: 100%; table-layout: fixed; font-size: 0.6875rem; }
+  .many :is(td, thead th) { min-inline-size: 0; block-size: 24px; }
+  .many thead td { inline-size: 48px; }
+  .many thead span { writing-mode: vertical-rl; rotate: 180deg; line-height: 1; }
+  .many svg { inline-size: 100%; max-inline-size: 12px; }
+  tbody th { text-align: start; }
+  tbody button { display: block; min-block-size: 24px; max-inline-size: 7rem; padding: 0 6px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; background: none; border-color: transparent; border-radius: 6px; font-size: inherit; }
   @media (max-width: 820px), (pointer: coarse) { tbody button { min-block-size: 44px; } }
   td { border: 1px solid var(--line); }
   thead td { border: 0; }
@@ -29,5 +30,6 @@ export const linksStyles = css`
   section { display: grid; gap: 8px; }
   h2 { font-size: 1rem; }
   dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 4px 16px; font-size: 0.875rem; }
+  h2, dd, p { overflow-wrap: anywhere; }
   dt { color: var(--ink-soft); }
 `;

@@ -8,14 +8,15 @@ import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { TraceEvent } from '../../src/index.ts';
 import { nameOfRoom } from '../../src/invitations/invitation-url.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { shortened, timeOfDay } from '../words.ts';
+import type { Inspected } from './inspected.ts';
 import './latencies.ts';
 import { jsonLines, type LogLine, linesOf } from './log-lines.ts';
 import { requestsIn, type TimedRequest } from './request-timings.ts';
 
-const mostLines = 200;
+const firstLines = 30;
+const furtherLines = 170;
 /** Some browsers read the file only after a while. */
 const readingMs = 60_000;
 
@@ -25,14 +26,16 @@ export class Log extends LitElement {
     filter: { attribute: false },
     paused: { state: true },
     entry: { state: true },
+    mostLines: { state: true },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   /** The parent changes it at the event `find`. */
   declare filter: string;
   /** The events at the time when the list was paused. */
   declare paused: readonly TraceEvent[] | undefined;
   /** The event that the Tab key leads to: its `seq`. */
   declare entry: number | undefined;
+  declare mostLines: number;
   #requests: readonly TimedRequest[] = [];
   #timed: readonly TraceEvent[] | undefined;
 
@@ -40,11 +43,11 @@ export class Log extends LitElement {
     base,
     controls,
     css`
-      :host { display: grid; grid-template-columns: minmax(0, 1fr); grid-template-rows: auto auto minmax(0, 1fr); gap: 12px; min-block-size: 0; }
+      :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; }
       .controls { display: grid; grid-template-columns: minmax(0, 1fr) auto auto; align-items: center; gap: 8px; }
       input { grid-column: 1 / -1; inline-size: 100%; min-block-size: var(--compact, 44px); }
       [aria-pressed='true'] { background: var(--accent-soft); border-color: var(--accent); }
-      ol { max-block-size: 60vh; overflow-y: auto; border-block-start: 1px solid var(--line); }
+      ol { border-block-start: 1px solid var(--line); }
       li button {
         display: grid;
         grid-template-columns: auto minmax(0, 1fr);
@@ -68,6 +71,7 @@ export class Log extends LitElement {
   constructor() {
     super();
     this.filter = '';
+    this.mostLines = firstLines;
     updateWhenLocaleChanges(this);
   }
 
@@ -92,7 +96,7 @@ export class Log extends LitElement {
     const link = document.createElement('a');
     link.href = URL.createObjectURL(new Blob([jsonLines(this.#events)], { type: 'application/jsonl' }));
     const time = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
-    link.download = `tabring-${nameOfRoom(this.session?.room ?? '')}-${time}.jsonl`;
+    link.download = `${['tabring', nameOfRoom(this.session?.room ?? ''), time].filter((part) => part !== '').join('-')}.jsonl`;
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), readingMs);
   };
@@ -116,7 +120,7 @@ export class Log extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const events = this.#events;
-    const lines = linesOf(events, this.filter, session.names, mostLines);
+    const lines = linesOf(events, this.filter, session.names, this.mostLines);
     const entry = lines.some(({ event }) => event.seq === this.entry) ? this.entry : lines[0]?.event.seq;
     return html`<tb-latencies .requests=${this.#requests}></tb-latencies>
       <div class="controls">
@@ -133,13 +137,14 @@ export class Log extends LitElement {
         lines,
         ({ event }) => event.seq,
         (line) => this.#line(line, line.event.seq === entry),
-      )}</ol>`;
+      )}</ol>
+      ${lines.length === this.mostLines ? html`<p><button class="plain compact" @click=${() => (this.mostLines += furtherLines)}>${msg('Show more')}</button></p>` : nothing}`;
   }
 
   #line({ event, what, who }: LogLine, isEntry: boolean) {
     return html`<li><button tabindex=${isEntry ? 0 : -1} @focus=${() => (this.entry = event.seq)} @click=${() => this.#choose(event)}>
       <span class="soft">${timeOfDay(performance.timeOrigin + event.at, true)}</span><span class="what">${what}</span>
-      <span class="who soft">${who} · <span class="mono">${shortened(event.key ?? '')}</span></span>
+      <span class="who soft">${who} · <bdi class="mono">${shortened(event.key ?? '')}</bdi></span>
     </button></li>`;
   }
 }

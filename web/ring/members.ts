@@ -1,22 +1,24 @@
-/** The members as a table, with each state in words. */
+/** The members as a table, with each state in words. Of a chosen tab, the table has only its row and its details. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
 import type { NodeView } from '../../src/index.ts';
 import { duration } from '../durations.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import { crowdSize, isPresent, ownFirst } from '../state/reachability.ts';
-import type { OpenSession } from '../state/room-controller.ts';
+import { crowdSize, isPresent } from '../state/reachability.ts';
+import type { Tab } from '../state/room-tabs.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
-import { ago, count, listed, milliseconds, share } from '../words.ts';
+import { ago, count, listed, milliseconds, share, shortened } from '../words.ts';
+import { hasRoomFaults, type Inspected } from './inspected.ts';
 import './outage-buttons.ts';
 import './own-node.ts';
 import './plan-question.ts';
 import { announceFailure } from './announce-failure.ts';
 import { shares } from './shares.ts';
-import { linkWord, type Status, statusOf } from './status.ts';
+import { linkWord, statusOf } from './status.ts';
 
 /** Long enough for the other tabs to notice that this one is unreachable, and to save without it. */
 const cutOffSeconds = 30;
@@ -28,7 +30,7 @@ export class Members extends LitElement {
     removing: { state: true },
     failed: { state: true },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   declare node: string | undefined;
   /** The member whose removal the user has to confirm. */
   declare removing: string | undefined;
@@ -40,19 +42,20 @@ export class Members extends LitElement {
     nodes,
     tables,
     css`
-      .scroll ~ p { margin-block-start: 8px; }
+      p { margin-block: 8px 0; overflow-wrap: anywhere; }
       .status { white-space: nowrap; }
-      tbody th { inline-size: 60%; }
+      tbody th { inline-size: 55%; overflow-wrap: anywhere; }
+      tr[aria-current='true'] > * { background: none; }
       .status svg { vertical-align: -0.22em; }
       .status[data-tone='good'] svg { color: var(--accent); }
       .status[data-tone='warn'] svg { color: var(--warn); }
       .status[data-tone='bad'] svg { color: var(--bad); }
-      table { font-size: 0.8125rem; }
-      th, td { padding-inline-end: 4px; }
+      table { font-size: 0.875rem; }
+      th, td { padding-block: 3px; padding-inline-end: 4px; vertical-align: middle; }
       .node { gap: 6px; }
       .status svg { margin-inline-end: 4px; }
       .more td { border: 0; padding-block: 0 10px; }
-      dl { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 2px 12px; margin-block-end: 8px; }
+      dl { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: baseline; gap: 4px 16px; margin-block: 4px 12px; }
       dt { color: var(--ink-soft); }
       .remove { margin-inline-start: -8px; text-align: start; }
       tb-outage { margin-block-start: 6px; }
@@ -68,6 +71,12 @@ export class Members extends LitElement {
 
   #choose(id: string): void {
     this.dispatchEvent(new CustomEvent('choose-node', { detail: id }));
+  }
+
+  /** Choosing the chosen tab again ends the choice. */
+  #showAll(chosen: string): void {
+    void this.#focus(chosen, '.name');
+    this.#choose(chosen);
   }
 
   async #keep(id: string): Promise<void> {
@@ -109,25 +118,35 @@ export class Members extends LitElement {
   protected override render() {
     const { session } = this;
     if (!session) return nothing;
+    const { node } = this;
+    const { tabs } = session.model;
     const owned = shares(session.view.ring.owners);
-    return html`${this.failed ? html`<p class="notice bad">${this.failed}</p>` : nothing}<div class="scroll">
-      <table data-testid="members">
-        <caption>${msg('The tabs of this room, as this tab sees them')}</caption>
+    const chosen = tabs.find(({ id }) => id === node);
+    // In the order of the picture.
+    const rows = chosen ? [chosen] : tabs.filter(({ member }) => member).toSorted((a, b) => (a.id < b.id ? -1 : 1));
+    return html`${this.failed ? html`<p class="notice bad">${this.failed}</p>` : nothing}
+      ${node && !chosen ? html`<p class="notice warn small" data-testid="no-such-node">${msg(str`This room has no tab “${shortened(node, 40)}”: choose one below.`)}</p>` : nothing}
+      <table data-testid="members" aria-label=${msg('The tabs of this room, as this tab sees them')}>
         <thead>
           <tr>
             <th scope="col">${msg('Tab')}</th><th scope="col">${msg('State')}</th><th scope="col" class="number">${msg('Share')}</th>
           </tr>
         </thead>
-        <tbody>${ownFirst(session.view.members, session.view).map((member) => this.#row(member, session, owned.get(member.id) ?? 0))}</tbody>
+        <tbody>${repeat(
+          rows,
+          ({ id }) => id,
+          (tab) => this.#row(tab, session, owned.get(tab.id) ?? 0),
+        )}</tbody>
       </table>
-    </div>${this.#visitors(session)}`;
+      ${chosen ? html`<p><button class="plain compact" @click=${() => this.#showAll(chosen.id)}>${msg('All tabs')}</button></p>` : this.#visitors(session)}`;
   }
 
   /** The visitors ([MEM-7]), and the closed tabs whose data this tab will hand over ([ID-2]). */
-  #visitors({ view, names, authority }: OpenSession) {
+  #visitors({ view, model, names, authority }: Inspected) {
     const { config } = view.ring;
     const { crowd, self } = view;
-    const others = crowd ? '' : listed(view.visitors.map((id) => names(id).name));
+    const visitors = model.tabs.filter(({ role, isYou }) => role === 'visitor' && !isYou);
+    const others = crowd ? '' : listed(visitors.map(({ name }) => name));
     const guests = count(crowdSize(view) ?? 0, 'visitor');
     const gateways = listed(crowd?.gateways.map((id) => names(id).name) ?? []);
     const probation = duration(config.probationMs);
@@ -139,7 +158,7 @@ export class Members extends LitElement {
         : msg(str`${who} was closed. Another tab of this browser is handing its data over.`);
     return html`${
       crowd
-        ? html`<p class="small" data-testid="crowd">${msg(str`${guests} read and write through these tabs, and store no data. In the picture, they stand behind the tab that serves them.`)}
+        ? html`<p class="small" data-testid="crowd">${msg(str`${guests} read and write through these tabs, and store no data.`)}
         ${gateways ? msg(str`This tab is a visitor, linked to ${gateways}.`) : nothing}</p>`
         : nothing
     }
@@ -149,35 +168,35 @@ export class Members extends LitElement {
       ${authority.mayCommand && !crowd && (others || self.visits) ? html`<p><button class="compact" @click=${this.#letAllIn}>${msg('Let all tabs store data')}</button></p>` : nothing}`;
   }
 
-  #row(member: NodeView['members'][number], session: OpenSession, part: number) {
-    const { view, names, cuts } = session;
-    const name = names(member.id);
-    const self = member.id === view.self.id;
-    const status = statusOf(member, view, cuts);
-    const isChosen = this.node === member.id;
+  #row(tab: Tab, session: Inspected, part: number) {
+    const { view, cuts } = session;
+    const { id, name, member, isYou } = tab;
+    const status = statusOf(tab, view);
+    const isChosen = this.node === id;
     // Only a node that cannot be reached may be removed: after a wrong removal its data is copied once more.
-    const isGone = session.authority.mayCommand && member.status === 'unreachable' && !cuts.cut.has(member.id);
-    const isAsked = isGone && this.removing === member.id;
-    return html`<tr aria-current=${isChosen ? 'true' : 'false'} data-node=${member.id}>
-      <th scope="row"><button class="name" aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(member.id)}>${nodeLabel(name, self ? msg('(you)') : '')}</button></th>
-      <td><span class="status" data-tone=${status.tone}>${icon(status.icon)}${status.word}</span>${isGone && !isAsked ? this.#remover(member.id, name.name) : nothing}</td>
+    const isGone = session.authority.mayCommand && member?.status === 'unreachable' && !cuts.cut.has(id);
+    const isAsked = isGone && this.removing === id;
+    return html`<tr aria-current=${isChosen ? 'true' : 'false'} data-node=${id}>
+      <th scope="row"><button class="name" aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${nodeLabel(tab, isYou ? msg('(you)') : '')}</button></th>
+      <td><span class="status" data-tone=${status.tone}>${icon(status.icon)}${status.word}</span>${isGone && !isAsked ? this.#remover(id, name) : nothing}</td>
       <td class="number">${share(part)}</td>
-    </tr>${isAsked ? this.#question(member.id, name.name) : nothing}${isChosen ? this.#more(member, session, status) : nothing}`;
+    </tr>${isAsked ? this.#question(id, name) : nothing}${isChosen && member ? this.#more(tab, member, session) : nothing}`;
   }
 
-  #more(member: NodeView['members'][number], { view, cuts, authority, names }: OpenSession, { tone }: Status) {
-    const self = member.id === view.self.id;
+  #more({ isYou: self, state, role, code }: Tab, member: NodeView['members'][number], session: Inspected) {
+    const { view, cuts, names, embedded } = session;
     // If a node cannot be reached, its last figure does not stay.
-    const current = isPresent(member) && !self && (tone === 'good' || tone === 'soft');
-    const isOwn = self && isPresent(member);
-    // A closed tab runs nothing that could be stopped.
-    const canBeStopped =
-      authority.mayCommand && isPresent(member) && !member.closed && view.members.filter(isPresent).length > 1;
-    return html`<tr class="more" aria-current="true"><td colspan="3"><dl data-testid="chosen-node">
+    const current = state === 'reached' && !self;
+    const isOwn = self && isPresent(member) && !embedded;
+    // A closed tab runs nothing that could be stopped, and a kept node follows no commands.
+    const isRunning = isPresent(member) && !member.closed && role !== 'kept';
+    const canBeStopped = hasRoomFaults(session) && isRunning && view.members.filter(isPresent).length > 1;
+    return html`<tr class="more"><td colspan="3"><dl data-testid="chosen-node">
       <dt>${msg('Link')}</dt><dd>${linkWord(view, member.id, cuts, (id) => names(id).name)}</dd>
       <dt>${msg('Last heard')}</dt><dd>${self || member.heardMsAgo === undefined ? '–' : ago(member.heardMsAgo)}</dd>
       <dt>${msg('Round trip')}</dt><dd>${current && member.rttMs !== undefined ? milliseconds(member.rttMs) : '–'}</dd>
       ${isOwn ? nothing : html`<dt>${msg('Weight')}</dt><dd>${member.weight}</dd>`}
+      <dt>${msg('Node')}</dt><dd class="mono">${code} · ${member.id}</dd>
     </dl>${canBeStopped ? html`<button class="compact" @click=${() => this.#cutOff(member.id)}>${icon('cut')} ${msg(str`Cut off for ${cutOffSeconds} s`)}</button><tb-outage .session=${this.session} .node=${member.id}></tb-outage>` : nothing}${isOwn ? html`<tb-own-node .session=${this.session}></tb-own-node>` : nothing}</td></tr>`;
   }
 

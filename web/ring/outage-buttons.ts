@@ -4,8 +4,8 @@ import { css, html, LitElement, nothing } from 'lit';
 import type { NodeId } from '../../src/index.ts';
 import { announce } from '../shell/announce.ts';
 import { type OutageKind, outageSeconds } from '../state/outages.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
+import type { Inspected } from './inspected.ts';
 import './plan-question.ts';
 import { announceFailure } from './announce-failure.ts';
 
@@ -16,7 +16,7 @@ export class OutageButtons extends LitElement {
     asks: { state: true },
     failed: { state: true },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   /** Undefined: all other nodes. */
   declare node: NodeId | undefined;
   /** Whether the user has to confirm that the node is killed. */
@@ -74,7 +74,7 @@ export class OutageButtons extends LitElement {
       : [msg('Pause others'), msg('Kill others')];
     return html`<div class="row">
         <button class="compact" @click=${() => this.#begin('pause')}>${pause}</button>
-        <button class="compact" @click=${this.#kill}>${kill}</button>
+        <button class="compact" ?hidden=${session.embedded} @click=${this.#kill}>${kill}</button>
       </div>
       ${
         node && this.asks
@@ -82,7 +82,7 @@ export class OutageButtons extends LitElement {
               .yes=${msg('Yes, kill it')} @yes=${() => this.#begin('kill')} @no=${this.#answer}></tb-plan>`
           : nothing
       }
-      ${this.node ? nothing : html`<p class="small soft">${msg(str`This stops all other tabs for ${outageSeconds} s. Paused tabs then continue. Killed tabs restart with what is on their disks.`)}</p>`}
+      ${node ? nothing : html`<p class="small soft">${msg(str`This stops all other tabs for ${outageSeconds} s.`)} ${session.embedded ? nothing : msg('Killed tabs restart with what is on their disks.')}</p>`}
       ${this.failed ? html`<p class="notice bad small">${this.failed}</p>` : nothing}`;
   }
 }

@@ -4,9 +4,9 @@ import { css, html, LitElement, nothing } from 'lit';
 import { explained } from '../errors.ts';
 import { keepWeight, weights } from '../own-weight.ts';
 import { announce } from '../shell/announce.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
+import type { Inspected } from './inspected.ts';
 import './plan-question.ts';
 import type { Planned } from './ring-after.ts';
 
@@ -17,7 +17,7 @@ export class OwnNode extends LitElement {
     isLeaving: { state: true },
     failed: { state: true },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   declare planned: Planned | undefined;
   declare isLeaving: boolean;
   declare failed: string | undefined;
@@ -89,7 +89,7 @@ export class OwnNode extends LitElement {
       ${planned ? this.#question(session, planned) : nothing}`;
   }
 
-  #question(session: OpenSession, planned: Planned) {
+  #question(session: Inspected, planned: Planned) {
     const [question, yes] =
       planned.kind === 'weight'
         ? [msg(str`Change the weight to ${planned.weight}? This tab then reloads.`), msg('Yes, change it')]

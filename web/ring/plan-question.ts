@@ -1,9 +1,9 @@
 /** Shows the effects of a change of the ring, and asks for confirmation. Invariant: nothing happens before the event `yes`. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { effectList, effectStyles } from './effects.ts';
+import type { Inspected } from './inspected.ts';
 import type { Planned } from './ring-after.ts';
 import { ringPreview } from './ring-preview.ts';
 
@@ -14,7 +14,7 @@ export class PlanQuestion extends LitElement {
     question: { attribute: false },
     yes: { attribute: false },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   declare planned: Planned | undefined;
   declare question: string;
   /** The label of the button that makes the change. */
@@ -25,7 +25,7 @@ export class PlanQuestion extends LitElement {
     controls,
     effectStyles,
     css`
-      .plan { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding-block: 4px 8px; font-size: 0.875rem; }
+      .plan { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding-block: 4px 8px; font-size: 0.875rem; overflow-wrap: anywhere; }
       .effects { padding: 8px 10px; }
     `,
   ];

@@ -5,10 +5,10 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, svg } from 'lit';
 import type { DifferingPartition, SeenComparison, SentKey } from '../state/comparison.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, nodes } from '../theme/shared.ts';
 import { ago } from '../words.ts';
+import type { Inspected } from './inspected.ts';
 
 const branchCount = 16;
 const leavesMost = 6;
@@ -18,7 +18,7 @@ const leastHeight = 136;
 
 export class RepairPanel extends LitElement {
   static override properties = { session: { attribute: false } };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
 
   static override styles = [
     base,
@@ -27,7 +27,8 @@ export class RepairPanel extends LitElement {
       :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }
       h2 { font-size: 1rem; }
       .trees { display: grid; grid-template-columns: 84px minmax(0, 1fr) 84px; font-size: 0.8125rem; }
-      .trees > .node { grid-row: 1; }
+      .trees > .node { grid-row: 1; white-space: normal; overflow-wrap: anywhere; }
+      p { overflow-wrap: anywhere; }
       .trees > .node:nth-child(2) { grid-column: 2 / 4; justify-self: end; }
       svg { inline-size: 84px; fill: var(--card); stroke: var(--line-strong); stroke-width: 1; }
       svg.other { scale: -1 1; grid-column: 3; }
@@ -63,7 +64,7 @@ export class RepairPanel extends LitElement {
       ${found ? this.#found(session, found) : nothing}`;
   }
 
-  #found(session: OpenSession, { begunBy, peer, compared, differing, sent, copies }: SeenComparison) {
+  #found(session: Inspected, { begunBy, peer, compared, differing, sent, copies }: SeenComparison) {
     const { names, view, store } = session;
     const placed = sent.map((each) => ({ ...each, ...leafOf(store.explain(each.key)) }));
     const shown =

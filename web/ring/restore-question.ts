@@ -5,10 +5,10 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, type PropertyValues } from 'lit';
 import { explained } from '../errors.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count, shortened } from '../words.ts';
 import { changedKeys, plannedInWords, type Reading, readFile } from './file-reading.ts';
+import type { Inspected } from './inspected.ts';
 
 type DryRun =
   | { readonly state: 'running' }
@@ -20,7 +20,7 @@ export class RestoreQuestion extends LitElement {
     store: { attribute: false },
     file: { attribute: false },
   };
-  declare store: OpenSession['store'];
+  declare store: Inspected['store'];
   declare file: File;
 
   #prefix = '';

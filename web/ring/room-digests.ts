@@ -1,14 +1,15 @@
 /**
- * Asks each node within reach for its digest ([MON-3]), every 2 s while its host is on the page and the page is shown. Invariant:
+ * Asks each node within reach for its digest ([MON-3]), every 2 s while its host shows digests. Invariant:
  * there is no digest of a node that cannot be reached, or has not answered for a while. Commits stay known, with their times on
  * this tab's clock.
  */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { NodeDigest, NodeId } from '../../src/index.ts';
-import { relayOf, those } from '../state/reachability.ts';
-import type { OpenSession } from '../state/room-controller.ts';
+import { relayOf } from '../state/reachability.ts';
+import type { Inspected } from './inspected.ts';
 
-const everyMs = 2000;
+/** Just under two sessions. */
+const everyMs = 1900;
 /** An older digest is dropped: the links of its node may have changed since. */
 const forgottenMs = 10_000;
 const commitsMost = 200;
@@ -22,46 +23,40 @@ export interface Commit {
   readonly at: number;
 }
 
-interface Host extends ReactiveControllerHost {
-  readonly session: OpenSession | undefined;
-}
-
 export class RoomDigests implements ReactiveController {
   readonly latest = new Map<NodeId, NodeDigest>();
   /** The oldest first. */
   commits: readonly Commit[] = [];
-  readonly #host: Host;
-  #timer: ReturnType<typeof setInterval> | undefined;
+  readonly #host: ReactiveControllerHost;
+  readonly #session: () => Inspected | undefined;
+  #askedAt = -everyMs;
   #frame = 0;
 
-  constructor(host: Host) {
+  /** `session` returns undefined while the host shows no digests. */
+  constructor(host: ReactiveControllerHost, session: () => Inspected | undefined) {
     this.#host = host;
+    this.#session = session;
     host.addController(this);
   }
 
-  hostConnected(): void {
-    this.#timer = setInterval(() => this.#ask(), everyMs);
-    document.addEventListener('visibilitychange', this.#ask);
-  }
-
   hostDisconnected(): void {
-    clearInterval(this.#timer);
     cancelAnimationFrame(this.#frame);
-    document.removeEventListener('visibilitychange', this.#ask);
   }
 
-  /** Asks at once when the host gets its session, not only after the first interval. */
+  /** The host gets a session each second while it is shown, so this needs no timer. */
   hostUpdate(): void {
-    const reached = this.#reached();
+    const session = this.#session();
+    const reached = session ? linkedIn(session) : [];
+    const now = performance.now();
     for (const [node, { at }] of this.latest)
-      if (!reached.includes(node) || performance.now() - at > forgottenMs) this.latest.delete(node);
-    if (this.latest.size === 0) this.#ask();
+      if (!reached.includes(node) || now - at > forgottenMs) this.latest.delete(node);
+    if (!session || (this.latest.size > 0 && now - this.#askedAt < everyMs)) return;
+    this.#askedAt = now;
+    this.#ask(session, reached);
   }
 
-  readonly #ask = (): void => {
-    const { session } = this.#host;
-    if (!session || document.hidden) return;
-    for (const node of this.#reached()) {
+  #ask(session: Inspected, nodes: readonly NodeId[]): void {
+    for (const node of nodes) {
       session.store.ask(node).then(
         (digest) => {
           if (this.latest.get(node) === digest) return;
@@ -75,9 +70,9 @@ export class RoomDigests implements ReactiveController {
         () => undefined,
       );
     }
-  };
+  }
 
-  #heard({ node, at, actor, commits }: NodeDigest, { view, eventLog }: OpenSession): void {
+  #heard({ node, at, actor, commits }: NodeDigest, { view, eventLog }: Inspected): void {
     if (actor) eventLog.writers.set(actor, node);
     const { rttMs = 0 } = view.members.find(({ id }) => id === node) ?? {};
     const isKnown = (key: string, dots: readonly string[]) =>
@@ -86,12 +81,8 @@ export class RoomDigests implements ReactiveController {
     const placed = news.map(({ key = '', dots, msAgo }) => ({ node, key, dots, at: at - rttMs / 2 - msAgo }));
     this.commits = [...this.commits, ...placed].slice(-commitsMost);
   }
-
-  #reached(): NodeId[] {
-    const { session } = this.#host;
-    if (!session) return [];
-    const { view, cuts } = session;
-    // Only a linked node can be asked.
-    return [view.self.id, ...those('reached', view, cuts).filter((node) => relayOf(node, view) === undefined)];
-  }
 }
+
+/** This tab, and the members that it can ask: only a linked node answers. */
+const linkedIn = ({ model, view }: Inspected): NodeId[] =>
+  model.reached.tabs.filter(({ id, isYou, member }) => isYou || (member && !relayOf(id, view))).map(({ id }) => id);

@@ -8,10 +8,10 @@ import { live } from 'lit/directives/live.js';
 import type { RingConfig } from '../../src/index.ts';
 import { type Amount, duration, isUnit, unitName, units } from '../durations.ts';
 import { announce } from '../shell/announce.ts';
-import type { OpenSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count } from '../words.ts';
 import { type Effect, effectList, effectStyles } from './effects.ts';
+import type { Inspected } from './inspected.ts';
 import {
   allFields,
   changeOf,
@@ -35,7 +35,7 @@ export class SettingsPanel extends LitElement {
     latest: { state: true },
     more: { state: true },
   };
-  declare session: OpenSession | undefined;
+  declare session: Inspected | undefined;
   declare draft: Draft;
   /** The error that refused the change; it becomes words only when shown, because the visitor may change the language. */
   declare refused: unknown;
@@ -70,7 +70,7 @@ export class SettingsPanel extends LitElement {
       .field[data-edited] :is(input, select) { border-color: var(--accent); background: var(--accent-soft); }
       .field [aria-invalid='true'] { border-color: var(--bad) !important; background: var(--bad-soft) !important; }
       .error { color: var(--bad); overflow-wrap: anywhere; }
-      .bar { position: sticky; inset-block-end: var(--bar-end, 0); z-index: 1; display: flex; flex-wrap: wrap; align-items: center; justify-content: end; gap: 4px 8px; padding-block: 8px; background: var(--card); border-block-start: 1px solid var(--line); }
+      .bar { position: sticky; inset-block-end: 0; z-index: 1; display: flex; flex-wrap: wrap; align-items: center; justify-content: end; gap: 4px 8px; padding-block: 8px; background: var(--card); border-block-start: 1px solid var(--line); }
       .bar p { flex: 1 1 100%; }
       @media (forced-colors: active) {
         .field [aria-invalid='true'] { outline: 2px solid CanvasText; }
@@ -238,7 +238,7 @@ export class SettingsPanel extends LitElement {
   }
 }
 
-type NodeConfig = OpenSession['view']['ring']['config'];
+type NodeConfig = Inspected['view']['ring']['config'];
 
 /** "Replacing absent tabs 10 min → 1 h, Copies of a key (N) 3 → 4" */
 function differences(before: RingConfig, after: RingConfig): string {

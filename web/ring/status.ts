@@ -2,7 +2,8 @@
 import { msg, str } from '@lit/localize';
 import type { NodeView } from '../../src/index.ts';
 import type { CutState } from '../state/cut-control.ts';
-import { linkOf, type Reach, reachOf, relayOf } from '../state/reachability.ts';
+import { linkOf, type Reach, relayOf } from '../state/reachability.ts';
+import type { Tab } from '../state/room-tabs.ts';
 import type { IconName } from '../theme/icons.ts';
 
 export interface Status {
@@ -10,8 +11,6 @@ export interface Status {
   readonly icon: IconName;
   readonly tone: 'good' | 'warn' | 'bad' | 'soft';
 }
-
-type Member = NodeView['members'][number];
 
 const words = (): Readonly<Record<Reach, Status>> => ({
   reached: { word: msg('up'), icon: 'up', tone: 'good' },
@@ -25,14 +24,12 @@ const words = (): Readonly<Record<Reach, Status>> => ({
 });
 
 /** A node that this tab has cut itself is neither dead nor silent: it is cut off. */
-export function statusOf(member: Member, view: NodeView, cuts: CutState): Status {
-  const reach = reachOf(member, view, cuts);
-  if (reach === 'reached' && member.status === 'hidden')
-    return { word: msg('hidden tab'), icon: 'hidden', tone: 'soft' };
+export function statusOf({ id, state, member }: Tab, view: NodeView): Status {
+  if (state !== 'reached') return words()[state];
+  if (member?.status === 'hidden') return { word: msg('hidden tab'), icon: 'hidden', tone: 'soft' };
   // A visitor in a crowd reaches most members through its gateways, which the page says once.
-  const isUnusual = !(view.crowd && view.self.visits) && relayOf(member.id, view) !== undefined;
-  if (reach === 'reached' && isUnusual) return { word: msg('up, relayed'), icon: 'up', tone: 'good' };
-  return words()[reach];
+  const isUnusual = !(view.crowd && view.self.visits) && relayOf(id, view) !== undefined;
+  return isUnusual ? { word: msg('up, relayed'), icon: 'up', tone: 'good' } : words().reached;
 }
 
 export const linkWord = (view: NodeView, id: string, cuts: CutState, nameOf: (id: string) => string): string => {

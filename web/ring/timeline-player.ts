@@ -3,13 +3,11 @@
  * are asked for only while it plays. With reduced motion it does not play by itself: it waits at the first step for Next.
  */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
-import { html, LitElement, nothing, type PropertyValues } from 'lit';
+import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { Turn } from '../picture/picture-steps.ts';
 import type { Flight } from '../picture/scene.ts';
 import { base } from '../theme/shared.ts';
-import { milliseconds } from '../words.ts';
 import '../picture/picture-steps.ts';
-import { barStyles } from './bar-styles.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The state that is shown; `step` is the last one that has happened. */
@@ -37,7 +35,7 @@ export class TimelinePlayer extends LitElement {
   #frame = 0;
   #drawnAt = 0;
 
-  static override styles = [base, barStyles];
+  static override styles = [base, css`div { display: flex; flex-wrap: wrap; gap: 2px; }`];
 
   constructor() {
     super();
@@ -126,13 +124,10 @@ export class TimelinePlayer extends LitElement {
   }
 
   protected override render() {
-    const step = this.timeline?.steps[this.step];
-    if (!step) return nothing;
-    return html`<div class="bar" role="group" aria-labelledby="title">
-      <h2 id="title">${msg('Change')}</h2>
+    if (!this.timeline) return nothing;
+    return html`<div role="group" aria-label=${msg('Change')}>
       <tb-steps .isSmall=${true} .isFirst=${this.step === 0} .isPlaying=${this.isPlaying} .isSlow=${this.isSlow}
         @turn=${this.#turn} @play=${this.#play} @slower=${() => (this.isSlow = !this.isSlow)}></tb-steps>
-      <p data-testid="life-step"><span class="soft">${milliseconds(step.ms)}</span> ${step.text}</p>
     </div>`;
   }
 }

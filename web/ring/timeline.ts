@@ -57,6 +57,17 @@ export function lastTimeline(
   };
 }
 
+/** The first event of each write that this tab has made or received, the oldest first. */
+export const writesIn = (events: readonly TraceEvent[]): readonly TraceEvent[] =>
+  events.filter((event) => event.key && isBeginning(event) && !isRepair(event));
+
+/** Leaves out the later writes of the key, so that `write` is its last one. Answers to `write` may have come after they began. */
+export function eventsUpTo(events: readonly TraceEvent[], write: TraceEvent): readonly TraceEvent[] {
+  const next = writesIn(events).find(({ key, seq }) => key === write.key && seq > write.seq);
+  const isOfWrite = ({ request }: TraceEvent): boolean => request !== undefined && request === write.request;
+  return next ? events.filter((event) => event.seq < next.seq || isOfWrite(event)) : events;
+}
+
 const isBeginning = ({ kind, name }: TraceEvent): boolean =>
   (kind === 'asked' && name === 'put') || (kind === 'received' && name in answers);
 

@@ -13,23 +13,22 @@ test('a writer has the name of its node if that is known, with a number if the n
     return { dot: `${actor}:${at + 7}`, context: '', seen: {}, apart: [], deleted: false, bytes: 1 };
   });
   const replica: ReplicaState = { node: 'x', role: 'primary', reachable: true, versions, hintFor: [] };
-  const session = {
-    view: { self: { id: 'self', actor: own } },
+  const writers = new Map([
+    [own, 'self'],
+    [before, 'self'],
+    [heard, 'other'],
+  ]);
+  const model = {
     names: (id: string) => ({ name: `node ${id}` }),
-    eventLog: {
-      writers: new Map([
-        [before, 'self'],
-        [heard, 'other'],
-      ]),
-    },
+    writerOf: (actor: string) => writers.get(actor),
   } as unknown as Parameters<typeof nameActors>[1];
   const held = heldVersions([replica]);
-  const names = nameActors(held, session);
+  const names = nameActors(held, model);
   expect(held.map((version) => versionName(version, names))).toEqual([
     'node self (1) #7',
     'node self (2) #8',
     'node other #9',
-    'Unknown tab 1 #10',
-    'Unknown tab 2 #11',
+    'An earlier tab (1) #10',
+    'An earlier tab (2) #11',
   ]);
 });

@@ -3,22 +3,21 @@
  * have reported theirs, and of nodes whose puts it has traced; others are numbered.
  */
 import { msg, str } from '@lit/localize';
-import type { OpenSession } from '../state/room-controller.ts';
+import type { RoomModel } from '../state/room-model.ts';
 import type { HeldVersion } from './held-versions.ts';
 
 export type ActorNames = (actor: string) => string;
 
 export function nameActors(
   versions: readonly HeldVersion[],
-  { view, names, eventLog }: Pick<OpenSession, 'view' | 'names' | 'eventLog'>,
+  { names, writerOf }: Pick<RoomModel, 'names' | 'writerOf'>,
 ): ActorNames {
   const actors = [...new Set(versions.map(({ actor }) => actor))];
-  const nodeOf = (actor: string) => (actor === view.self.actor ? view.self.id : eventLog.writers.get(actor));
   return (actor) => {
-    const node = nodeOf(actor);
-    const same = actors.filter((other) => nodeOf(other) === node);
+    const node = writerOf(actor);
+    const same = actors.filter((other) => writerOf(other) === node);
     const place = same.indexOf(actor) + 1;
-    if (node === undefined) return msg(str`Unknown tab ${place}`);
+    if (node === undefined) return same.length > 1 ? msg(str`An earlier tab (${place})`) : msg('An earlier tab');
     return same.length > 1 ? `${names(node).name} (${place})` : names(node).name;
   };
 }

@@ -1,24 +1,39 @@
 /**
- * The versions of a key that the replicas hold, with buttons that replace siblings by one put with the context of all ([VER-2],
- * [VER-6]).
+ * The versions of a key that the replicas hold, with their values, and buttons that replace siblings by one put with the context of all
+ * ([VER-2], [VER-6]).
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { addWinsMap, type ReplicaState } from '../../src/index.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import type { OpenSession } from '../state/room-controller.ts';
-import { base, controls, nodes } from '../theme/shared.ts';
-import { listed, shortened } from '../words.ts';
+import { base, controls } from '../theme/shared.ts';
+import { bytes, listed, shortened } from '../words.ts';
 import { type HeldVersion, heldVersions } from './held-versions.ts';
+import type { Inspected } from './inspected.ts';
+import { valuesOf, verbatim } from './stored-values.ts';
+import { type ValueText, valueText } from './value-text.ts';
 import { type ActorNames, nameActors, versionName } from './version-words.ts';
 
-const { entries, isAddWinsMap, merge } = addWinsMap;
+const { isAddWinsMap, merge } = addWinsMap;
 
-/** How many characters of a value are shown. */
-const shown = 160;
+/** In characters of a value: at first, and after "Show more". */
+const shortLength = 240;
+const longLength = 20_000;
 
-export class VersionsPanel extends LitElement {
+interface Value {
+  readonly decoded: unknown;
+  readonly shown: ValueText;
+  readonly isLong: boolean;
+}
+
+const shownValue = (decoded: unknown, isLong: boolean): Value => ({
+  decoded,
+  shown: valueText(decoded, isLong ? longLength : shortLength, true),
+  isLong,
+});
+
+class VersionsPanel extends LitElement {
   static override properties = {
     session: { attribute: false },
     keyName: { attribute: false },
@@ -26,25 +41,26 @@ export class VersionsPanel extends LitElement {
     values: { state: true },
     failed: { state: true },
   };
-  declare session: OpenSession | undefined;
-  declare keyName: string | undefined;
+  declare session: Inspected;
+  declare keyName: string;
   /** The replicas' states without values; this panel asks for the values itself. */
-  declare held: readonly ReplicaState[] | undefined;
+  declare held: readonly ReplicaState[];
   /** The values by the dots of their versions. */
-  declare values: ReadonlyMap<string, unknown>;
+  declare values: ReadonlyMap<string, Value>;
   declare failed: string | undefined;
   #versions: readonly HeldVersion[] = [];
 
   static override styles = [
     base,
     controls,
-    nodes,
     css`
-      section { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; margin-block-start: 16px; }
-      ul { display: grid; gap: 8px; }
-      li { display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; gap: 4px 8px; padding-block-start: 8px; border-block-start: 1px solid var(--line); }
-      li > :not(button, strong) { grid-column: 1 / -1; }
-      code { overflow-wrap: anywhere; }
+      section, ul { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; }
+      section:focus { outline: none; }
+      li { display: grid; grid-template-columns: minmax(0, 1fr); justify-items: start; gap: 2px; padding: 10px 12px; border-radius: var(--radius); background: var(--sunken); }
+      li[data-replaced] { background: none; outline: 1px dashed var(--line-strong); outline-offset: -1px; }
+      code { max-inline-size: 100%; white-space: pre-wrap; overflow: clip; unicode-bidi: plaintext; }
+      .about { display: flex; align-items: center; gap: 8px; inline-size: 100%; font-size: 0.8125rem; }
+      .about > span { flex: 1; min-inline-size: 0; overflow-wrap: anywhere; }
     `,
   ];
 
@@ -56,8 +72,12 @@ export class VersionsPanel extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const dots = this.#dots;
-    if (changed.has('held')) this.#versions = heldVersions(this.held ?? []);
-    if (changed.has('keyName')) this.failed = undefined;
+    if (changed.has('held')) this.#versions = heldVersions(this.held);
+    if (changed.has('keyName')) {
+      this.failed = undefined;
+      // Versions of different keys may have the same dot.
+      this.values = new Map();
+    }
     if (dots !== this.#dots || changed.has('keyName')) void this.#look(this.#dots);
   }
 
@@ -65,36 +85,37 @@ export class VersionsPanel extends LitElement {
     return this.#versions.map(({ dot }) => dot).join();
   }
 
-  /** Uses an inspection, because a get would repair a lagging replica before the panel could show it. */
-  async #look(dots: string): Promise<void> {
-    const { keyName, session } = this;
-    if (!session || !keyName || dots === '') return;
-    const replicas = await session.store.inspect(keyName, { values: true }).catch(() => []);
-    if (this.keyName !== keyName || this.#dots !== dots) return;
-    const versions = replicas.flatMap((replica) => replica.versions);
-    this.values = new Map(versions.flatMap(({ dot, value }) => (value === undefined ? [] : [[dot, value]])));
-  }
-
   get #siblings(): readonly HeldVersion[] {
     return this.#versions.filter(({ isSibling }) => isSibling);
   }
 
-  /** Writes one version that replaces all shown ones. If other versions have come since, it shows them instead. */
-  async #keep(value: unknown): Promise<void> {
+  async #look(dots: string): Promise<void> {
     const { keyName, session } = this;
-    if (!session || !keyName) return;
+    if (dots === '') return;
+    const values = await valuesOf(session.store, keyName).catch(() => new Map<string, unknown>());
+    if (this.keyName !== keyName || this.#dots !== dots) return;
+    this.values = new Map([...values].map(([dot, value]) => [dot, this.values.get(dot) ?? shownValue(value, false)]));
+  }
+
+  /**
+   * Writes one version that replaces all shown ones: the chosen one, or the merge of all add-wins maps. If other versions have come
+   * since, it shows them instead.
+   */
+  async #keep(chosen: string | { readonly merged: unknown }): Promise<void> {
+    const { keyName, session } = this;
+    const store = typeof chosen === 'string' ? verbatim(session) : session.store;
     this.failed = undefined;
-    const { store } = session;
     try {
-      const { dots, context } = await store.get(keyName);
+      const { dots, values, context } = await store.get(keyName);
+      const value = typeof chosen === 'string' ? values[dots.indexOf(chosen)] : chosen.merged;
       const isShown = dots.every((dot) => this.#versions.some((version) => version.dot === dot));
-      if (isShown) await store.put(keyName, value, { context });
+      if (isShown && value !== undefined) await store.put(keyName, value, { context });
       const { dots: left } = await store.get(keyName);
       this.dispatchEvent(new CustomEvent('written'));
-      const isOne = left.length === 1;
+      const key = shortened(keyName);
       announce(
         this,
-        isOne ? msg(str`${keyName} has one version.`) : msg(str`Other tabs have saved new versions of ${keyName}.`),
+        left.length === 1 ? msg(str`${key} has one version.`) : msg(str`Other tabs have saved new versions of ${key}.`),
       );
       this.renderRoot.querySelector<HTMLElement>('[tabindex]')?.focus();
     } catch (error) {
@@ -105,57 +126,53 @@ export class VersionsPanel extends LitElement {
 
   protected override render() {
     const { session, failed } = this;
-    const [version, another] = this.#versions;
-    if (!session || !version) return nothing;
-    const names = nameActors(this.#versions, session);
+    if (this.#versions.length === 0) return html`<p class="small soft">${this.#nothingHeld()}</p>`;
+    const names = nameActors(this.#versions, session.model);
+    const siblings = this.#siblings;
+    const values = siblings.flatMap(({ dot }) => this.values.get(dot) ?? []);
+    const maps = values.map(({ decoded }) => decoded).filter(isAddWinsMap);
+    const canMerge = maps.length > 1 && maps.length === siblings.length;
+    // Keeping one version of an item would drop the edits of the others.
+    const isItem = values.some(({ shown }) => shown.kind === 'item');
+    const advice = isItem
+      ? msg(str`${siblings.length} versions, written apart. The collection merges them field by field.`)
+      : msg(
+          str`${siblings.length} versions, written apart: each was saved without reading the others. Choose what to keep.`,
+        );
     return html`<section data-testid="versions" tabindex="-1" aria-label=${msg('Versions')}>
       ${failed ? html`<p class="notice bad small">${failed}</p>` : nothing}
-      ${
-        another
-          ? this.#several(names, session)
-          : html`<p class="small" data-dot=${version.dot}>${msg(html`One version: <strong>${versionName(version, names)}</strong>.`)}${this.#value(version)}</p>`
-      }
+      ${siblings.length > 1 ? html`<p class="small">${advice}</p>` : nothing}
+      <ul>${this.#versions.map((version, at) => this.#version(version, at + 1, names, siblings.length > 1 && !isItem))}</ul>
+      ${canMerge ? html`<p><button class="primary compact" @click=${() => this.#keep({ merged: maps.reduce(merge) })}>${msg('Keep all of them, merged')}</button></p>` : nothing}
     </section>`;
   }
 
-  #several(names: ActorNames, session: OpenSession) {
-    const { length } = this.#siblings;
-    const values = this.#siblings.flatMap(({ dot }) => this.values.get(dot) ?? []);
-    const carts = values.filter(isAddWinsMap);
-    const canMerge = carts.length > 1 && carts.length === this.#siblings.filter(({ deleted }) => !deleted).length;
-    return html`
-      ${length > 1 ? html`<p class="small">${msg(str`${length} versions, written apart: each was saved without reading the others. Choose what to keep.`)}</p>` : nothing}
-      <ul>${this.#versions.map((version, at) => this.#version(version, at + 1, names, session))}</ul>
-      ${canMerge ? html`<p><button class="primary compact" @click=${() => this.#keep(carts.reduce(merge))}>${msg('Keep all of them, merged')}</button></p>` : nothing}`;
+  #nothingHeld(): string {
+    return this.held.every(({ role, reachable }) => reachable || role !== 'primary')
+      ? msg('Nothing is stored under this key yet.')
+      : msg('No tab within reach has this key.');
   }
 
-  #value({ dot }: HeldVersion) {
+  #version(version: HeldVersion, place: number, names: ActorNames, isChoice: boolean) {
+    const { dot, deleted, isSibling } = version;
     const value = this.values.get(dot);
-    return value === undefined ? nothing : html` <code class="small">${textOf(value)}</code>`;
-  }
-
-  #version(version: HeldVersion, place: number, names: ActorNames, session: OpenSession) {
-    const value = this.values.get(version.dot);
-    const holders = version.holders.map((node) => session.names(node).name);
-    return html`<li data-dot=${version.dot} ?data-replaced=${!version.isSibling}>
-      <strong class="small">${versionName(version, names)}</strong>
-      ${version.isSibling && value !== undefined && this.#siblings.length > 1 ? html`<button class="compact" @click=${() => this.#keep(value)}>${msg(str`Keep version ${place}`)}</button>` : nothing}
-      ${version.deleted ? html`<span class="small">${msg('a deletion')}</span>` : nothing}
-      ${this.#value(version)}
-      ${version.isSibling ? nothing : html`<span class="small soft">${msg(str`Replaced, but still stored by ${listed(holders)}.`)}</span>`}
+    const holders = version.holders.map((node) => this.session.names(node).name);
+    const facts = [
+      versionName(version, names),
+      ...(value?.shown.kind === 'item' ? [msg('item of a collection')] : []),
+      ...(value?.shown.isCut || value?.shown.kind === 'binary' ? [bytes(version.bytes)] : []),
+    ];
+    const lengthen = () => (this.values = new Map(this.values).set(dot, shownValue(value?.decoded, true)));
+    return html`<li data-dot=${dot} ?data-replaced=${!isSibling}>
+      ${deleted ? html`<span class="small">${msg('a deletion')}</span>` : html`<code class="mono">${value?.shown.text ?? '…'}</code>`}
+      <div class="about">
+        <span class="soft">${facts.join(' · ')}</span>
+        ${value?.shown.isCut && !value.isLong ? html`<button class="plain compact" @click=${lengthen}>${msg('Show more')}</button>` : nothing}
+        ${isChoice && isSibling && value ? html`<button class="compact" @click=${() => this.#keep(dot)}>${msg(str`Keep version ${place}`)}</button>` : nothing}
+      </div>
+      ${isSibling ? nothing : html`<span class="small soft">${msg(str`Replaced, but still stored by ${listed(holders)}.`)}</span>`}
     </li>`;
   }
-}
-
-function textOf(value: unknown): string {
-  if (isAddWinsMap(value))
-    return (
-      entries(value)
-        .map(({ item, quantity }) => `${quantity} × ${item}`)
-        .join(', ') || msg('an empty cart')
-    );
-  const text = JSON.stringify(value) ?? String(value);
-  return shortened(text, shown);
 }
 
 customElements.define('tb-versions', VersionsPanel);

@@ -8,6 +8,13 @@ type Walk = Placement['walk'];
 
 const ownersIn = (stops: Walk): number => stops.filter(({ role }) => role === 'primary').length;
 
+/** The walk may skip a node, and take it later. This keeps the stop that takes it, or else the first one that skips it. */
+export function oncePerNode(walk: Walk): Walk {
+  const stopOf = (node: string) =>
+    walk.find((stop) => stop.node === node && stop.role !== 'skipped') ?? walk.find((stop) => stop.node === node);
+  return walk.filter((stop) => stop === stopOf(stop.node));
+}
+
 /** Why the walk skips a tab. The ring gives the reason in English, with the number of a stop. */
 export function reasonOf(reason: string, walk: Walk, probationMs: number): string {
   const [, what, stop] = /^same (zone|node) as stop (\d+)$/.exec(reason) ?? [];

@@ -44,10 +44,10 @@ const parts = (message: string): string[] => message.split(/\b([a-z0-9]{12})\b/)
 /** Links each node of the message to its line among the members, where it can be removed, and each key to its versions. */
 function named(message: string, { view, names, room }: OpenSession, follow: (event: Event) => void) {
   const members = new Set(view.members.map(({ id }) => id));
-  const link = (route: { node: string } | { key: string }, content: unknown) =>
+  const link = (route: { node: string } | { key: string; show: 'key' }, content: unknown) =>
     html`<a href=${invitationTo({ page: 'ring', room, ...route })} @click=${follow}>${content}</a>`;
   return message.split(keys).map((part, at) => {
-    if (at % 2 === 1) return link({ key: String(JSON.parse(part)) }, part);
+    if (at % 2 === 1) return link({ key: String(JSON.parse(part)), show: 'key' }, part);
     return parts(part).map((word) => (members.has(word) ? link({ node: word }, nodeLabel(names(word))) : word));
   });
 }

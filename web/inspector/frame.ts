@@ -1,0 +1,141 @@
+/**
+ * The content of `<tabring-inspector>`. The demo has a session, an address, a status line and colours of its own. In any other page,
+ * the frame supplies all four. Invariant: it changes nothing outside of itself but the store, and that only at a press.
+ */
+import { msg } from '@lit/localize';
+import { html, LitElement, nothing, type PropertyValues } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import type { Choice, Chooser, Inspected } from '../ring/inspected.ts';
+import '../ring/view.ts';
+import type { Announcement, Announcer } from '../shell/announce.ts';
+import '../shell/announce.ts';
+import { FocusKeeper } from '../shell/focus-keeper.ts';
+import { base, controls } from '../theme/shared.ts';
+import { isStore } from './element.ts';
+import { frameStyles } from './frame-styles.ts';
+import { alarmList, statusLine } from './status-line.ts';
+import { StoreFollower } from './store-follower.ts';
+
+export interface Demo {
+  readonly session: Inspected;
+  readonly choice: Choice;
+  readonly chooser: Chooser;
+}
+
+/** An application's first question is what it has stored. */
+const firstChoice: Choice = { show: 'key' };
+
+class Frame extends LitElement {
+  static override properties = {
+    store: { attribute: false },
+    roomFaults: { attribute: false },
+    demo: { attribute: false },
+    choice: { state: true },
+  };
+  /** Whatever the application has passed. */
+  declare store: unknown;
+  declare roomFaults: boolean;
+  declare demo: Demo | undefined;
+  declare choice: Choice;
+  #follower: StoreFollower | undefined;
+  readonly #wake = (): void => this.#follower?.refresh();
+  /** The first reports the end of `display: none`, the second the opening of a `<details>`. */
+  readonly #observers = [new ResizeObserver(this.#wake), new IntersectionObserver(this.#wake)];
+  readonly #chooser: Chooser = {
+    choose: (choice) => {
+      this.choice = choice;
+    },
+  };
+
+  static override styles = [base, controls, frameStyles];
+
+  constructor() {
+    super();
+    this.choice = firstChoice;
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    if (this.demo) return;
+    this.toggleAttribute('data-embedded', true);
+    for (const observer of this.#observers) observer.observe(this);
+    document.addEventListener('visibilitychange', this.#wake);
+    if (this.hasUpdated) this.#follow();
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    for (const observer of this.#observers) observer.disconnect();
+    document.removeEventListener('visibilitychange', this.#wake);
+    this.#follow();
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (this.demo) return;
+    if (changed.has('store')) this.choice = firstChoice;
+    if (changed.has('store') || changed.has('roomFaults')) this.#follow();
+    // The inspector has the colour scheme of the page. If the page names none, it has that of the system.
+    const shell = this.parentNode instanceof ShadowRoot ? this.parentNode.host : this;
+    this.toggleAttribute('data-system-scheme', getComputedStyle(shell).colorScheme === 'normal');
+  }
+
+  protected override firstUpdated(): void {
+    if (this.demo) return;
+    new FocusKeeper(this, () => this.renderRoot.querySelector('section'));
+    this.addEventListener('announce', this.#announce);
+    for (const type of ['keydown', 'keyup', 'keypress', 'input']) this.addEventListener(type, keepTyping);
+  }
+
+  #follow(): void {
+    const { store } = this;
+    this.#follower?.dispose();
+    this.#follower = undefined;
+    if (!this.isConnected || !isStore(store) || store.closed.aborted) return;
+    this.#follower = new StoreFollower(store, this.roomFaults, {
+      isShown: () => !document.hidden && this.checkVisibility(),
+      sessionChanged: () => this.requestUpdate(),
+      cutChanged: (isCut) => this.dispatchEvent(new CustomEvent('cut', { detail: isCut, bubbles: true })),
+    });
+  }
+
+  readonly #announce = (event: Event): void => {
+    if (!(event instanceof CustomEvent)) return;
+    event.stopPropagation();
+    const { detail }: CustomEvent<Announcement> = event;
+    this.renderRoot.querySelector<Announcer>('tb-announcer')?.say(detail);
+  };
+
+  protected override render() {
+    if (this.demo) return view(this.demo);
+    return html`<section lang="en" dir="ltr" tabindex="-1" aria-label=${msg('Tabring inspector')}>
+      ${this.#content()}<tb-announcer></tb-announcer>
+    </section>`;
+  }
+
+  #content() {
+    const { store, choice } = this;
+    if (store === undefined || store === null) return notice(msg('Waiting for a store…'));
+    if (!isStore(store)) return notice(msg('This is no store. Set the property “store” to an open store.'));
+    if (store.closed.aborted) return notice(msg('The store is closed.'));
+    const follower = this.#follower;
+    if (!follower?.session) return nothing;
+    const { session, ownCuts } = follower;
+    return html`${statusLine(session, ownCuts)}${alarmList(session)}
+      ${keyed(store, view({ session, choice, chooser: this.#chooser }))}`;
+  }
+}
+
+const view = ({ session, choice, chooser }: Demo) =>
+  html`<tb-ring-view .session=${session} .choice=${choice} .chooser=${chooser}></tb-ring-view>`;
+
+const notice = (text: string) => html`<p class="empty soft" role="status">${text}</p>`;
+
+/** The page cannot see that a field has the focus, and would take typed letters for its shortcuts. */
+function keepTyping(event: Event): void {
+  const isLeaving = event instanceof KeyboardEvent && ['Tab', 'Escape'].includes(event.key);
+  const [target] = event.composedPath();
+  if (!isLeaving && (target instanceof HTMLInputElement || target instanceof HTMLSelectElement))
+    event.stopPropagation();
+}
+
+customElements.define('tb-frame', Frame);

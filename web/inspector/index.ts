@@ -1,0 +1,49 @@
+/**
+ * An inspector for the store of any page: the ring, keys and their versions, writes, links and alarms. Importing this module defines
+ * the element `<tabring-inspector>`. On a server it does nothing.
+ *
+ * @module
+ */
+import type { Store } from '../../src/index.ts';
+import type { InspectorElement, InspectorOptions } from './api.ts';
+import { defineInspector, isStore } from './element.ts';
+import { addFloatingPanel } from './floating-panel.ts';
+
+export type { InspectorElement, InspectorOptions };
+
+defineInspector(() => import('./frame.ts'));
+
+/**
+ * Adds a button to a corner of the page, which opens the inspector in a floating panel. Returns a function that removes both. Without
+ * a store, as while `useStore` opens one, it adds nothing.
+ *
+ * Throws a TypeError if `store` is something else, such as the promise of a store.
+ */
+export function mountInspector(store: Store<unknown> | null | undefined, options: InspectorOptions = {}): () => void {
+  if (store === undefined || store === null || typeof document === 'undefined') return () => undefined;
+  if (!isStore(store))
+    throw new TypeError('mountInspector: the first argument is no store: pass the result of `await openStore(…)`');
+  return addFloatingPanel(store, options);
+}
+
+/** Derived from the props of a `div`, so that these types also compile without those of React. */
+type ReactProps<Elements> = (Elements extends { div: infer Div } ? Omit<Div, 'ref'> : unknown) & {
+  ref?: { current: InspectorElement | null } | ((element: InspectorElement | null) => void) | null | undefined;
+  store?: Store<unknown> | null | undefined;
+  'room-faults'?: boolean | undefined;
+};
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'tabring-inspector': InspectorElement;
+  }
+}
+
+declare module 'react' {
+  // biome-ignore lint/style/noNamespace: React declares its elements in this namespace.
+  namespace JSX {
+    interface IntrinsicElements {
+      'tabring-inspector': ReactProps<this>;
+    }
+  }
+}

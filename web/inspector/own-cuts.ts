@@ -1,0 +1,63 @@
+/**
+ * The cuts that the inspector has made in an application's store. Invariant: they end with the inspector, since nothing else on the
+ * page could end them.
+ */
+import type { NodeId, Store } from '../../src/index.ts';
+
+type Faults = Store<unknown>['faults'];
+
+export class OwnCuts {
+  /** Whether this tab also cuts off the tabs that join later. */
+  isOffline = false;
+  readonly #store: Store<unknown>;
+  readonly #changed: () => void;
+  readonly #nodes = new Set<NodeId>();
+  readonly #closing = new AbortController();
+
+  constructor(store: Store<unknown>, changed: () => void) {
+    this.#store = store;
+    this.#changed = changed;
+    store.addEventListener('membership', () => this.#stayOffline(), { signal: this.#closing.signal });
+  }
+
+  get isCut(): boolean {
+    return this.isOffline || this.#nodes.size > 0;
+  }
+
+  readonly cut: Faults['cut'] = (nodes, options) => {
+    for (const node of nodes) this.#nodes.add(node);
+    this.#store.faults.cut(nodes, options);
+    this.#changed();
+  };
+
+  readonly heal: Faults['heal'] = (nodes) => {
+    if (nodes?.length === 0) return;
+    this.isOffline = false;
+    for (const node of nodes ?? [...this.#nodes]) this.#nodes.delete(node);
+    this.#store.faults.heal(nodes);
+    this.#changed();
+  };
+
+  goOffline(): void {
+    this.isOffline = true;
+    // A link may be cut in one direction so far.
+    if (this.#nodes.size > 0) this.cut([...this.#nodes]);
+    this.#stayOffline();
+    this.#changed();
+  }
+
+  dispose(): void {
+    this.#closing.abort();
+    if (!this.#store.closed.aborted) this.heal([...this.#nodes]);
+  }
+
+  /** Cuts new nodes, and links that their other end has healed. */
+  #stayOffline(): void {
+    if (!this.isOffline) return;
+    const { self, members, visitors, links } = this.#store.view();
+    const known = [...members.map(({ id }) => id), ...visitors, ...links.map(({ peer }) => peer)];
+    const open = new Set(links.filter(({ state }) => state === 'open').map(({ peer }) => peer));
+    const uncut = known.filter((node) => node !== self.id && (!this.#nodes.has(node) || open.has(node)));
+    if (uncut.length > 0) this.cut([...new Set(uncut)]);
+  }
+}

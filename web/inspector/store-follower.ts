@@ -1,0 +1,106 @@
+/**
+ * Follows an application's store for the inspector, as the demo's controller follows its own. Invariant: it takes at most four views a
+ * second, and while the inspector is not shown it neither takes views nor traces.
+ */
+import type { Store } from '../../src/index.ts';
+import type { Inspected } from '../ring/inspected.ts';
+import { CutControl } from '../state/cut-control.ts';
+import { EventLog } from '../state/event-log.ts';
+import { Outages } from '../state/outages.ts';
+import { roomModel } from '../state/room-model.ts';
+import { commandStoreOf } from './command-store.ts';
+import { OwnCuts } from './own-cuts.ts';
+
+export interface FollowerHost {
+  isShown(): boolean;
+  /** There is another `session`. */
+  sessionChanged(): void;
+  /** Also called while the inspector is not shown. */
+  cutChanged(isCut: boolean): void;
+}
+
+const leastGapMs = 250;
+/** For the ages that the inspector shows. */
+const refreshMs = 1000;
+
+export class StoreFollower {
+  /** Undefined before the first view, and after the store has closed. */
+  session: Inspected | undefined;
+  readonly ownCuts: OwnCuts;
+  readonly #host: FollowerHost;
+  readonly #parts: Omit<Inspected, 'view' | 'model' | 'names' | 'cuts'>;
+  readonly #closing = new AbortController();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #takenAt = -leastGapMs;
+  /** Whether `#timer` is set for the end of the least gap. */
+  #isViewDue = false;
+
+  constructor(store: Store<unknown>, roomFaults: boolean, host: FollowerHost) {
+    this.#host = host;
+    this.ownCuts = new OwnCuts(store, () => {
+      host.cutChanged(this.ownCuts.isCut);
+      this.refresh();
+    });
+    const commands = commandStoreOf(store, this.ownCuts, roomFaults);
+    this.#parts = {
+      embedded: { roomFaults },
+      // A store does not tell the name of its room.
+      room: '',
+      store,
+      classroom: undefined,
+      authority: { mayCommand: true, configure: (change) => store.configure(change) },
+      cutControl: new CutControl(commands, this.refresh),
+      // The application owns the store, and the inspector could not open it again. So it never kills the node.
+      outages: new Outages(commands, new Set(), () => undefined),
+      eventLog: new EventLog(store, this.refresh),
+    };
+    const { signal } = this.#closing;
+    for (const type of ['membership', 'alarm']) store.addEventListener(type, this.refresh, { signal });
+    store.closed.addEventListener('abort', () => this.#end(), { signal });
+    this.refresh();
+  }
+
+  /** Takes a view as soon as the least gap allows. */
+  readonly refresh = (): void => {
+    if (this.#isViewDue || this.#closing.signal.aborted) return;
+    this.#isViewDue = true;
+    this.#takeIn(this.#takenAt + leastGapMs - performance.now());
+  };
+
+  dispose(): void {
+    this.#closing.abort();
+    clearTimeout(this.#timer);
+    const { cutControl, outages, eventLog } = this.#parts;
+    for (const part of [cutControl, outages, eventLog, this.ownCuts]) part.dispose();
+    this.#host.cutChanged(false);
+  }
+
+  #end(): void {
+    this.dispose();
+    this.session = undefined;
+    this.#host.sessionChanged();
+  }
+
+  #takeIn(ms: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#take(), Math.max(0, ms));
+  }
+
+  #take(): void {
+    this.#isViewDue = false;
+    this.#takenAt = performance.now();
+    const { store, cutControl, outages, eventLog } = this.#parts;
+    if (!this.#host.isShown()) return eventLog.dispose();
+    const view = store.view();
+    const cuts = cutControl.state(view);
+    const model = roomModel(view, {
+      cuts,
+      outage: outages.latest,
+      writerOf: (actor) => eventLog.writers.get(actor),
+      now: this.#takenAt,
+    });
+    this.session = { ...this.#parts, view, model, names: model.names, cuts };
+    this.#host.sessionChanged();
+    this.#takeIn(refreshMs);
+  }
+}

@@ -1,0 +1,15 @@
+/** Explains only the lines that the band has now; the states of nodes stand at the nodes. */
+import { msg } from '@lit/localize';
+import { html, nothing } from 'lit';
+import { takersOf } from '../picture/band.ts';
+import { isThere, type SceneNode } from '../picture/scene.ts';
+
+export function legend(primaries: readonly (readonly string[])[], nodes: readonly SceneNode[]) {
+  const there = new Set(nodes.filter(isThere).map(({ id }) => id));
+  const takers = new Set(takersOf(primaries, there));
+  const areAllAway = takers.has('stand-ins') || takers.has('none');
+  return html`<div class="legend">
+    ${takers.has('some') ? html`<span><i></i>${msg('an owner is away')}</span>` : nothing}
+    ${areAllAway ? html`<span><i class="worse"></i>${msg('all owners are away')}</span>` : nothing}
+  </div>`;
+}

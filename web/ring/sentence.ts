@@ -1,0 +1,54 @@
+/** The one sentence beside the ring: about the chosen key, the chosen tab, or all keys. */
+import { msg, str } from '@lit/localize';
+import { html, type TemplateResult } from 'lit';
+import type { Placement } from '../../src/index.ts';
+import { forLanguage } from '../language.ts';
+import { groupOf, type RoomModel } from '../state/room-model.ts';
+import { isReached, type Tab } from '../state/room-tabs.ts';
+import { counted } from '../state/room-words.ts';
+import { share, shortened } from '../words.ts';
+import { shares } from './shares.ts';
+
+type Sentence = TemplateResult | string;
+
+/** More tabs are counted, not named. */
+const mostNamed = 4;
+
+const list = forLanguage((tag) => new Intl.ListFormat(tag, { type: 'conjunction' }));
+
+/** `bdi`: a name or key that is written from right to left must not reorder the sentence. */
+const nameOf = ({ slot, name }: Tab) => html`<bdi class="tab" data-slot=${slot}>${name}</bdi>`;
+
+function namesOf(tabs: readonly Tab[]) {
+  if (tabs.length > mostNamed) return counted(groupOf(tabs));
+  const parts = list().formatToParts(tabs.map(({ id }) => id));
+  return parts.map(({ value }) => {
+    const tab = tabs.find(({ id }) => id === value);
+    return tab ? nameOf(tab) : value;
+  });
+}
+
+export function keySentence(keyName: string, { walk }: Placement, { tabs }: RoomModel): Sentence {
+  const key = html`<strong><bdi>${shortened(keyName, 40)}</bdi></strong>`;
+  const owners = walk.flatMap(({ node, role }) => (role === 'primary' && tabs.find(({ id }) => id === node)) || []);
+  const absent = owners.filter((owner) => !isReached(owner));
+  if (owners.length === 0) return msg(html`${key} has no owner yet.`);
+  if (absent.length === 0) return msg(html`${key} belongs to ${namesOf(owners)}.`);
+  if (absent.length === owners.length) return msg(html`${key} belongs to ${namesOf(owners)}, out of reach for now.`);
+  return absent.length === 1
+    ? msg(html`${key} belongs to ${namesOf(owners)}, but ${namesOf(absent)} is out of reach.`)
+    : msg(html`${key} belongs to ${namesOf(owners)}, but ${namesOf(absent)} are out of reach.`);
+}
+
+export function tabSentence(tab: Tab, { view }: RoomModel): Sentence {
+  if (tab.role === 'visitor') return msg(html`${nameOf(tab)} is a visitor: it reads and writes, and owns nothing.`);
+  const part = share(shares(view.ring.owners).get(tab.id) ?? 0);
+  return msg(html`${nameOf(tab)} owns ${part} of the ring.`);
+}
+
+export function ringSentence({ view, you }: RoomModel): Sentence {
+  const [owners = []] = view.ring.primaries;
+  if (owners.length === 1 && view.ring.owners.every((owner) => owner === you.id))
+    return msg('All keys belong to this tab, until another one joins.');
+  return owners.length === 1 ? msg('Each key has one owner.') : msg(str`Each key has ${owners.length} owners.`);
+}

@@ -1,0 +1,112 @@
+/**
+ * Any value that a codec may return, as text. Invariant: the work and the text are bounded by the length that is asked for, also for
+ * values that contain themselves. Only bytes are read whole, to see whether they are text.
+ */
+import { msg } from '@lit/localize';
+import { addWinsMap } from '../../src/index.ts';
+import { clipped } from '../graphemes.ts';
+
+export interface ValueText {
+  readonly text: string;
+  /** Whether the value has more than the text shows. */
+  readonly isCut: boolean;
+  /** `item`: of a collection, without its metadata. `binary`: bytes that are no text, in hex. */
+  readonly kind: 'plain' | 'item' | 'binary';
+}
+
+const deepest = 20;
+/** The member in which an item of a collection has its metadata ([COLL-10]). */
+const metadataName = '$tabring';
+/** A shorter value stays on one line. */
+const lineLength = 48;
+
+const decoder = new TextDecoder('utf-8', { fatal: true });
+
+/** `hasLines`: a long list or object gets a line for each member. */
+export function valueText(given: unknown, most: number, hasLines = false): ValueText {
+  if (given instanceof Uint8Array) return bytesText(given, most, hasLines);
+  if (addWinsMap.isAddWinsMap(given)) {
+    const lines = addWinsMap.entries(given).map(({ item, quantity }) => `${quantity} × ${item}`);
+    return { kind: 'plain', ...firstOf([lines.join(', ') || msg('no items')], most) };
+  }
+  const kind = isItem(given) ? 'item' : 'plain';
+  const value = isItem(given) ? fieldsOf(given) : given;
+  const isLong = hasLines && firstOf(partsOf(value, 0, false), lineLength).isCut;
+  return { kind, ...firstOf(partsOf(value, 0, isLong), most) };
+}
+
+function bytesText(bytes: Uint8Array, most: number, hasLines: boolean): ValueText {
+  const text = textIn(bytes);
+  if (text === undefined) {
+    const pairs = Array.from(bytes.subarray(0, most), (byte) => byte.toString(16).padStart(2, '0'));
+    return { kind: 'binary', ...firstOf([pairs.join(' ')], most) };
+  }
+  const json = jsonIn(text);
+  return json ? valueText(json, most, hasLines) : { kind: 'plain', ...firstOf([text], most) };
+}
+
+function textIn(bytes: Uint8Array): string | undefined {
+  try {
+    const text = decoder.decode(bytes);
+    return /(?![\t\n\r])\p{Cc}/u.test(text) ? undefined : text;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Only lists and objects: a number would lose digits. */
+function jsonIn(text: string): object | undefined {
+  try {
+    return /^[[{]/.test(text) ? JSON.parse(text) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const isItem = (value: unknown): value is object => Array.isArray(Object(value)[metadataName]?.seen);
+
+const fieldsOf = (item: object): object =>
+  Object.fromEntries(Object.entries(item).filter(([name]) => name !== metadataName));
+
+function firstOf(parts: Iterable<string>, most: number): Omit<ValueText, 'kind'> {
+  let text = '';
+  for (const part of parts) {
+    text += part;
+    const head = clipped(text, most);
+    if (head !== text) return { text: `${head}…`, isCut: true };
+  }
+  return { text, isCut: false };
+}
+
+/** JSON where the value is JSON, and otherwise as a browser's console writes it. */
+function* partsOf(value: unknown, depth: number, hasLines: boolean): Generator<string> {
+  if (typeof value === 'string') yield JSON.stringify(value);
+  else if (typeof value === 'bigint') yield `${value}n`;
+  else if (typeof value !== 'object' || value === null) yield String(value);
+  else if (value instanceof Date) yield value.toJSON() ?? String(value);
+  else if (depth === deepest) yield '…';
+  else {
+    const isList = Symbol.iterator in value && !(value instanceof Map);
+    const gap = hasLines ? '\n  ' : '';
+    let separator = gap;
+    yield `${classOf(value)}${isList ? '[' : '{'}`;
+    for (const [name, member] of membersOf(value)) {
+      yield separator;
+      separator = `,${gap || ' '}`;
+      if (!isList) yield* [...partsOf(typeof name === 'object' ? '…' : name, deepest, false), ': '];
+      yield* partsOf(member, depth + 1, false);
+    }
+    yield `${hasLines ? '\n' : ''}${isList ? ']' : '}'}`;
+  }
+}
+
+function classOf(value: object): string {
+  const name: unknown = Object.getPrototypeOf(value)?.constructor?.name;
+  return typeof name === 'string' && !['Object', 'Array', ''].includes(name) ? `${name} ` : '';
+}
+
+function* membersOf(value: object): Generator<readonly [name: unknown, member: unknown]> {
+  if (value instanceof Map) yield* value;
+  else if (Symbol.iterator in value) for (const member of value as Iterable<unknown>) yield [undefined, member];
+  else yield* Object.entries(value);
+}

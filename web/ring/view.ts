@@ -1,0 +1,240 @@
+/**
+ * The ring view: the ring, and one sentence about the chosen key or tab. Details open below the sentence. Faults, settings and files
+ * are in a drawer, which covers both. Invariant: the view shows its properties, and asks the `chooser` for every other choice.
+ */
+import { msg, updateWhenLocaleChanges } from '@lit/localize';
+import { html, LitElement, nothing, type PropertyValues } from 'lit';
+import type { Placement } from '../../src/index.ts';
+import type { Picture } from '../picture/picture.ts';
+import '../picture/picture.ts';
+import { type Beside, keyProblem } from '../router.ts';
+import { sceneLinks, sceneNodes } from '../state/room-scene.ts';
+import { icon } from '../theme/icons.ts';
+import { base, controls, nodes } from '../theme/shared.ts';
+import './cut-panel.ts';
+import './disk-panel.ts';
+import { figures } from './figures.ts';
+import './file-panel.ts';
+import { type Choice, type Chooser, type Inspected, shownBy, withKey, withoutDetails } from './inspected.ts';
+import './key-panel.ts';
+import { legend } from './legend.ts';
+import './links-panel.ts';
+import './log.ts';
+import './members.ts';
+import './repair-panel.ts';
+import { RoomDigests } from './room-digests.ts';
+import { keySentence, ringSentence, tabSentence } from './sentence.ts';
+import './settings-panel.ts';
+import type { TimelineMoment } from './timeline-player.ts';
+import { viewStyles } from './view-styles.ts';
+import type { WritePanel } from './write-panel.ts';
+import './write-panel.ts';
+
+type Panels = readonly (readonly [show: Beside, label: string])[];
+
+const detailPanels = (): Panels => [
+  ['key', msg('Key')],
+  ['write', msg('Write')],
+  ['nodes', msg('Tabs')],
+  ['links', msg('Links')],
+  ['log', msg('Log')],
+];
+
+const drawerPanels = (): Panels => [
+  ['faults', msg('Faults')],
+  ['settings', msg('Settings')],
+  ['browser', msg('Files')],
+];
+
+/** These panels show what other tabs report. */
+const withDigests: ReadonlySet<Beside | undefined> = new Set(['key', 'write', 'links']);
+
+class RingView extends LitElement {
+  static override properties = {
+    session: { attribute: false },
+    choice: { attribute: false },
+    chooser: { attribute: false },
+  };
+  declare session: Inspected;
+  declare choice: Choice;
+  declare chooser: Chooser;
+  readonly #digests = new RoomDigests(this, () => (withDigests.has(this.#shown) ? this.session : undefined));
+
+  static override styles = [base, controls, nodes, viewStyles];
+
+  constructor() {
+    super();
+    updateWhenLocaleChanges(this);
+  }
+
+  get #shown(): Beside | undefined {
+    return shownBy(this.choice);
+  }
+
+  get #isDrawerOpen(): boolean {
+    return drawerPanels().some(([show]) => show === this.#shown);
+  }
+
+  get #picture(): Picture | null {
+    return this.renderRoot.querySelector<Picture>('tb-picture');
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('session')) this.session.eventLog.follow();
+  }
+
+  protected override updated(): void {
+    const picture = this.#picture;
+    if (picture?.flights.length && !(this.#shown === 'write' && this.choice.key)) picture.flights = [];
+  }
+
+  #choose(change: Choice): void {
+    this.chooser.choose({ ...this.choice, ...change }, false);
+  }
+
+  #glance(change: Pick<Choice, 'stop' | 'owners' | 'find'>): void {
+    this.chooser.choose({ ...this.choice, ...change }, true);
+  }
+
+  readonly #chooseNode = ({ detail: node }: CustomEvent<string>): void =>
+    this.#choose({ node: node === this.choice.node ? '' : node, show: this.#shown === 'links' ? 'links' : 'nodes' });
+
+  readonly #choosePartition = ({ detail }: CustomEvent<number>): void => {
+    const node = this.session.view.ring.owners[detail];
+    if (node) this.#choose({ node, show: 'nodes' });
+  };
+
+  readonly #chooseLink = ({ detail: node }: CustomEvent<string>): void => this.#choose({ node, show: 'links' });
+
+  readonly #chooseKey = ({ detail: key }: CustomEvent<string>): void =>
+    this.chooser.choose({ ...withKey(this.choice, key), show: this.#shown ?? 'key' }, false);
+
+  /** Sets the picture's properties directly, so that a frame renders nothing else. */
+  readonly #move = ({ detail: { flights, now } }: CustomEvent<TimelineMoment>): void => {
+    Object.assign(this.#picture ?? {}, { flights, now });
+  };
+
+  readonly #hold = (): void => this.renderRoot.querySelector<WritePanel>('tb-write')?.hold();
+
+  /** The focus goes back to the control that opens the closed panel. */
+  readonly #close = (): void => {
+    this.renderRoot.querySelector<HTMLElement>(this.#isDrawerOpen ? '.handle' : 'nav [aria-current=true]')?.focus();
+    this.chooser.choose(withoutDetails(this.choice), false);
+  };
+
+  readonly #closeByKey = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || !this.#isDrawerOpen) return;
+    event.preventDefault();
+    this.#close();
+  };
+
+  protected override render() {
+    const { session, choice } = this;
+    const { key } = choice;
+    const placement = key && !keyProblem(key) ? session.store.explain(key) : undefined;
+    return html`<div class="view" @keydown=${this.#closeByKey}>
+      ${this.#stage(placement)}
+      ${this.#isDrawerOpen ? this.#drawer() : this.#side(placement)}
+    </div>`;
+  }
+
+  #stage(placement: Placement | undefined) {
+    const { view, model, embedded } = this.session;
+    const { key = '', node, stop, owners } = this.choice;
+    const isAboutTab = this.#shown === 'nodes' || this.#shown === 'links';
+    const walk = placement && { key, ...placement, ...(stop !== undefined && { met: stop }) };
+    const drawn = sceneNodes(model);
+    // The lines for absent owners are details, too.
+    const primaries = this.#shown === 'key' || this.#shown === 'nodes' ? view.ring.primaries : [];
+    const isOpen = this.#isDrawerOpen;
+    return html`<section class="card stage" tabindex="-1" aria-label=${embedded ? nothing : msg('The ring')}>
+      ${embedded ? nothing : html`<h1 class="hidden-text">${msg('The ring')}</h1>`}
+      <tb-picture .nodes=${drawn} .links=${sceneLinks(model)} .owners=${view.ring.owners} .primaries=${primaries} .key=${walk}
+        .node=${(isAboutTab && node) || undefined} .everyOwner=${owners === true}
+        @choose-node=${this.#chooseNode} @choose-partition=${this.#choosePartition} @choose-link=${this.#chooseLink}
+        @choose-message=${this.#hold}></tb-picture>
+      <div class="foot">
+        ${legend(primaries, drawn)}
+        <button class="plain compact handle" aria-expanded=${isOpen} @click=${isOpen ? this.#close : () => this.#choose({ show: 'faults' })}>
+          ${icon('tools')}${msg('Faults, settings, files')}
+        </button>
+      </div>
+    </section>`;
+  }
+
+  #side(placement: Placement | undefined) {
+    const shown = this.#shown;
+    return html`<div class="side">
+      <p class="sentence" data-testid="ring-sentence">${this.#sentence(placement)}</p>
+      ${this.#nav(msg('Beside the ring'), detailPanels())}
+      ${shown ? html`<section class="panel" tabindex="-1" aria-label=${msg('Details')}>${this.#panel(shown, placement)}</section>` : nothing}
+    </div>`;
+  }
+
+  #drawer() {
+    return html`<section class="card drawer" tabindex="-1" aria-label=${msg('Faults, settings, files')}>
+      ${this.#nav(msg('In the drawer'), drawerPanels())}
+      <div class="panel">${this.#panel(this.#shown ?? 'faults', undefined)}</div>
+    </section>`;
+  }
+
+  #sentence(placement: Placement | undefined) {
+    const { model } = this.session;
+    const { key, node } = this.choice;
+    const tab = this.#shown === 'nodes' ? model.tabs.find(({ id }) => id === node) : undefined;
+    if (tab) return tabSentence(tab, model);
+    return key && placement ? keySentence(key, placement, model) : ringSentence(model);
+  }
+
+  #nav(label: string, panels: Panels) {
+    return html`<div class="bar">
+      <nav aria-label=${label}>${panels.map(([show, text]) => this.#link(show, text))}</nav>
+      ${this.#shown ? html`<button class="plain compact close" aria-label=${msg('Close')} title=${msg('Close')} @click=${this.#close}>${icon('close')}</button>` : nothing}
+    </div>`;
+  }
+
+  #link(show: Beside, text: string) {
+    const current = show === this.#shown ? 'true' : 'false';
+    const address = this.chooser.addressOf?.({ ...this.choice, show });
+    const follow = (event: MouseEvent): void => {
+      if (address && (event.ctrlKey || event.metaKey)) return;
+      event.preventDefault();
+      this.#choose({ show });
+    };
+    return address
+      ? html`<a href=${address} aria-current=${current} @click=${follow}>${text}</a>`
+      : html`<button aria-current=${current} @click=${follow}>${text}</button>`;
+  }
+
+  #panel(shown: Beside, placement: Placement | undefined) {
+    const { session, choice } = this;
+    switch (shown) {
+      case 'key':
+        return html`<tb-key .session=${session} .keyName=${choice.key || undefined} .placement=${placement} .met=${choice.stop}
+          @choose-key=${this.#chooseKey} @meet=${({ detail }: CustomEvent<number>) => this.#glance({ stop: detail })}></tb-key>`;
+      case 'write':
+        return html`<tb-write .session=${session} .keyName=${placement && choice.key} .isOwn=${choice.own === true} .commits=${this.#digests.commits}
+          @choose-key=${this.#chooseKey} @choose-any=${() => this.#choose({ own: false, show: 'write' })} @moment=${this.#move}></tb-write>`;
+      case 'nodes':
+        return html`<tb-members .session=${session} .node=${choice.node} @choose-node=${this.#chooseNode}></tb-members>
+          <p><button class="compact" aria-pressed=${choice.owners === true} @click=${() => this.#glance({ owners: !choice.owners })}>${msg('All owners')}</button></p>
+          ${choice.node ? nothing : figures(session.view)}`;
+      case 'links':
+        return html`<tb-links .session=${session} .digests=${this.#digests.latest} .node=${choice.node} @choose-node=${this.#chooseNode}></tb-links>
+          ${session.model.reached.tabs.some(({ isYou, member }) => member && !isYou) ? html`<tb-repair .session=${session}></tb-repair>` : nothing}`;
+      case 'log':
+        return html`<tb-log .session=${session} .filter=${choice.find ?? ''} @choose-key=${this.#chooseKey}
+          @find=${({ detail }: CustomEvent<string>) => this.chooser.choose({ ...choice, show: 'log', find: detail }, true)}></tb-log>`;
+      case 'faults':
+        return html`<tb-cut .session=${session}></tb-cut>`;
+      case 'settings':
+        return html`<tb-settings .session=${session}></tb-settings>`;
+      case 'browser':
+        return html`<tb-file .session=${session}></tb-file><tb-disk .session=${session}></tb-disk>`;
+      default:
+        return shown satisfies never;
+    }
+  }
+}
+
+customElements.define('tb-ring-view', RingView);
