@@ -25,17 +25,23 @@ export function json<T>(): Codec<T> {
   return { encode: encodeJson, decode: decodeJson };
 }
 
-const encodeJson = (value: unknown): Uint8Array => utf8Of(JSON.stringify(value, sayable));
+const encodeJson = (value: unknown): Uint8Array => utf8Of(jsonOf(value, 'use other values, or another codec'));
 const decodeJson = <T>(bytes: Uint8Array): T => JSON.parse(decoder.decode(bytes));
 
-/** The member itself, not the result of its `toJSON`. Throws a TypeError if JSON cannot represent it. */
-function sayable(this: Record<string, unknown>, name: string): unknown {
-  const value = this[name];
-  const where = name === '' ? '' : ` (at ${JSON.stringify(name)})`;
-  const what = unsayable(value);
-  if (what !== undefined)
-    throw new TypeError(`JSON cannot represent ${what}${where}: use other values, or another codec`);
-  return value;
+/** A copy that shares nothing with the value, for items and presence, which have no codec. Throws a TypeError like `json`. */
+export const checkedCopyOf = <T>(value: T): T =>
+  JSON.parse(jsonOf(value, 'use text, finite numbers, booleans, null, arrays and plain objects'));
+
+/** Throws a TypeError with this advice if JSON cannot represent the value. */
+function jsonOf(value: unknown, advice: string): string {
+  return JSON.stringify(value, function (this: Record<string, unknown>, name) {
+    // The member itself, not the result of its `toJSON`.
+    const member = this[name];
+    const what = unsayable(member);
+    if (what === undefined) return member;
+    const where = name === '' ? '' : ` (at ${JSON.stringify(name)})`;
+    throw new TypeError(`JSON cannot represent ${what}${where}: ${advice}`);
+  });
 }
 
 /** An array or object of no class, of whatever window. */

@@ -309,6 +309,7 @@ test('[COLL-11] wrong arguments are refused with their cause, and change nothing
   circle.self = circle;
   for (const item of [null, [], 'tea', new Map(), { at: new Date() }, { n: Number.NaN }, { n: 1n }, circle])
     await expect(call('set', '1', item)).rejects.toThrow(TypeError);
+  await expect(call('patch', '1', { at: new Date() })).rejects.toThrow('a Date (at "at"): use text, finite numbers');
   await expect(call('patch', '1', { tags: undefined })).rejects.toThrow('remove it with unset()');
   for (const by of ['1', Number.NaN, 1e300])
     await expect(call('increment', '1', 'likes', by)).rejects.toThrow('amount');

@@ -4,12 +4,18 @@
  */
 import { MissingItemError } from './errors.ts';
 import { type Item, incrementField, valuesOf, writeField } from './item.ts';
-import { type Fields, fieldOf, isSameJson } from './json.ts';
+import { differingFields, type Fields, fieldOf } from './json.ts';
 import type { Stamp } from './stamp.ts';
 
 export type Edit =
-  /** `before`: the fields that the tab showed. A set changes only fields that differ from them, so concurrent changes of others stay. */
-  | { readonly kind: 'set'; readonly fields: Fields; readonly before?: Fields | undefined }
+  | {
+      readonly kind: 'set';
+      readonly fields: Fields;
+      /** The fields that the tab showed. A set changes only fields that differ from them, so concurrent changes of others stay. */
+      readonly before?: Fields | undefined;
+      /** Fields that `before` has from an edit which has failed since. The set writes them in any case. */
+      readonly takenBack?: readonly string[];
+    }
   | { readonly kind: 'patch'; readonly fields: Fields }
   | { readonly kind: 'unset'; readonly field: string }
   /** `initial`: the value of a field that the item does not have; default 0. */
@@ -23,12 +29,9 @@ export const needsItem = ({ kind }: Edit): boolean => kind !== 'set' && kind !==
 function changesOf(edit: Exclude<Edit, { kind: 'increment' | 'delete' }>, names: string[] | undefined) {
   if (edit.kind === 'patch') return Object.entries(edit.fields);
   if (edit.kind === 'unset') return [[edit.field, undefined] as const];
-  const { fields } = edit;
-  const before = names === undefined ? undefined : edit.before;
-  const all = new Set([...Object.keys(fields), ...(before ? Object.keys(before) : (names ?? []))]);
-  return [...all]
-    .map((name) => [name, fieldOf(fields, name)] as const)
-    .filter(([name, value]) => before === undefined || !isSameJson(fieldOf(before, name), value));
+  const { fields, before, takenBack = [] } = edit;
+  const written = before && names ? differingFields(fields, before) : [...Object.keys(fields), ...(names ?? [])];
+  return [...new Set([...written, ...takenBack])].map((name) => [name, fieldOf(fields, name)] as const);
 }
 
 function checkNumber(id: string, field: string, value: unknown): asserts value is number {

@@ -1,5 +1,4 @@
 /** JSON values as a collection keeps them. A field may have any name, so objects are read by `Object.entries` and built by `fromEntries`. */
-import { json } from '../api/codec.ts';
 
 /** The fields of an item, without metadata. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -10,12 +9,6 @@ export const isRecord = (value: unknown): value is Fields =>
 /** Undefined if there is no such field, also for `constructor`. */
 export const fieldOf = (fields: Fields, name: string): unknown =>
   Object.hasOwn(fields, name) ? fields[name] : undefined;
-
-/** A copy that shares nothing with the value. Throws a TypeError if JSON cannot represent it. */
-export function checkedCopyOf<T>(value: T): T {
-  const { encode, decode } = json<T>();
-  return decode(encode(value));
-}
 
 /** Freezes arrays and plain objects at every depth. Instances of classes, which a schema may make, stay as they are. */
 export function frozen<T>(value: T): T {
@@ -41,6 +34,12 @@ export const canonicalOf = (value: unknown): string =>
 
 export const isSameJson = (one: unknown, other: unknown): boolean =>
   one === other || (typeof one === 'object' && typeof other === 'object' && canonicalOf(one) === canonicalOf(other));
+
+/** The names of the fields that only one of both has, or that have different values. */
+export const differingFields = (one: Fields, other: Fields): string[] =>
+  [...new Set([...Object.keys(one), ...Object.keys(other)])].filter(
+    (name) => !isSameJson(fieldOf(one, name), fieldOf(other, name)),
+  );
 
 /** FNV-1a over UTF-16 code units, 32 bits. It notices changes, and is no protection against forgery. */
 export function checksumOf(text: string): number {

@@ -67,6 +67,16 @@ test('[COLL-4] a failed edit is taken back, later edits stay, and it merges if i
   expect(a.item).toEqual({ title: 'rum', done: true, likes: 11 });
 });
 
+test('[COLL-4] a set stores all its fields, also those that it has in common with an earlier edit that fails', () => {
+  const [a] = tabsWith({ ...tea, note: 'hot' });
+  const failing = a.begin(patch({ title: 'rum', tag: 'new' }), unset('note'));
+  const item = { ...tea, title: 'rum', tag: 'new', done: true };
+  a.model.edit(id, set(item), 'set', false);
+  a.model.failed(failing, new Error('the disk is full'));
+  expect(a.item).toEqual(item);
+  expect(a.edit().item).toEqual(item);
+});
+
 test('[COLL-3] an edit shows once, in whatever order receipt and watch come', () => {
   const [a] = tabsWith(tea);
   const before = a.state;
@@ -242,4 +252,20 @@ test('[COLL-13] an edit above a limit is refused at once', () => {
   expect(() => a.model.edit('one more', set({}), '')).toThrow('at most 50000 items');
   a.model.edit(id, patch({ done: true }), '');
   expect(() => a.model.edit(id, deletion, '')).toThrow(OverloadedError);
+});
+
+test('[COLL-13] a collection that is full refuses to grow, whoever has filled it, and takes other edits', () => {
+  const [a] = tabsWith(tea);
+  const large = { text: 'x'.repeat(limits.itemBytes - '{"text":""}'.length) };
+  const stored = { texts: [JSON.stringify(large)], dots: [], context: '' };
+  for (let at = 1; at < limits.bytes / limits.itemBytes; at++) a.model.restore(`large ${at}`, stored);
+  expect(() => a.model.edit('last', set(large), '')).toThrow('at most 100000000 bytes');
+  a.edit(patch({ title: 'black tea' }));
+
+  a.model.restore('last', stored);
+  expect(() => a.begin(patch({ title: 'black tea with milk' }))).toThrow(OverloadedError);
+  a.edit(patch({ title: 'rum' }));
+  a.model.edit('last', deletion, '');
+  a.model.edit(id, patch({ title: 'rum with milk' }), '');
+  expect(a.item?.title).toBe('rum with milk');
 });

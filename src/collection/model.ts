@@ -14,8 +14,9 @@ import { utf8Of } from '../core/utf8.ts';
 import { type Edit, editedFields } from './edit.ts';
 import { conflictsOf } from './item.ts';
 import { readFields, readItem } from './item-format.ts';
+import { bytesOf, ItemSizes } from './item-sizes.ts';
 import { ItemWriter } from './item-writer.ts';
-import { type Fields, frozen, isDeeperThan } from './json.ts';
+import { differingFields, type Fields, frozen, isDeeperThan } from './json.ts';
 import { collectionLimits as limits } from './limits.ts';
 import {
   emptyContext,
@@ -78,6 +79,7 @@ export class CollectionModel<Ticket> {
   /** Items with queued edits. */
   readonly #queued = new Set<string>();
   readonly #items = new Map<string, Fields>();
+  readonly #sizes = new ItemSizes(this.#items);
   readonly #unreadable = new Set<string>();
   #changed = new Set<string>();
   #retries: ItemPut[] = [];
@@ -177,7 +179,11 @@ export class CollectionModel<Ticket> {
     if (fields === undefined) return undefined;
     if (before === undefined && this.#items.size >= limits.items)
       throw new OverloadedError(`a collection has at most ${limits.items} items: delete some, or use several prefixes`);
-    checkSize(fields);
+    const growth = checkedSizeOf(fields) - this.#sizes.of(id);
+    if (growth > 0 && this.#sizes.total() + growth > limits.bytes)
+      throw new OverloadedError(
+        `a collection has at most ${limits.bytes} bytes of JSON: delete items, or keep large values in plain keys`,
+      );
     return fields;
   }
 
@@ -222,7 +228,8 @@ export class CollectionModel<Ticket> {
   /** Returns the edits that have failed, and takes them back. Returns none if `ready` will give the same put again ([COLL-7]). */
   failed(put: ItemPut, error: unknown): readonly Ticket[] {
     const flight = this.#flightOf(put);
-    if (!(error instanceof UnknownOutcomeError) || flight.attempts === limits.putAttempts) return this.#end(flight);
+    if (!(error instanceof UnknownOutcomeError) || flight.attempts === limits.putAttempts)
+      return this.#takeBack(flight);
     flight.attempts += 1;
     this.#retries.push(put);
     return [];
@@ -276,6 +283,21 @@ export class CollectionModel<Ticket> {
     return flight.tickets;
   }
 
+  /** A queued set has counted on the fields of the failed put, and would leave them out of its own. */
+  #takeBack(flight: Flight<Ticket>): readonly Ticket[] {
+    const { id } = flight.put;
+    const withPut = readFields(this.#siblingsOf(id)) ?? {};
+    const tickets = this.#end(flight);
+    const names = differingFields(withPut, readFields(this.#siblingsOf(id)) ?? {});
+    const editing = this.#editingOf(id);
+    editing.queue = editing.queue.map(({ edit, ticket }) => ({
+      edit: edit.kind === 'set' ? { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] } : edit,
+      ticket,
+    }));
+    this.#show(id);
+    return tickets;
+  }
+
   /** Merges a state that the watch may not have brought yet. Until it has, older states from the watch do not replace this one. */
   #learn(id: string, news: StoredItem): void {
     const key = this.#prefix + id;
@@ -315,6 +337,7 @@ export class CollectionModel<Ticket> {
 
   #setShown(id: string, fields: Fields | undefined, isUnreadable: boolean): void {
     this.#changed.add(id);
+    this.#sizes.changed(id);
     if (isUnreadable) this.#unreadable.add(id);
     else this.#unreadable.delete(id);
     const before = this.#items.get(id);
@@ -356,13 +379,15 @@ export function checkPending(pending: number): void {
     throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
 }
 
-function checkSize(fields: Fields): void {
+/** Returns the bytes of the item. Throws a ValueTooLargeError above a limit. */
+function checkedSizeOf(fields: Fields): number {
   const count = Object.keys(fields).length;
   if (count > limits.fields)
     throw new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
   if (isDeeperThan(fields, limits.depth))
     throw new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
-  const bytes = utf8Of(JSON.stringify(fields)).length;
+  const bytes = bytesOf(fields);
   if (bytes > limits.itemBytes)
     throw new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);
+  return bytes;
 }

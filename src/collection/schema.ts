@@ -1,7 +1,8 @@
 /** Checks items against a Standard Schema ([COLL-11]). A synchronous schema gives each result at once, an asynchronous one a promise. */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
+import { checkedCopyOf } from '../api/codec.ts';
 import { InvalidItemError, type ItemIssue } from './errors.ts';
-import { checkedCopyOf, type Fields, frozen, isRecord, isSameJson } from './json.ts';
+import { type Fields, frozen, isRecord, isSameJson } from './json.ts';
 
 export type Checked<T> = { readonly item: T; readonly error?: undefined } | { readonly error: InvalidItemError };
 

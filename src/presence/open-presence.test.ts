@@ -36,6 +36,15 @@ test('[PRES-1] a state shows at once in its tab, then in others and in late ones
   expect(firstLine.done).toBe(true);
 });
 
+test('[PRES-1] listeners hear of a state that was taken from the snapshot, changed, and set again', async () => {
+  const people = openPresence<Person>((await ring(1)).a);
+  const names: string[] = [];
+  people.set({ name: 'Ada' });
+  people.subscribe(() => names.push(namesIn(people)));
+  for (const state of people.snapshot().values()) people.set(Object.assign(state, { name: 'Eve' }));
+  expect(names).toEqual(['Ada', 'Eve']);
+});
+
 test('[PRES-3] a tab is gone while it is cut off, and after its store has closed', async () => {
   const { opened, a, b } = await ring(2);
   const [one, two] = [openPresence<Person>(a), openPresence<Person>(b)];

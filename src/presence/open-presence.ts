@@ -1,9 +1,10 @@
 /** Presence as an application uses it: who is here, and what each tab says of itself ([PRES-1]). */
 import type { NodeId, Store } from '../api/api.ts';
+import { checkedCopyOf } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { copyOfState, isState } from './states.ts';
+import { isState } from './states.ts';
 import { type Participant, TabPresence } from './tab-presence.ts';
 
 /** The options of `openPresence`. */
@@ -65,7 +66,7 @@ function checkArguments<T>(store: Partial<Store<unknown>> | undefined, options: 
     throw new TypeError('openPresence: accepts must be a function');
 }
 
-class OpenPresence<T> implements Presence<T> {
+class OpenPresence<T extends object> implements Presence<T> {
   readonly self: NodeId;
   readonly #tab: TabPresence;
   readonly #participant: Participant;
@@ -89,7 +90,7 @@ class OpenPresence<T> implements Presence<T> {
     if (this.#isClosed) throw new ClosedError('this presence or its store was closed: open another one');
     if (state !== undefined && !isState(state))
       throw new TypeError("a presence state is an object, such as { name: 'Ada' }; undefined takes it back");
-    this.#tab.set(this.#participant, state && copyOfState(state));
+    this.#tab.set(this.#participant, state && checkedCopyOf(state));
   };
 
   readonly snapshot = (): ReadonlyMap<NodeId, T> => this.#snapshot;
@@ -120,7 +121,9 @@ class OpenPresence<T> implements Presence<T> {
     const all = this.#isClosed ? [] : (this.#tab.statesOf(this.#participant.name) as [NodeId, T][]);
     const states = all.flatMap(([node, state]): [NodeId, T][] => {
       const old = before.get(node);
-      if (old !== undefined && isEqual(old, state)) return [[node, old]];
+      // A tab sends the states of all names when one has changed.
+      const text = firstTextOf(state);
+      if (old !== undefined && firstTextOf(old) === text) return [[node, old]];
       return this.#isAccepted(state) ? [[node, state]] : [];
     });
     if (states.length === before.size && states.every(([node, state]) => before.get(node) === state)) return;
@@ -137,5 +140,11 @@ class OpenPresence<T> implements Presence<T> {
   }
 }
 
-/** A tab sends the states of all names when one has changed. */
-const isEqual = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+const firstTexts = new WeakMap<object, string>();
+
+/** The JSON that a state had when it came. An application may change its state from the snapshot, and then pass it to `set`. */
+function firstTextOf(state: object): string {
+  const text = firstTexts.get(state) ?? JSON.stringify(state);
+  firstTexts.set(state, text);
+  return text;
+}

@@ -11,9 +11,6 @@ export type States = ReadonlyMap<string, unknown>;
 
 const codec = json<unknown>();
 
-/** A copy that the caller cannot change any more. Throws a TypeError if JSON cannot represent the state. */
-export const copyOfState = (state: unknown): unknown => codec.decode(codec.encode(state));
-
 /** Undefined if there is no state. Throws a ValueTooLargeError above the limit ([PRES-6]). */
 export function encodeStates(states: States): Uint8Array | undefined {
   if (states.size === 0) return undefined;
