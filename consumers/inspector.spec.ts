@@ -73,12 +73,12 @@ test('under a strict policy, the floating panel shows any value as text, and lea
   await expect(page.getByTestId('versions')).toContainText(markup);
   await expect(page.locator('img')).toHaveCount(0);
 
-  await test.step('offline, the tab also cuts off a tab that joins, and their writes become siblings', async () => {
+  await test.step('offline, the tab also cuts off a tab that joins; online, one sibling is kept', async () => {
     await button(page, 'Go offline').click();
     await expect(launcher(page)).toHaveText('Tabring inspector: cut off');
     await ring.open(1, { url });
     await expect.poll(() => cutLinksOf(one)).toBe(2);
-    await putText(one, markup, 'written offline');
+    expect((await putText(one, markup, 'written offline')).acks).toEqual([one.id]);
     await button(page, 'Go online').click();
     await expect(page.getByTestId('versions')).toContainText('2 versions, written apart');
     await page.getByRole('listitem').filter({ hasText: 'written offline' }).getByRole('button').click();

@@ -99,7 +99,7 @@ test('[RING-3] for twenty keys, the picture, the table and the store name the sa
     await expect.poll(async () => (await drawn()).map(({ id }) => id)).toEqual(owners[at]);
     const shown = await drawn();
     const named = await ownerRows.locator('th').allTextContents();
-    expect(named.map((text) => text.split(' · ').at(-1)?.trim())).toEqual(shown.map(({ name }) => name));
+    expect(named.map((text) => text.trim())).toEqual(shown.map(({ name }) => name));
   }
 
   // Arrow keys go along the walk of a key, stop by stop, and a button goes back. Each stop has its reason, and the
@@ -267,7 +267,6 @@ test('in a window of 1280 names cover neither nodes nor each other: 3, 8, 16 and
         };
         const card = picture.closest('.card');
         const names = [...picture.renderRoot.querySelectorAll('.name')].map(boxOf);
-        const texts = names;
         const discs = [...picture.renderRoot.querySelectorAll('.disc .face')].map((disc) =>
           disc.getBoundingClientRect(),
         );
@@ -283,8 +282,8 @@ test('in a window of 1280 names cover neither nodes nor each other: 3, 8, 16 and
         const room = card?.getBoundingClientRect() ?? new DOMRect();
         return {
           names: names.length,
-          covered: texts.filter((text) => texts.some((other) => other !== text && doMeet(text, other))).length,
-          gap: Math.min(...texts.flatMap((text) => discs.map((disc) => gap(text, disc)))),
+          covered: names.filter((text) => names.some((other) => other !== text && doMeet(text, other))).length,
+          gap: Math.min(...names.flatMap((text) => discs.map((disc) => gap(text, disc)))),
           outside: [...names, ...discs].filter(
             (box) => box.left < room.left || box.right > room.right || box.top < room.top || box.bottom > room.bottom,
           ).length,

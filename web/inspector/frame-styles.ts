@@ -14,7 +14,7 @@ export const frameStyles = css`
   section { position: relative; }
   section:focus { outline: none; }
   .empty { padding: 32px 16px; text-align: center; }
-  .status { display: flex; align-items: center; gap: 10px; min-block-size: 44px; margin-block-end: 8px; padding-inline-start: 6px; }
+  .status { display: flex; align-items: center; gap: 10px; margin-block-end: 8px; padding-inline-start: 6px; }
   .status p { flex: 1; min-inline-size: 0; font-size: 0.875rem; line-height: 1.3; overflow-wrap: anywhere; }
   .status button { flex: none; }
   .dot { flex: none; inline-size: 10px; block-size: 10px; border-radius: 50%; background: var(--accent); forced-color-adjust: none; }

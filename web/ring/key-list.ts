@@ -54,7 +54,7 @@ class KeyList extends LitElement {
       :host { display: grid; grid-template-columns: minmax(0, 1fr); justify-items: start; gap: 8px; }
       ul { inline-size: 100%; }
       li + li { border-block-start: 1px solid var(--line); }
-      li button { display: flex; justify-content: start; gap: 12px; inline-size: 100%; min-block-size: max(40px, var(--compact, 44px)); padding: 0 6px; border: 0; border-radius: 6px; background: none; }
+      li button { display: flex; justify-content: start; gap: 12px; inline-size: 100%; min-block-size: max(34px, var(--compact, 44px)); padding: 0 6px; border: 0; border-radius: 6px; background: none; }
       li bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
       .key { flex: 0 1 auto; font-weight: 600; }
       .value { flex: 1 0 30%; inline-size: 0; text-align: end; font-weight: 400; }

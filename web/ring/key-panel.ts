@@ -40,9 +40,9 @@ class KeyPanel extends LitElement {
     base,
     controls,
     css`
-      :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; }
+      :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; }
       form { display: flex; flex-wrap: wrap; gap: 6px; }
-      input { flex: 1 1 6rem; min-inline-size: 0; min-block-size: max(40px, var(--compact, 44px)); padding-inline: 10px; }
+      input { flex: 1 1 6rem; min-inline-size: 0; min-block-size: max(36px, var(--compact, 44px)); padding-inline: 10px; }
       input::placeholder { color: var(--ink-soft); }
       .error { flex-basis: 100%; color: var(--bad); }
     `,

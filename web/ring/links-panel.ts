@@ -72,26 +72,27 @@ export class LinksPanel extends LitElement {
     );
     const shown = new Set(rows.flat().map(({ state }) => state));
     const viewpoint = all.find((id) => id === this.node) ?? self.id;
-    return html`${this.#table(session, rows, viewpoint)}
-      ${this.#summary(session, rows.flat())}
+    return html`${this.#summary(session, rows.flat())}
+      ${this.#table(session, rows, viewpoint)}
       ${shown.size > 1 ? legend(shown) : nothing}
       ${this.#viewpoint(session, viewpoint)}`;
   }
 
   #table({ names }: Inspected, rows: readonly (readonly MatrixCell[])[], viewpoint: NodeId) {
     const all = rows.flatMap(([first]) => first?.from ?? []);
+    // Among many tabs, initials are not unique.
     const isMany = all.length > 8;
     return html`<p class="soft small" id="links">${msg('Which tab hears which: rows send, columns receive')}</p>
     <div class="scroll"><table class=${isMany ? 'many' : ''} data-testid="links" aria-labelledby="links">
-      <thead><tr><td></td>${all.map((id) => html`<th scope="col" title=${names(id).name}><span aria-hidden="true">${names(id).initials}</span><span class="hidden-text">${names(id).name}</span></th>`)}</tr></thead>
+      <thead><tr><td></td>${all.map((id) => html`<th scope="col" title=${names(id).name}><span aria-hidden="true">${isMany ? names(id).code : names(id).initials}</span><span class="hidden-text">${names(id).name}</span></th>`)}</tr></thead>
       <tbody>${repeat(
         rows,
         (_, at) => all[at],
         (row, at) => {
-          const { initials, name, id } = names(all[at] ?? '');
+          const { code, name, id } = names(all[at] ?? '');
           const isChosen = id === viewpoint;
           return html`<tr aria-current=${isChosen ? 'true' : 'false'}>
-          <th scope="row"><button title=${name} aria-label=${name} aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${isMany ? initials : name}</button></th>
+          <th scope="row"><button title=${name} aria-label=${name} aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${isMany ? code : name}</button></th>
           ${row.slice(0, at).map(cell)}<td class="self"></td>${row.slice(at).map(cell)}
         </tr>`;
         },
@@ -104,7 +105,7 @@ export class LinksPanel extends LitElement {
     const oneWay = cells.filter(({ state }) => state === 'one-way');
     const isWhole = cells.every(({ state }) => state === 'open');
     const deaf = oneWay.map(({ from, to }) => msg(str`${names(to).name} does not hear ${names(from).name}.`));
-    return html`<div class="small" data-testid="links-summary">
+    return html`<div class="summary" data-testid="links-summary">
       ${isWhole ? html`<p>${msg('All tabs hear each other.')}</p>` : nothing}${deaf.map((sentence) => html`<p>${sentence}</p>`)}
     </div>`;
   }

@@ -3,6 +3,7 @@ import { css } from 'lit';
 
 export const linksStyles = css`
   :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; }
+  .summary:not(:has(p)) { display: none; }
   .scroll { margin-block-start: -8px; }
   table { inline-size: auto; font-size: 0.8125rem; }
   th, td { padding: 0; border: 0; text-align: center; vertical-align: middle; }

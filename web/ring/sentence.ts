@@ -13,11 +13,14 @@ type Sentence = TemplateResult | string;
 
 /** More tabs are counted, not named. */
 const mostNamed = 4;
+/** A longer name may be broken at the end of a line. */
+const unbrokenLength = 14;
 
 const list = forLanguage((tag) => new Intl.ListFormat(tag, { type: 'conjunction' }));
 
 /** `bdi`: a name or key that is written from right to left must not reorder the sentence. */
-const nameOf = ({ slot, name }: Tab) => html`<bdi class="tab" data-slot=${slot}>${name}</bdi>`;
+const nameOf = ({ slot, name }: Tab) =>
+  html`<bdi class="tab" data-slot=${slot} ?data-short=${name.length <= unbrokenLength}>${name}</bdi>`;
 
 function namesOf(tabs: readonly Tab[]) {
   if (tabs.length > mostNamed) return counted(groupOf(tabs));

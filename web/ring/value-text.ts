@@ -1,6 +1,6 @@
 /**
- * Any value that a codec may return, as text. Invariant: the work and the text are bounded by the length that is asked for, also for
- * values that contain themselves. Only bytes are read whole, to see whether they are text.
+ * Any value that a codec may return, as text. Invariant: the text is no longer than is asked for, also of values that contain
+ * themselves.
  */
 import { msg } from '@lit/localize';
 import { addWinsMap } from '../../src/index.ts';
@@ -15,6 +15,7 @@ export interface ValueText {
 }
 
 const deepest = 20;
+const unitsPerCharacter = 4;
 /** The member in which an item of a collection has its metadata ([COLL-10]). */
 const metadataName = '$tabring';
 /** A shorter value stays on one line. */
@@ -25,6 +26,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true });
 /** `hasLines`: a long list or object gets a line for each member. */
 export function valueText(given: unknown, most: number, hasLines = false): ValueText {
   if (given instanceof Uint8Array) return bytesText(given, most, hasLines);
+  if (given instanceof ArrayBuffer) return bytesText(new Uint8Array(given), most, hasLines);
   if (addWinsMap.isAddWinsMap(given)) {
     const lines = addWinsMap.entries(given).map(({ item, quantity }) => `${quantity} × ${item}`);
     return { kind: 'plain', ...firstOf([lines.join(', ') || msg('no items')], most) };
@@ -70,12 +72,15 @@ const fieldsOf = (item: object): object =>
 
 function firstOf(parts: Iterable<string>, most: number): Omit<ValueText, 'kind'> {
   let text = '';
+  let hasMore = false;
   for (const part of parts) {
+    // A character may have many UTF-16 units.
+    hasMore = text.length > unitsPerCharacter * most;
+    if (hasMore) break;
     text += part;
-    const head = clipped(text, most);
-    if (head !== text) return { text: `${head}…`, isCut: true };
   }
-  return { text, isCut: false };
+  const head = clipped(text, most);
+  return hasMore || head !== text ? { text: `${head}…`, isCut: true } : { text, isCut: false };
 }
 
 /** JSON where the value is JSON, and otherwise as a browser's console writes it. */

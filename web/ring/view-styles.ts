@@ -26,6 +26,7 @@ export const viewStyles = css`
   .sentence { min-block-size: 2lh; padding-inline: 4px; font-size: 1.25rem; line-height: 1.35; letter-spacing: -0.01em; overflow-wrap: anywhere; overflow: clip; }
   .sentence strong { font-weight: 650; }
   .tab { text-decoration: underline 0.12em var(--node); text-underline-offset: 0.2em; text-decoration-skip-ink: none; }
+  .tab[data-short] { white-space: nowrap; }
 
   .bar { display: flex; align-items: start; gap: 4px; }
   nav { flex: 1; display: flex; flex-wrap: wrap; gap: 4px; }
@@ -46,10 +47,23 @@ export const viewStyles = css`
   .figures dt { color: var(--ink-soft); font-size: 0.8125rem; }
   .figures dd { font-weight: 600; }
 
+  /* The links need the whole row. The handle closes the drawer, and details end the page anyway. */
+  @container (max-width: 26rem) {
+    button.plain.close { display: none; }
+    nav :is(a, button) { flex: 1 0 auto; }
+  }
+  /* In a panel, the first keys are in view below the ring. */
+  @container (width < 52rem) {
+    .view[data-embedded], [data-embedded] .side { gap: 8px; }
+    [data-embedded] .card.stage { padding-block-end: 2px; }
+    [data-embedded] tb-picture { block-size: clamp(200px, 29svh, 280px); }
+    [data-embedded] .sentence { min-block-size: 2.5rem; align-content: center; font-size: 1rem; line-height: 1.25; }
+    [data-embedded] :is(nav button, button.close) { min-block-size: var(--compact, 44px); max-block-size: var(--compact, 44px); }
+  }
   @container (min-width: 52rem) {
     .view { grid-template-columns: minmax(0, 1.15fr) minmax(0, 1fr); gap: 32px; }
     .card.stage { position: sticky; inset-block-start: 16px; }
-    tb-picture { block-size: clamp(340px, min(48cqi, 100svh - 15.5rem), 760px); }
+    tb-picture { block-size: clamp(340px, min(48cqi, 100svh - 14rem), 760px); }
     .side { gap: 16px; }
     .sentence { min-block-size: 3lh; padding: 0; font-size: clamp(1.375rem, 2.4cqi, 1.875rem); }
     nav { gap: 8px; }

@@ -7,7 +7,7 @@ import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { Placement } from '../../src/index.ts';
 import type { Picture } from '../picture/picture.ts';
 import '../picture/picture.ts';
-import { type Beside, keyProblem } from '../router.ts';
+import type { Beside } from '../router.ts';
 import { sceneLinks, sceneNodes } from '../state/room-scene.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
@@ -88,6 +88,15 @@ class RingView extends LitElement {
     if (picture?.flights.length && !(this.#shown === 'write' && this.choice.key)) picture.flights = [];
   }
 
+  #placement(): Placement | undefined {
+    const { key } = this.choice;
+    try {
+      return key ? this.session.store.explain(key) : undefined;
+    } catch {
+      return undefined; // The chosen text is not a key.
+    }
+  }
+
   #choose(change: Choice): void {
     this.chooser.choose({ ...this.choice, ...change }, false);
   }
@@ -129,10 +138,8 @@ class RingView extends LitElement {
   };
 
   protected override render() {
-    const { session, choice } = this;
-    const { key } = choice;
-    const placement = key && !keyProblem(key) ? session.store.explain(key) : undefined;
-    return html`<div class="view" @keydown=${this.#closeByKey}>
+    const placement = this.#placement();
+    return html`<div class="view" ?data-embedded=${this.session.embedded} @keydown=${this.#closeByKey}>
       ${this.#stage(placement)}
       ${this.#isDrawerOpen ? this.#drawer() : this.#side(placement)}
     </div>`;
@@ -141,16 +148,20 @@ class RingView extends LitElement {
   #stage(placement: Placement | undefined) {
     const { view, model, embedded } = this.session;
     const { key = '', node, stop, owners } = this.choice;
-    const isAboutTab = this.#shown === 'nodes' || this.#shown === 'links';
-    const walk = placement && { key, ...placement, ...(stop !== undefined && { met: stop }) };
+    const shown = this.#shown;
+    const isOpen = this.#isDrawerOpen;
+    const tab = ((shown === 'nodes' || shown === 'links') && node) || undefined;
+    // Without a key or a tab, the band shows each tab's share as one arc, which is easier to read.
+    const isAboutRoom = isOpen || shown === 'links' || (shown === 'nodes' && !tab);
+    const walk =
+      placement && !isAboutRoom ? { key, ...placement, ...(stop !== undefined && { met: stop }) } : undefined;
     const drawn = sceneNodes(model);
     // The lines for absent owners are details, too.
-    const primaries = this.#shown === 'key' || this.#shown === 'nodes' ? view.ring.primaries : [];
-    const isOpen = this.#isDrawerOpen;
+    const primaries = (shown === 'key' && walk) || tab ? view.ring.primaries : [];
     return html`<section class="card stage" tabindex="-1" aria-label=${embedded ? nothing : msg('The ring')}>
       ${embedded ? nothing : html`<h1 class="hidden-text">${msg('The ring')}</h1>`}
       <tb-picture .nodes=${drawn} .links=${sceneLinks(model)} .owners=${view.ring.owners} .primaries=${primaries} .key=${walk}
-        .node=${(isAboutTab && node) || undefined} .everyOwner=${owners === true}
+        .node=${tab} .everyOwner=${owners === true}
         @choose-node=${this.#chooseNode} @choose-partition=${this.#choosePartition} @choose-link=${this.#chooseLink}
         @choose-message=${this.#hold}></tb-picture>
       <div class="foot">
@@ -183,7 +194,8 @@ class RingView extends LitElement {
     const { key, node } = this.choice;
     const tab = this.#shown === 'nodes' ? model.tabs.find(({ id }) => id === node) : undefined;
     if (tab) return tabSentence(tab, model);
-    return key && placement ? keySentence(key, placement, model) : ringSentence(model);
+    const isAboutKey = this.#shown !== 'nodes' && this.#shown !== 'links';
+    return key && placement && isAboutKey ? keySentence(key, placement, model) : ringSentence(model);
   }
 
   #nav(label: string, panels: Panels) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Placement } from '../../src/index.ts';
-import { rulesOf, stopText } from './walk-words.ts';
+import { oncePerNode, rulesOf, stopText } from './walk-words.ts';
 
 const walk: Placement['walk'] = [
   { node: 'a', role: 'primary' },
@@ -29,4 +29,15 @@ test('[RING-3] the rules of a walk are those by which it has skipped tabs before
   expect(rulesOf(walk.toSpliced(1, 1), 60_000)).toBe('tabs younger than 1 min last');
   expect(rulesOf(walk.toSpliced(2, 1), 600_000)).toBe('other browsers first');
   expect(rulesOf([...walk.slice(3), ...walk.slice(1, 3)], 600_000)).toBeUndefined();
+});
+
+test('a node that the walk skips and takes later is listed once, with the stop that takes it', () => {
+  const stops: Placement['walk'] = [
+    { node: 'a', role: 'primary' },
+    { node: 'kept', role: 'skipped' },
+    { node: 'b', role: 'skipped', reason: 'first' },
+    { node: 'b', role: 'skipped', reason: 'again' },
+    { node: 'kept', role: 'primary' },
+  ];
+  expect(oncePerNode(stops)).toEqual([stops[0], stops[2], stops[4]]);
 });
