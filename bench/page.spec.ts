@@ -22,7 +22,7 @@ test('from a first visit until its cart can be used', async ({ browser, server }
     await page.goto(server.url, { waitUntil: 'commit' });
     const usable = await page.waitForFunction(() => 'tabring' in globalThis && performance.now());
     const ms = Number(await usable.jsonValue());
-    await says(page, 'Only you');
+    await says(page, '5 tabs connected');
     await expect(page.getByRole('button', { name: 'Add Honey' })).toBeEnabled();
     await context.close();
     return ms;
@@ -34,7 +34,7 @@ test('from the press that opens another tab until both tabs show it', async ({ b
     const context = await browser.newContext();
     const page = await context.newPage();
     await page.goto(server.url);
-    await says(page, 'Only you');
+    await says(page, '5 tabs connected');
     const opened = context.waitForEvent('page');
     const from = performance.now();
     await page.getByRole('link', { name: 'Open another tab' }).click();

@@ -9,7 +9,7 @@ import { Networks } from './support/faults/network.ts';
 import { figure, test } from './support/fixtures.ts';
 import { keepLinks } from './support/page-scripts.ts';
 import { openPanel, openRing } from './support/ring.ts';
-import type { Tab } from './support/tab.ts';
+import { heal, type Tab } from './support/tab.ts';
 
 const carts = Array.from({ length: 10 }, (_, at) => `basket/${at}`);
 const editsOfASide = 100;
@@ -166,7 +166,7 @@ test('Heal reaches a tab that was alone on its side and was reloaded meanwhile',
   if (healer === undefined || alone === undefined) throw new Error('three tabs');
   await alone.page.reload();
   await expect(banner(alone)).toContainText('cut off from');
-  await banner(healer).getByRole('button', { name: 'Reconnect' }).click();
+  await heal(healer.page);
   for (const tab of tabs) {
     await expect(banner(tab)).toBeHidden();
     await expect(tab.page.getByTestId('health')).toContainText('3 tabs connected');

@@ -2,19 +2,17 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { createSecret } from '../src/index.ts';
+import { createSecret, type Store } from '../src/index.ts';
 import { isClosed, nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { enterRoom, invitationTo, secretOf, secretReplaced } from './room-secrets.ts';
 import { cutShort, formatRoute, newRoom, parseRoute, type RingRoute, type RoomRoute, type Route } from './router.ts';
-import { alarms, newAlarms } from './shell/alarms.ts';
-import { type Announcement, type Announcer, announce } from './shell/announce.ts';
-import { cutBanner } from './shell/cut-banner.ts';
+import type { Announcement, Announcer } from './shell/announce.ts';
 import { FocusKeeper } from './shell/focus-keeper.ts';
-import { helperButton, helperNotice } from './shell/helper-notice.ts';
+import { HelperStart } from './shell/helper-start.ts';
 import './shell/invite.ts';
-import { nameField } from './shell/name-field.ts';
+import { NewerPage } from './shell/newer-page.ts';
 import { applyTheme, nextTheme, storedTheme, type Theme, themeIcon, themeLabel } from './shell/theme-choice.ts';
-import './shell/newer-page.ts';
+import './shell/status-line.ts';
 import './shop/shop.ts';
 import { appStyles } from './app-styles.ts';
 import { isClassRoom, takeTeacherKey } from './class-rooms.ts';
@@ -22,14 +20,15 @@ import { explained } from './errors.ts';
 import { chooseLanguage, languages, shownLanguage } from './language.ts';
 import { keepCart, lastCart } from './last-cart.ts';
 import { cartKey } from './shop/cart-session.ts';
-import { type Health, health } from './state/health.ts';
 import { outageSeconds } from './state/outages.ts';
 import { hasLeft } from './state/reachability.ts';
 import { type OpenClassroom, type OpenSession, type OpenStore, RoomController } from './state/room-controller.ts';
 import { hasRoom } from './stored-rooms.ts';
 import { icon } from './theme/icons.ts';
-import { nodeLabel } from './theme/node-label.ts';
-import { base, controls, nodes } from './theme/shared.ts';
+import { base, controls } from './theme/shared.ts';
+
+const waiting = (words: TemplateResult) =>
+  html`<section class="card wait" aria-live="polite"><div class="pulse" aria-hidden="true"></div>${words}</section>`;
 
 const joining = () =>
   html`<h1>${msg('Joining the room…')}</h1><p class="soft">${msg('Looking for the other tabs.')}</p>`;
@@ -47,9 +46,10 @@ const slow = {
 } as const;
 
 const openClassroom: OpenClassroom = async (...all) => (await import('./optional-parts.ts')).openClassroom(...all);
+const openHelpers = async (real: Store<unknown>) => (await import('./optional-parts.ts')).openHelpers(real);
 
 export class App extends LitElement {
-  static override styles = [base, controls, nodes, appStyles];
+  static override styles = [base, controls, appStyles];
   static override properties = {
     open: { attribute: false },
     hash: { attribute: false },
@@ -57,8 +57,6 @@ export class App extends LitElement {
     arrival: { state: true },
     theme: { state: true },
     route: { state: true },
-    hasStory: { state: true },
-    helpersError: { state: true },
   };
   /** How a room's store is opened; the gallery opens a prepared one. */
   declare open: OpenStore | undefined;
@@ -69,27 +67,19 @@ export class App extends LitElement {
   declare arrival: Arrival;
   declare theme: Theme;
   declare route: Route;
-  /** Whether the story stands above the shop. */
-  declare hasStory: boolean;
-  /** Why the helper tabs did not come. */
-  declare helpersError: unknown;
   #stores: RoomController | undefined;
-  /** Whether the story is offered. The offer appears while the visitor is alone, and then stays, so that nothing below it moves. */
-  #isOffered = false;
+  readonly #helpers = new HelperStart(this, async () => this.#stores?.help(openHelpers));
+  readonly #newer = new NewerPage(this);
   /** The cart that the ring leads back to. */
   #cart = 'main';
   /** The last cart of each room since this page was loaded: Back may lead to another room. */
   readonly #carts = new Map<string, string>();
-  #told: Health['level'] | undefined;
-  /** The codes of the alarms that were announced. */
-  #alarms: ReadonlySet<string> = new Set();
 
   constructor() {
     super();
     this.theme = storedTheme();
     this.arrival = 'there';
     this.route = { page: 'home' };
-    this.hasStory = false;
     applyTheme(this.theme);
     updateWhenLocaleChanges(this);
     new FocusKeeper(this, () => this.renderRoot.querySelector('main'));
@@ -120,31 +110,18 @@ export class App extends LitElement {
       this.#stores = new RoomController(this, this.open, openClassroom);
       this.#arrive();
     } else if (changed.has('hash')) this.#arrive();
+    if (this.#stores?.session.state === 'open') this.#helpers.follow(this.#stores.session);
   }
 
   protected override updated(): void {
     const { route } = this;
     const session = this.#stores?.session;
-    if (session?.state === 'open') {
-      this.#tell(session);
-      void this.#findSpelledCart(session);
-    }
+    if (session?.state === 'open') void this.#findSpelledCart(session);
     const room = 'room' in route ? [nameOfRoom(route.room)] : [];
     const title = route.page === 'home' ? 'Tabring' : [titleOf(route.page), ...room, 'Tabring'].join(' · ');
     // This runs with each view, and the browser repaints whatever is set, even to the same value.
-    if (this.dataset.page !== route.page) this.dataset.page = route.page;
     this.toggleAttribute('data-large', route.page === 'ring' && route.large === true);
     if (document.title !== title) document.title = title;
-  }
-
-  /** Announces when the ring's health becomes better or worse, and each alarm once. The sentence itself changes too often. */
-  #tell(session: OpenSession): void {
-    const { level, sentence } = health(session.view, session.cuts, session.names);
-    const raised = newAlarms(session, this.#alarms);
-    if (raised.length > 0) announce(this, raised.join(' '), 'health');
-    else if (this.#told !== undefined && this.#told !== level) announce(this, `${sentence}.`, 'health');
-    this.#told = level;
-    this.#alarms = new Set(session.view.alarms.map(({ code }) => code));
   }
 
   /** Follows the address; if it names no room, makes one. */
@@ -153,6 +130,9 @@ export class App extends LitElement {
     if (asked.page === 'states') return;
     if (asked.page === 'home') {
       const room = newRoom((bytes) => crypto.getRandomValues(bytes));
+      this.#helpers.made(room);
+      // The helpers load while the store opens. If that fails, the page says so when it adds them.
+      import('./optional-parts.ts').catch(() => undefined);
       location.replace(formatRoute({ page: 'cart', room, cart: 'main', secret: createSecret() }));
       return;
     }
@@ -249,29 +229,21 @@ export class App extends LitElement {
     applyTheme(this.theme);
   };
 
-  readonly #addHelpers = async (): Promise<void> => {
-    this.helpersError = undefined;
-    try {
-      await this.#stores?.help((await import('./optional-parts.ts')).openHelpers);
-    } catch (error) {
-      this.helpersError = error;
-    }
-  };
+  readonly #addHelpers = (): void => void this.#helpers.add();
 
   protected override render() {
     const { route } = this;
     if (route.page === 'wrong') return wrongAddress(route);
     if (route.page === 'home' || route.page === 'states') return nothing;
     const session = this.#stores?.session;
+    const open = session?.state === 'open' && !this.#helpers.isAwaited ? session : undefined;
     // The lessons stay while the room is shown, with the goal that the reader has taken along.
     const lessons = html`<tb-learn .route=${route} .session=${session} .keyName=${cartKey(this.#cart)}></tb-learn>`;
     return html`
       ${this.#header(route)}
-      <tb-newer-page></tb-newer-page>
-      ${'room' in route && session?.state === 'open' ? this.#status(session, route.room) : nothing}
-      ${session?.state === 'open' && session.classroom ? html`<tb-class .session=${session} .route=${route} .keyName=${cartKey(this.#cart)} .link=${this.#invitation(session.room)}></tb-class>` : nothing}
-      <main id="main" tabindex="-1">
-        ${session?.state === 'open' ? html`<tb-replay-offer ?hidden=${!('room' in route)} .session=${session} .keyName=${cartKey(this.#cart)}></tb-replay-offer>` : nothing}
+      ${open ? this.#status(open, route) : nothing}
+      <main id="main" tabindex="-1" @add-helpers=${this.#addHelpers}>
+        ${open ? nothing : this.#newer.notice()}
         ${'room' in route ? lessons : this.#arrived(route.page === 'replay' ? html`<tb-replay .packed=${route.packed}></tb-replay>` : lessons)}${'room' in route ? this.#main(route) : nothing}
       </main>
       ${'room' in route ? about(this.rest && this.arrival === 'there') : nothing}
@@ -319,23 +291,22 @@ export class App extends LitElement {
     this.hash = event.currentTarget.hash;
   };
 
-  #status(session: OpenSession, room: string) {
-    const { view, names, cuts } = session;
-    const { level, sentence } = health(view, cuts, names);
-    return html`<section class="status" aria-label=${msg('The room')}>
-        <p class="who">${msg('You are')} ${nodeLabel(names(view.self.id))} ${nameField(session.people)}</p>
-        <div class="company">
-          <p class="health" data-level=${level} data-testid="health"><span class="dot" aria-hidden="true"></span>${sentence}</p>
-          ${helperButton(session, this.#addHelpers)}
-        </div>
-        <tb-invite .link=${this.#invitation(room)} .replace=${isClosed(room) && session.classroom?.mayCommand !== false ? () => session.store.rotate() : undefined}></tb-invite>
-        ${isClosed(room) ? nothing : openRoom()}
-      </section>
-      <section class="banners" aria-label=${msg('Notices')}>
-        ${helperNotice(session, this.helpersError === undefined ? undefined : explained(this.helpersError))}
-        ${cutBanner(session)}
-        ${alarms(session, this.#stay)}
-      </section>`;
+  /** It stays while the lessons are shown, because its parts record a split and follow the teacher. */
+  #status(session: OpenSession, route: RoomRoute | RoomlessRoute) {
+    const { room, classroom } = session;
+    const link = this.#invitation(room);
+    const keyName = cartKey(this.#cart);
+    const replace = isClosed(room) && classroom?.mayCommand !== false ? () => session.store.rotate() : undefined;
+    const ofClass = html`<tb-class-note slot="note" .session=${session}></tb-class-note>
+      <tb-class .session=${session} .route=${route} .keyName=${keyName} .link=${link}></tb-class>`;
+    return html`<tb-status ?hidden=${!('room' in route) && !classroom} .session=${session} .offersHeal=${route.page !== 'cart'}
+      .helpersError=${this.#helpers.error} .follow=${this.#stay} @add-helpers=${this.#addHelpers} @remove-helpers=${() => this.#helpers.remove(session)}>
+      ${this.#newer.isThere ? html`<span slot="note">${msg('Update available')}</span>` : nothing}
+      ${this.#newer.notice()}
+      ${classroom ? ofClass : nothing}
+      <tb-replay-offer slot="action" .session=${session} .keyName=${keyName}></tb-replay-offer>
+      <tb-invite slot="invite" .link=${link} .replace=${replace}></tb-invite>
+    </tb-status>`;
   }
 
   /** Opens the shown cart in another tab. */
@@ -343,18 +314,6 @@ export class App extends LitElement {
     const invitation = new URL(invitationTo({ page: 'cart', room, cart: this.#cart }), location.href);
     invitation.search = '';
     return invitation.href;
-  }
-
-  /** The story of a cart in two tabs, for a visitor who has only one. */
-  #story({ room, view }: OpenSession) {
-    if (this.hasStory)
-      return this.#arrived(
-        html`<tb-story .link=${this.#invitation(room)} @close=${() => (this.hasStory = false)}></tb-story>`,
-      );
-    this.#isOffered ||= view.members.length === 1 && !view.self.visits;
-    if (!this.#isOffered) return nothing;
-    return html`<p class="notice offer"><span>${msg('What happens to a cart when the network is cut?')}</span>
-      <button class="primary compact" @click=${() => (this.hasStory = true)}>${msg('Watch it in one minute')}</button></p>`;
   }
 
   /** A part of the page that is loaded after the first script. */
@@ -394,10 +353,7 @@ export class App extends LitElement {
       case 'none':
         return nothing;
       case 'opening':
-        return html`<section class="card wait" aria-live="polite">
-          <div class="pulse" aria-hidden="true"></div>
-          ${session.slow ? slow[session.waitsFor]() : joining()}
-        </section>`;
+        return waiting(session.slow ? slow[session.waitsFor]() : joining());
       case 'failed':
         return html`<section class="card wait" role="alert">
           <h1>${msg('This tab could not join')}</h1>
@@ -413,7 +369,8 @@ export class App extends LitElement {
           <button class="primary" @click=${() => this.#stores?.retry()}>${msg('Start it now')}</button>
         </section>`;
       case 'open':
-        return html`${route.page === 'cart' ? this.#story(session) : nothing}${this.#shop(session, route.page === 'cart')}
+        if (this.#helpers.isAwaited) return waiting(joining());
+        return html`${this.#shop(session, route.page === 'cart')}
           ${route.page === 'ring' ? this.#ring(session, route) : nothing}`;
       default:
         return session satisfies never;
@@ -434,12 +391,9 @@ function showAddress(route: ShownRoute): void {
   if (location.hash !== hash || location.search) history.replaceState(null, '', location.pathname + hash);
 }
 
-const openRoom = () =>
-  html`<p class="open-room soft small" data-testid="open-room">${msg('Anyone who knows the name of this room can join.')}</p>`;
-
 /** `isWhole`: all parts of the page are loaded. */
 const about = (isWhole = false) => html`<footer class="soft small">
-  <p>${msg('The open tabs of this room are its database: each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other. The program behind this page is Tabring; its design follows Amazon’s Dynamo.')}</p>
+  <p>${msg('Each tab stores part of the data and exchanges it directly with the other tabs. The server only introduces the tabs to each other.')}</p>
   ${isWhole ? forTeachers() : nothing}
 </footer>`;
 

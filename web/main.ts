@@ -56,7 +56,6 @@ const rest = (isShop ? Promise.race([isOpen.then(() => after(calm)), after(lates
     Promise.all([
       import('./ring/ring.ts'),
       import('./learn/learn.ts'),
-      import('./story/story.ts'),
       import('./optional-parts.ts'),
       import('./locales/de.ts'),
     ]),

@@ -68,7 +68,7 @@ test('[NET-1] [SEC-1] [ID-1] Firefox and Chromium share a cart through a partiti
 
   await test.step('Chromium joins by the invitation of Firefox', async () => {
     await firefox.goto(server.url);
-    await expectHealth(firefox, 'Only you');
+    await expectHealth(firefox, '5 tabs connected');
     await chromium.goto(await firefox.evaluate<string>('location.href'));
     for (const tab of both) await expectHealth(tab, '2 tabs connected');
   });
@@ -86,7 +86,7 @@ test('[NET-1] [SEC-1] [ID-1] Firefox and Chromium share a cart through a partiti
     await press(chromium, 'Remove Honey');
     await expectCart(firefox, ['honey', 'lemon']);
     await expectCart(chromium, ['eggs']);
-    await press(firefox, 'Reconnect');
+    await press(firefox, 'Heal the network');
     for (const tab of both) await expectCart(tab, ['eggs', 'lemon']);
   });
 

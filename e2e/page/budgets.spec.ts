@@ -47,8 +47,10 @@ test('nothing is painted while nothing happens', async ({ browser, server }) => 
     return traceEvents.filter(({ name }) => name === 'Paint').length;
   };
   await page.goto(server.url);
+  // After this purchase, the helpers rest, too.
+  await expect(page.getByTestId('line-loaf')).toBeVisible();
   await page.getByRole('button', { name: 'Add Honey' }).click();
-  await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
   for (const place of ['Shop', 'Ring']) {
     await page.getByRole('link', { name: place, exact: true }).click();
     await expect.poll(() => framesOf(500)).toBe(0);

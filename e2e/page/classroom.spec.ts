@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import type { Cluster } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openPanel, openRing } from '../support/ring.ts';
-import { invitation, type Tab } from '../support/tab.ts';
+import { invitation, openDetails, type Tab } from '../support/tab.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 const visit = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
@@ -29,6 +29,7 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
   cluster,
 }) => {
   const [{ page }, pupil] = await openClass(cluster);
+  await openDetails(pupil.page);
   await pupil.page.getByRole('checkbox', { name: 'Follow the teacher’s view' }).check();
   await openRing(page, 'Faults');
   await expect(button(pupil.page, 'Disconnect this tab')).toBeVisible();
@@ -59,6 +60,7 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
     await expect(each.getByTestId('health')).toHaveText('2 tabs connected');
   }
 
+  await openDetails(page);
   await visit(page, 'Projector view');
   await expect(page.getByRole('heading', { name: '2 tabs connected' })).toBeVisible();
   await button(page, 'Split in two halves').click();
@@ -82,9 +84,13 @@ test('the teacher’s link works in another browser and after a reload, and one 
   const page = await (await cluster.newContext()).newPage();
   await page.goto(cluster.address);
   await button(page, 'Open a teacher’s room').click();
+  await expect(bar(page)).toContainText('You are the teacher');
+  await openDetails(page);
   await page.getByText('The two links').click();
   const link = await page.getByLabel('For you alone').inputValue();
   const { page: other } = await cluster.openIn(await cluster.newContext(), { url: link.slice(0, -20) });
+  await expect(other.getByText('The teacher’s link is damaged')).toBeVisible();
+  await openDetails(other);
   await expect(other.getByRole('alert')).toContainText('key in this link is cut short or damaged');
   await expect(bar(other)).toContainText('Only the teacher can');
   await other.goto(link);

@@ -2,49 +2,56 @@
 import { expect, type Page } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
-import { openRing } from '../support/ring.ts';
+import { openDetails } from '../support/tab.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
-const visit = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
+const itemsOf = (page: Page) =>
+  page.locator('li.line').evaluateAll((lines: HTMLElement[]) => lines.map(({ dataset }) => dataset.item));
 
-test('four marked helpers join one tab and leave for a real one; neither that nor a reload loses a change', async ({
+test('four marked helpers join a new room, and leave with their items for a real tab; no change of the user is lost', async ({
   cluster,
+  server,
 }) => {
-  const first = nth(await cluster.open(1), 0);
+  const first = nth(await cluster.open(1, { url: server.url }), 0);
   const { page } = first;
   const health = page.getByTestId('health');
   const receipt = page.getByTestId('receipt');
-  await press(page, 'Add Lemons');
-  await press(page, 'Add helper tabs');
   await expect(health).toHaveText('5 tabs connected');
-  await expect(page.getByTestId('helpers')).toContainText('simulated');
+  await expect(page.getByTestId('line-loaf')).toBeVisible();
   await press(page, 'Add Honey');
   await expect(receipt).toContainText('Saved on 3 tabs');
   await expect(receipt).toContainText('Helper');
+  expect((await first.view()).members).toHaveLength(1);
+  expect(JSON.stringify((await first.get('cart/main')).values)).not.toContain('loaf');
 
-  await press(page, 'Remove helper tabs');
-  await expect(health).toHaveText('Only you');
-  await press(page, 'Add helper tabs');
-  await expect(health).toHaveText('5 tabs connected');
-  await press(page, 'Add Honey');
-  await expect(receipt).toContainText('Saved on 3 tabs');
+  // The room has never had another tab, so the helpers return after a reload.
   cluster.forget(first);
   await page.reload();
   const reloaded = await cluster.adopt(page);
+  await expect(health).toHaveText('5 tabs connected');
+  await expect.poll(() => itemsOf(page)).toEqual(['honey']);
+  await openDetails(page);
+  await expect(page.getByTestId('helpers')).toContainText('simulated');
+  await press(page, 'Remove helper tabs');
   await expect(health).toHaveText('Only you');
-  await expect(page.getByTestId('item-count')).toHaveText('3 items');
+  await page.keyboard.press('Escape');
+  await press(page, 'Add Honey');
+  await expect(receipt).toContainText('Saved on 1 tab');
   await press(page, 'Add helper tabs');
-  await openRing(page, 'Faults');
-  await expect(page.locator('tb-picture').getByText('simulated')).toHaveCount(4);
-  await press(page, 'Split in two halves');
+  await press(page, 'Cut the network');
+  await expect(page.getByTestId('side-there')).toContainText('Eggs');
+  await press(page, 'Add Pears');
+  await press(page, 'Heal the network');
+  await expect(page.getByTestId('line-eggs')).toHaveAttribute('data-merged');
+  await press(page, 'Cut the network');
   await expect(page.getByTestId('cut-banner')).toContainText('cut off from Helper');
-  await visit(page, 'Shop');
-  await press(page, 'Add Eggs');
+  await press(page, 'Add Milk');
 
-  const second = nth(await cluster.open(1), 0);
-  await expect(page.getByTestId('helpers')).toBeHidden();
+  const second = nth(await cluster.open(1, { url: page.url() }), 0);
+  await expect(page.getByTestId('simulated')).toBeHidden();
   await cluster.agreed();
   for (const tab of [reloaded, second]) {
+    await expect.poll(() => itemsOf(tab.page)).toEqual(['honey', 'milk', 'pear']);
     await expect(tab.page.getByTestId('item-count')).toHaveText('4 items');
     await expect(tab.page.getByTestId('health')).toHaveText('2 tabs connected');
     expect((await tab.view()).members).toHaveLength(2);

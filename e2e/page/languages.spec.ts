@@ -7,7 +7,7 @@ test('German applies at once, everywhere and for the next visit, and the store s
   page,
   server,
 }) => {
-  await page.goto(server.url);
+  await page.goto(`${server.url}/#/r/kitchen/cart/main`);
   await page.getByRole('button', { name: 'Add Sourdough' }).click();
   await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
   const opened = await page.evaluateHandle(() => globalThis.tabring);

@@ -158,7 +158,7 @@ test('the goal of a lesson follows the user into the room, where two united vers
   await press(other.page, 'Add Lemons');
   await expect(receipt(page)).toContainText('Saved here only');
   await expect(receipt(other.page)).toContainText('Saved here only');
-  await press(page, 'Reconnect');
+  await press(page, 'Heal the network');
   await expect(page.getByTestId('merge-notice')).toBeVisible();
   await reached(page);
   await expect(page.getByTestId('goal').getByRole('listitem')).toHaveCount(4);
@@ -191,7 +191,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await notYet(page);
   await press(page, 'Add Honey');
   await reached(page);
-  await press(page, 'Reconnect');
+  await press(page, 'Heal the network');
   await expect(receipt(page)).toContainText('Saved on 2 tabs');
 
   await setOut(page, 'delete');
@@ -201,7 +201,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await press(page, 'Remove Honey');
   await expect(receipt(page)).toContainText('Saved here only');
   await notYet(page);
-  await press(page, 'Reconnect');
+  await press(page, 'Heal the network');
   await reached(page);
 
   await setOut(page, 'repair');
@@ -211,7 +211,7 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await press(page, 'Add Milk');
   await expect(receipt(page)).toContainText('Saved here only');
   await notYet(page);
-  await press(page, 'Reconnect');
+  await press(page, 'Heal the network');
   await reached(page);
 
   await cluster.open(2);
@@ -232,7 +232,7 @@ test('[HOST-1] the lessons work without the server, and the node runs on meanwhi
   const loaded = page.waitForEvent('requestfinished', (request) => isLessons(request.url()));
   await page.goto(server.url);
   await loaded;
-  await expect(page.getByTestId('health')).toHaveText('Only you');
+  await expect(page.getByTestId('health')).toHaveText('5 tabs connected');
   await server.close();
   await page.getByRole('link', { name: 'Lessons' }).click();
   await page.getByRole('link', { name: 'What if an owner is away?' }).click();

@@ -8,7 +8,7 @@ import { nameOf } from '../support/tab.ts';
 const openLinks = (page: Page) => openRing(page, 'Links');
 const cells = (page: Page, state: string) => page.getByTestId('links').locator(`td[data-state="${state}"]`);
 const summary = (page: Page) => page.getByTestId('links-summary');
-const health = (page: Page) => page.getByTestId('health');
+const facts = (page: Page) => page.getByTestId('facts');
 
 /** Three tabs have six directions, each of which is in one of these states. */
 async function expectCells(page: Page, counts: Readonly<Record<string, number>>): Promise<void> {
@@ -81,8 +81,8 @@ test('[MON-3] two tabs in a cut see different rooms, and tabs behind the cut sta
   await cluster.cut([alone], tabs.slice(1));
   await expectCells(alone.page, { cut: 4, unknown: 2 });
   await expectCells(together.page, { cut: 4, open: 2 });
-  await expect(health(alone.page)).toContainText('1 of 3 tabs connected');
-  await expect(health(together.page)).toContainText('2 of 3 tabs connected');
+  await expect(facts(alone.page)).toContainText('this side has 1 tab');
+  await expect(facts(together.page)).toContainText('this side has 2 tabs');
   await cluster.heal();
   for (const { page } of [alone, together]) {
     await expectCells(page, { open: 6 });

@@ -6,6 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
+import { openDetails } from '../support/tab.ts';
 
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
@@ -16,7 +17,7 @@ test('[HOST-2] a page that is reloaded without its server is the same node with 
 }, async ({ browser, page, server }) => {
   await page.goto(server.url);
   await add(page, 'Sourdough');
-  await expect(page.getByTestId('receipt')).toContainText('Saved on 1 tab');
+  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
   const node = await idOf(page);
   const invitation = await page.locator('tb-invite').evaluate((invite) => String(Reflect.get(invite, 'link')));
   expect(await isKept(page)).toBe(true);
@@ -32,6 +33,7 @@ test('[HOST-2] a page that is reloaded without its server is the same node with 
     `without its server the page was loaded, and had saved a change, after ${Math.round(performance.now() - from)} ms`,
   );
   expect(await idOf(page)).toBe(node);
+  await expect(page.getByTestId('simulated')).toHaveCount(0);
   await openRing(page, 'Key');
   await expect(page.getByTestId('walk')).toContainText('owner');
   await page.getByRole('link', { name: 'Lessons' }).click();
@@ -75,7 +77,7 @@ test('[HOST-5] a newer build waits until the user asks for it, and the other tab
   const page = await context.newPage();
   const other = await context.newPage();
   await page.goto(server.url);
-  await expect(page.getByTestId('health')).toHaveText('Only you');
+  await expect(page.getByTestId('health')).toHaveText('5 tabs connected');
   expect(await isKept(page)).toBe(true);
   await other.goto(page.url());
   await expect(other.getByTestId('health')).toContainText('2 tabs');
@@ -87,10 +89,11 @@ test('[HOST-5] a newer build waits until the user asks for it, and the other tab
     const notice = page.getByTestId('newer-page');
     await expect(notice).toContainText('A newer version');
     await expect(mark(page)).toHaveCount(0);
+    await openDetails(page);
     await notice.getByRole('button', { name: 'Reload' }).click();
     await expect(mark(page)).toHaveCount(1);
     await expect(notice).toBeHidden();
-    await expect(other.getByTestId('newer-page')).toBeVisible();
+    await expect(other.getByText('Update available')).toBeVisible();
     await expect(mark(other)).toHaveCount(0);
     await add(other, 'Sourdough');
     await expect(page.getByTestId('line-loaf')).toBeVisible();

@@ -44,7 +44,7 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
   await openRing(page, 'Tabs');
   await page.getByTestId('members').getByRole('button', { name }).click();
   await page.getByRole('button', { name: 'Pause for 15 s' }).click();
-  await expect(paused.locator('[data-code="paused"]')).toBeVisible();
+  await expect(paused.getByTestId('health')).toHaveText('This tab is paused');
   await add(paused, 'Lemons');
   await openPage(page, 'Shop');
   await expect(page.getByTestId('health')).toContainText(`${name} out of reach`);

@@ -1,5 +1,4 @@
 /** The built page as its visitors have it: what it sends, what it shows, and what no input can make it do. */
-import { fileURLToPath } from 'node:url';
 import { expect, type Locator, type Page, type Response } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
 import { addWinsMap } from '../../src/index.ts';
@@ -8,7 +7,7 @@ import { problemsOf } from '../support/accessibility.ts';
 import { Cluster, nth } from '../support/cluster.ts';
 import { figure, test } from '../support/fixtures.ts';
 import { openPanel, openRing } from '../support/ring.ts';
-import { nameOf } from '../support/tab.ts';
+import { heal, nameOf } from '../support/tab.ts';
 
 declare global {
   /** Directives of the content security policy that were violated. */
@@ -157,9 +156,9 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
   await add(theirs, 'Honey');
   await add(mine, 'Lemons');
   await expect(theirs.getByTestId('receipt')).toContainText('Saved here only');
-  await expect(theirs.getByTestId('standing')).toContainText('No other tab is connected');
+  await expect(theirs.getByTestId('facts')).toContainText('changes are saved on 1 of 2 tabs');
   await expect(mine.getByTestId('receipt')).toContainText('Saved here only');
-  await theirs.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).click();
+  await heal(theirs);
   for (const page of [mine, theirs]) {
     await expect(page.getByTestId('merge-notice')).toContainText(
       'This cart was changed in two places while disconnected',
@@ -167,6 +166,7 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
     for (const [item, quantity] of Object.entries({ loaf: '2', honey: '1', lemon: '1' }))
       await expect(line(page, item).getByRole('spinbutton')).toHaveValue(quantity);
     await expect(page.getByTestId('total')).toHaveText('€18.70');
+    for (const item of ['honey', 'lemon']) await expect(line(page, item)).toHaveAttribute('data-merged');
     // The page names the tab that wrote each half.
     await page.getByText('See how').click();
     for (const [editor, own] of [
@@ -196,7 +196,7 @@ test('a merge says what each tab has changed: one removed the honey, the other a
   await mine.getByRole('button', { name: 'Remove Honey' }).click();
   await theirs.getByRole('button', { name: 'One Honey more' }).click();
   await expect(theirs.getByTestId('receipt')).toContainText('Saved here only');
-  await mine.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).click();
+  await heal(mine);
   await mine.getByText('See how').click();
   const result = mine.locator('.side.result').getByRole('listitem');
   await expect(result).toContainText('1 × Honey');
@@ -239,7 +239,7 @@ test('[MAP-1] everything that is pressed and typed in two tabs counts once, link
     await theirs.getByRole('button', { name: 'Disconnect this tab' }).click();
     await openShop(theirs);
     for (const page of both) await edit(page);
-    await theirs.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }).click();
+    await heal(theirs);
   };
   await apart((page) => press(page, 'less'));
   await expectBoth('3');
@@ -251,7 +251,7 @@ test('a first visit shows a cart and an invitation, by which another tab joins',
   await page.goto(server.url, { waitUntil: 'commit' });
   // Checked in each frame, since the test itself is slower.
   const usable = page.waitForFunction(() => 'tabring' in globalThis && performance.now());
-  await expect(page.getByTestId('health')).toHaveText('Only you');
+  await expect(page.getByTestId('health')).toHaveText('5 tabs connected');
   figure(`a cart ${Math.round(Number(await (await usable).jsonValue()))} ms after the navigation began`);
   await add(page, 'Honey');
   await expect(line(page, 'honey')).toBeVisible();
@@ -349,34 +349,4 @@ test('neither the shop nor the ring scrolls sideways at 360 px', async ({ cluste
   await expect(page.getByTestId('effects')).toContainText('R + W is not more than N');
   await expect(page.getByTestId('settings-bar')).toBeInViewport();
   expect(await excess()).toBe(0);
-});
-
-test('a picture of the shop and of the ring', async ({ cluster, browser }, info) => {
-  const [first] = await cluster.open(5);
-  const { page } = first;
-  const settle = async () => {
-    await page.mouse.move(0, 0);
-    await page.evaluate(() => scrollTo(0, 0));
-  };
-  await cluster.agreed();
-  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-  await page.setViewportSize({ width: 1200, height: 900 });
-  for (const product of ['Sourdough', 'Lemons', 'Comté']) await add(page, product);
-  await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
-  await settle();
-  const shop = await page.screenshot();
-  await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
-  await expect(page.getByTestId('life')).toContainText('Done');
-  await settle();
-  const ring = await page.screenshot();
-
-  const sheet = await browser.newPage({ viewport: { width: 2424, height: 900 } });
-  const pictures = [shop, ring].map((picture) => `<img src="data:image/png;base64,${picture.toString('base64')}">`);
-  await sheet.setContent(`<body style="margin:0;display:flex;gap:24px">${pictures.join('')}`);
-  const path =
-    process.env.SCREENSHOTS === '1'
-      ? fileURLToPath(new URL('../../docs/page.png', import.meta.url))
-      : info.outputPath('page.png');
-  await sheet.screenshot({ path });
-  await sheet.close();
 });

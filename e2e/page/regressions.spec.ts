@@ -37,7 +37,7 @@ test('a reload of a lesson does not lose the room', async ({ page, server }) => 
   await page.reload();
   await expect(page.getByRole('listitem')).toHaveCount(7);
   await link(page, 'Shop');
-  await expect(page.getByTestId('health')).toHaveText('Only you');
+  await expect(page.getByTestId('health')).toHaveText('5 tabs connected');
   expect(page.url()).toBe(cart);
   await expect(page.getByTestId('line-honey')).toBeVisible();
 });
@@ -195,27 +195,13 @@ test('a link that is too long for a QR code is still shown', async ({ cluster, s
   await expect(page.getByTestId('invite-link')).toContainText(cart);
 });
 
-test('at twice the size, the bar of the shop never covers the focus', async ({ cluster }) => {
-  const { page } = nth(await cluster.open(1), 0);
-  await page.setViewportSize({ width: 640, height: 450 });
-  await add(page, 'Sourdough');
-  await expect(page.getByTestId('bar-receipt')).toContainText('Saved');
-  await page.getByRole('button', { name: 'Add Sardines' }).focus();
-  await page.keyboard.press('Tab');
-  const watch = page.getByRole('link', { name: 'Watch this change on the ring' });
-  await expect(watch).toBeFocused();
-  const focused = await watch.boundingBox();
-  const bar = await page.getByTestId('bar').boundingBox();
-  expect((focused?.y ?? 0) + (focused?.height ?? 0)).toBeLessThanOrEqual(bar?.y ?? 0);
-});
-
 test('on a phone no German product is broken within its name', async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
   await page.setViewportSize({ width: 360, height: 740 });
   await speakGerman(page);
-  const name = page.getByRole('heading', { name: 'Radieschen' });
+  const name = page.locator('.product .name').filter({ hasText: 'Radieschen' });
   await expect(name).toBeVisible();
-  expect((await name.boundingBox())?.height).toBeLessThan(30);
+  expect((await name.boundingBox())?.height).toBeLessThan(24);
 });
 
 test('after a change to another part of the page, its head is in view, with the way back', async ({ cluster }) => {

@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
+import { heal } from '../support/tab.ts';
 
 test('a link replays a split and its merge in another browser, by a slider; a cut or damaged link says which it is', async ({
   cluster,
@@ -20,7 +21,7 @@ test('a link replays a split and its merge in another browser, by a slider; a cu
   await page.getByRole('button', { name: 'Add Lemons' }).click();
   await other.page.getByRole('button', { name: 'Add Eggs' }).click();
   for (const { page } of tabs) await expect(page.getByTestId('receipt')).toContainText('Saved here only');
-  await page.getByRole('button', { name: 'Reconnect' }).click();
+  await heal(page);
   await expect(page.getByTestId('line-eggs')).toBeVisible();
   await expect(page.getByTestId('replay-offer')).toBeInViewport();
   await page.getByRole('link', { name: 'Replay the split' }).click();

@@ -96,9 +96,6 @@ async function settledHeight(): Promise<number> {
 async function setLook(page: Page, look: keyof typeof looks): Promise<void> {
   await page.setViewportSize(looks[look]);
   if (look === 'desk') return;
-  await page.locator('tb-shop .bar').evaluateAll((bars: HTMLElement[]) => {
-    for (const bar of bars) bar.style.position = 'static';
-  });
   const height = await page.evaluate(settledHeight);
   await page.setViewportSize({ width: looks.phone.width, height: Math.ceil(height / 4) * 4 });
 }

@@ -43,7 +43,8 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   await press(visitor, 'Add Honey');
   await expectInAll(cluster, 'honey');
   await openRing(visitor.page, 'Faults');
-  await expect(visitor.page.getByTestId('health')).toContainText('Connected to 5 tabs as a visitor; 3 visitors');
+  await expect(visitor.page.getByTestId('health')).toHaveText('8 tabs connected');
+  await expect(visitor.page.getByTestId('facts')).toContainText(/3 visitors.*this tab is a visitor/s);
   await expect(visitor.page.locator('tb-picture .guest')).toHaveCount(3);
 
   await press(visitor, 'Split in two halves');
@@ -55,7 +56,7 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   await Promise.all([press(visitor, 'Add Lemons'), press(far, 'Add Eggs')]);
   for (const { page } of [visitor, far]) await expect(page.getByTestId('receipt')).toContainText('Saved');
   await expect(far.page.getByTestId('line-lemon')).toBeHidden();
-  await press(visitor, 'Reconnect');
+  await press(visitor, 'Heal the network');
   for (const item of ['lemon', 'eggs']) await expectInAll(cluster, item);
 
   const [gateway] = (await visitor.view()).crowd?.gateways ?? [];

@@ -4,7 +4,7 @@ import { addWinsMap } from '../../src/index.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
-import type { Tab } from '../support/tab.ts';
+import { openDetails, type Tab } from '../support/tab.ts';
 
 const putsOfAWriter = 100;
 
@@ -93,6 +93,7 @@ test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press e
     for (let at = 0; at < 25; at++) await tabring.put('notes', { written: at });
   });
   const alarm = first.page.getByTestId('alarm').filter({ hasText: 'A key has many versions that were never merged' });
+  await openDetails(first.page);
   await alarm.getByRole('link', { name: '"notes"' }).click();
   const versions = first.page.getByTestId('versions');
   await expect(versions.getByText('25 versions, written apart')).toBeVisible();
@@ -100,7 +101,7 @@ test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press e
   await expect(versions.getByRole('listitem').nth(6)).toContainText(JSON.stringify(kept).replace(':', ': '));
   await versions.getByRole('button', { name: 'Keep version 7', exact: true }).click();
   await expect(versions.getByText('written apart')).toBeHidden();
-  await expect(alarm).toBeHidden();
+  await expect(alarm).toHaveCount(0);
   for (const tab of [first, second]) expect((await tab.get('notes', { r: 2 })).values).toEqual([kept]);
 });
 

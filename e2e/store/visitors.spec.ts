@@ -80,7 +80,7 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
   expect({ quorum, hinted, isHere: acks.includes(visitor.id) }).toEqual({ quorum: 'met', hinted: [], isHere: false });
   expect((await member.get('key')).values).toEqual(['value']);
   expect((await visitor.get('key')).values).toEqual(['value']);
-  await expect(visitor.page.getByTestId('health')).toContainText('Connected to 5 tabs as a visitor');
+  await expect(visitor.page.getByTestId('facts')).toContainText('this tab is a visitor');
   await cluster.closeTab(visitor);
   await cluster.until(async () => expect((await member.view()).visitors).toEqual([]));
   expect((await member.view()).ring.history).toBe(history);

@@ -17,8 +17,20 @@ export interface Held {
 }
 
 /** The name of the page's node, as the page shows it. */
-export const nameOf = async (page: Page): Promise<string> =>
-  ((await page.locator('.who .node').textContent()) ?? '').split(' · ').at(-1)?.trim() ?? '';
+export const nameOf = async (page: Page): Promise<string> => (await page.locator('.who .node').textContent()) ?? '';
+
+/** Opens the details of the status line: alarms, helpers and a teacher's room. They close at a press beside them. */
+export async function openDetails(page: Page): Promise<void> {
+  const details = page.getByTestId('status-details');
+  if ((await details.getAttribute('open')) === null) await details.locator('summary').first().click();
+}
+
+/** Ends a cut: with the main button of the shop, and on other pages in the status line. */
+export const heal = (page: Page): Promise<void> =>
+  page
+    .getByRole('button', { name: 'Heal the network' })
+    .or(page.getByTestId('cut-banner').getByRole('button', { name: 'Reconnect' }))
+    .click();
 
 /** The link that the page gives to others. */
 export const invitation = ({ page }: Tab): Promise<string> =>

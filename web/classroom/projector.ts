@@ -68,7 +68,7 @@ export class Projector extends LitElement {
     const { session, link } = this;
     if (!session) return nothing;
     const { view, names, cuts, authority } = session;
-    const { level, sentence } = health(view, cuts, names);
+    const { level, sentence } = health(session.model);
     const lines = entries(addWins(this.#versions.values.filter(isAddWinsMap)));
     const key = keyProblem(this.keyName) ? undefined : { key: this.keyName, ...session.store.explain(this.keyName) };
     const canSplit = !cuts.splitting && cuts.cut.size === 0 && reachableOthers(view, cuts) > 0;

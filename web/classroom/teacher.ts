@@ -4,6 +4,7 @@ import { teacherKeyOf } from '../class-rooms.ts';
 import { formatRoute } from '../router.ts';
 import type { OpenClassroom } from '../state/room-controller.ts';
 import './class-bar.ts';
+import './class-note.ts';
 import { Classroom } from './classroom.ts';
 import './projector.ts';
 import { newClass } from './signatures.ts';

@@ -1,5 +1,5 @@
 /** A helper tab: a node with the real core, whose network and disk are in memory. It follows the commands of the room as a page does. */
-import { json, type NodeId, openStore, type Store } from '../../src/index.ts';
+import { json, openStore, type Store } from '../../src/index.ts';
 import { MemoryDisk, type MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { CutControl } from '../state/cut-control.ts';
 import { Outages, outageSeconds } from '../state/outages.ts';
@@ -17,11 +17,19 @@ export const openInMemory = (hub: MemoryHub, disk: MemoryDisk, signal: AbortSign
     ports: { transport: hub.transport(), storage: new MemoryStorage(disk) },
   });
 
-/** Resolves with its id when the helper has joined. It runs until `signal` aborts; if it is killed, it starts again with its disk. */
-export async function runHelper(name: string, hub: MemoryHub, signal: AbortSignal): Promise<NodeId> {
+/**
+ * Resolves when the helper has joined. It runs until `signal` aborts; if it is killed, it starts again with its disk. `started` is
+ * called with each of its stores.
+ */
+export async function runHelper(
+  name: string,
+  hub: MemoryHub,
+  signal: AbortSignal,
+  started: (store: Store<unknown>) => void,
+): Promise<void> {
   const disk = diskOf(name);
   const followed = new Set<string>();
-  const start = async (): Promise<NodeId> => {
+  const start = async (): Promise<void> => {
     const store = await openInMemory(hub, disk, signal);
     const die = (): void => {
       void store.faults.crash();
@@ -32,7 +40,7 @@ export async function runHelper(name: string, hub: MemoryHub, signal: AbortSigna
     store.closed.addEventListener('abort', () => {
       for (const follower of followers) follower.dispose();
     });
-    return store.view().self.id;
+    started(store);
   };
   return start();
 }

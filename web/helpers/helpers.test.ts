@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { json, openStore, type Store } from '../../src/index.ts';
+import { type AddWinsMap, addWinsMap, createEditor, json, openStore, type Store } from '../../src/index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { CutControl } from '../state/cut-control.ts';
 import { commandKey } from '../state/network-partition.ts';
@@ -68,6 +68,29 @@ test('the helpers leave when a real tab comes, and writes before and after that 
   await vi.waitFor(() => expect(helpers.store.closed.aborted).toBe(true));
   const keys = ['under way', 'after', commandKey];
   expect(await Promise.all(keys.map((key) => valuesOf(other, key)))).toEqual([[1], [2], []]);
+});
+
+test('the items of helpers reach neither the room nor a copy, also in a write after they have left; all others do', async () => {
+  const { real, helpers } = await helped();
+  const { add, addWins, entries, isAddWinsMap } = addWinsMap;
+  const cartOf = (values: readonly unknown[]): AddWinsMap => addWins(values.filter(isAddWinsMap));
+  const itemsIn = (values: readonly unknown[]) =>
+    entries(cartOf(values)).map(({ item, quantity }) => `${quantity} ${item}`);
+  const own = createEditor(real.view().self.id);
+  const [helper = ''] = helpers.nodes;
+  const theirs = createEditor(helper);
+  for (const item of ['eggs', 'honey'])
+    await helpers.storeOf(helper)?.update('cart', (values) => add(cartOf(values), item, 1, theirs()));
+  await helpers.store.update('cart', (values) => add(cartOf(values), 'honey', 2, own()));
+  const shown = await valuesOf(helpers.store, 'cart');
+  expect(itemsIn(shown)).toEqual(['1 eggs', '3 honey']);
+  expect(itemsIn(await valuesOf(real, 'cart'))).toEqual(['2 honey']);
+  const copy = await helpers.store.getCopy('cart');
+  expect(itemsIn(copy.values.map((bytes) => json<unknown>().decode(bytes)))).toEqual(['2 honey']);
+
+  helpers.leave();
+  await helpers.store.update('cart', (values) => add(cartOf([...values, ...shown]), 'milk', 1, own()));
+  expect(itemsIn(await valuesOf(real, 'cart'))).toEqual(['2 honey', '1 milk']);
 });
 
 test('a write is not taken for one that was made with earlier helpers', async () => {

@@ -3,7 +3,8 @@
  * shows that ring in place of the room's.
  *
  * Invariants: the helpers never join the room, so it has no dead members however the page ends. A write has its receipt only when the
- * room's store has it as well, so nothing has to be handed over when the helpers leave.
+ * room's store has it as well, so nothing has to be handed over when the helpers leave. The items that helpers put into a cart never
+ * reach the room, or a file.
  */
 import type { NodeId, NodeView, Receipt, Store } from '../../src/index.ts';
 import { MemoryHub } from '../../src/testing/index.ts';
@@ -11,13 +12,16 @@ import { isAlone } from '../state/reachability.ts';
 import { commandKeys } from '../state/room-commands.ts';
 import type { Helpers } from '../state/room-controller.ts';
 import { diskOf, openInMemory, runHelper } from './helper.ts';
+import { bytesWithoutHelpers, withoutHelpers } from './without-helpers.ts';
+
+type Writer = Pick<Store<unknown>, 'put' | 'putCopy' | 'update' | 'delete'>;
 
 const disks = ['a', 'b', 'c', 'd'].map((letter) => `helper${letter.repeat(6)}`);
 
 /** A split of the helpers must not reach the tabs that come later. */
 const isData = (key: string): boolean => !key.startsWith(commandKeys);
 
-async function copy(key: string, from: Store<unknown>, to: Store<unknown>): Promise<void> {
+async function copy(key: string, from: Pick<Store<unknown>, 'getCopy'>, to: Store<unknown>): Promise<void> {
   if (isData(key)) await to.putCopy(key, await from.getCopy(key));
 }
 
@@ -26,6 +30,8 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
   const leaving = new AbortController();
   const closing = new AbortController();
   const twin = await openInMemory(hub, diskOf(real.view().self.id), closing.signal);
+  const stores = new Map<NodeId, Store<unknown>>();
+  const nodes: NodeId[] = [];
   /** The key of each write that is under way. */
   const writes = new Map<Promise<Receipt>, string>();
 
@@ -34,11 +40,23 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
     void Promise.allSettled(writes.keys()).then(() => closing.abort());
   };
 
-  const write = (key: string, to: (store: Store<unknown>) => Promise<Receipt>): Promise<Receipt> => {
-    // The cart may still have edits to save.
-    if (leaving.signal.aborted) return to(real);
+  const getCopy: Store<unknown>['getCopy'] = async (key, options) => {
+    const versions = await twin.getCopy(key, options);
+    return { ...versions, values: versions.values.map((bytes) => bytesWithoutHelpers(bytes, nodes)) };
+  };
+
+  /** The cart may still have edits to save when the helpers have left. */
+  const afterwards: Writer = {
+    put: (key, value, options) => real.put(key, withoutHelpers(value, nodes), options),
+    putCopy: (...all) => real.putCopy(...all),
+    update: (key, change, options) => real.update(key, (siblings) => withoutHelpers(change(siblings), nodes), options),
+    delete: (...all) => real.delete(...all),
+  };
+
+  const write = (key: string, to: (store: Writer) => Promise<Receipt>): Promise<Receipt> => {
+    if (leaving.signal.aborted) return to(afterwards);
     const written = to(twin)
-      .then((receipt) => copy(key, twin, real).then(() => receipt))
+      .then((receipt) => copy(key, { getCopy }, real).then(() => receipt))
       .finally(() => writes.delete(written));
     writes.set(written, key);
     return written;
@@ -49,6 +67,7 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
     putCopy: (key, ...rest) => write(key, (store) => store.putCopy(key, ...rest)),
     update: (key, ...rest) => write(key, (store) => store.update(key, ...rest)),
     delete: (key, ...rest) => write(key, (store) => store.delete(key, ...rest)),
+    getCopy,
     view: () => viewOf(twin.view(), real.view()),
     persist: real.persist,
     rotate: real.rotate,
@@ -56,7 +75,6 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
     leave: real.leave,
   };
 
-  const nodes: NodeId[] = [];
   const { signal } = leaving;
   real.closed.addEventListener('abort', leave, { signal });
   real.addEventListener('membership', () => isAlone(real.view()) || leave(), { signal });
@@ -64,7 +82,9 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
     const { n, r, w } = real.view().ring;
     if (twin.view().ring.n !== n || twin.view().ring.r !== r || twin.view().ring.w !== w)
       await twin.configure({ n, r, w });
-    for (const disk of disks) nodes.push(await runHelper(disk, hub, closing.signal));
+    for (const disk of disks)
+      await runHelper(disk, hub, closing.signal, (store) => stores.set(store.view().self.id, store));
+    nodes.push(...stores.keys());
     // Writes that bypass the twin, as from the browser's console. If a copy fails, the room still has the write.
     const follow = ({ detail: { key } }: CustomEvent<{ key: string }>): void => {
       if (![...writes.values()].includes(key)) copy(key, real, twin).catch(() => undefined);
@@ -80,7 +100,7 @@ export async function openHelpers(real: Store<unknown>): Promise<Helpers> {
   }
   if (!isAlone(real.view())) leave();
   const store = new Proxy(twin, { get: (_, name) => Reflect.get(name in own ? own : twin, name) });
-  return { store, nodes, left: signal, leave };
+  return { store, nodes, storeOf: (node) => stores.get(node), left: signal, leave };
 }
 
 /** The disk and the server are the real tab's, and so are their problems. */

@@ -66,7 +66,7 @@ export function catchesUp(observations: readonly Observation[]): boolean {
 }
 
 const isolate = () => msg('On the ring, open “Faults, settings, files”, and press “Disconnect this tab”.');
-const heal = () => msg('Once the cart says “Saved”, press “Reconnect”.');
+const heal = () => msg('Once the cart says “Saved”, press “Heal the network”.');
 
 /** By the name of the lesson. */
 export const goals: Readonly<Record<string, Goal>> = {

@@ -17,7 +17,7 @@ export const alarms = (session: OpenSession, follow: (event: Event) => void): re
   session.view.alarms.map(
     (
       alarm,
-    ) => html`<section class="notice alarm ${endsWrites(alarm, session.view, session.cuts) ? 'bad' : 'warn'}" data-testid="alarm" data-code=${alarm.code}>
+    ) => html`<section class="notice alarm ${endsWrites(alarm, session.model) ? 'bad' : 'warn'}" data-testid="alarm" data-code=${alarm.code}>
       ${icon('unreachable')}
       <div>
         <h2><span class="hidden-text">${msg('Alarm:')} </span>${alarmTitle(alarm)} <span class="soft small">${msg('began')} ${ago(Math.max(0, Date.now() - alarm.since))}</span></h2>

@@ -29,12 +29,16 @@ export class Invite extends LitElement {
     controls,
     qrStyles,
     css`
-      .row { gap: 8px; }
-      .button, button { padding-inline: 12px; }
-      @media (max-width: 480px) {
-        .row > * { flex: auto; font-size: 0.875rem; padding-inline: 8px; white-space: nowrap; }
+      :host { flex: none; }
+      .ways { flex-wrap: nowrap; gap: 6px; white-space: nowrap; }
+      .ways :is(.button, button) { min-block-size: var(--compact); padding-inline: 10px; font-size: 0.875rem; }
+      /* In a narrow window, the dialog has the two ways that do not fit into the status line. */
+      .narrow { display: none; }
+      @media (max-width: 56em) {
+        .ways .wide { display: none; }
+        .narrow { display: flex; justify-content: center; }
+        .ways button { border-color: transparent; background: none; font-size: 1.0625rem; }
       }
-      @media (max-width: 380px) { .row .icon { display: none; } }
       dialog { border: 1px solid var(--line); border-radius: 20px; padding: 28px; background: var(--card); color: var(--ink); max-inline-size: min(400px, calc(100vw - 32px)); }
       dialog::backdrop { background: rgb(0 0 0 / 45%); }
       .content { display: grid; gap: 16px; justify-items: center; text-align: center; }
@@ -89,14 +93,13 @@ export class Invite extends LitElement {
   protected override render() {
     const { link, isShown, replacing } = this;
     const isHereOnly = isLoopback(link);
-    return html`<div class="row">
-        <a class="button primary" href=${this.link} target="_blank" rel="noopener">${icon('tab')} ${msg('Open another tab')}</a>
-        <button @click=${this.#copy}>${icon('share')} <span class="steady" data-other=${this.copied ? msg('Copy link') : msg('Copied')}>${this.copied ? msg('Copied') : msg('Copy link')}</span></button>
-        ${
-          isHereOnly
-            ? html`<button @click=${this.#show} aria-label=${msg('More about this link')}>…</button>`
-            : html`<button @click=${this.#show} aria-label=${msg('QR code')}>QR</button>`
-        }
+    const ways = html`<a class="button wide" href=${link} target="_blank" rel="noopener">${icon('tab')} ${msg('Open another tab')}</a>
+      <button class="wide" @click=${this.#copy}>${icon('share')} <span class="steady" data-other=${this.copied ? msg('Copy link') : msg('Copied')}>${this.copied ? msg('Copied') : msg('Copy link')}</span></button>`;
+    return html`<div class="row ways">
+        ${ways}
+        <button @click=${this.#show} aria-label=${isHereOnly ? msg('More about this link') : msg('QR code')}>
+          <span class="wide">${isHereOnly ? '…' : 'QR'}</span><span class="narrow">${icon('tab')}</span>
+        </button>
       </div>
       <dialog aria-labelledby="invite-heading">
         ${
@@ -105,6 +108,7 @@ export class Invite extends LitElement {
                 <h2 id="invite-heading">${isHereOnly ? msg('The link to this room') : msg('Join from another device')}</h2>
                 ${isHereOnly ? nothing : qrCode(link)}
                 <p class="mono link" data-testid="invite-link">${link}</p>
+                <div class="row narrow">${ways}</div>
                 ${isHereOnly ? html`<p class="notice warn small">${msg(html`Only this computer can open the link. To let other devices join, start the server with <span class="mono">HOST=0.0.0.0 npm start -- --https</span>.`)}</p>` : nothing}
                 ${
                   this.replace

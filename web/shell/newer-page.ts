@@ -1,10 +1,9 @@
 /**
- * Stores the page in the browser ([HOST-2]), and says when there is a newer build. Invariant: a tab keeps the build that it began
+ * Stores the page in the browser ([HOST-2]), and knows when there is a newer build. Invariant: a tab keeps the build that it began
  * with until it is reloaded.
  */
-import { msg, updateWhenLocaleChanges } from '@lit/localize';
-import { html, LitElement, nothing } from 'lit';
-import { base, controls } from '../theme/shared.ts';
+import { msg } from '@lit/localize';
+import { html, nothing, type ReactiveController, type ReactiveControllerHost, type TemplateResult } from 'lit';
 
 declare global {
   interface ImportMeta {
@@ -12,22 +11,27 @@ declare global {
   }
 }
 
-export class NewerPage extends LitElement {
-  static override styles = [base, controls];
-  static override properties = { isThere: { state: true } };
-  declare isThere: boolean;
+export class NewerPage implements ReactiveController {
+  isThere = false;
+  readonly #host: ReactiveControllerHost;
   #kept: ServiceWorkerRegistration | undefined;
 
-  constructor() {
-    super();
-    this.isThere = false;
-    updateWhenLocaleChanges(this);
+  constructor(host: ReactiveControllerHost) {
+    this.#host = host;
+    host.addController(this);
   }
 
-  override connectedCallback(): void {
-    super.connectedCallback();
+  hostConnected(): void {
     // The development server has no service worker, and browsers allow none for plain http.
     if (import.meta.env.PROD && 'serviceWorker' in navigator) void this.#keep(navigator.serviceWorker);
+  }
+
+  notice(): TemplateResult | typeof nothing {
+    if (!this.isThere) return nothing;
+    return html`<div class="notice" role="status" data-testid="newer-page">
+      <span>${msg('A newer version of this page is available.')}</span>
+      <button class="compact" @click=${this.#reload}>${msg('Reload')}</button>
+    </div>`;
   }
 
   async #keep(workers: ServiceWorkerContainer): Promise<void> {
@@ -36,18 +40,21 @@ export class NewerPage extends LitElement {
     if (!kept) return;
     this.#kept = kept;
     const look = (): void => {
-      this.isThere ||= kept.waiting !== null && workers.controller !== null;
+      if (kept.waiting !== null && workers.controller !== null) this.#found();
     };
     look();
     kept.addEventListener('updatefound', () => kept.installing?.addEventListener('statechange', look));
     // Another tab has asked for the newer build.
-    workers.addEventListener('controllerchange', () => {
-      this.isThere = true;
-    });
+    workers.addEventListener('controllerchange', this.#found);
     document.addEventListener('visibilitychange', () => {
       if (!document.hidden) void kept.update().catch(() => undefined);
     });
   }
+
+  readonly #found = (): void => {
+    this.isThere = true;
+    this.#host.requestUpdate();
+  };
 
   readonly #reload = (): void => {
     const waiting = this.#kept?.waiting;
@@ -55,14 +62,4 @@ export class NewerPage extends LitElement {
     navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true });
     waiting.postMessage('replace');
   };
-
-  protected override render() {
-    if (!this.isThere) return nothing;
-    return html`<div class="notice" role="status" data-testid="newer-page">
-      <span>${msg('A newer version of this page is available.')}</span>
-      <button class="compact" @click=${this.#reload}>${msg('Reload')}</button>
-    </div>`;
-  }
 }
-
-customElements.define('tb-newer-page', NewerPage);

@@ -16,6 +16,7 @@ import {
   createEditor,
   DecodeError,
   type NodeId,
+  type NodeView,
   type Receipt,
   type ReplicaState,
   type Store,
@@ -45,12 +46,20 @@ export interface CartState {
   readonly waiting: number;
   /** `apart`: shortly before, this tab could not reach some other tabs. */
   readonly merged: (MergeView & { readonly apart: boolean }) | undefined;
+  /** The present cut of this tab, or the last one until this tab edits the cart again. */
+  readonly cut: CartCut | undefined;
   /** How many versions under this key are not carts; they are left out. */
   readonly foreign: number;
   /** The line that was removed last, until it is back. */
   readonly removed: Line | undefined;
   /** The last changes by other tabs: present quantities, 0 if the item is gone. */
   readonly heard: readonly Line[];
+}
+
+interface CartCut {
+  /** The cart that both sides had when the cut began; undefined if this tab was not there to see it. */
+  readonly before: AddWinsMap | undefined;
+  readonly isOver: boolean;
 }
 
 export interface Line {
@@ -75,6 +84,7 @@ export class CartSession {
     save: { state: 'none' },
     waiting: 0,
     merged: undefined,
+    cut: undefined,
     foreign: 0,
     removed: undefined,
     heard: [],
@@ -103,6 +113,7 @@ export class CartSession {
     this.#store = store;
     this.#changed = changed;
     this.#tag = createEditor(editor);
+    if (cutPeers(store.view()).length > 0) this.state = { ...this.state, cut: { before: undefined, isOver: false } };
     store.addEventListener('membership', this.#notice);
     document.addEventListener('visibilitychange', this.#inspectSoon);
   }
@@ -151,7 +162,8 @@ export class CartSession {
   #edit(cart: AddWinsMap): void {
     this.#local = cart;
     this.#unsaved += 1;
-    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [] });
+    const cut = this.state.cut?.isOver ? undefined : this.state.cut;
+    this.#set({ lines: entries(cart), adders: addersOf(cart), heard: [], cut });
     void this.#save();
   }
 
@@ -165,10 +177,10 @@ export class CartSession {
     const unreadable = state === 'failed' ? 1 : 0;
     const carts = values.filter(isAddWinsMap);
     this.#siblings = values.length;
+    const merged = mergeView(carts) ?? this.#meeting(carts);
     this.#local = carts.reduce(merge, this.#local);
     const lines = entries(this.#local);
-    const heard = this.state.read ? changed(this.state.lines, lines) : [];
-    const merged = mergeView(carts);
+    const heard = this.state.read ? changedLines(this.state.lines, lines) : [];
     this.#set({
       lines,
       adders: addersOf(this.#local),
@@ -179,6 +191,16 @@ export class CartSession {
     });
     this.#planWriteBack();
     this.#inspectSoon();
+  }
+
+  /**
+   * After a cut, the store may never show the two versions side by side: this tab's last save may still be under way
+   * when the other side's version arrives.
+   */
+  #meeting(carts: readonly AddWinsMap[]): MergeView | undefined {
+    const { cut, merged } = this.state;
+    if (!cut?.isOver || merged) return undefined;
+    return mergeView([this.#local, carts.reduce(merge, emptyMap())]);
   }
 
   #planWriteBack(): void {
@@ -253,11 +275,25 @@ export class CartSession {
 
   /** Notes when other tabs are out of reach, and asks the replicas. */
   readonly #notice = (): void => {
-    const isApart = this.#store.view().members.some(({ status }) => status === 'suspect' || status === 'unreachable');
+    const view = this.#store.view();
+    const isSilent = view.members.some(({ status }) => status === 'suspect' || status === 'unreachable');
+    const isApart = isSilent || cutPeers(view).length > 0;
+    this.#noticeCut(view);
     if (isApart) this.#apartUntil = Number.POSITIVE_INFINITY;
     else if (this.#apartUntil === Number.POSITIVE_INFINITY) this.#apartUntil = performance.now() + meetingMs;
     this.#inspectSoon();
   };
+
+  #noticeCut(view: NodeView): void {
+    const { cut, read } = this.state;
+    const peers = cutPeers(view);
+    const wasCut = cut !== undefined && !cut.isOver;
+    if (peers.length === 0 && wasCut) this.#set({ cut: { ...cut, isOver: true } });
+    if (peers.length === 0 || wasCut) return;
+    // A page that was loaded during the cut has never heard the other side.
+    const hasMet = view.members.some(({ id, heardMsAgo }) => peers.includes(id) && heardMsAgo !== undefined);
+    this.#set({ cut: { before: read && hasMet ? this.#local : undefined, isOver: false }, merged: undefined });
+  }
 
   readonly #inspectSoon = (): void => this.#inspectLater(inspectMs.first);
 
@@ -317,8 +353,11 @@ function holdsCart(versions: ReplicaState['versions'], cart: AddWinsMap): boolea
   return includes || !values.includes(undefined) ? includes : undefined;
 }
 
+const cutPeers = ({ links }: NodeView): NodeId[] =>
+  links.filter(({ state }) => state === 'cut').map(({ peer }) => peer);
+
 /** The lines that differ, with their present quantities. */
-function changed(before: readonly Line[], after: readonly Line[]): Line[] {
+export function changedLines(before: readonly Line[], after: readonly Line[]): Line[] {
   const was = new Map(before.map(({ item, quantity }) => [item, quantity]));
   const is = new Set(after.map(({ item }) => item));
   const gone = before.filter(({ item }) => !is.has(item)).map(({ item }) => ({ item, quantity: 0 }));

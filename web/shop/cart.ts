@@ -1,6 +1,6 @@
 /** The cart: its lines, the receipt of the last change, and the notice of a merge. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
-import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
+import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Names } from '../animals.ts';
@@ -10,11 +10,12 @@ import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count, listed, price } from '../words.ts';
 import { type CartSession, type CartState, type Line, mostOfOne } from './cart-session.ts';
-import './merge-notice.ts';
-import { itemCount } from './merge-view.ts';
+import { cartStyles } from './cart-styles.ts';
+import { changesText } from './merge-notice.ts';
+import { itemCount, mergedLines } from './merge-view.ts';
 import { picture, pictureStyles } from './pictures.ts';
 import { productOf } from './products.ts';
-import { receiptText } from './receipt.ts';
+import { failedSave, receiptText } from './receipt.ts';
 
 const highlightMs = 2000;
 
@@ -24,8 +25,6 @@ export class Cart extends LitElement {
     state: { attribute: false },
     names: { attribute: false },
     room: {},
-    others: { attribute: false },
-    apart: { attribute: false },
     typing: { state: true },
     problem: { state: true },
   };
@@ -33,64 +32,21 @@ export class Cart extends LitElement {
   declare state: CartState | undefined;
   declare names: Names | undefined;
   declare room: string;
-  /** How many other tabs this one can reach, and whether there are more. */
-  declare others: number;
-  declare apart: boolean;
   /** A quantity that is being typed; news from other tabs does not change it. */
   declare typing: { readonly item: string; readonly text: string } | undefined;
   /** Why the last typed quantity was refused; a function, because the visitor may change the language. */
   declare problem: (() => string) | undefined;
   #told = '';
 
-  static override styles = [
-    base,
-    controls,
-    pictureStyles,
-    css`
-      .card { display: grid; gap: 16px; }
-      .head { display: flex; align-items: baseline; justify-content: space-between; gap: 12px; }
-      h2:focus, .card:focus { outline: none; }
-      .lines { display: grid; }
-      .line {
-        display: grid;
-        grid-template-columns: 52px minmax(0, 1fr) auto;
-        grid-template-areas: 'picture name total' 'picture stepper remove';
-        gap: 4px 14px;
-        align-items: center;
-        padding-block: 12px;
-        border-block-start: 1px solid var(--line);
-      }
-      .adders { grid-column: 2 / -1; color: var(--accent); font-size: 0.875rem; font-weight: 550; overflow-wrap: anywhere; }
-      .line .picture { grid-area: picture; }
-      .name { grid-area: name; font-weight: 600; }
-      .name, .notice span { overflow-wrap: anywhere; }
-      .name .soft { font-weight: 400; }
-      .total { grid-area: total; text-align: end; }
-      .stepper { grid-area: stepper; display: inline-flex; align-items: center; gap: 4px; }
-      .stepper button { inline-size: 44px; padding: 0; border-radius: 50%; }
-      .stepper input {
-        inline-size: 48px; padding: 0; text-align: center; border-color: transparent; background: none;
-        appearance: textfield; font-variant-numeric: tabular-nums;
-      }
-      .stepper input:hover { border-color: var(--line-strong); }
-      .stepper input::-webkit-inner-spin-button { appearance: none; }
-      .remove { grid-area: remove; justify-self: end; }
-      .remove button { inline-size: 44px; padding: 0; color: var(--ink-soft); }
-      .sum { display: flex; justify-content: space-between; padding-block-start: 16px; border-block-start: 2px solid var(--ink); font-weight: 650; font-size: 1.125rem; }
-      .empty { display: grid; justify-items: center; gap: 12px; padding-block: 20px; text-align: center; color: var(--ink-soft); }
-      .empty svg { inline-size: 88px; block-size: 72px; color: var(--line-strong); }
-    `,
-  ];
+  static override styles = [base, controls, pictureStyles, cartStyles];
 
   constructor() {
     super();
     this.room = '';
-    this.others = 0;
-    this.apart = false;
     updateWhenLocaleChanges(this);
   }
 
-  focusHeading(): void {
+  #focusHeading(): void {
     this.renderRoot.querySelector<HTMLElement>('h2')?.focus();
   }
 
@@ -112,7 +68,7 @@ export class Cart extends LitElement {
   #undo(): void {
     this.cart?.undoRemove();
     announce(this, msg('Put back.'));
-    this.focusHeading();
+    this.#focusHeading();
   }
 
   #quantity(item: string, event: Event): void {
@@ -167,39 +123,40 @@ export class Cart extends LitElement {
         );
   }
 
-  /** Names the people who have added the item; tabs without a typed name are left out. */
-  #adders(item: string) {
-    const all = (this.state?.adders.get(item) ?? []).map((node) => this.names?.(node));
-    const names = all.flatMap((name) => (name?.isTyped ? [name.name] : []));
-    return names.length > 0 ? html`<span class="adders">${msg(str`added by ${listed(names)}`)}</span>` : nothing;
+  /** The line's price; for a merged line, or one that a named tab has added, who changed it. */
+  #about({ item, quantity }: Line, merged: string | undefined) {
+    if (merged !== undefined) return html`<strong>${msg('merged')}</strong> · ${merged}`;
+    const adders = (this.state?.adders.get(item) ?? []).map((node) => this.names?.(node));
+    // Animals are left out. A helper is named, because its items leave with it.
+    const names = adders.flatMap((name) => (name?.isTyped || name?.note ? [name.name] : []));
+    return names.length > 0 ? msg(str`added by ${listed(names)}`) : price(productOf(item).price * quantity);
   }
 
   protected override render() {
     const { cart, state, names } = this;
     if (!cart || !state || !names) return nothing;
-    const { lines } = state;
+    const { lines, save, merged } = state;
+    const marks = mergedLines(merged);
     const gone = state.heard.filter(
       ({ item, quantity }) => quantity === 0 && !lines.some((line) => line.item === item),
     );
-    const sum = lines.reduce((total, { item, quantity }) => total + productOf(item).price * quantity, 0);
+    const ring = invitationTo({ page: 'ring', room: this.room, key: cart.key, own: true });
     return html`
       <section class="card" tabindex="-1" aria-labelledby="heading" data-testid="cart">
         <div class="head">
           <h2 id="heading" tabindex="-1">${msg('Your cart')}</h2>
-          <span class="soft" data-testid="item-count">${count(itemCount(lines), 'item')}</span>
+          <tb-receipt .save=${save} .waiting=${state.waiting} .names=${names}></tb-receipt>
         </div>
-        ${this.#standing(state)}
-        ${state.merged ? html`<tb-merge-notice .merged=${state.merged} .names=${names} @dismiss=${() => cart.dismissMerge()}></tb-merge-notice>` : nothing}
-        ${state.foreign > 0 ? html`<p class="notice warn">${msg(str`Part of this cart cannot be read and is left out: ${count(state.foreign, 'version')}.`)}</p>` : nothing}
-        ${gone.length > 0 ? html`<p class="notice" data-testid="gone">${heardText(gone)}</p>` : nothing}
+        ${save.state === 'failed' ? failedSave(save, () => cart.retry()) : nothing}
         ${lines.length === 0 ? this.#empty(state) : nothing}
-        <tb-receipt .save=${state.save} .names=${names} .ring=${invitationTo({ page: 'ring', room: this.room, key: cart.key, own: true })}
-          @retry=${() => cart.retry()}></tb-receipt>
         <ul class="lines">
           ${repeat(
             lines,
             ({ item }) => item,
-            (line) => this.#line(line.item, line.quantity),
+            (line) => {
+              const mark = marks.get(line.item);
+              return this.#line(line, merged && mark && changesText(mark, merged.sides, names).join(', '));
+            },
           )}
         </ul>
         ${this.problem ? html`<p class="notice warn" data-testid="problem">${this.problem()}</p>` : nothing}
@@ -208,20 +165,12 @@ export class Cart extends LitElement {
             ? html`<p class="notice"><span>${msg(str`Removed ${productOf(state.removed.item).name}.`)}</span><button id="undo" class="compact" @click=${this.#undo}>${msg('Undo')}</button></p>`
             : nothing
         }
-        ${lines.length > 0 ? html`<p class="sum"><span>${msg('Total')}</span><span data-testid="total">${price(sum)}</span></p>` : nothing}
+        ${gone.length > 0 ? html`<p class="notice" data-testid="gone">${heardText(gone)}</p>` : nothing}
+        ${state.foreign > 0 ? html`<p class="notice warn">${msg(str`Part of this cart cannot be read and is left out: ${count(state.foreign, 'version')}.`)}</p>` : nothing}
+        ${sumOf(lines)}
+        ${merged ? html`<tb-merge-notice .merged=${merged} .names=${names} @dismiss=${() => cart.dismissMerge()}></tb-merge-notice>` : nothing}
+        ${save.state === 'none' ? nothing : html`<a class="watch" href=${ring}>${msg('Watch this change on the ring')}</a>`}
       </section>`;
-  }
-
-  /** While some tabs are out of reach: how many are connected, and what happens to changes. */
-  #standing({ waiting }: CartState) {
-    if (!this.apart) return nothing;
-    const company =
-      this.others > 0 ? msg(str`Connected to ${count(this.others, 'other tab')}.`) : msg('No other tab is connected.');
-    const changes =
-      waiting > 0
-        ? msg(str`${count(waiting, 'change')} will reach the missing tabs when they are back.`)
-        : msg('You can go on shopping.');
-    return html`<p class="notice warn" data-testid="standing"><span><strong>${company}</strong> ${changes}</span></p>`;
   }
 
   #empty({ read }: CartState) {
@@ -233,14 +182,15 @@ export class Cart extends LitElement {
     </div>`;
   }
 
-  #line(item: string, quantity: number) {
+  /** `merged`: what each side has changed, if the line was merged. */
+  #line(line: Line, merged: string | undefined) {
+    const { item, quantity } = line;
     const product = productOf(item);
     const add = (more: number) => this.#add(item, more);
     const remove = msg(str`Remove ${product.name}`);
-    return html`<li class="line" data-item=${item} data-testid="line-${item}">
+    return html`<li class="line" data-item=${item} data-testid="line-${item}" ?data-merged=${merged !== undefined}>
       ${picture(item)}
-      <span class="name">${product.name} <span class="soft small">${price(product.price)}</span></span>
-      <span class="total">${price(product.price * quantity)}</span>
+      <span class="text"><span class="name">${product.name}</span> <span class="about">${this.#about(line, merged)}</span></span>
       <span class="stepper" role="group" aria-label="${product.name}">
         <button aria-label=${msg(str`One ${product.name} less`)} @click=${() => (quantity > 1 ? add(-1) : this.#remove(item))}>${icon('minus')}</button>
         <input type="number" inputmode="numeric" min="0" max=${mostOfOne} aria-label=${msg(str`Quantity of ${product.name}`)}
@@ -249,10 +199,18 @@ export class Cart extends LitElement {
           @keydown=${(event: KeyboardEvent) => this.#step(item, quantity, event)} />
         <button ?disabled=${quantity >= mostOfOne} aria-label=${msg(str`One ${product.name} more`)} @click=${() => add(1)}>${icon('plus')}</button>
       </span>
-      <span class="remove"><button class="plain" aria-label=${remove} title=${remove} @click=${() => this.#remove(item)}>${icon('bin')}</button></span>
-      ${this.#adders(item)}
+      <button aria-label=${remove} title=${remove} @click=${() => this.#remove(item)}>${icon('bin')}</button>
     </li>`;
   }
+}
+
+function sumOf(lines: readonly Line[]) {
+  const cents = lines.reduce((total, { item, quantity }) => total + productOf(item).price * quantity, 0);
+  return html`<p class="sum" ?hidden=${lines.length === 0}>
+    <strong>${msg('Total')}</strong>
+    <span class="soft small" data-testid="item-count">${count(itemCount(lines), 'item')}</span>
+    <strong data-testid="total">${price(cents)}</strong>
+  </p>`;
 }
 
 /** "In another tab: 3 Lemons; Honey removed." */

@@ -75,5 +75,9 @@ export function editorsOf(cart: AddWinsMap, carts: readonly AddWinsMap[]): NodeI
   return [...new Set(news.map(([editor]) => nodeOfEditor(editor)))];
 }
 
+/** The lines that a side has changed, by their items. */
+export const mergedLines = (view: MergeView | undefined): ReadonlyMap<string, MergeLine> =>
+  new Map(view?.result.filter(({ changes }) => changes.length > 0).map((line) => [line.item, line]));
+
 export const itemCount = (lines: readonly { quantity: number }[]): number =>
   lines.reduce((sum, { quantity }) => sum + quantity, 0);

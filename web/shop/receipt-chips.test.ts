@@ -3,7 +3,7 @@ import { nameMembers } from '../animals.ts';
 import { type AskedReplica, chips, everywhere, headline, type Saved } from './receipt-chips.ts';
 
 const names = nameMembers([{ id: 'a' }, { id: 'b' }, { id: 'c' }, { id: 'd' }]);
-const [a, b, c] = ['a', 'b', 'c'].map((node) => names(node).label);
+const [a, b, c] = ['a', 'b', 'c'].map((node) => names(node).name);
 const [elk, walrus, heron] = ['b', 'c', 'd'].map((node) => names(node).name);
 
 const saved = (change: Partial<Saved['receipt']> = {}, replicas?: readonly AskedReplica[]): Saved => ({

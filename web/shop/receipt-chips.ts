@@ -62,17 +62,14 @@ function chip(
   keepers: ReadonlyMap<NodeId, NodeId>,
   names: Names,
 ): Chip {
-  const { label } = names(node);
+  const { name } = names(node);
   const made = (state: ChipState, text: string): Chip => ({ node, state, symbol: symbols[state], text });
-  if (stored.has(node)) return made('stored', msg(str`stored by ${label}`));
+  if (stored.has(node)) return made('stored', msg(str`stored by ${name}`));
   const keeper = keepers.get(node);
-  if (keeper !== undefined)
-    return made('kept', msg(str`${names(keeper).name} holds it until ${names(node).name} is back`));
+  if (keeper !== undefined) return made('kept', msg(str`${names(keeper).name} holds it until ${name} is back`));
   const asked = replicas?.find((replica) => replica.node === node);
-  if (asked && !asked.reachable) return made('failed', msg(str`no answer from ${label}`));
-  return replicas
-    ? made('unknown', msg(str`not confirmed by ${label}`))
-    : made('sending', msg(str`sending to ${label}`));
+  if (asked && !asked.reachable) return made('failed', msg(str`no answer from ${name}`));
+  return replicas ? made('unknown', msg(str`not confirmed by ${name}`)) : made('sending', msg(str`sending to ${name}`));
 }
 
 /** The nodes that are known to hold the change, owners or not. */

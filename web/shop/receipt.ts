@@ -1,9 +1,11 @@
 /** The receipt of the last change: how many tabs have stored it, and which. */
-import { msg, updateWhenLocaleChanges } from '@lit/localize';
-import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
+import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
+import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
 import type { Names } from '../animals.ts';
 import { explained } from '../errors.ts';
-import { base, controls } from '../theme/shared.ts';
+import { Dropdowns, dropdownStyles } from '../shell/dropdowns.ts';
+import { base } from '../theme/shared.ts';
+import { count } from '../words.ts';
 import type { Save } from './cart-session.ts';
 import { chips, headline } from './receipt-chips.ts';
 
@@ -16,74 +18,63 @@ export function receiptText(save: Save): string {
 const notSaved = ({ maybe }: Extract<Save, { state: 'failed' }>): string =>
   maybe ? msg('Your change may have been saved.') : msg('Your change is not saved yet.');
 
+/** A failure stays in view, because the user has to act. */
+export const failedSave = (save: Extract<Save, { state: 'failed' }>, retry: () => void): TemplateResult =>
+  html`<div class="notice bad" data-testid="receipt">
+    <span><strong>${notSaved(save)}</strong> ${explained(save.error)}</span>
+    <button class="compact" @click=${retry}>${msg('Try again')}</button>
+  </div>`;
+
 export class ReceiptView extends LitElement {
-  static override properties = { save: { attribute: false }, names: { attribute: false }, ring: {} };
+  static override properties = {
+    save: { attribute: false },
+    waiting: { attribute: false },
+    names: { attribute: false },
+  };
   declare save: Save;
+  /** How many edits may not have reached all owners of the cart. */
+  declare waiting: number;
   declare names: Names | undefined;
-  /** The address of the ring that shows this change. */
-  declare ring: string;
 
   static override styles = [
     base,
-    controls,
+    dropdownStyles,
     css`
-      :host { display: grid; }
-      .receipt { display: grid; align-content: start; gap: 10px; padding: 14px 16px; border-radius: var(--radius); background: var(--sunken); }
-      .head { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 4px 12px; align-items: center; }
-      .chips { display: flex; flex-wrap: wrap; gap: 6px; }
-      .chip {
-        display: inline-flex; gap: 6px; padding: 2px 10px; border: 1px solid var(--line-strong); border-radius: 999px;
-        background: var(--card); font-size: 0.8125rem;
-      }
-      .chip[data-state='stored'] .symbol { color: var(--accent); }
-      .chip[data-state='kept'] .symbol { color: var(--warn); }
-      .chip[data-state='failed'] .symbol { color: var(--bad); }
-      a { display: inline-block; font-size: 0.875rem; padding-block: 2px; }
+      .dropdown > summary { padding-inline: 8px 0; margin-inline-end: -4px; }
+      strong { color: var(--ink-soft); font-size: 0.8125rem; font-weight: 400; line-height: 1.1; text-align: end; }
+      .panel { inset-inline: 0; font-size: 0.875rem; }
+      ul { display: grid; gap: 4px; }
+      li { display: flex; gap: 8px; }
+      [data-state='stored'] .symbol { color: var(--accent); }
+      [data-state='kept'] .symbol { color: var(--warn); }
+      [data-state='failed'] .symbol { color: var(--bad); }
     `,
   ];
 
   constructor() {
     super();
     this.save = { state: 'none' };
-    this.ring = '';
+    this.waiting = 0;
     updateWhenLocaleChanges(this);
-  }
-
-  /**
-   * Keeps its height while a change is being saved, so that the lines below stay where they are: the same button may be pressed
-   * once more.
-   */
-  protected override willUpdate(changed: PropertyValues<this>): void {
-    if (!changed.has('save')) return;
-    this.style.minBlockSize = this.save.state === 'sending' ? `${this.offsetHeight}px` : '';
+    new Dropdowns(this);
   }
 
   protected override render() {
-    const { save, names } = this;
-    switch (save.state) {
-      case 'none':
-        return nothing;
-      case 'sending':
-        return html`<div class="receipt" data-testid="receipt"><strong>○ ${msg('Saving…')}</strong></div>`;
-      case 'failed':
-        return html`<div class="notice bad" data-testid="receipt">
-          <span><strong>${notSaved(save)}</strong> ${explained(save.error)}</span>
-          <button class="compact" @click=${() => this.dispatchEvent(new Event('retry'))}>${msg('Try again')}</button>
-        </div>`;
-      case 'saved':
-        if (!names) return nothing;
-        return html`<div class="receipt" data-testid="receipt">
-          <div class="head"><strong>${headline(save)}</strong><a href=${this.ring}>${msg('Watch this change on the ring')}</a></div>
-          <ul class="chips" aria-label=${msg('Where it is stored')}>
-            ${chips(save, names).map(
-              ({ state, symbol, text }) =>
-                html`<li class="chip" data-state=${state}><span class="symbol" aria-hidden="true">${symbol}</span>${text}</li>`,
-            )}
-          </ul>
-        </div>`;
-      default:
-        return save satisfies never;
-    }
+    const { save, waiting, names } = this;
+    if (save.state === 'none' || save.state === 'failed' || !names) return nothing;
+    const isSaved = save.state === 'saved';
+    return html`<details class="dropdown" data-testid="receipt">
+      <summary><strong>${isSaved ? headline(save) : msg('Saving…')}</strong></summary>
+      <div class="panel">
+        <ul aria-label=${msg('Where it is stored')}>
+          ${(isSaved ? chips(save, names) : []).map(
+            ({ state, symbol, text }) =>
+              html`<li data-state=${state}><span class="symbol" aria-hidden="true">${symbol}</span>${text}</li>`,
+          )}
+        </ul>
+        ${waiting > 0 ? html`<p class="soft" data-testid="waiting">${msg(str`${count(waiting, 'change')} still on the way to an owner of the cart.`)}</p>` : nothing}
+      </div>
+    </details>`;
   }
 }
 

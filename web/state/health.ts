@@ -1,18 +1,21 @@
 /**
- * The state of the ring in one sentence, as this tab sees it. Invariant: the sentence is never better than the view. It is amber if
- * anything is wrong, and red if changes are in danger; the number of nodes that can store a change is counted, not assumed.
+ * The state of the room in one short sentence, and its other facts. Invariant: they are never better than the view. The level is amber
+ * if anything is wrong, and red if changes are in danger; the number of nodes that can store a change is counted, not assumed.
  */
 import { msg, str } from '@lit/localize';
 import type { NodeView } from '../../src/index.ts';
-import { type Names, nameMembers } from '../animals.ts';
-import { count, listed } from '../words.ts';
+import { count } from '../words.ts';
 import { alarmTitle } from './alarm-words.ts';
-import type { CutState } from './cut-control.ts';
-import { crowdSize, hasLeft, isPresent, nodesOf, type Reach, reachableOthers, those } from './reachability.ts';
+import { hasLeft, isPresent, type Reach } from './reachability.ts';
+import { type Cut, groupOf, type RoomModel } from './room-model.ts';
+import { counted, named, untilText } from './room-words.ts';
 
 export interface Health {
   readonly level: 'good' | 'degraded' | 'bad';
+  /** The cut; without one, how many tabs are connected, and the most urgent trouble. */
   readonly sentence: string;
+  /** The facts that the sentence leaves out, except for alarms. */
+  readonly more: readonly string[];
 }
 
 type Alarm = NodeView['alarms'][number];
@@ -26,89 +29,90 @@ const storingNothing = new Set([...stopped, 'storage-full', 'storage-failed', 's
 
 const storesNothing = ({ code }: Alarm): boolean => storingNothing.has(code);
 
-export function health(view: NodeView, cuts: CutState, names: Names = nameMembers(nodesOf(view))): Health {
+export function health(model: RoomModel): Health {
+  const { view, cut, isSplitting } = model;
   if (hasLeft(view)) {
-    return {
-      level: 'bad',
-      sentence: msg('This tab has left the room and saves nothing: reload the page to join again'),
-    };
+    const sentence = msg('This tab has left the room and saves nothing: reload the page to join again');
+    return { level: 'bad', sentence, more: [] };
   }
   const alarm = view.alarms.find(storesNothing);
-  if (alarm) return { level: endsWrites(alarm, view, cuts) ? 'bad' : 'degraded', sentence: alarmTitle(alarm) };
-  const { takers, needed } = writable(view, cuts);
-  const troubles = [...links(view, cuts, names), ...waiting(view)];
+  if (alarm) return { level: endsWrites(alarm, model) ? 'bad' : 'degraded', sentence: alarmTitle(alarm), more: [] };
+  const troubles = troublesOf(model);
+  const { takers, needed } = writable(model);
+  const isWell = !cut && troubles.length + view.alarms.length + view.hints.held === 0 && takers >= needed;
   const writes =
     takers >= needed ? msg('changes are saved') : msg(str`changes are saved on ${takers} of ${needed} tabs for now`);
-  const isWell = troubles.length === 0 && takers >= needed;
-  const members = view.members.filter(isPresent).length;
-  if (members <= 1 && isWell && !view.self.visits) return { level: 'good', sentence: msg('Only you') };
-  return {
-    level: isWell ? 'good' : 'degraded',
-    sentence: [within(view, cuts, members), ...visitors(view, cuts), ...(isWell ? [] : [writes]), ...troubles].join(
-      '; ',
-    ),
-  };
+  const level = isWell ? 'good' : 'degraded';
+  const rest = [...(isWell ? [] : [writes]), ...background(model)];
+  if (isSplitting) return { level, sentence: msg('The room splits in two halves…'), more: [...troubles, ...rest] };
+  if (cut) return { level, sentence: cutOff(cut), more: [...ownSide(cut), ...troubles, ...rest] };
+  const [urgent = view.alarms.map(alarmTitle)[0], ...others] = troubles;
+  const sentence = urgent === undefined ? connected(model) : `${connected(model)} · ${urgent}`;
+  return { level, sentence, more: [...others, ...rest] };
 }
 
 /** Whether this tab's own node is paused or has stopped: it saves nothing, and its view of the other tabs is old. */
 export const isStopped = ({ alarms }: NodeView): boolean => alarms.some(({ code }) => stopped.has(code));
 
 /** Whether no node stores this tab's changes while this alarm lasts. One other node is enough: its copy goes to the owners ([STO-2]). */
-export const endsWrites = (alarm: Alarm, view: NodeView, cuts: CutState): boolean =>
-  stopped.has(alarm.code) || (storesNothing(alarm) && writable(view, cuts).takers === 0);
+export const endsWrites = (alarm: Alarm, model: RoomModel): boolean =>
+  stopped.has(alarm.code) || (storesNothing(alarm) && writable(model).takers === 0);
 
 /**
  * How many nodes can store a change now, and how many acks it waits for ([PUT-3], [PUT-4]). Any member within reach can stand in
  * for an absent owner; a visitor stores only if there is none. With fewer members than W, an ack of each is enough, unless other
  * tabs are in the room and no link to them opens.
  */
-export function writable(view: NodeView, cuts: CutState): { readonly takers: number; readonly needed: number } {
-  const others = reachableOthers(view, cuts);
+function writable({ view, reached }: RoomModel): { readonly takers: number; readonly needed: number } {
+  const others = reached.tabs.filter(({ isYou, role }) => !isYou && role !== 'visitor').length;
   const stores = view.alarms.some(storesNothing) || (view.self.visits && others > 0) ? 0 : 1;
   const unlinked = view.alarms.some(({ code }) => code === 'no-links') ? 1 : 0;
   const needed = Math.min(view.ring.w, Math.max(1, view.members.filter(isPresent).length + unlinked));
   return { takers: others + stores, needed };
 }
 
-function within(view: NodeView, cuts: CutState, members: number): string {
-  const others = reachableOthers(view, cuts);
-  if (view.self.visits) {
-    const tabs = count(members, 'tab');
-    return others === members
-      ? msg(str`Connected to ${tabs} as a visitor`)
-      : msg(str`Connected to ${others} of ${tabs} as a visitor`);
-  }
-  if (members <= 1) return msg('Only you');
-  const reachable = others + 1;
-  return reachable === members
-    ? msg(str`${members} tabs connected`)
-    : msg(str`${reachable} of ${members} tabs connected`);
+function connected({ reached, missing }: RoomModel): string {
+  if (missing.count > 0) return msg(str`${reached.count} of ${reached.count + missing.count} tabs connected`);
+  return reached.count === 1 && reached.tabs.length === 1 ? msg('Only you') : msg(str`${counted(reached)} connected`);
 }
 
-/** Outside of a crowd, a visitor's own sentence is long enough. */
-function visitors(view: NodeView, { cut }: CutState): string[] {
-  const there = crowdSize(view) ?? (view.self.visits ? 0 : view.visitors.filter((node) => !cut.has(node)).length);
-  return there === 0 ? [] : [count(there, 'visitor')];
+/** If this tab can end the cut, a button says so. */
+function cutOff({ there, end }: Cut): string {
+  const who = there.tabs.length > 0 ? named(there, 2) : msg('the other side');
+  return end.by === 'you'
+    ? msg(str`This tab is cut off from ${who}`)
+    : msg(str`This tab is cut off from ${who} ${untilText(end)}`);
 }
 
-function links(view: NodeView, cuts: CutState, names: Names): string[] {
-  const said = (reach: readonly Reach[], sentence: (who: string) => string): string[] => {
-    const nodes = reach.flatMap((each) => those(each, view, cuts));
-    return nodes.length > 0 ? [sentence(listed(nodes.map((node) => names(node).name)))] : [];
+const ownSide = ({ here, isLate }: Cut): string[] => [
+  msg(str`this side has ${counted(here)}`),
+  ...(isLate ? [msg('This tab joined while the room was split')] : []),
+];
+
+/** The most urgent first. */
+function troublesOf({ tabs, view }: RoomModel): string[] {
+  const said = (states: readonly Reach[], sentence: (who: string) => string): string[] => {
+    const those = tabs.filter(({ state }) => states.includes(state));
+    return those.length > 0 ? [sentence(named(groupOf(those), 2))] : [];
   };
   return [
     ...said(['one-way'], (who) => msg(str`${who} does not receive what this tab sends`)),
-    ...said(['suspect'], (who) => msg(str`no answer from ${who} just now`)),
     ...said(['away', 'closed'], (who) => msg(str`${who} out of reach`)),
-    ...said(['cut'], (who) => msg(str`cut off from ${who}`)),
+    ...said(['suspect'], (who) => msg(str`no answer from ${who} just now`)),
+    ...(view.signaling === 'open' ? [] : [msg('the server cannot be reached')]),
   ];
 }
 
-/** Other problems, and work that still has to be done. */
-function waiting({ hints, signaling, alarms }: NodeView): string[] {
-  return [
-    ...(hints.held > 0 ? [msg(str`${count(hints.held, 'copy')} held for absent tabs`)] : []),
-    ...(signaling === 'open' ? [] : [msg('the server cannot be reached: only tabs of this browser can join for now')]),
-    ...(alarms.length > 0 ? [count(alarms.length, 'alarm')] : []),
+/** Facts that ask nothing of the user. */
+function background({ view, reached, you, outage }: RoomModel): string[] {
+  const members = reached.tabs.filter(({ role }) => role === 'member' || role === 'simulated').length;
+  const visitors = reached.count - members;
+  const facts = [
+    outage && msg(str`a command has stopped ${named(outage.stopped)} for ${outage.seconds} s more`),
+    view.signaling !== 'open' && msg('only tabs of this browser can join for now'),
+    view.hints.held > 0 && msg(str`${count(view.hints.held, 'copy')} held for absent tabs`),
+    visitors > 0 && msg(str`${count(visitors, 'visitor')}: only the members of the ring store data`),
+    you.role === 'visitor' && msg('this tab is a visitor'),
   ];
+  return facts.filter((fact) => typeof fact === 'string');
 }

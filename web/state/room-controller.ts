@@ -36,6 +36,8 @@ export interface Helpers {
   /** The page shows this store in place of the room's. */
   readonly store: Store<unknown>;
   readonly nodes: readonly NodeId[];
+  /** The present store of a helper. Its writes stay among the helpers. */
+  storeOf(node: NodeId): Store<unknown> | undefined;
   /** Aborts when the helpers leave: at `leave`, when a real tab comes, or when the room's store ends. */
   readonly left: AbortSignal;
   leave(): void;

@@ -49,7 +49,8 @@ export function sceneLinks(model: RoomModel): readonly SceneLink[] {
 }
 
 /** If this tab has cut only some of its links, the other tabs still reach each other. */
-const isInTwo = ({ cut }: RoomModel): boolean => cut !== undefined && (cut.isSplit || cut.here.tabs.length === 1);
+export const isInTwo = ({ cut }: RoomModel): boolean =>
+  cut !== undefined && (cut.isSplit || cut.here.tabs.length === 1);
 
 function stateOf({ role, state, member }: Tab, hasSides: boolean): NodeState {
   if (role === 'visitor' && (state === 'reached' || (state === 'cut' && hasSides))) return 'visitor';

@@ -1,0 +1,49 @@
+/** The story of a cut, one sentence at a time. Invariant: each moment follows from the room and the carts, not from a script. */
+import { msg } from '@lit/localize';
+
+export type Moment =
+  | 'stopped'
+  | 'alone'
+  | 'unanswered'
+  | 'together'
+  | 'cut'
+  | 'changed here'
+  | 'changed there'
+  | 'two versions'
+  | 'healed'
+  | 'merged';
+
+export interface Standing {
+  /** `stopped`: this tab is paused, or has left. `unanswered`: other tabs should be there, and none answers. */
+  readonly company: 'stopped' | 'alone' | 'unanswered' | 'together' | 'cut';
+  /** Whether each side of a cut is known to have changed the cart. */
+  readonly isChangedHere: boolean;
+  readonly isChangedThere: boolean;
+  /** Whether a cut has ended since this tab's last edit. */
+  readonly isHealed: boolean;
+  /** Whether the cart shows a merge of versions that were written apart. */
+  readonly isMerged: boolean;
+}
+
+export function momentOf({ company, isChangedHere, isChangedThere, isHealed, isMerged }: Standing): Moment {
+  if (company === 'cut') {
+    if (isChangedHere) return isChangedThere ? 'two versions' : 'changed here';
+    return isChangedThere ? 'changed there' : 'cut';
+  }
+  if (company !== 'together') return company;
+  if (isMerged) return 'merged';
+  return isHealed ? 'healed' : 'together';
+}
+
+export const sentences: Readonly<Record<Moment, () => string>> = {
+  stopped: () => msg('This tab takes no part in the ring just now.'),
+  alone: () => msg('This tab stores the cart alone. Open another tab, or add four simulated ones.'),
+  unanswered: () => msg('You can go on shopping: the other tabs get your changes when they are back.'),
+  together: () => msg('These tabs store one cart, without a server. Add something, then cut the network.'),
+  cut: () => msg('No message crosses the cut. You can go on shopping: both sides still save changes.'),
+  'changed here': () => msg('This side has changed the cart. The other side learns of it when the network heals.'),
+  'changed there': () => msg('The other side goes on shopping, and your cart cannot see it. Add something, too.'),
+  'two versions': () => msg('Both sides have changed the cart, so it has two versions. Now heal the network.'),
+  healed: () => msg('The network is back, and the tabs exchange what they have missed.'),
+  merged: () => msg('The two carts are one again, with the changes of both sides. Nothing was lost.'),
+};
