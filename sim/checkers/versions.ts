@@ -3,7 +3,7 @@
  * seen. [S5] No version lies beside one that replaced it. The checker looks at each new state of a key on each node.
  */
 import { dotName } from '../../src/core/ids.ts';
-import type { MessageOf } from '../../src/core/message.ts';
+import type { PagedState } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import { type KeyState, nothing, type VersionMetadata } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
@@ -52,8 +52,10 @@ export class VersionsChecker implements Observer {
         held.set(write.key, write.entry);
       }
     }
-    for (const message of ownMessages(ready))
+    for (const message of ownMessages(ready)) {
       if (message.type === 'store' && message.reason === 'put') this.#claims(message);
+      if (message.type === 'store-page') for (const state of message.states) this.#claims(state);
+    }
   }
 
   #compare(host: Host, key: string, before: KeyState, after: KeyState): void {
@@ -81,7 +83,7 @@ export class VersionsChecker implements Observer {
   }
 
   /** A put covers only what its writer has seen, and what others have replaced. */
-  #claims({ key, seen, live }: MessageOf<'store'>): void {
+  #claims({ key, seen, live }: PagedState): void {
     const [own] = live.flatMap((version: VersionMetadata) => this.#world.log.identify(key, version) ?? []);
     if (own === undefined) return;
     for (const write of this.#world.log.seenIn(key, seen)) {

@@ -5,8 +5,8 @@ export const batching: readonly Mutant[] = [
   {
     name: 'a put that may wait is acked before its commit',
     file: 'replica/replica-answers.ts',
-    find: "out.send(from, { type: 'stored', id, strict }, write);",
-    replace: "out.send(from, { type: 'stored', id, strict }, message.mayWait ? undefined : write);",
+    find: 'this.acknowledge(from, id, strict, write);',
+    replace: 'this.acknowledge(from, id, strict, message.mayWait ? undefined : write);',
     needs: { plan: { isBusy: true } },
   },
   {

@@ -6,6 +6,7 @@ import { crowd } from './crowd.ts';
 import { forgetting } from './forgetting.ts';
 import { kept } from './kept.ts';
 import type { Mutant } from './mutant.ts';
+import { pages } from './pages.ts';
 import { peers } from './peers.ts';
 import { presence } from './presence.ts';
 import { puts } from './puts.ts';
@@ -35,5 +36,6 @@ export const mutants: readonly Mutant[] = [
   ...writers,
   ...kept,
   ...batching,
+  ...pages,
   ...collections,
 ];

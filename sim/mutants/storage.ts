@@ -5,8 +5,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a replica acks before its commit',
     file: 'replica/replica-answers.ts',
-    find: "out.send(from, { type: 'stored', id, strict }, write);",
-    replace: "out.send(from, { type: 'stored', id, strict });",
+    find: "out.send(to, { type: 'stored', id, strict }, write);",
+    replace: "out.send(to, { type: 'stored', id, strict });",
   },
   {
     name: 'a state in memory is taken to be on disk',

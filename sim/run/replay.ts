@@ -9,6 +9,7 @@ import {
   type FaultKind,
   makePlan,
   type Plan,
+  sometimesBulk,
   sometimesBusy,
   withChurn,
   withCollections,
@@ -49,7 +50,7 @@ export class UsageError extends Error {}
 
 export function planOf(seed: number, settings: RunSettings): Plan {
   const { nodes, events, without, onlyFaults, onlyOperations, liars, churn, crowd } = settings;
-  const drawn = sometimesBusy(makePlan(seed, nodesOf(seed, nodes), events, without));
+  const drawn = sometimesBulk(sometimesBusy(makePlan(seed, nodesOf(seed, nodes), events, without)));
   const linked = settings.mesh ? withMesh(drawn) : drawn;
   const calm = crowd ? withCrowd(linked) : linked;
   const honest = churn ? withChurn(calm) : calm;

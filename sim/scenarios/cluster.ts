@@ -31,6 +31,8 @@ export interface Setup extends Partial<Omit<NodeOptions, 'self' | 'seed' | 'weig
   readonly times?: Partial<Times>;
   readonly seed?: number;
   readonly keysAtOnce?: number;
+  /** Whether all gets and puts come in bulk. Those that begin at one moment then share pages. */
+  readonly isBulk?: boolean;
   /** The number of browsers, over which the nodes are spread in turn. By default, each node has its own. */
   readonly zones?: number;
   /** The share of the pairs of tabs that can never link. The first node can link with all. */
@@ -89,7 +91,16 @@ export class Cluster {
   /** All of `nodes` have joined, one after the other, and agree on the ring. */
   constructor(
     nodes: number,
-    { seed = 1, limits = {}, times = {}, keysAtOnce = 0, zones = 100, missingLinks = 0, ...options }: Setup = {},
+    {
+      seed = 1,
+      limits = {},
+      times = {},
+      keysAtOnce = 0,
+      isBulk = false,
+      zones = 100,
+      missingLinks = 0,
+      ...options
+    }: Setup = {},
   ) {
     const plan = makePlan(seed, nodes, 0);
     this.world = new World(
@@ -108,6 +119,7 @@ export class Cluster {
         weights: [1],
         diskLatency: 2,
         keysAtOnce,
+        isBulk,
         delay: 5,
         goodbye: 0,
       },

@@ -4,6 +4,7 @@ import { PAGES_ASKED, STREAMS } from '../../src/core/repair/pulls.ts';
 import type { Host } from '../world/host.ts';
 import { sizeOf } from '../world/pipe.ts';
 import { Cluster, type Setup } from './cluster.ts';
+import { PrefixWatcher } from './prefix.fixture.ts';
 
 const keys = Array.from({ length: 120 }, (_, at) => `key${at}`);
 
@@ -139,4 +140,17 @@ test('[AE-10] a node of an older protocol is compared with, and gets no pull', (
   cluster.settle();
   expect(cluster.sends('pull', since)).toEqual([]);
   expect(cluster.view(wiped).keys).toBe(keys.length);
+});
+
+test('[AE-11] a pull asks for no page while a watch of its node loads, and goes on afterwards', () => {
+  const cluster = filled(2, { limits: { pageKeys: 4, prefixPageKeys: 4 } });
+  const newcomer = pulling(cluster);
+  const watcher = new PrefixWatcher(cluster, newcomer, 'key');
+  cluster.wait(1);
+  const since = cluster.world.now;
+  cluster.until(() => watcher.items.length === keys.length, 'the watch to have all keys');
+  expect(cluster.sends('pull', since)).toEqual([]);
+  cluster.settle();
+  expect(cluster.sends('pull', since).length).toBeGreaterThan(0);
+  expect(singleCopies(cluster, since)).toEqual([]);
 });

@@ -38,7 +38,10 @@ export interface HostEvents {
   gathered?(): void;
 }
 
-type HostPlan = Pick<Plan, 'diskLatency' | 'keysAtOnce' | 'isBusy'>;
+type HostPlan = Pick<Plan, 'diskLatency' | 'keysAtOnce' | 'isBusy' | 'isBulk'>;
+
+/** In a run in bulk, the requests of this many ms reach the core together, as those of one `putMany` do. */
+const bulkMs = 50;
 
 /** `gone`: the node has left or was removed, and never comes back. */
 export type HostState = 'down' | 'up' | 'paused' | 'gone';
@@ -71,6 +74,9 @@ export class Host {
   #draining = false;
   readonly #held = new HeldSends();
   readonly #isAlwaysBusy: boolean;
+  readonly #isBulk: boolean;
+  /** The requests in bulk that have not reached the core yet. */
+  #bulk: Input[] = [];
   #load = new ClientLoad();
   /** The gets and puts that have no reply yet. */
   readonly #underWay = new Set<number>();
@@ -87,6 +93,7 @@ export class Host {
     this.id = options.self;
     this.#keysAtOnce = plan.keysAtOnce;
     this.#isAlwaysBusy = plan.isBusy === true;
+    this.#isBulk = plan.isBulk === true;
     this.#options = options;
     this.#create = create;
     this.#random = random;
@@ -174,6 +181,7 @@ export class Host {
     this.#held.clear();
     this.#load = new ClientLoad();
     this.#underWay.clear();
+    this.#bulk = [];
     this.#batcher = new Batcher();
     this.#batchAt = Number.POSITIVE_INFINITY;
     this.#reads = new Map();
@@ -219,10 +227,20 @@ export class Host {
   }
 
   request(id: number, request: ClientRequest): void {
+    if (this.#isBulk && isBatchable(request)) return this.#requestInBulk(id, request);
     const mayWait =
       isBatchable(request) && (this.#isAlwaysBusy || this.#load.asked(this.localNow, this.#underWay.size));
     if (isBatchable(request)) this.#underWay.add(id);
     this.feed({ type: 'request', id, request, ...(mayWait && { mayWait }) });
+  }
+
+  #requestInBulk(id: number, request: ClientRequest): void {
+    if (this.#bulk.push({ type: 'request', id, request, isBulk: true }) > 1) return;
+    const turn = this.#later(() => {
+      for (const input of this.#bulk.splice(0)) this.#step(input);
+      this.#step({ type: 'wake' });
+    });
+    this.#events.at(this.#events.now() + bulkMs, turn);
   }
 
   /** Releases the batches, as a page does when it is hidden or closed ([BATCH-4]). */

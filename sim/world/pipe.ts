@@ -105,7 +105,10 @@ export function sizeOf(message: Message): number {
     }
     case 'listed':
       return 60 + message.entries.reduce((sum, { seen, live }) => sum + 40 + seenSize(seen) + 30 * live.length, 0);
+    case 'fetched-page':
+      return message.states.reduce((sum, { seen, live }) => sum + 20 + seenSize(seen) + versionsSize(live), 60);
     case 'page':
+    case 'store-page':
       return 60 + message.states.reduce((sum, { seen, live }) => sum + 20 + seenSize(seen) + versionsSize(live), 0);
     case 'history':
       return 40 + 80 * message.events.length;

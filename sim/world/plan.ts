@@ -152,6 +152,8 @@ export interface Plan {
   readonly missingLinks?: number;
   /** If true, every get and put may wait, as on a node with far more requests than a run has ([BATCH-2]). */
   readonly isBusy?: boolean;
+  /** Whether all gets and puts come in bulk ([PAGE-1]). */
+  readonly isBulk?: boolean;
   /** If true, each tab also edits a collection (`withCollections`). */
   readonly hasCollections?: boolean;
   /** If set, only these faults and operations take place, counted from 1 in the order of their times. */
@@ -255,6 +257,12 @@ export function drawnNodes(seed: number): number {
 /** In one run of four, all nodes batch their requests. In the others, a node does so only if its clients happen to keep it busy. */
 export const sometimesBusy = (plan: Plan): Plan =>
   new SeededRandom(plan.seed + 2_500_000_001).chance(0.25) ? { ...plan, isBusy: true } : plan;
+
+/** In one of four other runs, all gets and puts go in pages. Few come at the same time, so even a single one makes a page. */
+export function sometimesBulk(plan: Plan): Plan {
+  if (plan.isBusy || !new SeededRandom(plan.seed + 2_700_000_023).chance(0.25)) return plan;
+  return { ...plan, isBulk: true, node: { ...plan.node, limits: { ...plan.node.limits, leastPageKeys: 1 } } };
+}
 
 /** Draws the settings of a run from a seed. `without` names faults to leave out. */
 export function makePlan(seed: number, nodes: number, events: number, without: readonly string[] = []): Plan {

@@ -197,6 +197,7 @@ export class Vocabulary {
         return message.strict ? 'stored' : 'stored, relaxed';
       case 'refused':
         if (message.why === 'seen') return 'what else had the writer seen?';
+        if (message.why === 'page') return 'one by one, please';
         return message.why === 'siblings' ? 'too many siblings' : 'refused';
       case 'fetch':
         return `what do you have of ${message.key}?${message.brief ? ' No values' : ''}`;
@@ -206,6 +207,12 @@ export class Vocabulary {
           message.settled ? '' : ', but may lack something',
           message.lost ? ', and has lost some of it' : '',
         ].join('');
+      case 'store-page':
+        return `store: ${message.states.map((state) => `${state.key} ${this.#told(state)}`).join(', ')}`;
+      case 'fetch-page':
+        return `what do you have of ${message.keys.join(' ')}?`;
+      case 'fetched-page':
+        return `have ${message.states.map((state) => `${state.key} ${this.#told(state)}`).join(', ') || 'to be asked one by one'}`;
       case 'load':
         return `the values of ${message.dots.map((dot) => this.dot(dot)).join(' ')} of ${message.key}?`;
       case 'loaded':
@@ -346,7 +353,19 @@ export class Vocabulary {
   }
 }
 
-type DataType = 'store' | 'stored' | 'refused' | 'fetch' | 'fetched' | 'load' | 'loaded' | 'watch' | 'changed';
+type DataType =
+  | 'store'
+  | 'store-page'
+  | 'fetch-page'
+  | 'fetched-page'
+  | 'stored'
+  | 'refused'
+  | 'fetch'
+  | 'fetched'
+  | 'load'
+  | 'loaded'
+  | 'watch'
+  | 'changed';
 
 export function many(count: number, one: string, more = `${one}s`): string {
   return `${count} ${count === 1 ? one : more}`;

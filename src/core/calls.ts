@@ -9,11 +9,11 @@ import type { Random } from './random.ts';
 import type { Timers } from './timers.ts';
 
 /** In the order in which the parts hear of a suspicion: clients first. */
-const peerPurposes = ['put', 'get', 'load', 'inspect', 'list', 'hint', 'sync'] as const;
+const peerPurposes = ['put', 'get', 'put-page', 'get-page', 'load', 'inspect', 'list', 'hint', 'sync'] as const;
 /** The part of a node that made a call. */
 export type PeerPurpose = (typeof peerPurposes)[number];
 
-const answers = ['stored', 'refused', 'fetched', 'loaded'] as const;
+const answers = ['stored', 'refused', 'fetched', 'fetched-page', 'loaded'] as const;
 const answerTypes: ReadonlySet<string> = new Set(answers);
 
 /** The answers to a call. */

@@ -52,6 +52,9 @@ export type ClientRequest =
   | { readonly kind: 'remove'; readonly node: NodeId }
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
+export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
+export type PutRequest = Extract<ClientRequest, { kind: 'put' }>;
+
 /** The result of a get. */
 export interface GetOutcome {
   readonly siblings: readonly Version[];

@@ -2,12 +2,15 @@
 import { Alarms } from './alarms.ts';
 import type { CallOwner, PeerPurpose } from './calls.ts';
 import type { NodeOptions } from './config.ts';
+import { Bulk } from './coordinator/bulk.ts';
 import { Gets } from './coordinator/get.ts';
+import { GetPages } from './coordinator/get-pages.ts';
 import { HedgeBudget } from './coordinator/hedging.ts';
 import { Inspections } from './coordinator/inspect.ts';
 import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
+import { PutPages } from './coordinator/put-pages.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Writer } from './coordinator/writer.ts';
 import { Crowd } from './crowd/crowd.ts';
@@ -40,6 +43,7 @@ import { Scrub } from './repair/scrub.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
 import { EntryLoader } from './replica/entry-loader.ts';
+import { PageAnswers } from './replica/page-answers.ts';
 import { Replica } from './replica/replica.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { StateSender } from './replica/state-sender.ts';
@@ -73,6 +77,11 @@ export function compose(options: NodeOptions) {
   const seenHere = (key: string) => replica.state(key).seen;
   const puts = new Puts(env, writer, budget, seenHere, (key, write) => prefixWatches.wrote({ key, ...write }));
   const gets = new Gets(env, writer, loads, budget, replica);
+  const takesPages = (node: NodeId) =>
+    node === env.self || (peers.directLinks.knowsRequestPages(node) && peers.detector.via(node) === undefined);
+  const isReady = (node: NodeId) => takesPages(node) && env.isUsable(node);
+  const putPages = new PutPages(env, puts, isReady);
+  const getPages = new GetPages(env, gets, writer, replica, isReady);
   const inspections = new Inspections(env, loads);
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
@@ -85,6 +94,7 @@ export function compose(options: NodeOptions) {
       return answers.merge(key, state);
     },
     ended: () => sync.pullEnded(),
+    isWatchLoading: () => prefixWatches.isLoading,
   });
   const sync = new Sync(env, replica, sender, handOff, backoff, forgetting, pulls);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);
@@ -92,6 +102,8 @@ export function compose(options: NodeOptions) {
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     put: puts,
     get: gets,
+    'put-page': putPages,
+    'get-page': getPages,
     load: loads,
     inspect: inspections,
     list: listings,
@@ -114,6 +126,10 @@ export function compose(options: NodeOptions) {
     loads,
     puts,
     gets,
+    putPages,
+    getPages,
+    bulk: new Bulk(env.limits, { pages: putPages, singles: puts }, { pages: getPages, singles: gets }),
+    pageAnswers: new PageAnswers(env, replica, answers, writer, takesPages),
     inspections,
     listings,
     watches,

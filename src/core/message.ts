@@ -3,7 +3,7 @@
  * turns it into bytes and back, and lets nothing else through ([NET-3]).
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
-import type { PrefixMessage } from './prefix-messages.ts';
+import type { KeyedState, PrefixMessage } from './prefix-messages.ts';
 import type { RingEvent } from './ring/history.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
@@ -49,7 +49,7 @@ export interface Listed extends KeyState {
   readonly stored: boolean;
 }
 
-/** One key in a `page` message. */
+/** One key in a `page` or a `store-page` message. */
 export interface PagedState extends KeyState<Version> {
   readonly key: string;
 }
@@ -155,9 +155,10 @@ export type Relayed =
   | { readonly type: 'stored'; readonly id: number; readonly strict: boolean }
   /**
    * `siblings`: the key has too many for a put that replaces none of them
-   * ([VER-6]). `seen`: the receiver is to send all that the writer has seen.
+   * ([VER-6]). `seen`: the receiver is to send all that the writer has seen. `page`: nothing of a `store-page` is stored, and the
+   * receiver is to send its puts one by one.
    */
-  | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' }
+  | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' | 'page' }
   /** `brief`: without any values. `knows`: digest of the dots that the asker has seen, which the answer need not repeat ([VER-9]). */
   | {
       readonly type: 'fetch';
@@ -189,6 +190,17 @@ export type Relayed =
    */
   | { readonly type: 'load'; readonly id: number; readonly key: string; readonly dots: readonly Dot[] }
   | { readonly type: 'loaded'; readonly id: number; readonly seen: Seen; readonly live: readonly Version[] }
+  // Many gets or puts at once [PAGE-1]. These messages go by direct links only, since an older relay would refuse them.
+  /** Puts of distinct keys, for an owner. One `stored` or `refused` answers all of them. */
+  | {
+      readonly type: 'store-page';
+      readonly id: number;
+      readonly states: readonly PagedState[];
+      readonly strict: boolean;
+    }
+  | { readonly type: 'fetch-page'; readonly id: number; readonly keys: readonly string[] }
+  /** Leaves out the keys that do not fit, and those of which the sender may lack something. */
+  | { readonly type: 'fetched-page'; readonly id: number; readonly states: readonly KeyedState[] }
   // Watchers [WATCH-1]
   | {
       readonly type: 'watch';

@@ -45,6 +45,7 @@ export class RingNode {
     if (stalledMs > env.times.stalledAfter) this.#reactions.stalled(stalledMs);
     // Other nodes may have gone on without this one.
     if (stalledMs > env.times.suspectAfter) this.#reactions.compareAll();
+    if (input.type !== 'request' || !input.isBulk) this.#parts.bulk.flush();
     this.#input(input);
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
@@ -71,6 +72,7 @@ export class RingNode {
       case 'message':
         return this.#heard(input.from, input.message);
       case 'request':
+        if (input.isBulk && this.#parts.bulk.gather(input.id, input.request)) return;
         return this.#request(input.id, input.request, input.mayWait === true);
       case 'written':
         return this.#reactions.writeEnded(input.id, true);
@@ -177,6 +179,9 @@ export class RingNode {
         };
         return replica.isOpen ? take() : loader.whenKnown(message.key, take);
       }
+      case 'store-page':
+      case 'fetch-page':
+        return this.#parts.pageAnswers.receive(from, message);
       case 'changed':
         return watches.receive(from, message);
       case 'prefix-watch':
@@ -256,7 +261,8 @@ export class RingNode {
   #timer(timer: Timer): void {
     const { env, detector, membership, watches, hints, scrub, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, listings: list, loads: load } = this.#parts;
-    const waiting = { put, get, inspect, list, load, event: membership };
+    const { putPages, getPages } = this.#parts;
+    const waiting = { put, get, 'put-page': putPages, 'get-page': getPages, inspect, list, load, event: membership };
     const again = (ms: number): void => env.timers.repeat(env.now, ms, timer);
     switch (timer.kind) {
       case 'ping':
@@ -303,6 +309,11 @@ export class RingNode {
   /** The ring and its times, as this node knows them. */
   get env(): Pick<Environment, 'ring' | 'times'> {
     return this.#parts.env;
+  }
+
+  /** Whether some entries of the storage are not loaded yet ([STO-7]). */
+  get isReading(): boolean {
+    return this.#parts.env.isReading;
   }
 
   view(): CoreView {

@@ -31,8 +31,15 @@ export type Input =
   | { readonly type: 'opened'; readonly opened: Opened; readonly more?: boolean }
   | { readonly type: 'entries'; readonly entries: StoredEntries; readonly more: boolean }
   | { readonly type: 'message'; readonly from: NodeId; readonly message: Message }
-  /** `mayWait`: the node is busy, so this get or put may be gathered with others ([BATCH-1]). */
-  | { readonly type: 'request'; readonly id: number; readonly request: ClientRequest; readonly mayWait?: boolean }
+  | {
+      readonly type: 'request';
+      readonly id: number;
+      readonly request: ClientRequest;
+      /** The node is busy, so this get or put may be gathered with others ([BATCH-1]). */
+      readonly mayWait?: boolean;
+      /** The request is one of many, and begins with the next input of another kind. Feed `wake` after the last one ([PAGE-1]). */
+      readonly isBulk?: boolean;
+    }
   | { readonly type: 'written'; readonly id: number }
   /** `isClosed`: the database is closed, and is being opened again. */
   | { readonly type: 'write-failed'; readonly id: number; readonly isClosed?: boolean }

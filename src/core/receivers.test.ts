@@ -3,10 +3,12 @@ import type { Answer, CallOwner, PeerPurpose } from './calls.ts';
 import { compose } from './compose.ts';
 import { defaultOptions } from './config.ts';
 import { Gets } from './coordinator/get.ts';
+import { GetPages } from './coordinator/get-pages.ts';
 import { Inspections } from './coordinator/inspect.ts';
 import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
+import { PutPages } from './coordinator/put-pages.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Detector } from './membership/detector.ts';
 import { Membership } from './membership/membership.ts';
@@ -24,6 +26,7 @@ import { Pulls } from './repair/pulls.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
+import { PageAnswers } from './replica/page-answers.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
 
 const peer = 'bbbbbbbbbbbb';
@@ -38,6 +41,8 @@ const receivers: {
   'relay-request': [{ type: 'relay-request', nodes: [] }, 'RelayRole'],
   'relay-offer': [{ type: 'relay-offer', nodes: [] }, 'RelayedLinks'],
   fetch: [{ type: 'fetch', id: 1, key: 'k' }, 'ReplicaAnswers'],
+  'store-page': [{ type: 'store-page', id: 1, states: [], strict: true }, 'PageAnswers'],
+  'fetch-page': [{ type: 'fetch-page', id: 1, keys: [] }, 'PageAnswers'],
   load: [{ type: 'load', id: 1, key: 'k', dots: [] }, 'ReplicaAnswers'],
   watch: [{ type: 'watch', key: 'k', lease: 0 }, 'ReplicaAnswers'],
   changed: [{ type: 'changed', key: 'k', seen: [], live: [], settled: true }, 'Watches'],
@@ -79,12 +84,15 @@ const answers: { readonly [T in Answer['type']]: (id: number) => Extract<Message
   stored: (id) => ({ type: 'stored', id, strict: true }),
   refused: (id) => ({ type: 'refused', id }),
   fetched: (id) => ({ type: 'fetched', id, seen: [], live: [], settled: true }),
+  'fetched-page': (id) => ({ type: 'fetched-page', id, states: [] }),
   loaded: (id) => ({ type: 'loaded', id, seen: [], live: [] }),
 };
 
 const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly prototype: CallOwner }>> = {
   put: Puts,
   get: Gets,
+  'put-page': PutPages,
+  'get-page': GetPages,
   load: Loads,
   inspect: Inspections,
   list: Listings,
@@ -93,6 +101,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
 };
 const messageParts = [
   ReplicaAnswers,
+  PageAnswers,
   Watches,
   Membership,
   Detector,

@@ -12,11 +12,11 @@ export type Timer =
   | { readonly kind: 'probe'; readonly peer: NodeId }
   | { readonly kind: 'join' }
   /** For a request under way, by its id. `hedge`: other nodes are asked as well. `end`: the request ends with what it has. */
-  | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'load'; readonly id: number }
+  | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'put-page' | 'load'; readonly id: number }
   | {
       readonly kind: 'end';
       /** `event`: a client's change of the ring. */
-      readonly of: 'put' | 'get' | 'inspect' | 'list' | 'load' | 'event';
+      readonly of: 'put' | 'get' | 'put-page' | 'get-page' | 'inspect' | 'list' | 'load' | 'event';
       readonly id: number;
     }
   | { readonly kind: 'lease' }

@@ -6,6 +6,7 @@
 import { ClosedError } from '../api/errors.ts';
 import { type Ports, reachesRoom, type Stored, type TransportHandlers, type TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
+import { nextTask } from '../async/next-task.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import { Batcher, type Released } from '../core/batching/batcher.ts';
 import { ClientLoad, isBatchable } from '../core/batching/client-load.ts';
@@ -48,6 +49,9 @@ type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh'> & { rea
 /** The first protocol that has watches of prefixes. */
 const firstWithPrefixes = 6;
 
+/** In ms, between two looks of `until`. */
+const lookMs = 20;
+
 export class Driver {
   readonly #closer = new AbortController();
   /** Aborts when the driver begins to close. Its reason is the error of all requests from then on. */
@@ -79,9 +83,10 @@ export class Driver {
   /** Whether the core takes the introducer to have answered since the start ([PUT-15]). */
   #isIntroduced = true;
   #isCrowd = false;
+  #isBulkEnding = false;
   /** When the transport was started. */
   #startedAt = 0;
-  /** Counts the calls of `introducedWithin`, each of which has its own deadline. */
+  /** Counts the calls of `introducedWithin` and `until`, each of which has its own deadline. */
   #waits = 0;
   #resolveReached: (peers: readonly NodeId[]) => void = () => undefined;
   /** Resolves with the peers that lack a direct link, when relays reach all members among them ([MEM-27]). */
@@ -149,8 +154,8 @@ export class Driver {
       this.#isIntroduced = false;
       this.#inputs.feed({ type: 'unlinked', peers: this.#unlinked, isUnknown: true });
     }
-    const { history, entries } = stored;
-    return { node, stored: history.length > 0 ? 'history' : entries.length > 0 ? 'data' : 'nothing' };
+    const hasKeys = stored.entries.length > 0 || stored.rest !== undefined;
+    return { node, stored: stored.history.length > 0 ? 'history' : hasKeys ? 'data' : 'nothing' };
   }
 
   #startTransport(self: NodeId): void {
@@ -199,20 +204,52 @@ export class Driver {
     await abortable(over, signal, this.closed).finally(() => this.deadlines.clear(name));
   }
 
+  /** Resolves when `isSo` holds, or after `ms`. Rejects with ClosedError. */
+  async until(isSo: () => boolean, ms: number): Promise<void> {
+    const name = `until ${this.#waits++}`;
+    const end = this.deadlines.now() + ms;
+    while (!isSo() && this.deadlines.now() < end) {
+      const pause = new Promise<void>((resolve) => this.deadlines.set(name, this.deadlines.now() + lookMs, resolve));
+      await abortable(pause, this.closed);
+    }
+  }
+
   /**
    * Passes a client's request to the core, and resolves with its reply.
    * Rejects with OverloadedError, StorageError, ClosedError, or the signal's reason.
    * Under load, a request waits for its turn ([OVR-1]). `atTurn` then returns its current form.
-   * `isBulk`: the request is one of many that are sent together, so it waits for no batch ([BATCH-1]).
+   * `isBulk`: the request is one of many that are sent together, so it shares a page with them ([PAGE-1]), and waits for no batch ([BATCH-1]).
    */
   request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request, isBulk = false): Promise<ClientReply> {
     // A transport need not call `changed` when its introducer answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
     const { underWay } = this.requests.load;
     const mayWait = !isBulk && isBatchable(request) && this.#load.asked(this.deadlines.now(), underWay);
-    const send = (id: number): void =>
-      this.#inputs.feed({ type: 'request', id, request: atTurn(), ...(mayWait && { mayWait }) });
+    const send = (id: number): void => {
+      this.#inputs.feed({
+        type: 'request',
+        id,
+        request: atTurn(),
+        ...(mayWait && { mayWait }),
+        ...(isBulk && { isBulk }),
+      });
+      if (isBulk) this.#endBulkSoon();
+    };
     return this.requests.ask(request, send, signal);
+  }
+
+  /**
+   * The core gathers requests in bulk until another input comes. A store that is idle begins them at once. A busy one waits for the
+   * end of the task, since a source that is asynchronous gives one entry in each microtask.
+   */
+  #endBulkSoon(): void {
+    if (this.#isBulkEnding) return;
+    this.#isBulkEnding = true;
+    const isIdle = this.requests.load.underWay <= 1;
+    void (isIdle ? Promise.resolve() : nextTask()).then(() => {
+      this.#isBulkEnding = false;
+      this.#inputs.feed({ type: 'wake' });
+    });
   }
 
   /** Calls `reply` with each state of the key, until the returned function is called or the driver closes. Throws OverloadedError, ClosedError. */

@@ -5,6 +5,7 @@
  */
 import { isPatientRequest, mayWait, NODE_WAIT_MS, ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
 import type { NodeId } from '../core/ids.ts';
+import type { MessageType } from '../core/message.ts';
 import type { Input, Ready } from '../core/ready.ts';
 import type { DriverAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';
@@ -16,6 +17,9 @@ const halfMinute = 30_000;
 const leastRequests = 100;
 /** In ms. A processor that is not busy is never this late on average, and a healthy disk or tab never takes this long. */
 const busyMs = 50;
+
+/** The messages whose answers show how fast a peer is. */
+const timedTypes: ReadonlySet<MessageType> = new Set(['store', 'fetch', 'store-page', 'fetch-page']);
 
 interface Took {
   count: number;
@@ -65,7 +69,7 @@ export class OverloadDetector {
     if (writes) this.#began.set(`write ${writes.id}`, mayWait(input) ? now + NODE_WAIT_MS : now);
     for (const { id } of reads) this.#began.set(`read ${id}`, now);
     for (const { to, message } of sends) {
-      if (message.type !== 'store' && message.type !== 'fetch') continue;
+      if (!('id' in message) || !timedTypes.has(message.type)) continue;
       this.#began.set(`${to} ${message.id}`, isPatientRequest(message) ? now + ROUND_TRIP_WAIT_MS : now);
     }
     this.#wakeAt = wakeAt;

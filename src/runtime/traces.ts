@@ -45,10 +45,15 @@ interface Call {
   readonly isInspection: boolean;
 }
 
+const unknownCall: Call = { about: nothing, isInspection: false };
+
+/** A message about one key. */
+type Question = Extract<Message, { key: string }>;
+
 export class Traces {
   readonly #readers = new Set<TraceReader>();
-  /** The subjects of questions, by the asking node, and its number of the question. */
-  readonly #calls = new Map<string, Call>();
+  /** The subjects of questions, by the asking node, and its number of the question. A page of gets or puts has several. */
+  readonly #calls = new Map<string, readonly Call[]>();
   readonly #requests = new Map<number, Asked>();
   readonly #writes = new Map<number, { readonly batch: WriteBatch; readonly request: number | undefined }>();
   #self: NodeId = '';
@@ -130,11 +135,20 @@ export class Traces {
       return;
     }
     const id = 'id' in message ? message.id : undefined;
-    const isAnswer = !('key' in message);
+    const questions = questionsIn(message);
+    const isAnswer = questions.length === 0;
     const name = `${isAnswer ? passing.to : passing.from} ${id}`;
-    const call = (id === undefined ? undefined : this.#calls.get(name)) ?? this.#callOf(passing.from, message);
-    if (id !== undefined && !isAnswer) this.#calls.set(name, call);
+    const known = id === undefined ? undefined : this.#calls.get(name);
+    const calls = known ?? (isAnswer ? [unknownCall] : questions.map((each) => this.#callOf(passing.from, each)));
+    if (id !== undefined && !isAnswer) this.#calls.set(name, calls);
     if (this.#calls.size > callsMax) this.#forgetOldCalls();
+    for (const [at, call] of calls.entries()) {
+      const part = isAnswer ? answerAbout(message, call.about.key) : questions[at];
+      if (part) this.#tell(passing, part, call);
+    }
+  }
+
+  #tell(passing: Told, message: Message, call: Call): void {
     const inspection = call.isInspection ? inspections[message.type] : undefined;
     this.#emit({
       ...passing,
@@ -151,8 +165,7 @@ export class Traces {
     for (const oldest of [...this.#calls.keys()].slice(0, callsMax / 10)) this.#calls.delete(oldest);
   }
 
-  #callOf(from: NodeId, message: Message): Call {
-    if (!('key' in message)) return { about: nothing, isInspection: false };
+  #callOf(from: NodeId, message: Question): Call {
     const reason = message.type === 'store' ? message.reason : undefined;
     return {
       about: { key: message.key, request: from === this.#self ? this.#requestOf(message) : undefined, reason },
@@ -161,7 +174,7 @@ export class Traces {
   }
 
   /** The messages of a put belong to the request whose write they have seen. Those of a read belong to the last one of the key. */
-  #requestOf(message: Extract<Message, { key: string }>): number | undefined {
+  #requestOf(message: Question): number | undefined {
     const isOf = ({ key, name, dot }: Asked): boolean =>
       key === message.key &&
       (message.type === 'store'
@@ -175,6 +188,21 @@ export class Traces {
     for (const reader of this.#readers)
       reader({ seq: this.#seq, from: this.#self, to: this.#self, ...nothing, ...told });
   }
+}
+
+/** Observers hear of each get or put of a page as if it had a message of its own. */
+function questionsIn(message: Message): readonly Question[] {
+  if (message.type === 'fetch-page') return message.keys.map((key) => ({ type: 'fetch', id: message.id, key }));
+  if (message.type !== 'store-page') return 'key' in message ? [message] : [];
+  const { id, states, strict } = message;
+  return states.map((state) => ({ type: 'store', id, ...state, hintFor: [], reason: 'put', strict }));
+}
+
+/** The part of an answer that is about the key. Undefined if a page has left the key out. */
+function answerAbout(message: Message, key: string | undefined): Message | undefined {
+  if (message.type !== 'fetched-page') return message;
+  const state = message.states.find((each) => each.key === key);
+  return state && { type: 'fetched', id: message.id, seen: state.seen, live: state.live, settled: true };
 }
 
 function treePartOf(message: Message): TreePart | undefined {

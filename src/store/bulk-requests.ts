@@ -15,7 +15,7 @@ import { describeValue } from './validation.ts';
 
 /** Requests under way and outcomes that were not read yet, together: room is left for other requests. */
 const windowMax = 512;
-/** A full window is refilled only when half of it is free. So hundreds of keys share their frames, and one commit at each owner. */
+/** A full window is refilled only when half of it is free. So hundreds of keys share a page ([PAGE-1]). */
 const refilledAt = 0.5;
 /** The longest time for which entries are taken without yielding to the page, in ms. */
 const turnMs = 10;
@@ -116,13 +116,13 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
     let since = performance.now();
     try {
       for (let index = 0; ; index++) {
+        if (!this.#hasWindowRoom()) await abortable(this.#waitForWindow(), signal);
         // Answers from memory need no task, so the page must be given its turn.
         if (performance.now() - since > turnMs) {
           await abortable(nextTask(), signal);
           since = performance.now();
         }
         signal.throwIfAborted();
-        if (!this.#hasWindowRoom()) await abortable(this.#waitForWindow(), signal);
         if (this.#operation.requests.isBusy) await this.#operation.requests.room(signal);
         const next = iterator.next();
         const step = isPromise(next) ? await abortable(next, signal) : next;

@@ -18,6 +18,9 @@ export function laneOf(message: Message, length: number): Lane {
       return length > bulkBytes || message.reason !== 'put' ? 'bulk' : 'control';
     case 'page':
       return 'bulk';
+    case 'store-page':
+    case 'fetch-page':
+    case 'fetched-page':
     case 'fetched':
     case 'loaded':
     case 'changed':

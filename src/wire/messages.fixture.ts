@@ -188,7 +188,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   stored: fc.record({ type: type('stored'), id: counter, strict: fc.boolean() }),
   refused: fc.record(
-    { type: type('refused'), id: counter, why: fc.constantFrom('siblings', 'seen') },
+    { type: type('refused'), id: counter, why: fc.constantFrom('siblings', 'seen', 'page') },
     { requiredKeys: ['type', 'id'] },
   ),
   fetch: fc.record(
@@ -219,6 +219,18 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   load: fc.record({ type: type('load'), id: counter, key: keyArbitrary, dots }),
   loaded: both(state, fc.record({ type: type('loaded'), id: counter })),
+  'store-page': fc.record({
+    type: type('store-page'),
+    id: counter,
+    states: fc.array(both(state, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
+    strict: fc.boolean(),
+  }),
+  'fetch-page': fc.record({ type: type('fetch-page'), id: counter, keys: fc.array(keyArbitrary, { maxLength: 3 }) }),
+  'fetched-page': fc.record({
+    type: type('fetched-page'),
+    id: counter,
+    states: fc.array(both(told, fc.record({ key: keyArbitrary })), { maxLength: 3 }),
+  }),
   watch: fc.record(
     {
       type: type('watch'),

@@ -50,6 +50,14 @@ const hosted = v.strictTuple([nodeId, links, links]);
 
 const presenceEntry = v.strictTuple([nodeId, counter, v.pipe(value, v.maxLength(limits.presenceBytes))]);
 
+const pagedStates = listOf(
+  v.pipe(
+    v.object({ key, seen, live: siblings }),
+    v.check((told) => isSound(told)),
+  ),
+  limits.pageKeys,
+);
+
 const direct = {
   store: v.pipe(
     message('store', {
@@ -67,7 +75,7 @@ const direct = {
     v.check((told) => isSound(told)),
   ),
   stored: message('stored', { id, strict: v.boolean() }),
-  refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen'])) }),
+  refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen', 'page'])) }),
   fetch: message('fetch', {
     id,
     key,
@@ -93,6 +101,9 @@ const direct = {
     message('loaded', { id, seen, live: siblings }),
     v.check((told) => isSound(told)),
   ),
+  'store-page': message('store-page', { id, states: pagedStates, strict: v.boolean() }),
+  'fetch-page': message('fetch-page', { id, keys: listOf(key, limits.pageKeys) }),
+  'fetched-page': message('fetched-page', { id, states: keyedStates }),
   watch: message('watch', {
     key,
     told: v.exactOptional(v.strictObject({ of: digest, settled: v.boolean() })),
@@ -211,13 +222,7 @@ const direct = {
   pull: message('pull', { id, partitions, after: keyOrNone }),
   page: message('page', {
     id,
-    states: listOf(
-      v.pipe(
-        v.object({ key, seen, live: siblings }),
-        v.check((told) => isSound(told)),
-      ),
-      limits.pageKeys,
-    ),
+    states: pagedStates,
     done: counter,
     after: keyOrNone,
   }),

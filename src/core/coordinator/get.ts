@@ -12,7 +12,7 @@
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
-import type { ClientRequest, GetOutcome } from '../client-requests.ts';
+import type { GetOutcome, GetRequest } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -59,11 +59,11 @@ interface Get {
 }
 
 export class Gets implements CallOwner {
+  readonly latencies: PeerLatencies;
   readonly #env: Environment;
   readonly #writer: Writer;
   readonly #loads: Loads;
   readonly #budget: HedgeBudget;
-  readonly #latencies: PeerLatencies;
   readonly #replica: Replica;
   readonly #gets = new Map<number, Get>();
 
@@ -72,11 +72,12 @@ export class Gets implements CallOwner {
     this.#writer = writer;
     this.#loads = loads;
     this.#budget = budget;
-    this.#latencies = new PeerLatencies(env);
+    this.latencies = new PeerLatencies(env);
     this.#replica = replica;
   }
 
-  request(client: number, { key, r, session }: Extract<ClientRequest, { kind: 'get' }>, mayWait = false): void {
+  /** `spentMs`: the part of its time that the get has spent in a page ([PAGE-3]). */
+  request(client: number, { key, r, session }: GetRequest, mayWait = false, spentMs = 0): void {
     const env = this.#env;
     this.#budget.earn();
     const needed = Math.min(r || env.ring.r, env.copies);
@@ -105,13 +106,13 @@ export class Gets implements CallOwner {
     const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;
     for (const target of fanout.targets) this.#ask(get, target, gatheredMs);
     this.#hedgeLater(get, gatheredMs);
-    this.#endIn(get, env.times.requestTimeout);
+    this.#endIn(get, env.times.requestTimeout - spentMs);
     this.#settle(get);
   }
 
   /** The order in which nodes are asked: this node if it is an owner, the other owners, stand-ins, and last the late nodes ([GET-11]). */
   #rank({ node, primary }: Target, beyondN: readonly NodeId[]): number {
-    if (this.#latencies.isLate(node)) return 3;
+    if (this.latencies.isLate(node)) return 3;
     if (!primary || beyondN.includes(node)) return 2;
     return node === this.#env.self ? 0 : 1;
   }
@@ -140,7 +141,7 @@ export class Gets implements CallOwner {
     const finding = { ...answer, ...this.#replica.withoutReaped(get.key, state) };
     get.answers.add(from, finding);
     this.#writer.hears(get.key, state.seen);
-    this.#latencies.answered(from, Math.max(0, now - (get.askedAt.get(from) ?? now)));
+    this.latencies.answered(from, Math.max(0, now - (get.askedAt.get(from) ?? now)));
     const isStandIn = !target.primary && !target.isFormer;
     if (isStandIn && state.seen.length > 0) out.mark('fallback-read');
     if (target.primary && !answer.settled) {
@@ -169,7 +170,7 @@ export class Gets implements CallOwner {
 
   /** The peer is suspected. Its response times are dropped, since they may differ when it is back. */
   forget(peer: NodeId): void {
-    this.#latencies.forget(peer);
+    this.latencies.forget(peer);
   }
 
   /** Nodes are late: asks one further node for each of them ([GET-3]). */
@@ -179,8 +180,8 @@ export class Gets implements CallOwner {
     const { now, out } = this.#env;
     for (const { node } of get.fanout.waiting) {
       const waitedMs = now - (get.askedAt.get(node) ?? now);
-      if (waitedMs < this.#latencies.patience([node])) continue;
-      this.#latencies.missed(node);
+      if (waitedMs < this.latencies.patience([node])) continue;
+      this.latencies.missed(node);
       if (this.#budget.isSpent) continue;
       const standIn = get.fanout.late(node);
       if (standIn === undefined) continue;
@@ -195,7 +196,7 @@ export class Gets implements CallOwner {
   #hedgeLater({ id, fanout }: Get, gatheredMs = 0): void {
     const { timers, now } = this.#env;
     const waiting = fanout.waiting.flatMap(({ node, isFormer }) => (isFormer ? [] : [node]));
-    timers.at(now + gatheredMs + this.#latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
+    timers.at(now + gatheredMs + this.latencies.patience(waiting), { kind: 'hedge', of: 'get', id });
   }
 
   /** Takes the next step after each answer or failure. */
@@ -315,7 +316,7 @@ export class Gets implements CallOwner {
 }
 
 /** The reply to the client. It is `under` if a value is missing, whatever the number of answers. */
-function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
+export function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
   const { shown } = answers;
   const siblings = answers.withValues(shown.live);
   const replicas = [...answers.found.keys()];

@@ -9,15 +9,16 @@
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
-import type { ClientRequest } from '../client-requests.ts';
+import type { PutRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
+import type { Preference } from '../ring/preference.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
-import { contextOf, type KeyContext, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
+import { contextOf, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { dateAfter } from '../version/writer-limit.ts';
-import { type Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
+import { Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
 import type { HedgeBudget } from './hedging.ts';
 import { Tally, underPolicy } from './quorum.ts';
 import type { Writer } from './writer.ts';
@@ -53,6 +54,17 @@ interface Put {
   awaitsDisk: boolean;
 }
 
+/** A put that a page has brought to all its owners ([PAGE-2]). */
+export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isReplied'> {
+  /** As it was when the page left. */
+  readonly preference: Preference;
+  /** W. */
+  readonly needed: number;
+}
+
+/** A new put has met no fault yet. */
+const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
+
 export class Puts implements CallOwner {
   readonly #env: Environment;
   readonly #writer: Writer;
@@ -76,17 +88,16 @@ export class Puts implements CallOwner {
     this.#acknowledged = acknowledged;
   }
 
-  request(client: number, request: Extract<ClientRequest, { kind: 'put' }>, mayWait = false): void {
+  request(client: number, request: PutRequest, mayWait = false): void {
     const env = this.#env;
-    const { key, w, context } = request;
-    this.#budget.earn();
+    const { key, w } = request;
     const fanout = fanoutOf(env, key);
     if (fanout.targets.length === 0 && !this.#keepHere(key, fanout)) {
       this.#reply(client, { ok: false, error: 'closed', acks: [], needed: 1 });
       return;
     }
     const id = env.calls.begin('put');
-    const write = this.#write(client, request, context);
+    const write = this.begin(client, request);
     // If an owner asked for the rest, a long value would be sent twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const writer = request.dot?.[0] ?? this.#writer.actor;
@@ -106,10 +117,7 @@ export class Puts implements CallOwner {
       // A value that fills a frame gains nothing by waiting.
       mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
       isReplied: false,
-      isLate: false,
-      isDoubtful: false,
-      hasTooManySiblings: false,
-      awaitsDisk: false,
+      ...untroubled,
     };
     this.#puts.set(id, put);
     this.#ship(put, fanout.targets);
@@ -117,16 +125,55 @@ export class Puts implements CallOwner {
     env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'put', id });
   }
 
-  #write(
-    request: number,
-    { key, value, deleted, time, dot: copied }: Extract<ClientRequest, { kind: 'put' }>,
-    context: KeyContext,
-  ): KeyState<Version> {
+  /** Names the write of a request, and returns the state that the owners get. */
+  begin(request: number, { key, value, deleted, time, context, dot: copied }: PutRequest): KeyState<Version> {
+    this.#budget.earn();
     const known = [context.seen, this.#seenHere(key)];
     const dot = copied ?? this.#writer.next(key, known);
     const date = Math.max(this.#env.second, ...known.map(dateAfter));
     this.#env.out.notice({ kind: 'named', request, key, dot, time, date });
     return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
+  }
+
+  /**
+   * Goes on with a put whose page was split. It sends nothing, and sets no timer: the page passes on its answers and deadlines.
+   * `acks`: the nodes that have committed their share of the page, and whether strictly. Returns the id of the put.
+   */
+  takeOver({ client, key, write, isReplied, preference, needed }: SentPut, acks: ReadonlyMap<NodeId, boolean>): number {
+    const env = this.#env;
+    const fanout = new Fanout(preference, (node) => preference.primaries.includes(node) || env.isUsable(node));
+    const tally = new Tally(needed);
+    for (const [node, strict] of acks) if (fanout.answered(node)) tally.acked(node, { primary: true, strict });
+    const id = env.calls.begin('put');
+    this.#puts.set(id, {
+      id,
+      client,
+      key,
+      write,
+      reason: 'put',
+      isCopy: false,
+      news: write,
+      toldNews: new Set(),
+      fanout,
+      tally,
+      strictAt: undefined,
+      mayWait: false,
+      isReplied,
+      ...untroubled,
+    });
+    return id;
+  }
+
+  /** An owner has stored nothing of a page, and wants this put in a message of its own. */
+  resend(id: number, owner: NodeId): void {
+    const put = this.#puts.get(id);
+    if (put?.fanout.waiting.some(({ node }) => node === owner)) this.#ship(put, put.fanout.again(owner), true);
+  }
+
+  /** A put of a page has met its quorum. */
+  succeed({ client, key, write }: SentPut, outcome: PutOutcome): void {
+    this.#acknowledged(key, write);
+    this.#reply(client, outcome);
   }
 
   /** If no other node can take the write, this node keeps it for the owners, unless it is leaving ([PUT-4]). */

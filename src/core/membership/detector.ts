@@ -66,13 +66,14 @@ const MOST_DOUBLINGS = 5;
 const SMOOTHING = 0.2;
 
 /** Requests that one of the PROOFS answers, if the node is there. */
-const ASKS: ReadonlySet<MessageType> = new Set(['store', 'fetch', 'load', 'compare']);
+const ASKS: ReadonlySet<MessageType> = new Set(['store', 'fetch', 'store-page', 'fetch-page', 'load', 'compare']);
 
 /** Messages that only come in answer to one of this node's: they prove that the link works both ways. */
 const PROOFS: ReadonlySet<MessageType> = new Set([
   'stored',
   'refused',
   'fetched',
+  'fetched-page',
   'loaded',
   'pong',
   'compared',

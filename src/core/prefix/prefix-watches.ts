@@ -56,6 +56,11 @@ export class PrefixWatches implements Feeds {
     this.#run(entry, (watch) => watch.resume());
   }
 
+  /** Whether a watch has yet to compare with all its sources for the first time. */
+  get isLoading(): boolean {
+    return [...this.#entries].some(({ watch }) => !watch.hasLoaded);
+  }
+
   unwatch(client: number): void {
     for (const entry of this.#entries) if (entry.audience.client === client) this.#end(entry);
   }

@@ -8,12 +8,15 @@ const FIRST_PROTOCOL = 5;
 const FIRST_WITH_PRESENCE = 6;
 /** The first protocol in which a new owner pulls its partitions. */
 const PULL_PROTOCOL = 6;
+/** The first protocol that has pages of gets and puts. */
+const FIRST_WITH_REQUEST_PAGES = 7;
 
 interface DirectLink {
   readonly openedAt: number;
   readonly isOlder: boolean;
   readonly hasPresence: boolean;
   readonly knowsPages: boolean;
+  readonly knowsRequestPages: boolean;
 }
 
 export class DirectLinks {
@@ -29,7 +32,8 @@ export class DirectLinks {
     const isOlder = protocol !== undefined && protocol < FIRST_PROTOCOL;
     const hasPresence = protocol === undefined || protocol >= FIRST_WITH_PRESENCE;
     const knowsPages = protocol === undefined || protocol >= PULL_PROTOCOL;
-    this.#links.set(peer, { openedAt: this.#env.now, isOlder, hasPresence, knowsPages });
+    const knowsRequestPages = protocol === undefined || protocol >= FIRST_WITH_REQUEST_PAGES;
+    this.#links.set(peer, { openedAt: this.#env.now, isOlder, hasPresence, knowsPages, knowsRequestPages });
   }
 
   down(peer: NodeId): void {
@@ -59,5 +63,10 @@ export class DirectLinks {
   /** Whether the peer is linked, and knows the messages of a pull ([AE-10]). */
   knowsPages(peer: NodeId): boolean {
     return this.#links.get(peer)?.knowsPages === true;
+  }
+
+  /** Whether the peer is linked, and knows pages of gets and puts ([PAGE-4]). */
+  knowsRequestPages(peer: NodeId): boolean {
+    return this.#links.get(peer)?.knowsRequestPages === true;
   }
 }

@@ -6,10 +6,11 @@
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
-import { bytesOf, type Replica } from '../replica/replica.ts';
+import { pagedBytes } from '../replica/paged-bytes.ts';
+import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { firstOf } from '../sorted.ts';
-import { type KeyState, partOf } from '../version/state.ts';
+import { partOf } from '../version/state.ts';
 
 /** The keys of one page, and where the next page begins. */
 interface Selection extends Pick<MessageOf<'page'>, 'done' | 'after'> {
@@ -77,10 +78,4 @@ export class PullAnswers {
       });
     }
   }
-}
-
-/** The most bytes that a key takes in a page. A character has up to three bytes, and a number up to nine. */
-function pagedBytes(key: string, { seen, live }: KeyState): number {
-  const writers = seen.reduce((sum, [, , spans]) => sum + 48 + 9 * spans.length, 0);
-  return 16 + 3 * key.length + writers + bytesOf(live);
 }

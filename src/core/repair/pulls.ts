@@ -22,6 +22,8 @@ import type { HandOff } from './hand-off.ts';
 export const STREAMS = 8;
 /** Those of them that are on the link. The answers to this node's gets and puts wait behind these. */
 export const PAGES_ASKED = 2;
+/** In ms. For at most this long, a pull lets a prefix watch load first: a user waits for the watch, and none for the pull ([AE-11]). */
+const YIELD_MS = 5000;
 
 /** A share of the partitions, which is copied one page after the other. */
 interface Stream {
@@ -38,7 +40,8 @@ interface Stream {
 
 interface Pull {
   readonly streams: Set<Stream>;
-  /** When the last page came. */
+  readonly beganAt: number;
+  /** When the last page came, or the pull last yielded. */
   heardAt: number;
 }
 
@@ -49,6 +52,8 @@ interface Neighbours {
   merge(key: string, state: KeyState<Version>): number | undefined;
   /** A pull is over, complete or not. */
   ended(): void;
+  /** Whether a prefix watch of this node is loading its keys for the first time. */
+  isWatchLoading(): boolean;
 }
 
 export class Pulls {
@@ -89,7 +94,7 @@ export class Pulls {
     for (let at = 0; at < partitions.length; at += share) {
       streams.add({ partitions: partitions.slice(at, at + share), after: '', state: { kind: 'due' } });
     }
-    const pull = { streams, heardAt: now };
+    const pull = { streams, beganAt: now, heardAt: now };
     this.#pulls.set(peer, pull);
     this.#askForPages(peer, pull);
     out.mark('pull');
@@ -102,8 +107,14 @@ export class Pulls {
     return this.#env.owns(partition) && !this.#handOff.isWhole(partition);
   }
 
-  #askForPages(peer: NodeId, { streams }: Pull): void {
+  #askForPages(peer: NodeId, pull: Pull): void {
+    const { streams, beganAt } = pull;
     if (streams.size === 0 || !this.#neighbours.knowsPages(peer)) return this.forget(peer);
+    const { now } = this.#env;
+    if (now < beganAt + YIELD_MS && this.#neighbours.isWatchLoading()) {
+      pull.heardAt = now;
+      return;
+    }
     const inState = (kind: Stream['state']['kind']) => [...streams].filter(({ state }) => state.kind === kind);
     for (const stream of inState('due').slice(0, PAGES_ASKED - inState('asking').length)) {
       const id = this.#env.calls.nextId();
@@ -153,11 +164,12 @@ export class Pulls {
     stream.state = { kind: 'due' };
   }
 
-  /** Gives up the pulls whose peers are silent. */
+  /** Gives up the pulls whose peers are silent, and continues those that have yielded. */
   tick(): void {
     const { now, limits, times } = this.#env;
-    for (const [peer, { heardAt }] of this.#pulls) {
-      if (now >= heardAt + patienceFor(limits.pageBytes, times)) this.forget(peer);
+    for (const [peer, pull] of this.#pulls) {
+      if (now >= pull.heardAt + patienceFor(limits.pageBytes, times)) this.forget(peer);
+      else this.#askForPages(peer, pull);
     }
   }
 

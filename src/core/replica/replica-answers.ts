@@ -91,18 +91,16 @@ export class ReplicaAnswers {
     }
     const confirm = reason === 'hint' || reason === 'sync';
     const arriving = message.copy ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
-    // `write` is the number of the batch that stores the state. The driver holds `stored` back until that batch is committed.
     const write = this.#replica.store(key, arriving, isMine ? [] : hintFor, strict, confirm);
     if (isHint) out.mark('hint-stored');
-    out.send(from, { type: 'stored', id, strict }, write);
-    if (write !== undefined) this.#await(write, from, id);
+    this.acknowledge(from, id, strict, write);
     if (this.#replica.entryOf(key) !== before) this.notify(key);
   }
 
-  /** Merges a state that this node has asked for, and whose sender waits for no ack. Returns the write that stores it, if any. */
-  merge(key: string, state: KeyState<Version>): number | undefined {
+  /** Merges a state of a page as a plain copy. Returns the write that stores it, if any. */
+  merge(key: string, state: KeyState<Version>, isStrict = mustBeStrict(this.#env.options)): number | undefined {
     const before = this.#replica.entryOf(key);
-    const write = this.#replica.store(key, state, [], mustBeStrict(this.#env.options));
+    const write = this.#replica.store(key, state, [], isStrict);
     if (this.#replica.entryOf(key) !== before) this.notify(key);
     return write;
   }
@@ -125,7 +123,10 @@ export class ReplicaAnswers {
     );
   }
 
-  #await(write: number, to: NodeId, id: number): void {
+  /** `write` is the number of the batch that stores the state. The driver holds `stored` back until that batch is committed. */
+  acknowledge(to: NodeId, id: number, strict: boolean, write: number | undefined): void {
+    this.#env.out.send(to, { type: 'stored', id, strict }, write);
+    if (write === undefined) return;
     const waiting = this.#waiting.get(write);
     if (waiting) waiting.push({ to, id });
     else this.#waiting.set(write, [{ to, id }]);
@@ -163,6 +164,14 @@ export class ReplicaAnswers {
         ...(hintFor.length > 0 && { hintFor }),
         ...(!settled && this.#env.crowd.isGuest(from) && { holders: this.#env.holders(partition) }),
       });
+    });
+  }
+
+  /** Calls `tell` with the key's state and its short values, or with undefined if this node may lack something of the key. */
+  tellIfComplete(key: string, tell: (told: KeyState<Told> | undefined) => void): void {
+    this.#tell(key, false, (told) => {
+      const isSettled = this.#isWhole(this.#replica.place(key).partition);
+      tell(isSettled && !this.#replica.lacksRefused(key, isSettled, this.#env.now) ? told : undefined);
     });
   }
 

@@ -1,0 +1,35 @@
+/** Bugs of pages of gets and puts ([PAGE-1] to [PAGE-4]). */
+import type { Mutant } from './mutant.ts';
+
+const test = 'sim/scenarios/pages.test.ts';
+
+export const pages: readonly Mutant[] = [
+  {
+    name: 'a page is acked before its commit',
+    file: 'replica/page-answers.ts',
+    find: 'write > 0 ? write : undefined',
+    replace: 'undefined',
+    test,
+  },
+  {
+    name: 'a page that was refused is stored when it comes again',
+    file: 'replica/page-answers.ts',
+    find: 'this.#refused.includes(name) || ',
+    replace: '',
+    test,
+  },
+  {
+    name: 'a page of gets ignores the session',
+    file: 'coordinator/get-pages.ts',
+    find: ' || !answers.coversSession',
+    replace: '',
+    test,
+  },
+  {
+    name: 'an owner that lacks data answers a page of gets',
+    file: 'replica/replica-answers.ts',
+    find: 'tell(isSettled && ',
+    replace: 'tell(',
+    test,
+  },
+];

@@ -1,0 +1,180 @@
+/** Gets and puts in bulk share pages, and end as they would have ended alone ([PAGE-1] to [PAGE-4]). */
+import { expect, test } from 'vitest';
+import type { GetOutcome } from '../../src/core/client-requests.ts';
+import { defaultTimes } from '../../src/core/config.ts';
+import type { PutOutcome } from '../../src/core/message.ts';
+import { keptZone } from '../../src/core/ring/kept.ts';
+import type { KeyContext } from '../../src/core/version/state.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster, must, type Setup, valuesOf } from './cluster.ts';
+
+const keys = Array.from({ length: 40 }, (_, at) => `key${at}`);
+
+function ring(nodes: number, setup: Setup = {}): Cluster {
+  const cluster = new Cluster(nodes, { isBulk: true, ...setup });
+  cluster.settle();
+  cluster.wait(3000);
+  return cluster;
+}
+
+/** Each key gets its name as its value. */
+const putAll = (cluster: Cluster, host: Host, some = keys, w = 0): PutOutcome[] =>
+  some.map((key) => cluster.begin(host, key, key, { w })).map((asked) => cluster.outcome(asked));
+
+function getAll(cluster: Cluster, host: Host, sessions = new Map<string, KeyContext>()): GetOutcome[] {
+  const asked = keys.map((key) => cluster.beginGet(host, key, 0, sessions.get(key)));
+  cluster.until(() => asked.every(({ replies }) => replies.length > 0), 'all gets to end');
+  cluster.wait(defaultTimes.requestTimeout);
+  return asked.map(({ replies }) => {
+    const [reply] = replies;
+    if (reply?.kind !== 'get' || replies.length > 1) throw new Error('a get has one reply');
+    return reply.outcome;
+  });
+}
+
+const isMet = (outcome: PutOutcome): boolean => outcome.ok && outcome.quorum === 'met';
+const singlePuts = (cluster: Cluster) => cluster.sends('store').filter(({ message }) => message.reason === 'put');
+const shown = (outcomes: readonly GetOutcome[]): string[] => outcomes.map(({ siblings }) => valuesOf(siblings).join());
+
+test('[PAGE-2] each owner gets one message, commits once and acks once; a receipt names only nodes that have committed', () => {
+  const cluster = ring(5);
+  const since = cluster.world.now;
+  for (const [at, asked] of keys.map((key) => cluster.begin(cluster.host(0), key, key)).entries()) {
+    const key = must(keys[at], 'a key');
+    const outcome = cluster.outcome(asked);
+    expect(outcome).toMatchObject({ ok: true, quorum: 'met', durable: 2, hinted: [], acks: { length: 2 } });
+    for (const node of outcome.acks) expect(cluster.onDisk(cluster.of(node), key)).toHaveLength(1);
+  }
+  cluster.wait(100);
+  for (const key of keys) for (const owner of cluster.owners(key)) expect(cluster.onDisk(owner, key)).toHaveLength(1);
+  const commits = cluster.committed.filter(({ batch }) => batch.writes.some(({ kind }) => kind === 'key'));
+  expect(commits.map(({ batch }) => batch.strict)).toEqual([true, true, true, true, true]);
+  expect(cluster.sends('store-page', since)).toHaveLength(4);
+  expect(cluster.sends('stored', since)).toHaveLength(5);
+  expect(singlePuts(cluster)).toEqual([]);
+});
+
+test('[PAGE-1] a page has at most `pageKeys` keys and each key once, and a lone request has none', () => {
+  const cluster = ring(2, { limits: { pageKeys: 16 } });
+  putAll(cluster, cluster.host(0), ['alone']);
+  expect(cluster.sends('store-page')).toEqual([]);
+  expect(putAll(cluster, cluster.host(0), ['key0', ...keys]).every(isMet)).toBe(true);
+  expect(cluster.sends('store-page').map(({ message }) => message.states.length)).toEqual([15, 16, 9]);
+  expect(cluster.dots(cluster.host(1), 'key0')).toHaveLength(2);
+});
+
+test('[PAGE-2] a slow third owner delays no receipt', () => {
+  const cluster = ring(3);
+  cluster.freeze(cluster.host(2));
+  const since = cluster.world.now;
+  expect(putAll(cluster, cluster.host(0)).every(isMet)).toBe(true);
+  expect(cluster.world.now - since).toBeLessThan(defaultTimes.hedgeAfter);
+});
+
+test.each<[string, (cluster: Cluster, owner: Host) => void]>([
+  ['has a full disk', (_, { disk }) => void Object.assign(disk, { full: true })],
+  ['has a silent disk', (cluster, owner) => cluster.freeze(owner)],
+  ['is cut off', (cluster, owner) => cluster.isolate(owner)],
+])('[PAGE-2] if an owner %s, stand-ins get its share of a page', (_, harm) => {
+  const cluster = ring(5);
+  const owner = cluster.host(1);
+  const owned = keys.filter((key) => cluster.owners(key).includes(owner)).slice(0, 8);
+  harm(cluster, owner);
+  for (const outcome of putAll(cluster, cluster.host(0), owned, 3)) {
+    expect(outcome).toMatchObject({ ok: true, quorum: 'met', durable: 2, hinted: [{ for: owner.id }] });
+  }
+  expect(cluster.mark('put-page-split')).toBe(1);
+});
+
+test('[PAGE-2] [REQ-1] if no owner acks, each put ends in time with an unknown outcome', () => {
+  const cluster = ring(3);
+  for (const host of cluster.hosts) cluster.freeze(host);
+  const since = cluster.world.now;
+  for (const outcome of putAll(cluster, cluster.host(0))) expect(outcome).toMatchObject({ error: 'unknown' });
+  expect(cluster.world.now - since).toBeLessThan(defaultTimes.requestTimeout + 100);
+});
+
+test('[PAGE-2] [VER-6] a key with too many siblings fails alone, also if the page comes again', () => {
+  const cluster = ring(3, { limits: { siblingsMax: 2 } });
+  const writer = cluster.host(0);
+  cluster.put(writer, 'key3', 'one');
+  const { context } = cluster.put(writer, 'key3', 'two');
+  const outcomes = putAll(cluster, writer);
+  expect(outcomes[3]).toMatchObject({ ok: false, error: 'siblings' });
+  expect(outcomes.filter(isMet)).toHaveLength(keys.length - 1);
+  cluster.put(writer, 'key3', undefined, { context });
+  cluster.settle();
+  const { to, message } = must(cluster.sends('store-page')[0], 'a page');
+  cluster.of(to).feed({ type: 'message', from: writer.id, message });
+  cluster.settle();
+  expect(cluster.read(writer, 'key3')).toEqual(['one']);
+});
+
+test('[PAGE-2] [KEEP-2] a receipt waits for the kept node', () => {
+  const cluster = ring(3);
+  const kept = cluster.world.addKeptNode(keptZone('server'));
+  cluster.world.start(kept);
+  cluster.wait(10_000);
+  kept.disk.latency = 30;
+  for (const outcome of putAll(cluster, cluster.host(0))) expect(outcome).toMatchObject({ quorum: 'met', kept: true });
+  expect([cluster.mark('put-page'), cluster.mark('put-page-split')]).toEqual([1, 0]);
+});
+
+test('[PAGE-3] gets share one message for each owner: values from the disk, deleted keys and misses', () => {
+  const cluster = ring(5, { limits: { cacheBytes: 0 } });
+  putAll(cluster, cluster.host(1), keys.slice(1));
+  cluster.put(cluster.host(1), 'key1', undefined, cluster.get(cluster.host(1), 'key1'));
+  const since = cluster.world.now;
+  const outcomes = getAll(cluster, cluster.host(0));
+  expect(shown(outcomes)).toEqual(['', '', ...keys.slice(2)]);
+  expect(outcomes.slice(0, 2).map(({ context }) => context.seen.length)).toEqual([0, 1]);
+  for (const outcome of outcomes) expect(outcome).toMatchObject({ quorum: 'met', replicas: { length: 2 } });
+  expect(cluster.sends('fetch-page', since).length).toBeLessThanOrEqual(4);
+  expect(cluster.sends('fetch', since)).toEqual([]);
+});
+
+test.each([{ answerBytes: 4 }, { pageBytes: 2000 }])('[PAGE-3] values beyond %j are read one by one', (limits) => {
+  const cluster = ring(3, { limits });
+  putAll(cluster, cluster.host(1));
+  expect(shown(getAll(cluster, cluster.host(0)))).toEqual(keys);
+  expect(cluster.mark('get-left-page')).toBeGreaterThan(0);
+  expect(cluster.mark('get-left-page')).toBeLessThan(keys.length);
+});
+
+test('[PAGE-3] if an owner is silent, the gets ask another one', () => {
+  const cluster = ring(3);
+  putAll(cluster, cluster.host(1));
+  cluster.wait(100);
+  cluster.host(1).pause();
+  const outcomes = getAll(cluster, cluster.host(0));
+  expect(shown(outcomes)).toEqual(keys);
+  expect(outcomes.every(({ quorum }) => quorum === 'met')).toBe(true);
+  expect(cluster.mark('get-left-page')).toBeGreaterThan(0);
+});
+
+test('[PAGE-3] [GET-4] a page that lacks a version of the session does not meet the quorum', () => {
+  const cluster = ring(3);
+  putAll(cluster, cluster.host(1));
+  const session: KeyContext = { seen: [['aaaaaaaaaa', 0, [1, 1]]], live: [{ dot: ['aaaaaaaaaa', 1] }] };
+  const outcomes = getAll(cluster, cluster.host(0), new Map([['key0', session]]));
+  expect(outcomes.map(({ quorum }) => quorum)).toEqual(['under', ...keys.slice(1).map(() => 'met')]);
+});
+
+test('[PAGE-3] an owner that has lost its disk does not answer with misses', () => {
+  const cluster = ring(3, { replication: { n: 3, r: 1, w: 3 } });
+  putAll(cluster, cluster.host(1));
+  cluster.world.network.cut(cluster.host(1).id, cluster.host(0).id, 'filter');
+  cluster.world.network.cut(cluster.host(2).id, cluster.host(0).id, 'filter');
+  cluster.wipe(cluster.host(0));
+  expect(getAll(cluster, cluster.host(0)).filter(({ quorum }) => quorum === 'met')).toEqual([]);
+  expect(cluster.mark('get-left-page')).toBe(keys.length);
+});
+
+test('[PAGE-4] a node of protocol 6 gets a message for each key', () => {
+  const cluster = ring(2);
+  const client = cluster.host(0);
+  client.feed({ type: 'peer-up', peer: cluster.host(1).id, protocol: 6 });
+  expect(putAll(cluster, client).every(isMet)).toBe(true);
+  expect(shown(getAll(cluster, client))).toEqual(keys);
+  expect([...cluster.sends('store-page'), ...cluster.sends('fetch-page')]).toEqual([]);
+});

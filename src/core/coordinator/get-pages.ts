@@ -1,0 +1,152 @@
+/**
+ * Many gets at once ([PAGE-3]). Each owner is asked for its share of the keys in one message, and answers with one.
+ *
+ *   gets ─► a `fetch-page` to R owners of each key ─► each get is answered when its R owners have answered
+ *             └ an owner leaves the key out, is suspected or is late, or the answers do not suffice: the get begins again alone (get.ts)
+ *
+ * The invariant: a page answers a get only if that get, with the same answers, would have ended with `met` alone.
+ * Scenarios: sim/scenarios/pages.test.ts.
+ */
+import type { Answer, CallOwner } from '../calls.ts';
+import type { GetRequest } from '../client-requests.ts';
+import { lateAfter } from '../config.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { KeyedState } from '../prefix-messages.ts';
+import type { Replica } from '../replica/replica.ts';
+import { Answers } from './answers.ts';
+import type { Asked } from './bulk.ts';
+import { type Gets, outcomeOf } from './get.ts';
+import { readRepair } from './read-repair.ts';
+import type { Writer } from './writer.ts';
+
+interface PagedGet extends Asked<GetRequest> {
+  readonly readers: readonly NodeId[];
+  readonly answers: Answers;
+  readonly askedAt: number;
+  /** Whether the get has its reply, or goes on alone. */
+  isOver: boolean;
+}
+
+/** By owner that has not answered yet, the gets that it was asked for. */
+type Page = Map<NodeId, PagedGet[]>;
+
+export class GetPages implements CallOwner {
+  readonly #env: Environment;
+  readonly #gets: Gets;
+  readonly #writer: Writer;
+  readonly #replica: Replica;
+  readonly #takesPages: (node: NodeId) => boolean;
+  readonly #pages = new Map<number, Page>();
+
+  constructor(env: Environment, gets: Gets, writer: Writer, replica: Replica, takesPages: (node: NodeId) => boolean) {
+    this.#env = env;
+    this.#gets = gets;
+    this.#writer = writer;
+    this.#replica = replica;
+    this.#takesPages = takesPages;
+  }
+
+  request(asked: readonly Asked<GetRequest>[]): void {
+    const page: Page = new Map();
+    for (const { client, request } of asked) {
+      const readers = this.#readersOf(request);
+      if (readers === undefined) {
+        this.#gets.request(client, request);
+        continue;
+      }
+      const answers = new Answers(request.session);
+      const get = { client, request, readers, answers, askedAt: this.#env.now, isOver: false };
+      for (const reader of readers) {
+        const share = page.get(reader);
+        if (share) share.push(get);
+        else page.set(reader, [get]);
+      }
+    }
+    if (page.size > 0) this.#send(page, asked.length);
+  }
+
+  /** R owners, this node first ([GET-11]). Undefined if there are too few, or if other nodes may have the key as well ([XFER-1]). */
+  #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {
+    const env = this.#env;
+    const { self, ring } = env;
+    const partition = env.partitionOf(key);
+    const { primaries } = env.preference(partition);
+    const holdsForOthers = !primaries.includes(self) && this.#replica.entryOf(key) !== undefined;
+    if (holdsForOthers || env.holders(partition).length > 0) return undefined;
+    const isReady = (node: NodeId): boolean => this.#takesPages(node) && !this.#gets.latencies.isLate(node);
+    const owners = primaries.slice(0, ring.n).filter(isReady);
+    const needed = Math.min(r || ring.r, env.copies);
+    if (owners.length < needed) return undefined;
+    return owners.sort((a, b) => Number(b === self) - Number(a === self)).slice(0, needed);
+  }
+
+  #send(page: Page, keys: number): void {
+    const { calls, out, timers, now, times, limits } = this.#env;
+    const id = calls.begin('get-page', ...page.keys());
+    this.#pages.set(id, page);
+    for (const [owner, share] of page) {
+      out.send(owner, { type: 'fetch-page', id, keys: share.map(({ request }) => request.key) });
+    }
+    out.mark('get-page');
+    // The length of the answers is not known yet. A full page has the time of the longest one.
+    const bytes = (keys / limits.pageKeys) * limits.pageBytes;
+    timers.at(now + Math.min(lateAfter(bytes, times), this.#longestMs), { kind: 'end', of: 'get-page', id });
+  }
+
+  /** A page leaves at least half of the time to the gets that begin again ([REQ-1]). */
+  get #longestMs(): number {
+    return this.#env.times.requestTimeout / 2;
+  }
+
+  answered(from: NodeId, answer: Answer): void {
+    const states = answer.type === 'fetched-page' ? answer.states : [];
+    this.#heard(answer.id, from, new Map(states.map((state) => [state.key, state])));
+  }
+
+  suspected(peer: NodeId, id: number): void {
+    this.#heard(id, peer, new Map());
+  }
+
+  /** The owners that have not answered are late. The gets that begin again ask them last. */
+  end(id: number): void {
+    for (const owner of [...(this.#pages.get(id)?.keys() ?? [])]) {
+      this.#gets.latencies.missed(owner);
+      this.#heard(id, owner, new Map());
+    }
+  }
+
+  /** `states`: all that will come from this owner. */
+  #heard(id: number, owner: NodeId, states: ReadonlyMap<string, KeyedState>): void {
+    const page = this.#pages.get(id);
+    const share = page?.get(owner);
+    if (page === undefined || share === undefined) return;
+    page.delete(owner);
+    for (const get of share) if (!get.isOver) this.#add(get, owner, states.get(get.request.key));
+    if (page.size > 0) return;
+    this.#pages.delete(id);
+    this.#env.calls.end(id);
+  }
+
+  #add(get: PagedGet, owner: NodeId, state: KeyedState | undefined): void {
+    if (state === undefined) return this.#beginAlone(get);
+    const env = this.#env;
+    const { client, readers, answers } = get;
+    const { seen, live } = this.#replica.withoutReaped(state.key, state);
+    answers.add(owner, { seen, live, settled: true });
+    this.#writer.hears(state.key, state.seen);
+    if (answers.found.size < readers.length) return;
+    const isDoubtfulMiss = answers.isMiss && env.mayBeApart;
+    if (isDoubtfulMiss || !answers.coversSession || answers.missing.length > 0) return this.#beginAlone(get);
+    get.isOver = true;
+    env.out.reply(client, { kind: 'get', outcome: outcomeOf(answers, 'met') });
+    const asked = readers.map((node) => ({ node, primary: true, hintFor: [] }));
+    readRepair(env, state.key, answers, asked);
+  }
+
+  #beginAlone(get: PagedGet): void {
+    get.isOver = true;
+    this.#env.out.mark('get-left-page');
+    this.#gets.request(get.client, get.request, false, Math.min(this.#env.now - get.askedAt, this.#longestMs));
+  }
+}

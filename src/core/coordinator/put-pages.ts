@@ -1,0 +1,179 @@
+/**
+ * Many puts at once ([PAGE-2]). Each owner gets its share of them in one message, commits it in one write, and sends one ack.
+ *
+ *   puts ─► a `store-page` to each owner ─► each put is answered when W of its owners have acked ─► all have acked: end
+ *             └ an owner refuses, is suspected or is late: the page is split, and its puts go on one by one (put.ts)
+ *
+ * The invariant: a page handles only owners that ack in time. So a put gets the receipt that it would have got alone.
+ * Scenarios: sim/scenarios/pages.test.ts.
+ */
+import type { Answer, CallOwner } from '../calls.ts';
+import type { PutRequest } from '../client-requests.ts';
+import { lateAfter, mustBeStrict } from '../config.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { PagedState } from '../message.ts';
+import { contextOf } from '../version/state.ts';
+import type { Asked } from './bulk.ts';
+import type { Puts, SentPut } from './put.ts';
+
+interface PagedPut extends SentPut {
+  /** The first N owners. Only their acks count towards W. */
+  readonly counted: readonly NodeId[];
+  /** The kept nodes among the owners, for which the receipt waits ([KEEP-2]). */
+  readonly kept: readonly NodeId[];
+  isReplied: boolean;
+  /** The id under which the put goes on alone, once the page is split. */
+  alone: number | undefined;
+}
+
+interface Page {
+  readonly id: number;
+  readonly puts: readonly PagedPut[];
+  /** The puts that each owner was sent. */
+  readonly shares: ReadonlyMap<NodeId, readonly PagedPut[]>;
+  /** The owners that have acked, in that order, and whether their commits were strict. */
+  readonly acks: Map<NodeId, boolean>;
+  /** The owners that have asked for their puts one by one. */
+  readonly resent: Set<NodeId>;
+  isSplit: boolean;
+}
+
+export class PutPages implements CallOwner {
+  readonly #env: Environment;
+  readonly #puts: Puts;
+  readonly #takesPages: (node: NodeId) => boolean;
+  readonly #pages = new Map<number, Page>();
+
+  constructor(env: Environment, puts: Puts, takesPages: (node: NodeId) => boolean) {
+    this.#env = env;
+    this.#puts = puts;
+    this.#takesPages = takesPages;
+  }
+
+  request(asked: readonly Asked<PutRequest>[]): void {
+    const paged = new Map<string, PagedPut>();
+    for (const { client, request } of asked) {
+      // An owner checks the siblings of all keys before it stores any, so a page has each key once.
+      const put = paged.has(request.key) ? undefined : this.#paged(client, request);
+      if (put) paged.set(put.key, put);
+      else this.#puts.request(client, request);
+    }
+    if (paged.size > 0) this.#send([...paged.values()]);
+  }
+
+  /** Names the write. Undefined if the put needs more than its owners' acks, or a message of its own. */
+  #paged(client: number, request: PutRequest): PagedPut | undefined {
+    const env = this.#env;
+    const { key, w, context } = request;
+    // With `one-strict`, each put chooses its strict owner. Of a long context, owners are told only the news ([VER-9]).
+    if (env.options.durability === 'one-strict' || context.seen.length >= env.limits.writersTold) return undefined;
+    const preference = env.preferenceOf(key);
+    const { primaries } = preference;
+    const counted = primaries.slice(0, env.ring.n);
+    const needed = Math.min(w || env.ring.w, env.copies);
+    if (counted.length < needed || !primaries.every(this.#takesPages)) return undefined;
+    const kept = primaries.filter((node) => env.isKept(node));
+    const write = this.#puts.begin(client, request);
+    return { client, key, write, preference, needed, counted, kept, isReplied: false, alone: undefined };
+  }
+
+  #send(puts: readonly PagedPut[]): void {
+    const { calls, out, timers, now, times, options } = this.#env;
+    const shares = new Map<NodeId, PagedPut[]>();
+    for (const put of puts) {
+      for (const owner of put.preference.primaries) {
+        const share = shares.get(owner);
+        if (share) share.push(put);
+        else shares.set(owner, [put]);
+      }
+    }
+    const id = calls.begin('put-page', ...shares.keys());
+    this.#pages.set(id, { id, puts, shares, acks: new Map(), resent: new Set(), isSplit: false });
+    const messageOf = (share: readonly PagedPut[]) =>
+      ({ type: 'store-page', id, states: share.map(stateOf), strict: mustBeStrict(options) }) as const;
+    // Owners of all the keys share one message, so that it is encoded once.
+    const whole = messageOf(puts);
+    for (const [owner, share] of shares) out.send(owner, share.length === puts.length ? whole : messageOf(share));
+    out.mark('put-page');
+    const bytes = puts.reduce((sum, { write }) => sum + (write.live[0]?.size ?? 0), 0);
+    timers.at(now + lateAfter(bytes, times), { kind: 'hedge', of: 'put-page', id });
+    timers.at(now + times.requestTimeout, { kind: 'end', of: 'put-page', id });
+  }
+
+  answered(from: NodeId, answer: Answer): void {
+    const page = this.#pages.get(answer.id);
+    const share = page?.shares.get(from);
+    if (page === undefined || share === undefined || page.acks.has(from)) return;
+    if (answer.type === 'stored' && !page.isSplit) return this.#acked(page, from, answer.strict);
+    const ids = this.#split(page, share);
+    if (answer.type === 'stored') page.acks.set(from, answer.strict);
+    if (answer.type !== 'refused' || answer.why !== 'page') {
+      for (const id of ids) this.#puts.answered(from, { ...answer, id });
+    } else if (!page.resent.has(from)) {
+      page.resent.add(from);
+      for (const id of ids) this.#puts.resend(id, from);
+    }
+  }
+
+  #acked(page: Page, from: NodeId, strict: boolean): void {
+    const { acks, shares } = page;
+    acks.set(from, strict);
+    const hasAcked = (node: NodeId): boolean => acks.has(node);
+    for (const put of shares.get(from) ?? []) {
+      if (put.isReplied || put.counted.filter(hasAcked).length < put.needed || !put.kept.every(hasAcked)) continue;
+      put.isReplied = true;
+      const owners = [...acks.keys()].filter((node) => put.preference.primaries.includes(node));
+      this.#puts.succeed(put, {
+        ok: true,
+        context: contextOf(put.write),
+        acks: owners,
+        hinted: [],
+        quorum: 'met',
+        durable: owners.filter((node) => acks.get(node)).length,
+        needed: put.needed,
+        ...(put.kept.length > 0 && { kept: true }),
+      });
+    }
+    if (acks.size === shares.size) this.#forget(page.id);
+  }
+
+  suspected(peer: NodeId, id: number): void {
+    const page = this.#pages.get(id);
+    if (page === undefined || page.acks.has(peer)) return;
+    for (const put of this.#split(page, page.shares.get(peer) ?? [])) this.#puts.suspected(peer, put);
+  }
+
+  /** Owners are late. If each put has its receipt, they may take their time. */
+  hedge(id: number): void {
+    const page = this.#pages.get(id);
+    if (page === undefined || page.puts.every(({ isReplied }) => isReplied)) return;
+    for (const put of this.#split(page, page.puts)) this.#puts.hedge(put);
+  }
+
+  /** The time is up. A page that was split stays until then: its puts have no deadline of their own, and it passes late acks on. */
+  end(id: number): void {
+    const page = this.#pages.get(id);
+    if (page === undefined) return;
+    for (const put of this.#split(page, page.puts)) this.#puts.end(put);
+    this.#forget(id);
+  }
+
+  #forget(id: number): void {
+    this.#pages.delete(id);
+    this.#env.calls.end(id);
+  }
+
+  /** From now on, each put that lacks an ack goes on alone. Returns the ids of those among `some`. */
+  #split(page: Page, some: readonly PagedPut[]): number[] {
+    if (!page.isSplit) {
+      page.isSplit = true;
+      this.#env.out.mark('put-page-split');
+      const lacksAck = ({ preference }: PagedPut): boolean => preference.primaries.some((node) => !page.acks.has(node));
+      for (const put of page.puts.filter(lacksAck)) put.alone = this.#puts.takeOver(put, page.acks);
+    }
+    return some.flatMap(({ alone }) => alone ?? []);
+  }
+}
+
+const stateOf = ({ key, write }: PagedPut): PagedState => ({ key, seen: write.seen, live: write.live });

@@ -1,0 +1,105 @@
+/**
+ * The owner's side of pages of puts and gets ([PAGE-2], [PAGE-3]). The invariant: a page of puts is stored in one write, or not at
+ * all. Whatever needs an answer of its own is left to single requests, which replica-answers.ts handles.
+ * Scenarios: sim/scenarios/pages.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf, PagedState } from '../message.ts';
+import type { KeyedState } from '../prefix-messages.ts';
+import type { Seen } from '../version/seen.ts';
+import { sizeOf } from '../version/state.ts';
+import { pagedBytes } from './paged-bytes.ts';
+import type { Replica } from './replica.ts';
+import type { ReplicaAnswers } from './replica-answers.ts';
+import { hasTooManySiblings } from './sibling-limit.ts';
+
+/** A message is repeated within seconds, if at all. */
+const refusalsKept = 256;
+
+/** This node's writer, which must hear what others have seen of its writes ([VER-8]). */
+interface Listener {
+  hears(key: string, seen: Seen): void;
+}
+
+export class PageAnswers {
+  readonly #env: Environment;
+  readonly #replica: Replica;
+  readonly #answers: ReplicaAnswers;
+  readonly #writer: Listener;
+  readonly #takesPages: (node: NodeId) => boolean;
+  /** The last pages that were refused. A client may have been told since that its put is not stored ([VER-6]). */
+  #refused: readonly string[] = [];
+
+  constructor(
+    env: Environment,
+    replica: Replica,
+    answers: ReplicaAnswers,
+    writer: Listener,
+    takesPages: (node: NodeId) => boolean,
+  ) {
+    this.#env = env;
+    this.#replica = replica;
+    this.#answers = answers;
+    this.#writer = writer;
+    this.#takesPages = takesPages;
+  }
+
+  receive(from: NodeId, message: MessageOf<'store-page' | 'fetch-page'>): void {
+    if (message.type === 'store-page') this.#store(from, message);
+    else this.#fetch(from, message);
+  }
+
+  #store(from: NodeId, { id, states, strict }: MessageOf<'store-page'>): void {
+    const name = `${from} ${id}`;
+    if (this.#refused.includes(name) || !this.#canStore(states)) {
+      this.#refused = [name, ...this.#refused].slice(0, refusalsKept);
+      return this.#env.out.send(from, { type: 'refused', id, why: 'page' });
+    }
+    let write = 0;
+    for (const { key, seen, live } of states) {
+      write = Math.max(write, this.#answers.merge(key, { seen, live }, strict) ?? 0);
+      this.#writer.hears(key, seen);
+    }
+    this.#answers.acknowledge(from, id, strict, write > 0 ? write : undefined);
+  }
+
+  #canStore(states: readonly PagedState[]): boolean {
+    const replica = this.#replica;
+    if (!replica.isOpen || new Set(states.map(({ key }) => key)).size < states.length) return false;
+    // A write of the key that is under way may have the put already, and may still fail. But the ack waits for one write only.
+    const isBeingWritten = ({ key }: PagedState): boolean => replica.uncommitted(key) !== undefined;
+    const isFull = (put: PagedState): boolean => hasTooManySiblings(replica.state(put.key), put, this.#env.limits);
+    return !states.some(isBeingWritten) && !states.some(isFull);
+  }
+
+  #fetch(from: NodeId, { id, keys }: MessageOf<'fetch-page'>): void {
+    const chosen = this.#replica.isOpen ? this.#fitting(keys) : [];
+    const states: KeyedState[] = [];
+    let unread = chosen.length;
+    const answer = (): void => {
+      if (this.#takesPages(from)) this.#env.out.send(from, { type: 'fetched-page', id, states });
+    };
+    if (unread === 0) answer();
+    for (const key of chosen) {
+      this.#answers.tellIfComplete(key, (told) => {
+        if (told) states.push({ key, seen: told.seen, live: told.live });
+        unread -= 1;
+        if (unread === 0) answer();
+      });
+    }
+  }
+
+  /** The keys whose values are short ([VER-4]), as many as fit into a page. */
+  #fitting(keys: readonly string[]): string[] {
+    const { pageBytes, answerBytes } = this.#env.limits;
+    let left = pageBytes;
+    return keys.filter((key) => {
+      const state = this.#replica.state(key);
+      const bytes = pagedBytes(key, state);
+      if (bytes > left || sizeOf(state.live) > answerBytes) return false;
+      left -= bytes;
+      return true;
+    });
+  }
+}
