@@ -63,13 +63,15 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     throw error;
   }
   room.entered?.();
-  const { node, database, fresh, zone, lost } = claimed;
+  const { node, database, fresh, zone, lost, databaseNames } = claimed;
   closedHere.delete(node);
   const release = (): void => {
     closedHere.add(node);
     claimed.release();
   };
-  const ports = { clock, random, transport, storage: new IdbStorage(database, holdAgain) };
+  const copies = copiesOf(() => room.namespace.prefixes);
+  const hasCopies = copies.databases().some((name) => databaseNames.includes(name));
+  const ports = { clock, random, transport, storage: new IdbStorage(database, holdAgain, hasCopies) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined
@@ -91,7 +93,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     zone,
     claim,
     bucket,
-    copies: copiesOf(() => room.namespace.prefixes),
+    copies,
     remember: rememberAgain,
     release,
     onHidden,

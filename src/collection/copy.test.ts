@@ -123,6 +123,19 @@ test('[COLL-2] a collection works if its database cannot be opened or written, a
   expect([1, 2]).toContain(written);
 });
 
+test('[STO-20] a store whose room has a copy opens without its keys, and then has them all', async () => {
+  const first = await open({ room: 'many' });
+  await fill(first, 201);
+  await first.close();
+  const listing = vi.spyOn(IDBObjectStore.prototype, 'getAllKeys');
+  const again = await open({ room: 'many' });
+  // The opening only asks whether the keys are many.
+  expect(listing.mock.calls[0]).toEqual([undefined, 201]);
+  expect((await again.get('todo/200')).found).toBe('value');
+  await vi.waitFor(() => expect(again.view().keys).toBe(201), patience);
+  expect(await copiedIn(again)).toHaveLength(201);
+});
+
 const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];
 
 test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (type) => {

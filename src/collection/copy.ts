@@ -86,7 +86,10 @@ export class CollectionCopy {
   }
 
   /** Saves, but opens no database for that: `leave` may be about to delete it. */
-  close(): Promise<void> {
+  async close(): Promise<void> {
+    // A new database may still be opening.
+    if (this.#database === undefined && this.#opening !== undefined && this.#hasNews)
+      await withTimeout(answerMs, this.#opening, () => undefined);
     this.save();
     this.#isClosed = true;
     clearTimeout(this.#pause);
@@ -125,7 +128,11 @@ export class CollectionCopy {
   }
 
   async #read(): Promise<unknown[]> {
-    await this.#open();
+    const name = await existingAmong(this.#names());
+    const opening = this.#open(name ?? this.#names()[0]);
+    // There is nothing to read, so the watch need not wait until the database is made.
+    if (name === undefined) return [];
+    await opening;
     const range = IDBKeyRange.bound([this.#prefix, 0], [this.#prefix, bucketCount]);
     return (await this.#database?.getAll('buckets', range)) ?? [];
   }
@@ -140,13 +147,16 @@ export class CollectionCopy {
   }
 
   /** Never rejects. */
-  #open(): Promise<void> {
-    this.#opening ??= this.#connect().catch(() => this.#lost());
+  #open(name?: string): Promise<void> {
+    if (this.#isClosed) return Promise.resolve();
+    this.#opening ??= this.#connect(name).catch(() => this.#lost());
     return this.#opening;
   }
 
-  async #connect(): Promise<void> {
-    const database = await openDB<Schema>(await chooseName(this.#names()), 1, {
+  async #connect(known: string | undefined): Promise<void> {
+    const [newest = ''] = this.#names();
+    const name = known ?? (await existingAmong(this.#names())) ?? newest;
+    const database = await openDB<Schema>(name, 1, {
       upgrade: (opened) => void opened.createObjectStore('buckets'),
       // Another tab has left the ring, or the site's data are being cleared.
       blocking: () => this.#lost(),
@@ -174,11 +184,10 @@ function rowsOf(bucket: Iterable<[string, StoredItem]>): Row[] {
 
 const bucketOf = (id: string): number => checksumOf(id) % bucketCount;
 
-/** A database cannot be renamed, so a room keeps the one that it had under an earlier secret. */
-async function chooseName(names: readonly string[]): Promise<string> {
-  const [newest = ''] = names;
-  if (names.length === 1) return newest;
-  // A browser that has no list of its databases begins a new copy.
-  const existing = (await indexedDB.databases?.().catch(() => undefined)) ?? [];
-  return names.find((name) => existing.some((database) => database.name === name)) ?? newest;
+/** The first of these databases that exists. A database cannot be renamed, so a room keeps the one that it had under an earlier secret. */
+async function existingAmong(names: readonly string[]): Promise<string | undefined> {
+  const existing = await indexedDB.databases?.().catch(() => undefined);
+  // A browser that has no list of its databases tries the newest name.
+  if (existing === undefined) return names[0];
+  return names.find((name) => existing.some((database) => database.name === name));
 }

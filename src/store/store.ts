@@ -380,7 +380,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   async *held(): AsyncIterable<{ key: string; role: HeldRole }> {
     this.closed.throwIfAborted();
-    for (const { key, role } of this.#requireNode().held()) {
+    const node = this.#requireNode();
+    // A store opens before its node has read all its keys ([STO-7], [STO-20]).
+    if (node.isReading) await this.#driver.until(() => !node.isReading, node.env.times.requestTimeout);
+    for (const { key, role } of node.held()) {
       yield { key, role };
       this.closed.throwIfAborted();
     }

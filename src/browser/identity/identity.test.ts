@@ -301,6 +301,38 @@ describe('a browser that refuses', () => {
     }
   });
 
+  test.each([5000, 60_000])('[ID-7] new tabs have one zone, though the database takes %i ms', async (ms) => {
+    const slow = disk;
+    disk = (...asked) => new Promise((resolve) => setTimeout(() => resolve(slow(...asked)), ms));
+    vi.useFakeTimers();
+    try {
+      const early = [open(openTab()), open(openTab())];
+      await vi.advanceTimersByTimeAsync(1000);
+      const all = Promise.all([...early, open(openTab())]);
+      await vi.advanceTimersByTimeAsync(ms);
+      disk = slow;
+      const claims = [...(await all), await open(openTab())];
+      expect(new Set(claims.map(({ zone }) => zone)).size).toBe(1);
+    } finally {
+      vi.useRealTimers();
+    }
+  });
+
+  test('[ID-7] a tab without a note waits for the zone that a slow database has', async () => {
+    const { zone } = await open(openTab());
+    profile = fakeStorage();
+    const slow = disk;
+    disk = (...asked) => new Promise((resolve) => setTimeout(() => resolve(slow(...asked)), 5000));
+    vi.useFakeTimers();
+    try {
+      const opening = open(openTab());
+      await vi.advanceTimersByTimeAsync(5000);
+      expect((await opening).zone).toBe(zone);
+    } finally {
+      vi.useRealTimers();
+    }
+  });
+
   test('the zone that an earlier build kept in localStorage stays', async () => {
     profile.setItem('tabring/zone', 'aaaaaaaaaaaa');
     expect((await open(openTab())).zone).toBe('aaaaaaaaaaaa');

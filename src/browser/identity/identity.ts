@@ -25,6 +25,8 @@ export interface ClaimedNode {
   readonly database: string;
   /** Whether the node is new, with no database yet. */
   readonly fresh: boolean;
+  /** The names of all databases of the page's origin when the node was claimed. */
+  readonly databaseNames: readonly string[];
   /** Failure domain: this browser profile. */
   readonly zone: string;
   /** Notes the profile again, after site data was deleted. */
@@ -68,7 +70,7 @@ const reloadMs = 700;
 /** In ms. A browser that has not answered by then about its locks or databases never will. */
 const answerMs = 10_000;
 
-/** In ms. A database that has not given the profile by then will hardly open a node either, and that reports the cause. */
+/** In ms. If the database has not given the profile by then, a tab takes the one in localStorage. */
 const profileMs = 3000;
 
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
@@ -108,7 +110,7 @@ export function holdAgain(database: string, wasAway: boolean): Promise<void> {
 export async function claimNode(namespace: Namespace, apis: IdentityApis = browserApis): Promise<ClaimedNode> {
   // The disk is asked for both at once, and first of all: the page stands still until it has localStorage.
   const claiming = claimFree(namespace, apis);
-  const agreement = loadProfile(apis);
+  const agreement = loadProfile(apis, answerMs);
   const claimed = await claiming;
   const { database } = claimed;
   try {
@@ -124,8 +126,9 @@ export async function claimNode(namespace: Namespace, apis: IdentityApis = brows
 async function claimFree(
   { prefix, prefixes }: Namespace,
   apis: IdentityApis,
-): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh'>> {
-  const existing = await databasesOf(prefixes, apis);
+): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh' | 'databaseNames'>> {
+  const databaseNames = await allDatabases(prefixes, apis);
+  const existing = nodesAmong(databaseNames, prefixes);
   // Before a reload, the page may have opened the room without a server.
   const [last] = prefixes.flatMap((each) => recall(apis.session, each, nodePattern) ?? []);
   const isLast = (database: string): boolean => nodeOf(database) === last;
@@ -148,11 +151,11 @@ async function claimFree(
     }
     if (best?.contents === 'history') break;
   }
-  if (best !== undefined) return { database: best.database, ...best.held, fresh: false };
+  if (best !== undefined) return { database: best.database, ...best.held, fresh: false, databaseNames };
   const made = prefix + randomId();
   // No other tab can know of this lock: it will be granted, however long that takes.
   const held = await hold(apis.locks, made, {});
-  return { database: made, ...(held ?? unheld), fresh: true };
+  return { database: made, ...(held ?? unheld), fresh: true, databaseNames };
 }
 
 interface Free {
@@ -203,7 +206,7 @@ export async function isHistoryFree(
 
 /** The databases of the room's nodes that no tab holds or waits for, as far as tabs say so. */
 export const freeDatabases = async ({ prefixes }: Namespace, apis: IdentityApis): Promise<string[]> =>
-  freeOf(await databasesOf(prefixes, apis), apis);
+  freeOf(nodesAmong(await allDatabases(prefixes, apis), prefixes), apis);
 
 async function freeOf(databases: readonly string[], apis: IdentityApis): Promise<string[]> {
   if (databases.length === 0) return [];
@@ -215,12 +218,14 @@ async function freeOf(databases: readonly string[], apis: IdentityApis): Promise
 /** The node whose database this is. */
 export const nodeOf = (database: string): NodeId => database.slice(database.lastIndexOf('/') + 1);
 
-/** The databases of all nodes of a namespace, in the order of their ids. */
-async function databasesOf(prefixes: readonly string[], apis: IdentityApis): Promise<string[]> {
-  const names = await answered(
+const allDatabases = (prefixes: readonly string[], apis: IdentityApis): Promise<readonly string[]> =>
+  answered(
     apis.databaseNames().catch(() => lastOnes(prefixes, apis)),
     'which databases this page has (IndexedDB)',
   );
+
+/** The databases of all nodes of a namespace, in the order of their ids. */
+function nodesAmong(names: readonly string[], prefixes: readonly string[]): string[] {
   const databases = names.filter((name) => prefixes.includes(name.slice(0, -nodeOf(name).length)));
   const byNode = (a: string, b: string): number => (nodeOf(a) < nodeOf(b) ? -1 : 1);
   return databases.filter((name) => nodePattern.test(nodeOf(name))).sort(byNode);
@@ -271,36 +276,47 @@ const answered = <T>(answer: Promise<T>, what: string): Promise<T> =>
     throw new StorageError(`${begin} ${what}: restart the browser, then open this page again`);
   });
 
-/** `isOnDisk`: the disk has the profile. Otherwise it comes from localStorage, or is made up. */
-async function loadProfile(apis: IdentityApis): Promise<{ readonly profile: Profile; readonly isOnDisk: boolean }> {
-  const noted = {
-    zone: recall(apis.local, zoneName, nodePattern),
-    secret: recall(apis.local, secretName, secretPattern),
-  };
-  const made = { zone: noted.zone ?? randomId(), secret: noted.secret ?? randomId() + randomId() };
+/**
+ * `isOnDisk`: the disk has the profile. Otherwise it comes from localStorage, or is made up. A tab that made up its own
+ * zone would count as another device, so without a note in localStorage the database gets `patienceMs` ([ID-7]).
+ */
+async function loadProfile(
+  apis: IdentityApis,
+  patienceMs: number,
+): Promise<{ readonly profile: Profile; readonly isOnDisk: boolean }> {
+  const notedOr = (other: Profile): Profile => ({
+    zone: recall(apis.local, zoneName, nodePattern) ?? other.zone,
+    secret: recall(apis.local, secretName, secretPattern) ?? other.secret,
+  });
+  const madeUp = { zone: randomId(), secret: randomId() + randomId() };
+  const made = notedOr(madeUp);
   const missing = (): undefined => undefined;
-  const profile = await withTimeout<Profile | undefined>(profileMs, apis.profile(made, isSound), missing).catch(
-    missing,
-  );
-  return { profile: profile ?? made, isOnDisk: profile !== undefined };
+  const waitMs = made.zone === madeUp.zone ? patienceMs : profileMs;
+  const profile = await withTimeout<Profile | undefined>(waitMs, apis.profile(made, isSound), missing).catch(missing);
+  if (profile !== undefined) return { profile, isOnDisk: true };
+  // Another tab may have given up sooner. The note is made at once, for the tabs that give up later.
+  const agreed = notedOr(made);
+  noteProfile(agreed, apis);
+  return { profile: agreed, isOnDisk: false };
 }
+
+const noteProfile = ({ zone, secret }: Profile, apis: IdentityApis): boolean =>
+  remember(apis.local, zoneName, zone) && remember(apis.local, secretName, secret);
 
 /** The parts of the profile that this node uses. */
 export async function profileOf(
   database: string,
   apis: IdentityApis,
-  agreement = loadProfile(apis),
+  agreement = loadProfile(apis, profileMs),
 ): Promise<Pick<ClaimedNode, 'zone' | 'token' | 'remember'>> {
   const { profile, isOnDisk } = await agreement;
-  const note = (): boolean =>
-    remember(apis.local, zoneName, profile.zone) && remember(apis.local, secretName, profile.secret);
-  const isNoted = note();
+  const isNoted = noteProfile(profile, apis);
   return {
     zone: isOnDisk || isNoted ? profile.zone : nodeOf(database),
     // Each node has another token, so that an introducer cannot pass for this profile at another one.
     token: bytesToHex(hmac(sha256, utf8Of(profile.secret), utf8Of(database))),
     remember: () => {
-      note();
+      noteProfile(profile, apis);
       apis.profile(profile, isSound).catch(() => undefined);
     },
   };
