@@ -8,6 +8,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { buildCli } from './build-cli.mjs';
+import { buildOneFile } from './build-one-file.mjs';
 import { buildInspector } from './inspector/build.mjs';
 import { buildSimplePeer, simplePeer } from './simple-peer/build.mjs';
 
@@ -24,6 +25,7 @@ const user = 'lib/src/browser/webrtc/data-peer.js';
 const parts = readFileSync(user, 'utf8').split(`'${simplePeer}'`);
 if (parts.length !== 2) throw new Error(`${user} does not import ${simplePeer} once`);
 writeFileSync(user, parts.join(`'../simple-peer.js'`));
+await buildOneFile('lib/tabring.min.js');
 
 // The plugin's code is in its bundle, so only its types stay. Of the server's modules, those stay that the Worker imports.
 const { metafile } = buildSync({

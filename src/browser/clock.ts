@@ -7,6 +7,7 @@
 import type { ClockPort } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
+import { startWorker } from './start-worker.ts';
 
 /** Starts a timer that replaces any other, and calls `ring` when it is due. */
 interface Timer {
@@ -16,9 +17,6 @@ interface Timer {
 
 type WorkerLike = Pick<Worker, 'postMessage' | 'terminate' | 'addEventListener'>;
 type PageLike = Pick<Document, 'hidden' | 'addEventListener' | 'removeEventListener'>;
-
-/** The file's name in the package; Vite finds the source by the same name. Bundlers look for exactly this expression. */
-const startWorker = (): WorkerLike => new Worker(new URL('./clock-worker.js', import.meta.url), { type: 'module' });
 
 /** In ms. A worker that has rung before, and is later than this, may have ended. */
 const lateMs = 2000;
