@@ -539,6 +539,11 @@ export const walls = {
       'ipaddr.js',
     ],
   },
+  'cli/init': {
+    is: 'the command `tabring init`',
+    imports: ['cli/{arguments,output,replace-file}.ts', 'node:*', 'valibot'],
+    tests: ['package.json'],
+  },
   'cli/keeper': {
     is: 'the keeper of `tabring serve --keep`: its folder, its limits, and a node for each room that has tabs',
     imports: [
@@ -562,6 +567,7 @@ export const walls = {
     is: 'for Node: the command `tabring`, and the plugin `tabring/vite`',
     imports: [
       'cli/check',
+      'cli/init',
       'cli/keeper',
       'src/core/ring/kept.ts',
       'src/runtime/random-id.ts',

@@ -56,6 +56,7 @@ test('tabring lists its commands, and reports an unknown one', async () => {
     [['--version'], new RegExp(`^${version}\nexit 0$`)],
     [['server'], /no command "server"[\s\S]*serve [\s\S]*exit 1$/],
     [['serve', '--help'], /--static DIR[\s\S]*exit 0$/],
+    [['init', '--help'], /--template NAME[\s\S]*poll[\s\S]*exit 0$/],
     [['help', 'import'], /--restore[\s\S]*exit 0$/],
     [['--version', 'serve'], /"serve" is not used[\s\S]*exit 1$/],
     [['serve', '--port', '0', '--port', '0'], /--port is given twice[\s\S]*exit 1$/],

@@ -16,6 +16,7 @@ interface Command {
 
 /** By name: what each command does, in one line, and its module. */
 const commands: Readonly<Record<string, { readonly does: string; readonly load: () => Promise<Command> }>> = {
+  init: { does: 'starts an application from a template', load: () => import('./init/init.ts') },
   serve: { does: 'introduces tabs to each other, and serves a page if you have one', load: () => import('./serve.ts') },
   check: { does: 'tests a deployment from outside, and says what to mend', load: () => import('./check/check.ts') },
   export: { does: 'writes all keys of a room to a file', load: () => import('./export.ts') },

@@ -16,7 +16,7 @@ export async function checkWritable(file: string): Promise<void> {
   }
 }
 
-export async function replaceFile(file: string, texts: AsyncIterable<string>): Promise<void> {
+export async function replaceFile(file: string, texts: Iterable<string> | AsyncIterable<string>): Promise<void> {
   const found = await stat(file).catch(() => undefined);
   // A pipe or a device, such as /dev/stdout, cannot be replaced.
   if (found?.isFile() === false) return pipeline(texts, createWriteStream(file));

@@ -1,4 +1,4 @@
-/** The examples of docs/GUIDE.md for React, Lit and invitations, in real tabs. */
+/** Components in React and Lit, in real tabs. */
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { test } from '../src/testing/playwright.ts';
@@ -31,18 +31,4 @@ test('a list in React, under StrictMode, and in Lit: what one tab adds, the othe
     await ring.agreed();
     for (const { store } of ring.tabs) expect(await store.evaluate((store) => store.view().signaling)).toBe('off');
   });
-});
-
-test('[SEC-3] the address of the page invites to its room, even after the secret was replaced', async ({ ring }) => {
-  await using served = await serveByVite(project(), join(project(), 'vite-of-invitations'));
-  const open = (url: string) => ring.open(1, { url });
-  const [one] = await open(`${served.url}/invitation.html`);
-  const first = one.page.url();
-  const [two] = await open(first);
-  await ring.agreed();
-  await one.store.evaluate((store) => store.rotate());
-  await expect.poll(() => two.page.url()).not.toBe(first);
-  expect(two.page.url()).toBe(one.page.url());
-  await open(two.page.url());
-  await ring.agreed();
 });

@@ -10,13 +10,19 @@ const execute = promisify(execFile);
 /** The environment without the options that `npm test` passes on. */
 export const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));
 
-/** Returns what the program prints. Rejects with that if it fails. */
-export async function run(cwd: string, file: string, ...parameters: readonly string[]): Promise<string> {
-  const { stdout } = await execute(file, parameters, { cwd, env: environment }).catch(({ message, stdout }) => {
+/** The same without colours, which Playwright turns on. */
+export const plainEnvironment = { ...environment, FORCE_COLOR: undefined, NO_COLOR: '1' };
+
+/** Runs a program with further variables. Returns what it prints, and rejects with that if it fails. */
+export function runWith(variables: NodeJS.ProcessEnv, cwd: string, file: string, ...parameters: readonly string[]) {
+  return execute(file, parameters, { cwd, env: { ...plainEnvironment, ...variables } }).catch(({ message, stdout }) => {
     throw new Error(`${message}\n${stdout}`);
   });
-  return stdout;
 }
+
+/** Returns what the program prints on standard output. */
+export const run = async (cwd: string, file: string, ...parameters: readonly string[]): Promise<string> =>
+  (await runWith({}, cwd, file, ...parameters)).stdout;
 
 /** The folder has only a package.json. */
 export async function emptyFolder(use: (folder: string) => Promise<void>): Promise<void> {

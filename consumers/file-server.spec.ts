@@ -17,7 +17,7 @@ test('[SIG-30] the board runs on a plain file server with signaling: false', asy
     socket.destroy();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/#/r/kitchen`;
   try {
     const [one, other] = await ring.open(2, { url, together: true });
     await ring.agreed(60_000);

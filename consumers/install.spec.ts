@@ -1,6 +1,6 @@
 /** The package as npm installs it in an empty project: from a repository, and from the packed file. */
-import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, readFile, realpath } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { skip } from '../e2e/support/fixtures.ts';
 import { emptyFolder, run } from './empty.ts';
@@ -40,12 +40,21 @@ const imports = `Promise.all(['tabring', 'tabring/testing', 'tabring/sim'].map((
 /** 10 comes with Node 20 and 22, 11 with Node 24. */
 for (const version of ['10', '11'])
   for (const [source, specOf] of Object.entries({ 'a git repository': committed, 'the packed file': tarball })) {
-    test(`npm ${version} installs the package from ${source}`, async ({ empty }) => {
+    test(`[INIT-2] npm ${version} installs the package from ${source}, and a new project names that`, async ({
+      empty,
+    }) => {
       // For a repository, npm installs all that the build needs, which takes a minute.
       test.setTimeout(400_000);
       const npm = await npmOf(version);
       if (npm === undefined) return skip(`npm ${version} is not to be had here`);
-      await run(empty, process.execPath, npm, 'install', '--prefer-offline', await specOf());
+      const spec = await specOf();
+      await run(empty, process.execPath, npm, 'install', '--prefer-offline', spec);
       expect(await run(empty, process.execPath, '--eval', imports)).toBe('openStore MemoryHub simulate\n');
+
+      await run(empty, 'node_modules/.bin/tabring', 'init', 'app');
+      const { tabring } = JSON.parse(await readFile(join(empty, 'app/package.json'), 'utf8')).dependencies;
+      const file = /^file:(.*)/.exec(tabring)?.[1];
+      if (file === undefined) expect(tabring).toBe(spec);
+      else expect(await realpath(resolve(empty, 'app', file))).toBe(await realpath(spec));
     });
   }

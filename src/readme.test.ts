@@ -1,6 +1,7 @@
 /**
  * The code examples of README.md and docs/GUIDE.md. The invariant: each example on these pages is, line for line, code that a
- * test runs. The examples of the API run here, in memory; those in consumers/app run in consumers/*.spec.ts.
+ * test runs. The examples of the API run here, in memory; those in consumers/app, and the excerpts of
+ * examples/, run in consumers/*.spec.ts.
  */
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
@@ -193,11 +194,27 @@ test('[FILE-1] the example of an export in the guide runs, and prints what it sa
 /** Imports of `tabring` stand at the top of this file in another form. */
 const withoutImport = (code: string): string => code.replace(/^import \{.*?\} from 'tabring';\n\n/, '');
 
-/** All but commands for a shell. */
+/** Each line without its indentation. */
+const flush = (code: string): string => `\n${code.replaceAll(/^ +/gm, '')}`;
+
+/** Whether the code is whole lines of a file in examples/ to which the paragraph links. */
+function isExcerpt(code: string, paragraph: string): boolean {
+  const links = [...paragraph.matchAll(/\]\((?:\.\.\/)?(examples\/[^)]+\.\w+)\)/g)];
+  return links.some(([, path]) => flush(textOf(`../${path}`)).includes(flush(code)));
+}
+
+/** All but commands for a shell, and excerpts of the example that the paragraph before them names. */
 const blocksIn = (page: string): string[] =>
-  [...page.matchAll(/^```(\w*)\n(.*?)^```$/gms)].flatMap(([, language, block = '']) =>
-    language === 'sh' ? [] : [block],
-  );
+  [...page.matchAll(/^```(\w*)\n(.*?)^```$/gms)].flatMap(({ 1: language, 2: block = '', index }) => {
+    const paragraph = page.slice(0, index).trimEnd().split('\n\n').at(-1) ?? '';
+    return language === 'sh' || isExcerpt(block, paragraph) ? [] : [block];
+  });
+
+test('a block of the guide counts as an excerpt only while its example has the same lines', () => {
+  const pageWith = (code: string) => `See [it](../examples/list/vite.config.js):\n\n\`\`\`js\n${code}\`\`\`\n`;
+  expect(blocksIn(pageWith('export default { plugins: [tabring()] };\n'))).toEqual([]);
+  expect(blocksIn(pageWith('export default { plugins: [] };\n'))).toHaveLength(1);
+});
 
 test('the example of a prefix watch in the guide ends with the whole list', async () => {
   const openStore = openAlone;
@@ -225,20 +242,13 @@ test('the README and the guide show exactly the examples that tests run', () => 
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));
   const consumers = [
-    'shopping/vite.config.js',
-    'shopping/index.html',
-    'shopping/main.js',
-    'shopping/add.js',
-    'invitation.js',
-    'kept.js',
     'in-react.tsx',
     'in-lit.ts',
-    'todos-in-react.tsx',
     'todos-in-lit.ts',
     'in-vue.js',
+    'cdn.html',
     'import-map.html',
     'node.mjs',
-    'cut.spec.ts',
     'sim.mjs',
   ];
   const run = [...here, ...consumers.map((name) => textOf(`../consumers/app/${name}`))];

@@ -1,4 +1,14 @@
 import { tabring } from 'tabring/vite';
 
-// `dedupe`: a linked package, as Tabring is here, would otherwise bring its own React.
-export default { base: './', plugins: [tabring()], resolve: { dedupe: ['react'] } };
+export default {
+  base: './',
+  plugins: [tabring()],
+  build: {
+    // The store is one chunk on purpose, so that an open page needs no further file.
+    chunkSizeWarningLimit: 1000,
+    // The hooks say 'use client' for frameworks with server components, which means nothing here.
+    rolldownOptions: { checks: { moduleLevelDirective: false } },
+  },
+  // A linked copy of Tabring would otherwise bring its own React.
+  resolve: { dedupe: ['react'] },
+};

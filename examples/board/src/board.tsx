@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import type { Store, StoreOptions } from 'tabring';
 import { useCollection, usePresence, useStore } from 'tabring/react';
 import * as v from 'valibot';
 
@@ -11,13 +12,19 @@ function between(before?: number, after?: number): number {
   return low + ((after ?? low + 1) - low) * (0.25 + Math.random() / 2);
 }
 
-export function Board({ room, signaling }: { room: string; signaling: string | false }) {
-  const { store, error } = useStore({ room, signaling });
+interface Props {
+  options: StoreOptions<Uint8Array>;
+  onOpen(store: Store<Uint8Array>): void;
+}
+
+export function Board({ options, onOpen }: Props) {
+  const { store, error } = useStore(options);
   const cards = useCollection(store, 'card/', { schema });
   const [name, setName] = useState('');
   const people = usePresence(store, { name: name.trim() || 'Guest' }, { accepts });
-  // For the browser's console, and for tests in real tabs.
-  useEffect(() => void Object.assign(globalThis, { tabring: store }), [store]);
+  useEffect(() => {
+    if (store) onOpen(store);
+  }, [store, onOpen]);
 
   const rows = [...cards.items].sort(([, a], [, b]) => a.order - b.order);
   const orders = rows.map(([, card]) => card.order);

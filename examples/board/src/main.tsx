@@ -1,14 +1,27 @@
+import './errors.js';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import type { Store } from 'tabring';
 import { Board } from './board.tsx';
+import { roomOptions } from './room.js';
 
-const room = location.hash.replace(/^#(\/r\/)?/, '') || 'board';
-const signaling = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
-addEventListener('hashchange', () => location.reload());
+const signaling: string = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
+const options = { ...roomOptions('board'), signaling: signaling !== 'false' && signaling };
+
+async function onOpen(store: Store<Uint8Array>) {
+  // If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
+  store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
+
+  Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests
+  if (import.meta.env.DEV) {
+    const { mountInspector } = await import('tabring/inspector');
+    mountInspector(store);
+  }
+}
 
 createRoot(document.querySelector('main') ?? document.body).render(
   <StrictMode>
-    <Board room={room} signaling={signaling !== 'false' && signaling} />
+    <Board options={options} onOpen={onOpen} />
   </StrictMode>,
 );
 

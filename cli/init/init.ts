@@ -1,0 +1,59 @@
+/** `tabring init`: starts an application from one of the examples ([INIT-1]). */
+import { relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { readArguments, UsageError, unusedArgument } from '../arguments.ts';
+import { printable } from '../output.ts';
+import { createProject } from './project.ts';
+import { askForTemplate, defaultTemplate, templateLines, templateNamed } from './templates.ts';
+
+export const help = `Usage: tabring init [DIR] [OPTIONS]
+
+Starts an application from a template. Each has a room with a secret and an invitation, the inspector in
+development, and a test of a network partition in real tabs.
+
+  DIR                  the folder, which is made if it is missing. Default: the present one
+  -t, --template NAME  default: a question on a terminal, else ${defaultTemplate}
+
+${templateLines.map((line) => `  ${line}`).join('\n')}
+
+It overwrites nothing: if a file is in the way, it writes none. A package.json that is there gets the
+template's scripts and dependencies. The project depends on Tabring as you got it: as a packed file, by a
+git address, or from a registry.`;
+
+/** The folder of the package: this module is two levels below it, in the source and in the build. */
+const root = resolve(fileURLToPath(new URL('../..', import.meta.url)));
+
+export async function run(args: readonly string[]): Promise<void> {
+  const options = { template: { type: 'string', short: 't' } } as const;
+  const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
+  const [folder = '.', other] = positionals;
+  if (other !== undefined)
+    throw unusedArgument(other, 'put a folder with spaces in quotes, and name a template with --template');
+  if (folder.trim() === '') throw new UsageError('the name of the folder is empty');
+
+  const template = await chooseTemplate(values.template);
+  const notes = await createProject(root, template, folder);
+  const made = `Made an application from the template "${template}" in ${resolve(folder)}`;
+  console.log([made, ...notes, '', 'Next:', ...nextSteps(folder)].map(printable).join('\n'));
+}
+
+async function chooseTemplate(named: string | undefined): Promise<string> {
+  if (named !== undefined) return templateNamed(named);
+  const { stdin, stdout } = process;
+  return stdin.isTTY && stdout.isTTY ? askForTemplate(stdin, (text) => stdout.write(text)) : defaultTemplate;
+}
+
+function nextSteps(folder: string): string[] {
+  return [
+    ...(relative('.', folder) === '' ? [] : [`  cd ${forShell(folder)}`]),
+    '  npm install',
+    '  npm run dev   # open the printed address in two tabs',
+    '  npm test      # a network partition, in real tabs',
+  ];
+}
+
+function forShell(folder: string): string {
+  const path = folder.startsWith('-') ? `./${folder}` : folder;
+  if (/^[\p{L}\p{N}_./-]+$/u.test(path)) return path;
+  return process.platform === 'win32' ? `"${path}"` : `'${path.replaceAll("'", "'\\''")}'`;
+}

@@ -1,0 +1,32 @@
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { chromium, defineConfig } from '@playwright/test';
+
+/** The browser that CHROMIUM names, else Playwright's own, else one of the system. */
+function findChromium() {
+  const { CHROMIUM, PATH = '' } = process.env;
+  const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+  const usual = [
+    chromium.executablePath(),
+    ...names.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name))),
+    '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+    'C:/Program Files/Google/Chrome/Application/chrome.exe',
+  ];
+  const found = (CHROMIUM ? [CHROMIUM] : usual).find(existsSync);
+  if (found) return found;
+  console.error(`There is no Chromium ${CHROMIUM ? `at ${CHROMIUM}` : 'on this machine'}.`);
+  console.error('Run "npx playwright install chromium", or set CHROMIUM to the path of Chrome, Chromium or Edge.');
+  process.exit(1);
+}
+
+export default defineConfig({
+  testDir: 'tests',
+  timeout: 120_000,
+  expect: { timeout: 30_000 },
+  // On any free port, so that it runs beside "npm run dev". Playwright puts the named group into the environment.
+  webServer: {
+    command: 'npm run dev -- --host 127.0.0.1 --port 0',
+    wait: { stdout: /(?<page_url>http:\/\/127\.0\.0\.1:\d+)\// },
+  },
+  use: { baseURL: process.env.PAGE_URL, launchOptions: { executablePath: findChromium() } },
+});

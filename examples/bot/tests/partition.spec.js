@@ -1,0 +1,27 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { expect } from '@playwright/test';
+import { test } from 'tabring/testing/playwright';
+
+test('the bot answers a roll from the other side of a network partition when that has healed', async ({ ring }) => {
+  const [{ page, store }] = await ring.open(1);
+  const status = page.locator('main output');
+  const answers = page.getByRole('list', { name: 'Rolls' }).locator('strong');
+  const bot = spawn(process.execPath, ['bot.js', page.url()], { stdio: ['ignore', 'ignore', 'inherit'] });
+  const ended = once(bot, 'exit');
+  try {
+    await expect(status).toHaveText('the bot is here');
+
+    // The bot is no tab of `ring`, so the tab cuts its own links.
+    await store.evaluate((store) => store.faults.cut(store.view().links.map(({ peer }) => peer)));
+    await page.getByRole('button', { name: 'Roll', exact: true }).click();
+    await expect(status).toHaveText('the bot is away');
+    await expect(answers).toHaveText(['']);
+
+    await ring.heal();
+    await expect(answers).toHaveText([/^[1-6] \+ [1-6] = \d+$/]);
+  } finally {
+    bot.kill();
+    await ended;
+  }
+});

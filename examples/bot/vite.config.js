@@ -1,0 +1,8 @@
+import { tabring } from 'tabring/vite';
+
+export default {
+  base: './',
+  plugins: [tabring()],
+  // The store is one chunk on purpose, so that an open page needs no further file.
+  build: { chunkSizeWarningLimit: 1000 },
+};

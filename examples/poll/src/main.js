@@ -1,0 +1,26 @@
+import './errors.js';
+import { mount } from 'svelte';
+import { openCollection, openPresence, openStore } from 'tabring';
+import * as v from 'valibot';
+import Poll from './Poll.svelte';
+import { roomOptions } from './room.js';
+
+const question = v.object({ text: v.string(), choices: v.array(v.string()) });
+const vote = v.object({ questionId: v.string(), choice: v.number() });
+
+const store = await openStore(roomOptions('poll'));
+const questions = await openCollection(store, 'question/', { schema: question });
+const votes = await openCollection(store, 'vote/', { schema: vote });
+const people = openPresence(store);
+people.set({});
+
+mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people } });
+
+// If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
+store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
+
+globalThis.tabring = store; // for the browser's console, and for the tests
+if (import.meta.env.DEV) {
+  const { mountInspector } = await import('tabring/inspector');
+  mountInspector(store);
+}
