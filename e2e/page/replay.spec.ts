@@ -5,7 +5,7 @@ import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import { heal } from '../support/tab.ts';
 
-test('a link replays a split and its merge in another browser, by a slider; a cut or damaged link says which it is', async ({
+test('a link made after a reload plays a split and its merge in another browser; a cut or damaged link says which it is', async ({
   cluster,
   page: reader,
 }) => {
@@ -21,6 +21,10 @@ test('a link replays a split and its merge in another browser, by a slider; a cu
   await page.getByRole('button', { name: 'Add Lemons' }).click();
   await other.page.getByRole('button', { name: 'Add Eggs' }).click();
   for (const { page } of tabs) await expect(page.getByTestId('receipt')).toContainText('Saved here only');
+  // The recording goes on over a reload.
+  await page.reload();
+  await expect(page.getByTestId('cut-banner')).toContainText('cut off from');
+  await expect(page.getByTestId('replay-offer')).toHaveCount(0);
   await heal(page);
   await expect(page.getByTestId('line-eggs')).toBeVisible();
   await expect(page.getByTestId('replay-offer')).toBeInViewport();
@@ -29,19 +33,23 @@ test('a link replays a split and its merge in another browser, by a slider; a cu
   const link = page.url();
 
   await reader.goto(link);
+  await expect(reader.getByTestId('about')).toContainText('Tabring keeps data in open browser tabs');
+  await expect(reader.getByRole('slider')).not.toHaveValue('0');
+  await reader.getByRole('slider').press('Home');
   const steps = [
-    ['share one cart', ['Honey'], ['Honey']],
+    ['share one cart', ['Honey'], []],
     ['The network is cut', ['Honey'], ['Honey']],
-    ['The cart changes', ['Honey', 'Lemons'], []],
+    ['adds Lemons', ['Honey', 'Lemons'], []],
     ['The network is back', ['Honey', 'Lemons'], ['Eggs', 'Honey']],
-    ['the changes of both', ['Eggs', 'Honey', 'Lemons'], ['Eggs', 'Honey', 'Lemons']],
+    ['the changes of both', ['Eggs the other side', 'Honey', 'Lemons the side of'], []],
   ] as const;
   for (const [sentence, ...sides] of steps) {
     await expect(reader.getByTestId('told')).toContainText(sentence);
     for (const [side, items] of sides.entries())
-      await expect(reader.getByTestId(`side-${side}`).getByRole('listitem')).toHaveText(
+      await expect(reader.getByTestId(`side-${side}`).getByRole('listitem')).toContainText(
         items.map((item) => `1 × ${item}`),
       );
+    await expect(reader.getByRole('listitem')).toHaveCount(sides.flat().length);
     await reader.getByRole('slider', { name: 'Time' }).press('ArrowRight');
   }
   expect(await reader.evaluate(() => indexedDB.databases())).toEqual([]);

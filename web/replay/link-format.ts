@@ -1,12 +1,14 @@
 /**
- * A recording as the end of a link: `1.LENGTH.DATA`, with its format, and its JSON deflated in base64url. The length tells a link that
+ * A recording as the end of a link: `2.LENGTH.DATA`, with its format, and its JSON deflated in base64url. The length tells a link that
  * was cut from one that was changed, which the checksum of deflate finds.
  */
 import { safeParse } from '../../src/schema/valibot.ts';
 import { fromBase64Url, toBase64Url } from '../../src/wire/base64-url.ts';
 import { recordingSchema, type SplitRecording } from './recording.ts';
 
-const format = '1';
+/** Format 2 adds to format 1, so one schema reads both. Pages that know only format 1 ask for a reload. */
+const format = '2';
+const formats = ['1', format];
 /** Several times what the largest recording needs. It also bounds what a link can unpack to. */
 const longest = 20_000;
 
@@ -26,7 +28,7 @@ export async function pack(recording: SplitRecording): Promise<string> {
 /** Line breaks within the text, and words after it, do no harm. */
 export async function unpack(text: string): Promise<Unpacked> {
   const [, version = format, length, rest = ''] = /^(\d+)?\.?(\d+(?=\.))?\.?(.*)$/.exec(text.replace(/\s/g, '')) ?? [];
-  if (version !== format) return { problem: Number(version) > Number(format) ? 'newer' : 'damaged' };
+  if (!formats.includes(version)) return { problem: Number(version) > Number(format) ? 'newer' : 'damaged' };
   if (length === undefined) return { problem: /^\d*$/.test(rest) ? 'cut' : 'damaged' };
   if (Number(length) > longest) return { problem: 'damaged' };
   if (rest.length < Number(length)) return { problem: 'cut' };

@@ -1,11 +1,12 @@
-/** Records during a network partition, and afterwards offers the link that replays it. */
+/** Records during a network partition, and afterwards offers the link that replays it. Without a link it takes no room. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { formatRoute } from '../router.ts';
 import type { OpenSession } from '../state/room-controller.ts';
+import { roomModel } from '../state/room-model.ts';
 import { base, controls } from '../theme/shared.ts';
 import { pack } from './link-format.ts';
-import { SplitRecorder } from './recorder.ts';
+import { type RecordedRoom, SplitRecorder } from './recorder.ts';
 
 export class ReplayOffer extends LitElement {
   static override properties = { session: { attribute: false }, keyName: {}, packed: { state: true } };
@@ -15,13 +16,15 @@ export class ReplayOffer extends LitElement {
   declare packed: string | undefined;
   #recorder: SplitRecorder | undefined;
   #packing = Promise.resolve();
+  /** The recording of `packed`, as JSON. */
+  #offered: string | undefined;
 
   static override styles = [
     base,
     controls,
     css`
-      p.notice { margin-block-end: 12px; padding-block: 8px; }
-      .button { min-block-size: var(--compact, 44px); font-size: 0.875rem; }
+      :host { display: contents; }
+      .button { flex: none; min-block-size: var(--compact, 44px); padding-inline: 10px; font-size: 0.875rem; white-space: nowrap; }
     `,
   ];
 
@@ -37,11 +40,14 @@ export class ReplayOffer extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    const store = this.session?.store;
-    const isOther = changed.has('keyName') || (changed.has('session') && changed.get('session')?.store !== store);
-    if (!store || (this.#recorder && !isOther)) return;
-    this.#recorder?.dispose();
-    this.#recorder = new SplitRecorder(store, this.keyName, this.#pack);
+    const { session, keyName } = this;
+    if (!session || !(changed.has('session') || changed.has('keyName'))) return;
+    const isOther = changed.has('keyName') || changed.get('session')?.store !== session.store;
+    if (isOther) {
+      this.#recorder?.dispose();
+      this.#recorder = new SplitRecorder(roomOf(session, keyName), this.#pack);
+    } else if (this.#recorder?.isDuringCut) this.#recorder.look();
+    // Names may arrive after the last step.
     this.#pack();
   }
 
@@ -49,15 +55,26 @@ export class ReplayOffer extends LitElement {
   readonly #pack = (): void => {
     this.#packing = this.#packing.then(async () => {
       const recording = this.session && this.#recorder?.recording(this.session.names);
+      const text = JSON.stringify(recording);
+      if (text === this.#offered) return;
+      this.#offered = text;
       this.packed = recording && (await pack(recording));
     });
   };
 
   protected override render() {
     if (this.packed === undefined) return nothing;
-    return html`<p class="notice" data-testid="replay-offer"><span>${msg('The split is over. You can watch it again, and send it as a link.')}</span>
-      <a class="button" href=${formatRoute({ page: 'replay', packed: this.packed })}>${msg('Replay the split')}</a></p>`;
+    return html`<a class="button" data-testid="replay-offer" href=${formatRoute({ page: 'replay', packed: this.packed })}>${msg('Replay the split')}</a>`;
   }
 }
+
+const roomOf = ({ store, cutControl, people, helpers }: OpenSession, key: string): RecordedRoom => ({
+  store,
+  key,
+  cuts: () => cutControl.state(store.view()),
+  model: (cuts) =>
+    roomModel(store.view(), { cuts, company: helpers ? undefined : people.company(), simulated: helpers?.nodes }),
+  shelf: helpers ? undefined : () => sessionStorage,
+});
 
 customElements.define('tb-replay-offer', ReplayOffer);

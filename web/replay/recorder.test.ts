@@ -1,49 +1,156 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { addWinsMap, createEditor, json, openStore } from '../../src/index.ts';
+import { addWinsMap, createEditor, json, openStore, type Store } from '../../src/index.ts';
 import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { nameMembers } from '../animals.ts';
+import { linkCuts } from '../state/cut-control.ts';
+import type { SplitCommand } from '../state/network-partition.ts';
+import { roomModel } from '../state/room-model.ts';
 import { pack, unpack } from './link-format.ts';
 import { SplitRecorder } from './recorder.ts';
+import type { Shelf } from './split-log.ts';
+import { viewOfStep } from './step-view.ts';
 
 const { add, addWins, isAddWinsMap } = addWinsMap;
+const patienceMs = 20_000;
 let closing = new AbortController();
 
 afterEach(() => {
   closing.abort();
   closing = new AbortController();
+  vi.restoreAllMocks();
 });
 
-async function split() {
+const idOf = (store: Store<unknown>) => store.view().self.id;
+const until = (check: () => unknown) => vi.waitFor(check, patienceMs);
+
+/** Two tabs with one item in their cart. The page of the first one records, and can be reloaded. */
+async function room() {
   const hub = new MemoryHub();
   const open = async () => {
     const ports = { transport: hub.transport(), storage: new MemoryStorage() };
     const store = await openStore({ room: 'room', codec: json<unknown>(), ports, signal: closing.signal });
-    const tag = createEditor(store.view().self.id);
-    const buy = (item: string) =>
-      store.update('cart', (carts) => add(addWins(carts.filter(isAddWinsMap)), item, 1, tag()));
+    const tag = createEditor(idOf(store));
+    // With a quorum of one, no request waits for the tab behind the cut.
+    const buy = async (item: string) => {
+      const { values, context } = await store.get('cart', { r: 1 });
+      await store.put('cart', add(addWins(values.filter(isAddWinsMap)), item, 1, tag()), { context, w: 1 });
+    };
     return { store, buy };
   };
   const here = await open();
   const there = await open();
-  let isMembershipLate = false;
-  here.store.addEventListener('membership', (event) => {
-    if (isMembershipLate) event.stopImmediatePropagation();
-  });
-  const holdMembershipEvents = () => {
-    isMembershipLate = true;
+  await here.buy('milk');
+  await until(async () => expect((await there.store.get('cart', { r: 1 })).values).toHaveLength(1));
+  const page = {
+    isMembershipLate: false,
+    /** Whether the page has yet to follow the command to split, as just after a reload. */
+    isWaiting: false,
+    split: undefined as SplitCommand | undefined,
+    stored: new Map<string, string>(),
+    splits: 0,
+    openings: 0,
+    readings: 0,
   };
-  const changed = vi.fn();
-  const recorder = new SplitRecorder(here.store, 'cart', changed);
-  closing.signal.addEventListener('abort', () => recorder.dispose());
-  const noted = (steps: number) => vi.waitFor(() => expect(changed).toHaveBeenCalledTimes(steps), 10_000);
-  here.store.faults.cut([there.store.view().self.id]);
-  await noted(2);
-  return { here, there, noted, holdMembershipEvents, recording: () => recorder.recording(nameMembers([])) };
+  here.store.addEventListener('membership', (event) => {
+    if (page.isMembershipLate) event.stopImmediatePropagation();
+  });
+  const shelf: Shelf = () => ({
+    getItem: (name) => page.stored.get(name) ?? null,
+    setItem: (name, value) => void page.stored.set(name, value),
+    removeItem: (name) => void page.stored.delete(name),
+  });
+  let recorder: SplitRecorder | undefined;
+  const load = async () => {
+    recorder?.dispose();
+    const actor = `opening ${++page.openings}`;
+    const readings = page.readings;
+    const store: Store<unknown> = new Proxy(here.store, {
+      get: (real, name) => Reflect.get({ view, watch }, name) ?? Reflect.get(real, name),
+    });
+    const view = () => ({ ...here.store.view(), self: { ...here.store.view().self, actor } });
+    async function* watch(...args: Parameters<Store<unknown>['watch']>) {
+      for await (const versions of here.store.watch(...args)) {
+        yield versions;
+        page.readings += 1;
+      }
+    }
+    const cuts = () =>
+      page.isWaiting
+        ? { ...linkCuts(view()), cut: new Set<string>(), splitting: true }
+        : { ...linkCuts(view()), split: page.split };
+    recorder = new SplitRecorder(
+      { store, key: 'cart', cuts, model: (cuts) => roomModel(view(), { cuts }), shelf },
+      () => undefined,
+    );
+    await until(() => expect(page.readings).toBeGreaterThan(readings));
+  };
+  closing.signal.addEventListener('abort', () => recorder?.dispose());
+  await load();
+  /** The kinds of the steps so far. */
+  const logged = (): string[] =>
+    JSON.parse([...page.stored.values()][0] ?? '{"steps":[]}').steps.map(({ kind }: { kind: string }) => kind);
+  return {
+    here,
+    there,
+    page,
+    open,
+    load,
+    unload: () => recorder?.dispose(),
+    look: () => recorder?.look(),
+    noted: (steps: number) => until(() => expect(logged()).toHaveLength(steps)),
+    async cut() {
+      const at = Date.now();
+      page.split = {
+        type: 'split',
+        id: `split ${++page.splits}`,
+        at,
+        halves: [[idOf(here.store)], [idOf(there.store)]],
+      };
+      here.store.faults.cut([idOf(there.store)]);
+      await until(() => expect(logged()).toEqual(['together', 'cut']));
+    },
+    heal() {
+      page.split = undefined;
+      here.store.faults.heal();
+    },
+    recording: () => recorder?.recording(nameMembers([])),
+  };
+}
+
+type Room = Awaited<ReturnType<typeof room>>;
+
+/** Waits for the merge. Returns each step as its kind and its items. */
+async function story({ recording }: Room): Promise<string[] | undefined> {
+  await until(() => expect(recording()?.steps.at(-1)?.kind).toBe('merged'));
+  return recording()?.steps.map(({ kind, lines }) => `${kind}: ${lines.map(({ item }) => item).join(' ')}`);
+}
+
+const wholeStory = [
+  'together: milk',
+  'cut: milk',
+  'changed: honey milk',
+  'healed: honey milk',
+  'merged: eggs honey milk',
+];
+
+/** A split in which each side has added an item. */
+async function shopped(): Promise<Room> {
+  const tabs = await room();
+  await tabs.cut();
+  await Promise.all([tabs.there.buy('eggs'), tabs.here.buy('honey')]);
+  await tabs.noted(3);
+  return tabs;
+}
+
+function skip(ms: number): void {
+  const now = Date.now;
+  vi.spyOn(Date, 'now').mockImplementation(() => now() + ms);
 }
 
 test('a split in which the cart stays the same is not offered, and neither is an edit after it', async () => {
-  const { here, noted, recording } = await split();
-  here.store.faults.heal();
+  const { here, cut, heal, noted, recording } = await room();
+  await cut();
+  heal();
   await noted(3);
   await here.buy('honey');
   await here.buy('eggs');
@@ -51,31 +158,81 @@ test('a split in which the cart stays the same is not offered, and neither is an
 });
 
 test('a split with more changes than fit still ends with its merge, in a link that can be read', async () => {
-  const { here, there, noted, recording } = await split();
-  await Promise.all([there.buy('eggs'), here.buy('honey')]);
-  await vi.waitFor(
-    () => expect(here.store.view().members.map(({ status }) => status)).toContain('unreachable'),
-    20_000,
-  );
+  const tabs = await shopped();
+  const { here, noted, heal, recording, page } = tabs;
+  await until(() => expect(here.store.view().members.map(({ status }) => status)).toContain('unreachable'));
   for (let more = 0; more < 44; more += 1) await here.buy('honey');
-  await noted(47);
+  await noted(38);
+  await until(() => expect([...page.stored.values()].join()).toContain('"quantity":45'));
   expect(recording()).toBeUndefined();
-  here.store.faults.heal();
-  await noted(49);
-  await vi.waitFor(() => expect(recording()?.steps.at(-1)?.messages).toContainEqual([1, 0]), 10_000);
+  heal();
+  await story(tabs);
+  await until(() => expect(recording()?.steps.at(-1)?.messages).toContainEqual([1, 0]));
   const made = recording();
-  const eggs = { item: 'eggs', quantity: 1 };
+  const [eggs, milk] = ['eggs', 'milk'].map((item) => ({ item, quantity: 1 }));
   const honey = { item: 'honey', quantity: 45 };
-  expect(made?.steps.at(-1)).toMatchObject({ kind: 'merged', theirs: [eggs], lines: [eggs, honey] });
+  expect(made?.steps.at(-1)).toMatchObject({ kind: 'merged', theirs: [eggs, milk], lines: [eggs, honey, milk] });
   expect(made && (await unpack(await pack(made)))).toEqual({ recording: made });
 });
 
 test('a merge that arrives before the event of the heal is recorded as a merge', async () => {
-  const { here, there, noted, holdMembershipEvents, recording } = await split();
-  await Promise.all([there.buy('eggs'), here.buy('honey')]);
-  await noted(3);
-  holdMembershipEvents();
-  here.store.faults.heal();
-  const kinds = () => recording()?.steps.map(({ kind }) => kind);
-  await vi.waitFor(() => expect(kinds()).toEqual(['together', 'cut', 'changed', 'healed', 'merged']), 15_000);
+  const tabs = await shopped();
+  tabs.page.isMembershipLate = true;
+  tabs.heal();
+  expect(await story(tabs)).toEqual(wholeStory);
+});
+
+test('reloads during and after a split keep its beginning and its time; a second split replaces it', async () => {
+  const tabs = await shopped();
+  const { page, load, look, heal, recording } = tabs;
+  skip(16_000);
+  page.isWaiting = true;
+  await load();
+  expect(recording()).toBeUndefined();
+  page.isWaiting = false;
+  look();
+  heal();
+  expect(await story(tabs)).toEqual(wholeStory);
+  expect(recording()?.steps[3]?.ms).toBeGreaterThanOrEqual(16_000);
+  await load();
+  expect(await story(tabs)).toEqual(wholeStory);
+  await tabs.cut();
+  expect(recording()).toBeUndefined();
+});
+
+test('if the split ends during a reload, the other side’s items are a merge, and the time is a bound', async () => {
+  const tabs = await shopped();
+  tabs.unload();
+  tabs.heal();
+  await until(async () => expect(JSON.stringify((await tabs.here.store.get('cart')).values)).toContain('eggs'));
+  await tabs.load();
+  expect(await story(tabs)).toEqual(wholeStory);
+  const made = tabs.recording();
+  expect(made && viewOfStep(made, 3).time).toMatch(/^At most \d+ s after the cut$/);
+});
+
+test('a page that opens during a split claims no cart and no time before that', async () => {
+  const tabs = await shopped();
+  const { page } = tabs;
+  page.stored.clear();
+  page.isWaiting = true;
+  skip(1);
+  await tabs.load();
+  page.isWaiting = false;
+  tabs.look();
+  tabs.heal();
+  expect(await story(tabs)).toEqual(['joined: honey milk', 'healed: honey milk', 'merged: eggs honey milk']);
+  const made = tabs.recording();
+  expect(made && viewOfStep(made, 1).time).toMatch(/^\d+ s into the recording$/);
+});
+
+test('a tab that joins during the split is in the picture from then on', async () => {
+  const tabs = await shopped();
+  await tabs.open();
+  await until(() => expect(JSON.parse([...tabs.page.stored.values()].join()).tabs).toHaveLength(3));
+  tabs.heal();
+  await until(() => expect(tabs.recording()).toBeDefined());
+  const made = tabs.recording();
+  const counts = made?.steps.map((_, at) => viewOfStep(made, at).nodes.length);
+  expect([counts?.[2], counts?.at(-1)]).toEqual([2, 3]);
 });

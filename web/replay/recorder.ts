@@ -1,158 +1,249 @@
 /**
- * Records the last network partition of this tab, from the store's trace and the versions of the cart. Invariant: it has only what this tab has
- * seen. It listens to the store itself, because the page takes no views while the user shops in another tab.
+ * Records the last network partition of this tab, from the store's trace and the versions of the cart. Invariant: it has only what this
+ * tab has seen. A tab that has not seen the cut begin does not say what the cart was before, or how long the cut has lasted.
+ *
+ * It listens to the store itself, because a hidden page takes no views while the user shops in another tab.
  */
 import { type AddWinsMap, addWinsMap, type NodeId, type Store } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
 import { editorsOf } from '../shop/merge-view.ts';
-import { isPresent } from '../state/reachability.ts';
-import { most, type RecordedStep, type SplitRecording } from './recording.ts';
+import type { CutState } from '../state/cut-control.ts';
+import { sideIn, untilHealedS } from '../state/network-partition.ts';
+import type { Cut, Group, RoomModel } from '../state/room-model.ts';
+import { isInTwo } from '../state/room-scene.ts';
+import { isReached } from '../state/room-tabs.ts';
+import { most, type SplitRecording } from './recording.ts';
+import { type LoggedStep, linesOf, recordingOf, type Shelf, type SplitLog, storedLog, storeLog } from './split-log.ts';
 
-const { addWins, emptyMap, entries, isAddWinsMap, merge } = addWinsMap;
+const { addWins, emptyMap, isAddWinsMap, merge } = addWinsMap;
 
 /** After the cut, the other side's changes arrive within this time. */
 const meetingMs = 30_000;
 /** Steps that are kept free for the end of the split. */
 const lastSteps = 2;
 
-type Step = Omit<RecordedStep, 'messages'> & { readonly messages: readonly (readonly [NodeId, NodeId])[] };
-
-interface Split {
-  readonly since: number;
-  readonly tabs: readonly NodeId[];
-  readonly owners: readonly NodeId[];
-  readonly far: Set<NodeId>;
-  readonly steps: Step[];
-  /** The other side's cart, as far as it has arrived. */
-  theirs?: AddWinsMap | undefined;
-  /** Aborts when nothing more is recorded. */
-  readonly over: AbortController;
+export interface RecordedRoom {
+  readonly store: Store<unknown>;
+  /** The key of the cart. */
+  readonly key: string;
+  /** The room at this moment. */
+  readonly cuts: () => CutState;
+  readonly model: (cuts: CutState) => RoomModel;
+  /** Keeps the log over a reload. Simulated tabs end with the page, so their room has none. */
+  readonly shelf: Shelf | undefined;
 }
 
 export class SplitRecorder {
-  readonly #store: Store<unknown>;
-  readonly #key: string;
+  readonly #room: RecordedRoom;
   readonly #changed: () => void;
   readonly #closing = new AbortController();
-  #cart: AddWinsMap = emptyMap();
-  #split: Split | undefined;
-  #isCut = false;
-  #messages = new Map<string, readonly [NodeId, NodeId]>();
+  readonly #openedAt = Date.now();
+  #tracing = new AbortController();
+  #meeting: ReturnType<typeof setTimeout> | undefined;
+  #log: SplitLog | undefined;
+  /** Whether the log is of an earlier page, and this page does not know yet whether its cut still lasts. */
+  #isReturning = false;
+  /** Whether this page has seen the room without a cut. */
+  #wasWhole = false;
+  /** The latest versions of the cart, and all versions so far as one; undefined until the cart has been read. */
+  #versions: readonly AddWinsMap[] = [];
+  #cart: AddWinsMap | undefined;
+  #messages = new Map<string, [NodeId, NodeId]>();
 
-  constructor(store: Store<unknown>, key: string, changed: () => void) {
-    this.#store = store;
-    this.#key = key;
+  constructor(room: RecordedRoom, changed: () => void) {
+    this.#room = room;
     this.#changed = changed;
-    store.addEventListener('membership', this.#look, { signal: this.#closing.signal });
+    this.#restore();
+    room.store.addEventListener('membership', () => this.look(), { signal: this.#closing.signal });
+    this.look();
     // The shop reports a cart that cannot be read.
     this.#watch().catch(() => undefined);
   }
 
   /** Undefined until a split has ended in which the cart was changed. */
   recording(names: Names): SplitRecording | undefined {
-    if (!this.#split || this.#isCut) return undefined;
-    const { far, owners, steps } = this.#split;
-    if (!steps.some(({ kind }) => kind === 'changed' || kind === 'merged')) return undefined;
-    const tabs = shown(this.#split);
-    const placeOf = (node: NodeId): number => (tabs.includes(node) ? tabs.indexOf(node) : most.tabs);
-    return {
-      tabs: tabs.map(names).map(({ id, name, code, slot }) => ({ name, code, slot, isFar: far.has(id) })),
-      owners: owners.map(placeOf),
-      steps: steps.map((step) => ({
-        ...step,
-        messages: step.messages
-          .filter((ends) => ends.every((node) => tabs.includes(node)))
-          .slice(0, most.messages)
-          .map(([from, to]) => [placeOf(from), placeOf(to)]),
-      })),
-    };
+    return this.#log && recordingOf(this.#log, names);
+  }
+
+  get isDuringCut(): boolean {
+    return this.#log?.phase === 'cut';
+  }
+
+  /** Notes a cut, a heal and new tabs. During a cut, call it now and then: the store has no event for news of presence or commands. */
+  look(): void {
+    const cuts = this.#room.cuts();
+    const log = this.#log;
+    // Most of the time there is no cut, and no need of a model.
+    const model = cuts.cut.size > 0 || this.#isReturning ? this.#room.model(cuts) : undefined;
+    if (model?.cut && isInTwo(model)) this.#cut(model, model.cut, cuts);
+    else if (log?.phase === 'cut' && (!model || !this.#isReturning || hasEnded(log, model))) this.#heal(log);
+    this.#wasWhole = !model || !isInTwo(model);
   }
 
   dispose(): void {
     this.#closing.abort();
-    this.#split?.over.abort();
+    this.#tracing.abort();
+    clearTimeout(this.#meeting);
   }
 
-  readonly #look = (): void => {
-    const { self, links, members, visitors, ring } = this.#store.view();
-    const tabs = [...new Set([self.id, ...members.filter(isPresent).map(({ id }) => id), ...visitors])];
-    const cut = links.filter(({ state }) => state === 'cut').map(({ peer }) => peer);
-    const wasCut = this.#isCut;
-    this.#isCut = cut.length > 0;
-    if (this.#isCut && !wasCut && tabs.length > 1) this.#begin(tabs, ring.owners);
-    for (const node of cut) this.#split?.far.add(node);
-    if (this.#isCut || !wasCut || !this.#split) return;
-    this.#note('healed');
-    const { over } = this.#split;
-    setTimeout(() => over.abort(), meetingMs);
-  };
+  #restore(): void {
+    const { store, key, shelf } = this.#room;
+    const log = shelf && storedLog(shelf);
+    const { id, actor } = store.view().self;
+    // A duplicated tab has a copy of the storage, and another node.
+    if (!log || log.self !== id || log.key !== key || log.actor === actor) return;
+    const age = Date.now() - log.since - (log.steps.at(-1)?.ms ?? 0);
+    if (age > 1000 * untilHealedS) return;
+    this.#log = log;
+    this.#isReturning = log.phase === 'cut';
+    if (log.phase === 'meeting') this.#endMeetingIn(log, meetingMs - age);
+    if (log.phase !== 'over') this.#trace();
+  }
 
-  #begin(tabs: readonly NodeId[], owners: readonly NodeId[]): void {
-    this.#split?.over.abort();
-    this.#split = {
-      since: performance.now(),
-      tabs,
-      owners,
-      far: new Set(),
+  #cut(model: RoomModel, cut: Cut, cuts: CutState): void {
+    const last = this.#log;
+    // A cut of this tab's own ends with its page.
+    const goesOn = last?.phase === 'cut' && last.command === cuts.split?.id && !(this.#isReturning && !cuts.split);
+    const log = goesOn ? last : this.#begin(model, cuts);
+    const before = JSON.stringify([log.tabs, log.unlisted]);
+    enrol(log, cut, cuts, goesOn);
+    if (this.#isReturning) this.#takeVersions(log, true);
+    this.#isReturning = false;
+    if (JSON.stringify([log.tabs, log.unlisted]) !== before) this.#save(log);
+  }
+
+  #begin({ you, view }: RoomModel, { split, isLate }: CutState): SplitLog {
+    // A page that opens during a split follows its command a moment later, so it also sees the room without a cut at first.
+    const isFromStart =
+      this.#wasWhole && this.#cart !== undefined && !isLate && this.#openedAt <= (split?.at ?? Date.now());
+    const log: SplitLog = {
+      self: you.id,
+      key: this.#room.key,
+      actor: view.self.actor,
+      command: split?.id,
+      phase: 'cut',
+      since: Date.now(),
+      tabs: [],
+      unlisted: [
+        { count: 0, isExact: true },
+        { count: 0, isExact: true },
+      ],
+      owners: [...view.ring.owners],
       steps: [],
-      over: new AbortController(),
+      cart: this.#cart ?? emptyMap(),
     };
-    this.#messages.clear();
-    this.#note('together');
-    this.#note('cut');
-    void this.#trace(this.#split.over.signal);
+    this.#log = log;
+    this.#isReturning = false;
+    clearTimeout(this.#meeting);
+    this.#trace();
+    for (const kind of isFromStart ? (['together', 'cut'] as const) : (['joined'] as const)) this.#note(log, { kind });
+    return log;
   }
 
-  async #trace(signal: AbortSignal): Promise<void> {
-    for await (const { key, name, from, to } of this.#store.trace({ signal })) {
-      if (key !== this.#key || !carriesCart.has(name) || from === to) continue;
+  #heal(log: SplitLog): void {
+    const isUnseen = this.#isReturning;
+    this.#isReturning = false;
+    log.phase = 'meeting';
+    this.#note(log, { kind: 'healed', ...(isUnseen && { isUnseen }) });
+    this.#endMeetingIn(log, meetingMs);
+    if (isUnseen) this.#takeVersions(log, true);
+  }
+
+  #endMeetingIn(log: SplitLog, ms: number): void {
+    if (ms <= 0) this.#end(log);
+    else this.#meeting = setTimeout(() => this.#end(log), ms);
+  }
+
+  #end(log: SplitLog): void {
+    log.phase = 'over';
+    this.#tracing.abort();
+    this.#save(log);
+  }
+
+  #trace(): void {
+    this.#tracing.abort();
+    this.#tracing = new AbortController();
+    this.#messages.clear();
+    // Without the trace, the replay only lacks its messages.
+    this.#follow(this.#tracing.signal).catch(() => undefined);
+  }
+
+  async #follow(signal: AbortSignal): Promise<void> {
+    for await (const { key, name, from, to } of this.#room.store.trace({ signal })) {
+      if (key !== this.#room.key || !carriesCart.has(name) || from === to) continue;
       this.#messages.set(`${from} ${to}`, [from, to]);
       // The watch may report the merge before the trace reports the message that brought it.
-      const steps = this.#split?.steps ?? [];
-      const last = steps.at(-1);
+      const last = this.#log?.steps.at(-1);
       if (last?.kind === 'merged' && !last.messages.some((ends) => ends[0] === from && ends[1] === to))
-        steps[steps.length - 1] = { ...last, messages: [...last.messages, [from, to]] };
+        last.messages.push([from, to]);
     }
   }
 
   async #watch(): Promise<void> {
-    for await (const { values } of this.#store.watch(this.#key, { signal: this.#closing.signal })) {
+    const { store, key } = this.#room;
+    for await (const { values } of store.watch(key, { signal: this.#closing.signal })) {
       // The other side's changes may arrive before the event that tells of the heal.
-      if (this.#isCut) this.#look();
-      const before = this.#cart;
-      const news = values.filter(isAddWinsMap).filter((cart) => !includes(before, cart));
-      this.#cart = news.reduce(merge, before);
-      if (news.length === 0) continue;
-      if (this.#isCut) this.#note('changed');
-      else this.#meet(before, addWins(news));
+      if (this.isDuringCut) this.look();
+      const isFirst = this.#cart === undefined;
+      this.#versions = values.filter(isAddWinsMap);
+      this.#cart = this.#versions.reduce(merge, this.#cart ?? emptyMap());
+      const log = this.#log;
+      if (!log || this.#isReturning) continue;
+      const [first, second] = log.steps;
+      // The first reading of a new log is the cart that this tab has found, and no change.
+      if (isFirst && first && !second && first.lines.length === 0 && log.since >= this.#openedAt) {
+        log.cart = this.#cart;
+        first.lines = linesOf(log.cart);
+        this.#save(log);
+      } else this.#takeVersions(log, isFirst);
     }
   }
 
-  #meet(ours: AddWinsMap, arrived: AddWinsMap): void {
-    if (!this.#split || this.#split.over.signal.aborted) return;
-    const { far, steps, over, theirs } = this.#split;
+  /** Notes what the cart has beyond the last step. `isUnseen`: that may have come while the page was reloading. */
+  #takeVersions(log: SplitLog, isUnseen: boolean): void {
+    const ours = log.cart;
+    const news = this.#versions.filter((cart) => !includes(ours, cart));
+    if (news.length === 0 || log.phase === 'over') return;
+    log.cart = news.reduce(merge, ours);
+    const step = isUnseen ? { isUnseen } : {};
+    if (log.phase === 'cut') this.#note(log, { ...step, kind: 'changed' });
+    else this.#meet(log, ours, addWins(news), step);
+  }
+
+  #meet(log: SplitLog, ours: AddWinsMap, arrived: AddWinsMap, step: Pick<LoggedStep, 'isUnseen'>): void {
+    const { tabs, steps, theirs } = log;
     const isApart = !includes(arrived, ours);
     const hasMerged = steps.at(-1)?.kind === 'merged';
     const editors = editorsOf(arrived, [ours]);
-    const isOurs = editors.length > 0 && editors.every((node) => !far.has(node));
+    const isNear = (node: NodeId): boolean => tabs.some(({ id, isFar }) => id === node && !isFar);
     // An edit after the split is no part of it, and neither is any later one.
-    if (!isApart && (hasMerged || isOurs)) return over.abort();
+    if (!isApart && (hasMerged || (editors.length > 0 && editors.every(isNear)))) {
+      this.#end(log);
+      return;
+    }
     // The other side's changes may arrive in parts, from several of its tabs.
     if (hasMerged) steps.pop();
-    const isTheirs = isApart || steps.every(({ kind }) => kind !== 'changed');
-    this.#split.theirs = isTheirs ? merge(theirs ?? arrived, arrived) : undefined;
-    this.#note('merged', this.#split.theirs);
+    // A cart that includes ours may have been merged on the way, unless this side is known to have changed nothing.
+    const isTheirs = isApart || steps.every(({ kind }) => kind !== 'changed' && kind !== 'joined');
+    log.theirs = isTheirs ? merge(theirs ?? arrived, arrived) : undefined;
+    this.#note(log, { ...step, kind: 'merged', ...(log.theirs && { theirs: linesOf(log.theirs) }) });
   }
 
   /** If a split has too many changes, the last one stands for all that do not fit. */
-  #note(kind: Step['kind'], theirs?: AddWinsMap): void {
-    if (!this.#split || this.#split.over.signal.aborted) return;
-    const { steps, since } = this.#split;
-    if (kind === 'changed' && steps.length >= most.steps - lastSteps) steps.pop();
-    const ms = Math.round(performance.now() - since);
-    const messages = [...this.#messages.values()];
-    steps.push({ kind, ms, lines: linesOf(this.#cart), messages, ...(theirs && { theirs: linesOf(theirs) }) });
+  #note(log: SplitLog, step: Pick<LoggedStep, 'kind' | 'theirs' | 'isUnseen'>): void {
+    const { steps, since, cart } = log;
+    if (step.kind === 'changed' && steps.length >= most.steps - lastSteps) steps.pop();
+    // The wall clock outlasts a reload, but it may be set back.
+    const ms = Math.max(steps.at(-1)?.ms ?? 0, Math.round(Date.now() - since));
+    steps.push({ ...step, ms, lines: linesOf(cart), messages: [...this.#messages.values()] });
     this.#messages.clear();
+    this.#save(log);
+  }
+
+  #save(log: SplitLog): void {
+    const { store, shelf } = this.#room;
+    log.actor = store.view().self.actor;
+    if (shelf) storeLog(shelf, log);
     this.#changed();
   }
 }
@@ -162,14 +253,24 @@ const carriesCart: ReadonlySet<string> = new Set(['store', 'changed']);
 const includes = (cart: AddWinsMap, other: AddWinsMap): boolean =>
   JSON.stringify(merge(cart, other)) === JSON.stringify(cart);
 
-const linesOf = (cart: AddWinsMap): Step['lines'] =>
-  entries(cart)
-    .slice(0, most.lines)
-    .map(({ item, quantity }) => ({ item: item.slice(0, most.letters), quantity }));
+/** Whether the cut of an earlier page has ended. A split has ended only once a tab of its other side answers. */
+function hasEnded({ command, tabs }: SplitLog, model: RoomModel): boolean {
+  if (command === undefined) return true;
+  const answering = model.tabs.filter(isReached).map(({ id }) => id);
+  return !model.isSplitting && tabs.some(({ id, isFar }) => isFar && answering.includes(id));
+}
 
-/** Lists this tab's side first. In a large room, it lists as many tabs of each side as fit. */
-function shown({ tabs, far }: Split): NodeId[] {
-  const here = tabs.filter((node) => !far.has(node));
-  const there = tabs.filter((node) => far.has(node));
-  return [...here.slice(0, Math.max(most.tabs / 2, most.tabs - there.length)), ...there].slice(0, most.tabs);
+/** Adds the tabs that the log lacks. `isLater`: the log has begun before this look. */
+function enrol(log: SplitLog, { here, there }: Cut, { split }: CutState, isLater: boolean): void {
+  for (const { id, role, side } of [...here.tabs, ...there.tabs]) {
+    if (log.tabs.some((tab) => tab.id === id)) continue;
+    const isFar = split ? sideIn(split, id) !== sideIn(split, log.self) : side === 'there';
+    const wasThere = split?.halves.flat().includes(id) && !split.absent?.includes(id);
+    log.tabs.push({ id, role, isFar, since: isLater && !wasThere ? log.steps.length : 0 });
+  }
+  const unnamed = ({ count, tabs }: Group): number => count - tabs.filter(({ role }) => role !== 'kept').length;
+  log.unlisted = [
+    { count: unnamed(here), isExact: here.isExact },
+    { count: unnamed(there), isExact: there.isExact },
+  ];
 }

@@ -1,18 +1,20 @@
-/** Replays the network partition that is recorded in a link, step by step. It opens no room: everything that it shows is in the link. */
+/** Replays the network partition that is recorded in a link, by itself or step by step. It opens no room: everything that it shows is in the link. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
 import { live } from 'lit/directives/live.js';
 import '../picture/picture.ts';
 import '../picture/picture-steps.ts';
 import type { Turn } from '../picture/picture-steps.ts';
+import { formatRoute } from '../router.ts';
 import { picture, pictureStyles } from '../shop/pictures.ts';
 import { productOf } from '../shop/products.ts';
 import { base, controls } from '../theme/shared.ts';
 import './offer.ts';
 import { type Unpacked, unpack } from './link-format.ts';
-import type { RecordedStep, SplitRecording } from './recording.ts';
+import { Player } from './player.ts';
+import type { SplitRecording } from './recording.ts';
 import { replayStyles } from './replay-styles.ts';
-import { viewOfStep } from './step-view.ts';
+import { recorderOf, type ShownCart, type ShownLine, viewOfStep } from './step-view.ts';
 
 const problems = {
   cut: () => msg('The link was cut short: its end is missing. Ask for it again, and copy all of it.'),
@@ -20,21 +22,16 @@ const problems = {
   newer: () => msg('A newer version of this page has made the link. Reload the page, and try again.'),
 };
 
-/** Messages stand still here, where lost ones end. */
-const halfWay = 0.6;
-
 export class ReplayPage extends LitElement {
   static override styles = [base, controls, pictureStyles, replayStyles];
-  static override properties = { packed: {}, unpacked: { state: true }, at: { state: true } };
+  static override properties = { packed: {}, unpacked: { state: true } };
   declare packed: string;
   declare unpacked: Unpacked | undefined;
-  /** The step that is shown, from 0. */
-  declare at: number;
+  readonly #player = new Player(this);
 
   constructor() {
     super();
     this.packed = '';
-    this.at = 0;
     updateWhenLocaleChanges(this);
   }
 
@@ -46,53 +43,77 @@ export class ReplayPage extends LitElement {
     const unpacked = await unpack(packed);
     if (packed !== this.packed) return;
     this.unpacked = unpacked;
-    this.at = 0;
+    this.#player.open(unpacked.problem ? [] : unpacked.recording.steps);
   }
 
   readonly #slide = ({ target }: Event): void => {
-    if (target instanceof HTMLInputElement) this.at = target.valueAsNumber;
+    if (target instanceof HTMLInputElement) this.#player.turnTo(target.valueAsNumber);
   };
 
   protected override render() {
     const { unpacked } = this;
     if (!unpacked) return nothing;
     if (!unpacked.problem) return this.#replay(unpacked.recording);
-    return html`<section class="card" role="alert">
+    return html`<section class="card problem" role="alert">
       <h1>${msg('This replay cannot be shown')}</h1>
       <p>${problems[unpacked.problem]()}</p>
     </section>`;
   }
 
   #replay(recording: SplitRecording) {
-    const { at } = this;
-    const last = recording.steps.length - 1;
-    const { scene, sentence, time, sides } = viewOfStep(recording, at);
-    return html`<section class="card" aria-labelledby="heading" data-testid="replay">
-      <h1 id="heading">${msg('A split and its merge')}</h1>
-      <div class="scene">
-        <tb-picture .nodes=${scene.nodes} .links=${scene.links} .owners=${scene.owners} .flights=${scene.flights} .now=${halfWay}></tb-picture>
-        <div class="sides">${sides.map(
-          ({ title, lines, unknown }, side) => html`<section class="side" data-testid="side-${side}">
-            <h2>${title}</h2>${lines ? cart(lines) : html`<p class="soft">${unknown}</p>`}
-          </section>`,
-        )}</div>
+    const { at, now } = this.#player;
+    const { nodes, owners, flights, sentence, time, carts } = viewOfStep(recording, at);
+    const own = recorderOf(recording);
+    return html`<section class="replay" aria-labelledby="heading" data-testid="replay">
+      <header>
+        <h1 id="heading">${msg('A split and its merge')}</h1>
+        <p class="soft" data-testid="about">${msg(str`Tabring keeps data in open browser tabs, and no server stores it. ${own} recorded what a cut of the network did to a shared shopping cart.`)}</p>
+      </header>
+      <div class="card stage">
+        <tb-picture .nodes=${nodes} .owners=${owners} .flights=${flights} .now=${now} .isChoosable=${false}></tb-picture>
+        <div class="carts" data-kind=${recording.steps[at]?.kind ?? ''}>${carts.map(cart)}</div>
       </div>
-      <div class="time">
+      <div class="told">
         <p class="sentence" aria-live="polite" data-testid="told"><strong>${time}</strong> ${sentence}</p>
-        <div class="row">
-          <input type="range" min="0" max=${last} .value=${live(String(at))} aria-label=${msg('Time')} aria-valuetext=${msg(str`${at + 1} of ${last + 1}`)} @input=${this.#slide} />
-          <tb-steps .isFirst=${at === 0} .isLast=${at === last} @turn=${({ detail }: CustomEvent<Turn>) => (this.at += detail)}></tb-steps>
-        </div>
+        ${this.#controls(recording)}
       </div>
-      <p class="soft small">${msg('To send this replay, copy the address of this page. It has the names and carts that you see here, and does not open the room.')}</p>
+      <div class="rest">
+        <a class="button" href=${formatRoute({ page: 'home' })}>${msg('Try it yourself')}</a>
+        <p class="soft small">${msg('To send this replay, copy the address of this page. It has the names and carts that you see here, and does not open the room.')}</p>
+      </div>
     </section>`;
+  }
+
+  #controls({ steps }: SplitRecording) {
+    const player = this.#player;
+    const { at, isPlaying, isSlow } = player;
+    const last = steps.length - 1;
+    const marks = steps.map(({ kind }, place) =>
+      kind === 'cut' || kind === 'merged'
+        ? html`<span class="mark" data-kind=${kind} aria-hidden="true" .style=${`--part: ${(100 * place) / Math.max(1, last)}%`}>${kind === 'cut' ? msg('The cut') : msg('The merge')}</span>`
+        : nothing,
+    );
+    return html`<div class="controls">
+      <tb-steps .isFirst=${at === 0} .isLast=${at === last} .isPlaying=${isPlaying} .isSlow=${isSlow}
+        @turn=${({ detail }: CustomEvent<Turn>) => player.turnTo(player.at + detail)} @play=${() => player.toggle()} @slower=${() => player.turnSpeed()}></tb-steps>
+      <div class="track">
+        <input type="range" min="0" max=${last} .value=${live(String(at))} aria-label=${msg('Time')} aria-valuetext=${msg(str`${at + 1} of ${last + 1}`)} @input=${this.#slide} />
+        ${marks}
+      </div>
+    </div>`;
   }
 }
 
-const cart = (lines: RecordedStep['lines']) =>
-  html`<ul>
-    ${lines.map(({ item, quantity }) => html`<li>${picture(item)} <span>${quantity} × ${productOf(item).name}</span></li>`)}
-    ${lines.length === 0 ? html`<li class="soft">${msg('empty')}</li>` : nothing}
-  </ul>`;
+const cart = ({ title, lines, remark }: ShownCart, side: number) =>
+  html`<section class="cart" data-testid="side-${side}">
+    <h2>${title}</h2>
+    ${lines?.length ? html`<ul>${lines.map(line)}</ul>` : html`<p class="soft">${remark ?? msg('empty')}</p>`}
+  </section>`;
+
+function line({ item, quantity, isNew, origin }: ShownLine) {
+  const { name } = productOf(item);
+  const text = quantity > 0 ? `${quantity} × ${name}` : msg(str`${name} removed`);
+  return html`<li ?data-new=${isNew}>${picture(item)} <span>${text} ${origin ? html`<small>${origin}</small>` : nothing}</span></li>`;
+}
 
 customElements.define('tb-replay', ReplayPage);

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { recorded } from '../fixtures/recorded.ts';
+import { viewOfStep } from './step-view.ts';
+
+test('the merge says where each line has changed, also one that has gone', () => {
+  const merged = {
+    kind: 'merged' as const,
+    ms: 1,
+    lines: [
+      { item: 'eggs', quantity: 1 },
+      { item: 'lemon', quantity: 2 },
+    ],
+    messages: [],
+  };
+  const [cart] = viewOfStep({ ...recorded, steps: recorded.steps.with(4, merged) }, 4).carts;
+  expect(cart?.lines?.map(({ item, quantity, origin }) => [item, quantity, origin])).toEqual([
+    ['eggs', 1, 'the other side'],
+    ['lemon', 2, 'the side of Ada'],
+    ['honey', 0, 'the other side'],
+  ]);
+});
+
+test('a side with tabs that the recording does not list is counted', () => {
+  const { carts } = viewOfStep(
+    {
+      ...recorded,
+      unlisted: [
+        { count: 7, isExact: true },
+        { count: 0, isExact: false },
+      ],
+    },
+    2,
+  );
+  expect(carts.map(({ title }) => title)).toEqual(['9 tabs', 'at least 2 tabs']);
+});
