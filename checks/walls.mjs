@@ -410,7 +410,7 @@ export const walls = {
       'web/shell',
       'web/shop',
       'web/picture',
-      'web/ring/{scene,announce-failure}.ts',
+      'web/ring/announce-failure.ts',
       'lit',
       '@lit/localize',
     ],

@@ -32,14 +32,12 @@ export const appStyles = css`
     nav a[aria-current='page'] { outline: 2px solid currentColor; }
   }
   /* A projector is read from the back row. */
-  @media (min-width: 1100px) and (min-height: 640px) {
-    :host([data-large]) { block-size: 100vh; max-inline-size: none; padding-inline: 16px; --zoom: 1.25; }
+  @media (min-width: 700px) and (min-height: 500px) {
+    :host([data-large]) { block-size: 100vh; max-inline-size: none; padding-inline: 16px; }
     :host([data-large]) main { display: flex; flex-direction: column; min-block-size: 420px; padding-block: 12px; }
     :host([data-large]) footer { display: none; }
     :host([data-large]) tb-announcer { position: absolute; inset-block-start: 0; }
-    :host([data-large]) tb-projector { zoom: var(--zoom); }
   }
-  @media (min-width: 1600px) and (min-height: 900px) { :host([data-large]) { --zoom: 1.75; } }
   @media (max-width: 700px) {
     :host { padding-inline: 12px; }
     header { gap: 0 4px; padding-block: 4px; }

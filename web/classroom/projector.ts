@@ -1,22 +1,27 @@
 /** The room for the back row of a class: the ring, the cart and the code to join, large and without details. */
-import { msg, updateWhenLocaleChanges } from '@lit/localize';
-import { css, html, LitElement, nothing } from 'lit';
+import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
+import { html, LitElement, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { KeyController } from '../../src/bindings/lit.ts';
 import { addWinsMap } from '../../src/index.ts';
 import '../picture/picture.ts';
 import { announceFailure } from '../ring/announce-failure.ts';
-import { sceneLinks, sceneNodes } from '../ring/scene.ts';
-import { keyProblem } from '../router.ts';
 import { isLoopback, qrCode, qrStyles } from '../shell/qr-code.ts';
 import { picture, pictureStyles } from '../shop/pictures.ts';
 import { productOf } from '../shop/products.ts';
 import { health } from '../state/health.ts';
-import { reachableOthers } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
+import type { RoomModel } from '../state/room-model.ts';
+import { isInTwo, sceneLinks, sceneNodes } from '../state/room-scene.ts';
+import { counted, untilText } from '../state/room-words.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
+import { projectorStyles } from './projector-styles.ts';
 
 const { addWins, entries, isAddWinsMap } = addWinsMap;
+
+/** More lines than this stand in three columns. */
+const mostInTwoColumns = 32;
 
 export class Projector extends LitElement {
   static override properties = { session: { attribute: false }, keyName: {}, link: {}, failed: { state: true } };
@@ -28,29 +33,7 @@ export class Projector extends LitElement {
   declare failed: string | undefined;
   readonly #versions = new KeyController<unknown>(this, () => [this.session?.store, this.keyName]);
 
-  static override styles = [
-    base,
-    controls,
-    pictureStyles,
-    qrStyles,
-    css`
-      :host { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; flex: 1; min-block-size: 0; }
-      .card { display: flex; flex-direction: column; gap: 12px; padding: 16px; min-block-size: 0; }
-      h1 { font-size: 1.375rem; overflow-wrap: anywhere; }
-      h1[data-level='degraded'] { color: var(--warn); }
-      h1[data-level='bad'] { color: var(--bad); }
-      tb-picture { flex: auto; block-size: min(92vw, 520px); }
-      ul { flex: auto; display: grid; grid-template-columns: repeat(auto-fill, minmax(min(10rem, 100%), 1fr)); align-content: start; gap: 8px; overflow-y: auto; }
-      li { display: grid; grid-template-columns: 44px minmax(0, 1fr); gap: 10px; align-items: center; font-size: 1.125rem; font-weight: 600; overflow-wrap: anywhere; }
-      li.soft { display: block; }
-      .join { display: flex; flex-wrap: wrap; align-items: center; gap: 12px; font-weight: 600; }
-      .code { inline-size: 190px; }
-      @media (min-width: 1100px) and (min-height: 640px) {
-        :host { grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); grid-template-rows: minmax(0, 1fr); }
-        tb-picture { block-size: 0; min-block-size: 240px; }
-      }
-    `,
-  ];
+  static override styles = [base, controls, pictureStyles, qrStyles, projectorStyles];
 
   constructor() {
     super();
@@ -65,29 +48,58 @@ export class Projector extends LitElement {
   };
 
   protected override render() {
-    const { session, link } = this;
+    const { session, link, failed } = this;
     if (!session) return nothing;
-    const { view, names, cuts, authority } = session;
-    const { level, sentence } = health(session.model);
-    const lines = entries(addWins(this.#versions.values.filter(isAddWinsMap)));
-    const key = keyProblem(this.keyName) ? undefined : { key: this.keyName, ...session.store.explain(this.keyName) };
-    const canSplit = !cuts.splitting && cuts.cut.size === 0 && reachableOthers(view, cuts) > 0;
+    const { model } = session;
+    const { level, headline, remark } = wordsOf(model);
     return html`<section class="card" aria-label=${msg('The ring')}>
-        <h1 data-level=${level}>${sentence}</h1>
-        <tb-picture .nodes=${sceneNodes(view, names, cuts)} .links=${sceneLinks(view, cuts)} .owners=${view.ring.owners}
-          .primaries=${view.ring.primaries} .key=${key}><strong class="small">${msg('Cart')}</strong></tb-picture>
+        <header>
+          <div class="words">
+            <h1 data-level=${level}>${headline}</h1>
+            ${failed && !model.cut ? html`<p class="failed">${failed}</p>` : html`<p class="soft" data-testid="remark">${remark}</p>`}
+          </div>
+          ${this.#button(session)}
+        </header>
+        <tb-picture .nodes=${sceneNodes(model)} .links=${sceneLinks(model)} .owners=${model.view.ring.owners} .isChoosable=${false}></tb-picture>
       </section>
       <section class="card" aria-labelledby="cart">
-        <h2 id="cart">${msg('The cart, as this tab sees it')}</h2>
-        <ul tabindex="0" aria-labelledby="cart">
-          ${lines.map(({ item, quantity }) => html`<li>${picture(item)} <span>${quantity} × ${productOf(item).name}</span></li>`)}
-          ${lines.length === 0 ? html`<li class="soft">${msg('empty')}</li>` : nothing}
-        </ul>
-        ${isLoopback(link) ? nothing : html`<div class="join">${qrCode(link)} ${msg('Scan to join')}</div>`}
-        ${authority.mayCommand ? html`<button ?disabled=${!canSplit} @click=${this.#split}>${icon('cut')} ${msg('Split in two halves')}</button>` : nothing}
-        ${this.failed ? html`<p class="notice bad">${this.failed}</p>` : nothing}
+        <h2 id="cart">${isInTwo(model) ? msg('The cart on the left side') : msg('The shared cart')}</h2>
+        ${this.#cart()}
+        ${guard([link, msg('Scan to join')], () => (isLoopback(link) ? nothing : html`<div class="join">${qrCode(link)}<p>${msg('Scan to join')}</p></div>`))}
       </section>`;
   }
+
+  /** One button for both, so that it keeps the focus. */
+  #button({ model, authority, cutControl }: OpenSession) {
+    const { cut, isSplitting, reached } = model;
+    if (cut ? !cut.mayHeal : !authority.mayCommand) return nothing;
+    const canSplit = !isSplitting && reached.tabs.length > 1;
+    const press = cut ? () => cutControl.heal() : canSplit ? this.#split : undefined;
+    return html`<button class="primary" aria-disabled=${press ? 'false' : 'true'} @click=${press}>${
+      cut ? msg('Reconnect') : html`${icon('cut')} ${msg('Split in two halves')}`
+    }</button>`;
+  }
+
+  #cart() {
+    const lines = entries(addWins(this.#versions.values.filter(isAddWinsMap)));
+    if (lines.length === 0) return html`<p class="soft">${msg('empty')}</p>`;
+    const columns = lines.length > mostInTwoColumns ? 3 : 2;
+    return html`<ul tabindex="0" aria-labelledby="cart" .style=${`--columns: ${columns}; --rows: ${Math.ceil(lines.length / columns)}`}>
+      ${lines.map(({ item, quantity }) => html`<li>${picture(item)} <span>${quantity} × ${productOf(item).name}</span></li>`)}
+    </ul>`;
+  }
+}
+
+/** The status line speaks of "this tab". A class sees two sides instead: this tab's side is the left one. */
+function wordsOf(model: RoomModel) {
+  const { level, sentence, more } = health(model);
+  const { cut } = model;
+  if (!cut || !isInTwo(model) || level === 'bad') return { level, headline: sentence, remark: more[0] ?? '' };
+  return {
+    level,
+    headline: msg(str`The network is cut ${untilText(cut.end)}`),
+    remark: msg(str`Left: ${counted(cut.here)}. Right: ${counted(cut.there)}. Both sides keep working.`),
+  };
 }
 
 customElements.define('tb-projector', Projector);

@@ -97,6 +97,8 @@ msg("A teacher’s room, for the teacher");
 msg("A teacher’s room, for a pupil");
 msg("The replay of a split");
 msg("A teacher’s room on the projector");
+msg("Sixteen tabs on the projector, most of them visitors");
+msg("Twenty tabs and a full cart on the projector");
 msg("Links: one tab does not hear another, and one is away");
 msg("Two tabs have found the key that one of them lacked");
 msg("Links of twenty-four tabs");

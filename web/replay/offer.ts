@@ -4,6 +4,7 @@ import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { formatRoute } from '../router.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 import { roomModel } from '../state/room-model.ts';
+import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import { pack } from './link-format.ts';
 import { type RecordedRoom, SplitRecorder } from './recorder.ts';
@@ -25,6 +26,10 @@ export class ReplayOffer extends LitElement {
     css`
       :host { display: contents; }
       .button { flex: none; min-block-size: var(--compact, 44px); padding-inline: 10px; font-size: 0.875rem; white-space: nowrap; }
+      @media (max-width: 700px) {
+        .button { inline-size: 44px; padding: 0; }
+        .button span { display: none; }
+      }
     `,
   ];
 
@@ -64,7 +69,8 @@ export class ReplayOffer extends LitElement {
 
   protected override render() {
     if (this.packed === undefined) return nothing;
-    return html`<a class="button" data-testid="replay-offer" href=${formatRoute({ page: 'replay', packed: this.packed })}>${msg('Replay the split')}</a>`;
+    const name = msg('Replay the split');
+    return html`<a class="button" data-testid="replay-offer" href=${formatRoute({ page: 'replay', packed: this.packed })} aria-label=${name} title=${name}>${icon('play')}<span>${name}</span></a>`;
   }
 }
 

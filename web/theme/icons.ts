@@ -15,6 +15,7 @@ const shapes = {
   cut: svg`<circle cx="6" cy="14" r="2.500"/><circle cx="14" cy="14" r="2.500"/><path d="M7.500 12L14 3M12.500 12L6 3"/>`,
   heal: svg`<path d="M1.500 10H8M5 6.500L8.500 10 5 13.500M18.500 10H12M15 6.500L11.500 10l3.500 3.500"/>`,
   pen: svg`<path d="M3 17l1-4L14 3l3 3L7 16zM12 5l3 3"/>`,
+  play: svg`<path d="M6 4l10 6-10 6z"/>`,
   ahead: svg`<path d="M4 10h12M11 5l5 5-5 5"/>`,
   close: svg`<path d="M5 5l10 10M15 5L5 15"/>`,
   tools: svg`<path d="M3 6h7M14 6h3M3 14h3M10 14h7"/><circle cx="12" cy="6" r="2"/><circle cx="8" cy="14" r="2"/>`,
