@@ -15,7 +15,7 @@ import type {
 } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
-import { ClosedError, UnreachableError } from '../api/errors.ts';
+import { ClosedError } from '../api/errors.ts';
 import type { FaultInjection } from '../api/faults.ts';
 import type { PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { ReplicaState } from '../api/replica-state.ts';
@@ -34,7 +34,6 @@ import type { GetOutcome } from '../core/client-requests.ts';
 import { limits } from '../core/limits.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Notice } from '../core/ready.ts';
-import type { CopiedWrite } from '../core/version/copy.ts';
 import type { HeldRole } from '../core/view.ts';
 import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
@@ -44,27 +43,19 @@ import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { PresencePort, presencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import { AlarmTimes } from './alarm-times.ts';
-import {
-  contextOf,
-  expectReply,
-  receiptOf,
-  replicaStateOf,
-  seenIn,
-  TooManySiblingsError,
-  versionsOf,
-} from './answers.ts';
+import { expectReply, replicaStateOf, versionsOf } from './answers.ts';
 import { type Attachments, attachments, createAttachments } from './attachments.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-requests.ts';
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
 import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
+import { KeyRequests } from './key-requests.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
 import { nodeView } from './node-view.ts';
 import { digestOf } from './own-digest.ts';
 import { configureRing, joinRing, removeMember, rotateSecret } from './ring-changes.ts';
-import { Session } from './session.ts';
 import { createNode, type StoreSettings } from './settings.ts';
 import { Shutdown, storageErrorOf } from './shutdown.ts';
 import { StoreEventTarget } from './store-events.ts';
@@ -83,14 +74,8 @@ import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
 
-/** Marks the requests of `putMany`, `getMany`, an export or an import. They come in batches already ([BATCH-1]). */
-type Bulk = { readonly isBulk?: boolean };
-
 /** How long an opening waits for the introducer, in ms, if its node was the only member. */
 const aloneWaitMs = 1000;
-
-/** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
-const updateAttempts = 20;
 
 /**
  * Methods that encode or decode take the codec as a last parameter, which is not public. Components that share a store
@@ -100,11 +85,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;
   readonly #host: StoreHost;
   readonly #driver: Driver;
+  readonly #requests: KeyRequests;
   readonly #digests: DigestExchange;
-  readonly #session = new Session(
-    () => this.#driver.deadlines.now(),
-    () => this.#requireNode().env.times.reapMemory,
-  );
   readonly #updates = new KeyedQueue(waitingBytesMax);
   readonly #alarmTimes: AlarmTimes;
   readonly #shutdown: Shutdown;
@@ -129,6 +111,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.#shutdown.close(reason).catch(() => undefined),
     });
+    this.#requests = new KeyRequests(this.#driver, () => this.#requireNode().env.times);
     this.#shutdown = new Shutdown(this.#driver, host);
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
@@ -207,51 +190,20 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   async get(key: string, options: RequestOptions & { r?: number } = {}, codec = this.#codec): Promise<Versions<T>> {
-    return this.#get(key, this.#checkOptions(options), codec);
-  }
-
-  /** Calls `came` with the length of the values. */
-  async #get(
-    key: string,
-    { r, signal, isBulk }: Partial<Given<CallOptions>> & Bulk,
-    codec: Codec<T>,
-    came?: (bytes: number) => void,
-  ): Promise<Versions<T>> {
-    checkKey(key);
-    const outcome = await this.#read(key, r ?? 0, signal, isBulk);
-    came?.(outcome.siblings.reduce((sum, { value }) => sum + value.length, 0));
-    return versionsOf(key, outcome, codec);
+    return this.#requests.get(key, this.#checkOptions(options), codec);
   }
 
   async put(key: string, value: T, options: WriteOptions = {}, codec = this.#codec): Promise<Receipt> {
     const given = this.#checkOptions(options);
-    return this.#write(key, encodedBy(codec, key, value), false, given);
+    return this.#requests.write(key, encodedBy(codec, key, value), false, given);
   }
 
   async delete(key: string, options: WriteOptions = {}): Promise<Receipt> {
     const given = this.#checkOptions(options);
     checkKey(key);
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    const { context = await this.#contextToDelete(key, given.signal) } = given;
-    return this.#write(key, new Uint8Array(), true, { ...given, context });
-  }
-
-  /** Reads the key. A delete removes only versions that it names, so it fails if it knows none and there may be some ([DEL-9]). */
-  async #contextToDelete(key: string, signal: AbortSignal | undefined): Promise<Context> {
-    // The session also knows versions that only absent nodes have.
-    const seen = this.#session.seen(key);
-    const isBlind = ({ quorum, context, unread = context }: GetOutcome): boolean =>
-      quorum === 'under' && unread.seen.length === 0 && seen.seen.length === 0;
-    let outcome = await this.#read(key, 0, signal);
-    if (isBlind(outcome)) {
-      await this.#waitForFirstLinks(signal);
-      outcome = await this.#read(key, 0, signal);
-    }
-    if (isBlind(outcome))
-      throw new UnreachableError(
-        `nothing was deleted: no node within reach has ${JSON.stringify(key)}, and nodes that may have it are away; delete it again when they are back`,
-      );
-    return contextOf(key, { ...outcome, context: outcome.unread ?? outcome.context }, seen);
+    const { context = await this.#requests.contextToDelete(key, given.signal) } = given;
+    return this.#requests.write(key, new Uint8Array(), true, { ...given, context });
   }
 
   putMany(
@@ -267,7 +219,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       const encoded = () => (bytes ??= encodedBy(codec, key, value));
       return {
         key,
-        request: async (signal) => this.#write(key, encoded(), false, { context, signal, w, isBulk: true }),
+        request: async (signal) => this.#requests.write(key, encoded(), false, { context, signal, w, isBulk: true }),
       };
     });
   }
@@ -280,29 +232,30 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { signal, r } = this.#checkOptions(options);
     return this.#bulk(keys, signal, limits.valueBytes, (key: string) => ({
       key,
-      request: (signal, came) => this.#get(key, { r, signal, isBulk: true }, codec, came),
+      request: (signal, came) => this.#requests.get(key, { r, signal, isBulk: true }, codec, came),
     }));
   }
 
   keys(options: KeysOptions = {}): KeyListing {
     const given = this.#checkOptions(options);
     const ask = async (page: KeysRequest) => {
-      await this.#waitForFirstLinks(given.signal);
+      await this.#requests.waitForFirstLinks(given.signal);
       return expectReply(await this.#driver.request(page, given.signal), 'keys');
     };
     return keysOf(ask, given);
   }
 
   async getCopy(key: string, options: RequestOptions & { r?: number } = {}): Promise<Versions<Uint8Array>> {
-    const { r = 0, signal } = this.#checkOptions(options);
-    checkKey(key);
-    return versionsOf(key, await this.#read(key, r, signal, true), raw);
+    const { r, signal } = this.#checkOptions(options);
+    return this.#requests.get(key, { r, signal, isBulk: true }, raw);
   }
 
   async putCopy(key: string, copy: KeyCopy, options: RequestOptions & { w?: number } = {}): Promise<Receipt> {
     checkKey(key);
     const given = { ...this.#checkOptions(options), isBulk: true };
-    const writes = writesOf(key, copy).map(([value, write]) => this.#write(key, value, write.deleted, given, write));
+    const writes = writesOf(key, copy).map(([value, write]) =>
+      this.#requests.write(key, value, write.deleted, given, write),
+    );
     return leastOf(await Promise.all(writes));
   }
 
@@ -316,29 +269,19 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const { signal, w } = this.#checkOptions(options);
     if (typeof change !== 'function')
       throw new TypeError(`update: change must be a function, not ${describeValue(change)}`);
-    const task = async (): Promise<Receipt> => {
-      for (let attempt = 1; ; attempt++) {
-        const { values, context } = await this.#get(key, { signal }, codec);
-        try {
-          return await this.#write(key, encodedBy(codec, key, change(values)), false, { context, signal, w });
-        } catch (error) {
-          // Other tabs have filled the key since the read. Nothing was written, and the next attempt replaces their siblings.
-          if (!(error instanceof TooManySiblingsError) || attempt === updateAttempts) throw error;
-        }
-      }
-    };
+    const task = () => this.#requests.update(key, change, { signal, w }, codec);
     return this.#updates.run(key, task, { size: sizeOfRequest(key), signal });
   }
 
   watch(key: string, options: RequestOptions = {}, codec = this.#codec): AsyncIterable<Versions<T>> {
     checkKey(key);
     const signals = [this.closed, this.#checkOptions(options).signal];
-    const read = (signal: AbortSignal) => this.#read(key, 0, signal);
+    const read = (signal: AbortSignal) => this.#requests.read(key, { signal });
     const versions = (outcome: GetOutcome) => {
-      this.#session.saw(key, outcome.context);
+      this.#requests.session.saw(key, outcome.context);
       return versionsOf(key, outcome, codec);
     };
-    const source = { driver: this.#driver, read, versions, session: () => this.#session.seen(key) };
+    const source = { driver: this.#driver, read, versions, session: () => this.#requests.session.seen(key) };
     return { [Symbol.asyncIterator]: () => watchValues(source, key, signals) };
   }
 
@@ -348,7 +291,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const source: PrefixSource<T> = {
       driver: this.#driver,
       codec,
-      saw: (key, context) => this.#session.saw(key, context),
+      saw: (key, context) => this.#requests.session.saw(key, context),
     };
     return { [Symbol.asyncIterator]: () => watchPrefix(source, prefix, entries, [this.closed, signal]) };
   }
@@ -427,45 +370,6 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
-  }
-
-  /** A returning member opens before it has links. Requests that need other nodes wait for those links. */
-  #waitForFirstLinks(signal: AbortSignal | undefined): Promise<void> {
-    return this.#driver.introducedWithin(this.#requireNode().env.times.requestTimeout, signal);
-  }
-
-  /** Sends a get to the core. `r` is 0 for the ring's R. */
-  async #read(key: string, r: number, signal: AbortSignal | undefined, isBulk = false): Promise<GetOutcome> {
-    // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
-    const request = () => ({ kind: 'get', key, r, session: this.#session.seen(key) }) as const;
-    const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
-    this.#session.saw(key, outcome.context);
-    // The get may be `under` only because the session has asked for versions that no node remembers.
-    const asksForLess = outcome.quorum === 'under' && this.#session.forgetOutnumbered(key, outcome.context);
-    return asksForLess ? this.#read(key, r, signal, isBulk) : outcome;
-  }
-
-  async #write(
-    key: string,
-    value: Uint8Array,
-    deleted: boolean,
-    { context, signal, w, isBulk }: Given<CallOptions> & Bulk,
-    copied?: CopiedWrite,
-  ): Promise<Receipt> {
-    const request = {
-      kind: 'put',
-      key,
-      value,
-      deleted,
-      w: w ?? 0,
-      time: Date.now(),
-      context: seenIn(context, key),
-      ...copied,
-    } as const;
-    const { outcome } = expectReply(await this.#driver.request(request, signal, undefined, isBulk), 'put');
-    const receipt = receiptOf(key, outcome);
-    if (outcome.ok) this.#session.saw(key, outcome.context);
-    return receipt;
   }
 
   #bulk<E, R>(
