@@ -124,7 +124,8 @@ if (only === undefined || only.includes('requests'))
   });
 if (options.only !== 'requests')
   await withFolder(contestMs, async (folder) => {
-    peers = await contest(folder, { only, beside: options.beside, times, isBuilt: options.built === true });
-    if (!options.json) console.log(contestTable(peers));
+    const measured = options.json ? () => undefined : console.log;
+    peers = await contest(folder, { only, beside: options.beside, times, isBuilt: options.built === true, measured });
+    if (!options.json) console.log(`\n${contestTable(peers)}`);
   });
 if (options.json) console.log(JSON.stringify({ requests, peers }));

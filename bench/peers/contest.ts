@@ -37,6 +37,8 @@ export interface ContestOptions {
   readonly times: number | undefined;
   /** Whether the packages of the checkouts are built already. */
   readonly isBuilt: boolean;
+  /** Called with each figure as soon as it is measured. */
+  readonly measured: (line: string) => void;
 }
 
 function tabringIn(name: string, checkout: string): Store {
@@ -87,7 +89,8 @@ const takesPart = ({ name, scripts }: Store, { page, without = [] }: Work): bool
   page in scripts && !without.includes(name);
 
 /** `folder`: for profiles. */
-export async function contest(folder: string, { only, beside, times, isBuilt }: ContestOptions): Promise<Contest> {
+export async function contest(folder: string, options: ContestOptions): Promise<Contest> {
+  const { only, beside, times, isBuilt, measured } = options;
   const stores = chosen(storesOf(beside), ({ name }) => name, only);
   for (const { checkout } of stores)
     if (checkout && !isBuilt) execFileSync(process.execPath, ['scripts/build-lib.mjs'], { cwd: checkout });
@@ -102,8 +105,10 @@ export async function contest(folder: string, { only, beside, times, isBuilt }: 
       for (const { name, checkout, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
         const rows = await work.run({ devices, port: (checkout ? signaling : topics).port, keys });
-        for (const [title, figure] of Object.entries(rows))
+        for (const [title, figure] of Object.entries(rows)) {
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
+          measured(`${name}: ${title}: ${cellOf(figure)}`);
+        }
       }
     }
   } finally {
