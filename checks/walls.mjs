@@ -176,7 +176,7 @@ export const walls = {
       'src/store/{bulk-requests,keyed-queue,validation}.ts',
       'src/wire/token.ts',
     ],
-    tests: ['src/store/store.fixture.ts', 'node:fs'],
+    tests: ['src/runtime/admission.ts', 'src/store/store.fixture.ts', 'node:fs'],
   },
   'src/collection': {
     is: 'live collections of items, above the public store',

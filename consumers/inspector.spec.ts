@@ -48,7 +48,7 @@ const surroundingsOf = (page: Page) =>
     violations: Reflect.get(globalThis, 'violations'),
   }));
 
-test('under a strict policy, the floating panel shows any value as text, and leaves its page alone', async ({
+test('[INSP-1] under a strict policy, the floating panel shows any value as text, and leaves its page alone', async ({
   ring,
 }) => {
   await using served = await serveFolder(project());
@@ -95,6 +95,9 @@ test('under a strict policy, the floating panel shows any value as text, and lea
     await button(page, 'Faults, settings, files').click();
     await expect(page.getByText('Cut single connections')).toBeVisible();
     await expect(page.getByRole('button', { name: /Split|Pause|Kill/ })).toHaveCount(0);
+    await button(page, 'Files').click();
+    await button(page, 'Save to a file').click();
+    await expect(page.getByTestId('room-file-end')).toContainText('Saved 3 keys.');
   });
 
   await test.step('an alarm is shown', async () => {
@@ -122,7 +125,7 @@ test('under a strict policy, the floating panel shows any value as text, and lea
   });
 });
 
-test('with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
+test('[INSP-3] with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html?faults#faults` });
   await ring.agreed();

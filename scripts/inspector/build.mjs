@@ -1,7 +1,6 @@
 /**
  * Bundles `tabring/inspector` from the demo's components: a small entry, and the view, which the entry loads when it is shown. The view
- * has its own Lit, so an application needs none, and may have any version. The modules of src/ stay imports, so that the inspector and
- * the application share the classes of errors.
+ * imports nothing: an application needs no Lit, may have any version of it, and may load `tabring` as one file.
  */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
@@ -28,11 +27,8 @@ const plugin = {
     bundler.onResolve({ filter: /\?inline$/ }, ({ path, resolveDir, kind }) =>
       bundler.resolve(path.replace('?inline', ''), { resolveDir, kind }),
     );
-    bundler.onResolve({ filter: /^\..*\.ts$/ }, ({ path, resolveDir }) => {
-      const file = inRepository(resolve(resolveDir, path));
-      return file.startsWith('src/') ? { path: `../../${file.replace(/\.ts$/, '.js')}`, external: true } : undefined;
-    });
     bundler.onLoad({ filter: /\.(ts|css)$/ }, ({ path }) => {
+      if (inRepository(path).startsWith('src/')) return undefined;
       // The inspector speaks English. Another language would announce itself to the application's own @lit/localize.
       if (inRepository(dirname(path)) === 'web/locales') return { contents: 'export const templates = {};' };
       return { contents: forOtherPages(readFileSync(path, 'utf8')), loader: path.endsWith('.css') ? 'text' : 'ts' };
@@ -52,6 +48,8 @@ export async function buildInspector() {
     splitting: true,
     format: 'esm',
     target: 'es2023',
+    // The view uses no module that imports it.
+    external: ['simple-peer'],
     plugins: [plugin],
     inject: ['scripts/inspector/own-global.mjs'],
     // Lit reaches these two without `globalThis`.
@@ -60,7 +58,8 @@ export async function buildInspector() {
     logLevel: 'warning',
   });
   for (const { name, text } of types) writeFileSync(resolve(outdir, name), text);
-  checkLicenses(Object.keys(metafile.inputs));
+  const inputs = Object.values(metafile.outputs).flatMap((output) => Object.entries(output.inputs));
+  checkLicenses(inputs.filter(([, { bytesInOutput }]) => bytesInOutput > 0).map(([path]) => path));
 }
 
 /** @param {string[]} inputs */

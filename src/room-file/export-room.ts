@@ -3,9 +3,9 @@
  * The invariant: each key has a line of its own, in order.
  */
 import type { NodeId, Store } from '../api/api.ts';
-import { ClosedError } from '../api/errors.ts';
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
 import { lineOf, textOf } from './record.ts';
+import { isClosedError } from './store-errors.ts';
 
 /** The result of `exportRoom`: iterate it for the lines of the file. */
 export interface RoomExport extends AsyncIterable<string> {
@@ -53,7 +53,7 @@ export function exportRoom<T>(
       if (copy.quorum === 'met') return undefined;
       throw new Error('the nodes that have it are away');
     } catch (error) {
-      if (error instanceof ClosedError || signal?.aborted) throw error;
+      if (isClosedError(error) || signal?.aborted) throw error;
       failed += 1;
       return textOf({ key, error: error instanceof Error ? error.message : String(error) });
     }

@@ -3,7 +3,6 @@
  * done to its key ([FILE-6]).
  */
 import type { Receipt, Store } from '../api/api.ts';
-import { ClosedError, SiblingsTooLargeError } from '../api/errors.ts';
 import type { RequestOptions } from '../api/request-options.ts';
 import { nothing } from '../core/version/state.ts';
 import { type BulkRequest, outcomesOf } from '../store/bulk-requests.ts';
@@ -14,6 +13,7 @@ import { type LineEffect, mergeLine, type Present, restoreLine } from './changes
 import type { FileSource } from './lines.ts';
 import { type ParsedLine, parseFile } from './parse.ts';
 import type { KeyLine } from './record.ts';
+import { isClosedError, isSiblingsTooLargeError } from './store-errors.ts';
 
 /** The options of `importRoom`. */
 export interface ImportOptions extends RequestOptions {
@@ -104,7 +104,7 @@ export async function* importRoom<T>(
     const place = outcome.key as Place;
     if (outcome.status === 'fulfilled') {
       yield { ...place, status: 'fulfilled', value: outcome.value.receipt, effect: outcome.value.effect };
-    } else if (outcome.reason instanceof ClosedError) {
+    } else if (isClosedError(outcome.reason)) {
       throw outcome.reason;
     } else {
       yield { ...place, status: 'rejected', reason: outcome.reason };
@@ -125,7 +125,7 @@ async function read<T>(store: Target<T>, key: string, signal: AbortSignal): Prom
     const { context, values } = await store.getCopy(key, { signal });
     return { context: decodeToken(context, key) ?? nothing, values };
   } catch (error) {
-    if (!(error instanceof SiblingsTooLargeError)) throw error;
+    if (!isSiblingsTooLargeError(error)) throw error;
     return { context: decodeToken(error.context, key) ?? nothing, values: undefined };
   }
 }

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Receipt, Versions } from '../api/api.ts';
 import type { KeyCopy } from '../api/request-options.ts';
 import { dotName } from '../core/ids.ts';
@@ -220,4 +220,18 @@ describe('a room’s file', () => {
     expect(exported).toMatchObject({ keys: 7, total: 7, failed: 1, unreached: [] });
     expect(await take(new Room(), lines)).toEqual({ 3: expect.stringContaining('too many siblings') });
   });
+});
+
+test('[FILE-1] an import and an export know the errors of a store from another copy of the package', async () => {
+  vi.resetModules();
+  const { ClosedError } = await import('../api/errors.ts');
+  const { NoRoomError } = await import('../runtime/admission.ts');
+  const file = await fileOf(new Room().write('note', 'tea'));
+  const busy = new Room();
+  const putCopy = vi.fn(busy.putCopy).mockRejectedValueOnce(new NoRoomError('too much waits'));
+  expect(await take(Object.assign(busy, { putCopy }), file)).toEqual({});
+  expect(busy.values('note')).toEqual(['tea']);
+  const closed = Object.assign(busy, { getCopy: () => Promise.reject(new ClosedError('the store is closed')) });
+  await expect(take(closed, file)).rejects.toThrow('the store is closed');
+  await expect(fileOf(closed)).rejects.toThrow('the store is closed');
 });

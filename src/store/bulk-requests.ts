@@ -8,7 +8,7 @@ import type { KeyOutcome, PutEntry } from '../api/request-options.ts';
 import { abortable } from '../async/abortable.ts';
 import { nextTask } from '../async/next-task.ts';
 import { onAbort } from '../async/on-abort.ts';
-import { NoRoomError } from '../runtime/admission.ts';
+import { isNoRoomError } from '../runtime/admission.ts';
 import { requestBytesMax } from '../runtime/pending-requests.ts';
 import { Latest, type Signals } from './latest.ts';
 import { describeValue } from './validation.ts';
@@ -179,7 +179,7 @@ class Outcomes<E, R> extends Latest<KeyOutcome<R>> {
       try {
         return await request(signal, this.#noteAnswerBytes);
       } catch (error) {
-        if (!(error instanceof NoRoomError)) throw error;
+        if (!isNoRoomError(error)) throw error;
         await this.#operation.requests.room(signal);
       }
     }
