@@ -30,7 +30,7 @@ test('[FILE-1] the page saves a room to a file, and merges a file into a room', 
   ).toEqual(['cart/main', 'note']);
 
   const other = await (await browser.newContext({ locale: 'de' })).newPage();
-  await other.goto(server.url);
+  await other.goto(`${server.url}/#/r/elsewhere/cart/main`);
   await other.getByRole('link', { name: 'Ring', exact: true }).click();
   await other.getByRole('button', { name: 'Störungen, Einstellungen, Dateien' }).click();
   await other.getByRole('link', { name: 'Dateien' }).click();

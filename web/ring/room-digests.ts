@@ -50,7 +50,7 @@ export class RoomDigests implements ReactiveController {
     const now = performance.now();
     for (const [node, { at }] of this.latest)
       if (!reached.includes(node) || now - at > forgottenMs) this.latest.delete(node);
-    if (!session || (this.latest.size > 0 && now - this.#askedAt < everyMs)) return;
+    if (!session || document.hidden || (this.latest.size > 0 && now - this.#askedAt < everyMs)) return;
     this.#askedAt = now;
     this.#ask(session, reached);
   }
