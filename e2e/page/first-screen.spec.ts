@@ -65,12 +65,12 @@ test('a lone visitor cuts and heals a simulated ring on one screen, where nothin
 
   await expect(mainButton(page)).toHaveText('Heal the network');
   await mainButton(page).press('Enter');
+  await expect(page.getByRole('status').filter({ hasText: 'The changes are now combined' })).toBeAttached();
   await reaches(page, 'merged');
   await expect(mainButton(page)).toBeFocused();
   await expect(page.getByTestId('line-eggs')).toContainText(/merged · 1 added by Helper \d/);
   await expect(page.getByTestId('line-pear')).toHaveAttribute('data-merged');
   await expect(page.getByTestId('line-honey')).not.toHaveAttribute('data-merged');
-  await expect(page.getByRole('status').filter({ hasText: 'changed in two places' })).toBeAttached();
   expect(await places(page)).toEqual(before);
 });
 

@@ -26,7 +26,7 @@ test('what a person adds appears with the name and a short highlight; the name i
   await named.page.reload();
   await expect(field).toHaveValue(name);
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
-  await expect(page.locator('tb-picture')).toContainText(name);
+  await expect(page.locator('tb-picture').getByRole('button', { name })).toBeVisible();
   // The next tab of that browser is the same node, and another person.
   const context = named.page.context();
   await cluster.closeTab(named);
