@@ -112,8 +112,8 @@ export default defineConfig({
         },
       },
     },
-    // All of the page is there from the start, in all languages ([HOST-1]).
-    chunkSizeWarningLimit: 600,
+    // All of the page is there from the start, in all languages ([HOST-1]). The first script has the store and the ring's picture.
+    chunkSizeWarningLimit: 700,
   },
   worker: { format: 'es' },
   plugins: [simplePeerPlugin(), tabring(), notes(), written(), delivery()],

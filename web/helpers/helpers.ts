@@ -16,7 +16,8 @@ import { bytesWithoutHelpers, withoutHelpers } from './without-helpers.ts';
 
 type Writer = Pick<Store<unknown>, 'put' | 'putCopy' | 'update' | 'delete'>;
 
-const disks = ['a', 'b', 'c', 'd'].map((letter) => `helper${letter.repeat(6)}`);
+/** With these names, the helpers sit on the ring in the order of their numbers, and their colours differ well. */
+const disks = ['n', 'x', 'v', 'z'].map((letter) => `helper${letter.repeat(6)}`);
 
 /** A split of the helpers must not reach the tabs that come later. */
 const isData = (key: string): boolean => !key.startsWith(commandKeys);

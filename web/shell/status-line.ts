@@ -82,7 +82,7 @@ export class StatusLine extends LitElement {
               ${this.helpersError === undefined ? nothing : html`<span class="note">${helpersFailed()}</span>`}
               <slot name="note"></slot>
             </span>
-            ${view.alarms.length > 0 ? html`<span class="alarms">${count(view.alarms.length, 'alarm')}</span>` : nothing}
+            ${view.alarms.length > 0 ? html`<span class="alarms">${icon('unreachable')}<span>${count(view.alarms.length, 'alarm')}</span></span>` : nothing}
           </summary>
           <div class="panel">
             ${alarms(session, this.follow)}

@@ -15,7 +15,7 @@ export const statusStyles = css`
   .dot { flex: none; inline-size: 10px; block-size: 10px; border-radius: 50%; background: var(--accent); }
   [data-level='degraded'] .dot { background: var(--warn); border-radius: 2px; rotate: 45deg; }
   [data-level='bad'] .dot { background: var(--bad); border-radius: 0; }
-  .alarms { flex: none; padding: 1px 10px; border-radius: 999px; background: var(--warn-soft); font-size: 0.8125rem; font-weight: 600; }
+  .alarms { display: flex; align-items: center; gap: 4px; flex: none; padding: 1px 10px; border-radius: 999px; background: var(--warn-soft); font-size: 0.8125rem; font-weight: 600; }
   [data-level='bad'] .alarms { background: var(--bad-soft); }
   .panel { inset-inline-start: 0; inline-size: min(36rem, 100%); }
   .facts { padding-inline-start: 1.1em; list-style: disc; }
@@ -35,7 +35,10 @@ export const statusStyles = css`
     .status, .line { gap: 4px; }
     .dropdown > summary { gap: 6px; padding-inline: 4px 0; }
     .said { -webkit-line-clamp: 3; font-size: 0.8125rem; line-height: 1.12; }
-    .alarms { display: none; }
+    .note, ::slotted([slot='note']) { display: block; }
+    .note::before, ::slotted([slot='note'])::before { content: none; }
+    .alarms { padding: 4px; }
+    .alarms span { position: absolute; clip-path: inset(50%); inline-size: 1px; overflow: hidden; }
     /* The button needs the room of the name. */
     .status:has(.line > button) .who { display: none; }
   }

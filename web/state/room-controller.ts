@@ -5,6 +5,7 @@
  * The controller takes a new view when the store reports a change, and once a second for the ages that the page shows; at most four
  * times a second, and not at all while the page is hidden.
  */
+import { LOCALE_STATUS_EVENT } from '@lit/localize';
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import {
   type NodeId,
@@ -111,10 +112,12 @@ export class RoomController implements ReactiveController {
 
   hostConnected(): void {
     document.addEventListener('visibilitychange', this.#refresh);
+    window.addEventListener(LOCALE_STATUS_EVENT, this.#translate);
   }
 
   hostDisconnected(): void {
     document.removeEventListener('visibilitychange', this.#refresh);
+    window.removeEventListener(LOCALE_STATUS_EVENT, this.#translate);
     this.leave();
   }
 
@@ -226,6 +229,11 @@ export class RoomController implements ReactiveController {
     this.session.outages.dispose();
     this.session.eventLog.dispose();
   }
+
+  /** The model has the names of the tabs in the language of its view. */
+  readonly #translate = (): void => {
+    if (this.session.state === 'open') this.#take(this.session);
+  };
 
   /** Takes the view again as soon as the least gap allows. */
   readonly #refresh = (): void => {
