@@ -63,9 +63,13 @@ export class ReceiptView extends LitElement {
     const { save, waiting, names } = this;
     if (save.state === 'none' || save.state === 'failed' || !names) return nothing;
     const isSaved = save.state === 'saved';
+    const said = isSaved ? headline(save) : msg('Saving…');
+    // The head of the cart has room for the first clause alone.
+    const [brief] = said.split(';');
     return html`<details class="dropdown" data-testid="receipt">
-      <summary><strong>${isSaved ? headline(save) : msg('Saving…')}</strong></summary>
+      <summary><strong>${brief}</strong></summary>
       <div class="panel">
+        ${brief === said ? nothing : html`<p>${said}</p>`}
         <ul aria-label=${msg('Where it is stored')}>
           ${(isSaved ? chips(save, names) : []).map(
             ({ state, symbol, text }) =>
