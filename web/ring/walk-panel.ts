@@ -70,7 +70,7 @@ class WalkPanel extends LitElement {
     const all = oncePerNode(placement.walk);
     const shown = this.isWhole ? all : oncePerNode(placement.walk.slice(0, length));
     const more = all.length - shown.length;
-    const key = html`<bdi class="mono">${shortened(keyName, 40)}</bdi>`;
+    const key = html`<bdi class="mono">${shortened(keyName)}</bdi>`;
     return html`<table data-testid="walk">
         <caption title=${placement.position}>${msg(html`${key} is in partition ${placement.partition} of ${model.view.ring.partitions}. Clockwise from there:`)}</caption>
         <thead class="hidden-text"><tr><th scope="col">${msg('Stop')}</th><th scope="col">${msg('Tab')}</th><th scope="col">${msg('Role')}</th><th scope="col">${msg('Holds')}</th></tr></thead>
