@@ -30,6 +30,8 @@ const stopWidth = 40;
 /** The eye can tell this many partitions apart. More are drawn as shares, unless their places matter. */
 const fewPartitions = 32;
 const fewNodes = 8;
+/** In pixels. */
+const fingerWidth = 44;
 
 export class Picture extends LitElement {
   static override properties = {
@@ -291,10 +293,12 @@ export class Picture extends LitElement {
     const shown = { ...node, state: shownState(node) };
     const place = { x: centre.x + seat.x, y: centre.y + seat.y };
     const box = placed(place, 2.8 * radius, 2.8 * radius);
+    // A button is as large as a finger, unless it would then cover much of its neighbours.
+    const reach = Math.max(2.5 * radius, this.isChoosable ? Math.min(fingerWidth, 3.2 * radius) : 0);
     const isAside = this.key !== undefined && (stop?.role ?? 'skipped') === 'skipped';
     const inward = Math.sin(seat.angle) > 0.01 ? 'left' : 'right';
     // The drawing stands beside the button, so its letters are no part of the button's name.
-    return html`${this.#handle(node, spokenName(node, stop), placed(place, 2.5 * radius, 2.5 * radius))}
+    return html`${this.#handle(node, spokenName(node, stop), placed(place, reach, reach))}
       <svg class="disc" viewBox="-28 -28 56 56" aria-hidden="true" data-slot=${node.slot} ?data-aside=${isAside}
         .style=${box}>${crowd(node.visitors ?? 0, seat.angle)}${disc(shown)}</svg>
       <svg class="signs" viewBox="-28 -28 56 56" aria-hidden="true" .style=${box}>${signs(shown, stop && signOf(stop), inward, seat.y > 1)}</svg>
