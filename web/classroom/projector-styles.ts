@@ -24,6 +24,7 @@ export const projectorStyles = css`
     :host { flex: 1; min-block-size: 0; grid-template: minmax(0, 1fr) / minmax(0, 7fr) minmax(0, 4fr); }
     tb-picture { flex: 1; block-size: 0; }
     ul { --row: clamp(26px, 68vh / var(--rows), 2.7em); grid-template-columns: repeat(var(--columns), minmax(0, 1fr)); }
+    li span { font-size: min(0.95em, 0.44 * var(--row), 2.9vw / var(--columns)); }
     .join { flex: 1 1 0; min-block-size: 0; container-type: size; }
     .code { inline-size: min(100cqw, 100cqh - 1.6em, 16em); }
     /* No phone could read a smaller code. */

@@ -5,7 +5,7 @@ import { colorCount } from '../theme/shared.ts';
 import type { NodeState, SceneNode } from './scene.ts';
 
 const octagon = 'M-8-20H8L20-8V8L8 20H-8L-20 8V-8z';
-const square = 'M-14-18H14Q18-18 18-14V14Q18 18 14 18H-14Q-18 18-18 14V-14Q-18-18-14-18z';
+const square = 'M-10-17H10Q17-17 17-10V10Q17 17 10 17H-10Q-17 17-17 10V-10Q-17-17-10-17z';
 const circle = 'M0-20A20 20 0 1 1 0 20A20 20 0 1 1 0-20z';
 /** Two halves that have come apart. */
 const halves = 'M-9-20A20 20 0 0 0 5 19M9 20A20 20 0 0 0-5-19';

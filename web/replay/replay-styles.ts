@@ -21,9 +21,9 @@ export const replayStyles = css`
   .sentence { min-block-size: 6.6em; font-size: clamp(1.375rem, 2.3vw, 1.875rem); line-height: 1.4; letter-spacing: -0.01em; overflow-wrap: anywhere; }
   .sentence strong { display: block; font-size: 1rem; letter-spacing: 0; color: var(--ink-soft); }
   .controls { display: flex; flex-wrap: wrap; gap: 8px; }
-  .track { position: relative; flex: 1 1 100%; padding-block-end: 12px; }
+  .track { position: relative; flex: 1 1 100%; padding-block-end: 24px; }
   input { display: block; inline-size: 100%; margin: 0; padding: 0; border: 0; background: none; accent-color: var(--accent); }
-  .mark { position: absolute; inset-block-end: 0; inset-inline-start: var(--part); translate: calc(-1 * var(--part)); font-size: 0.8125rem; font-weight: 600; color: var(--warn); pointer-events: none; }
+  .mark { position: absolute; inset-block-end: 0; inset-inline-start: var(--part); translate: calc(-1 * var(--part)); font-size: 0.8125rem; font-weight: 600; white-space: nowrap; color: var(--warn); pointer-events: none; }
   .mark[data-kind='merged'] { color: var(--accent); }
   .rest { grid-area: rest; display: grid; align-content: start; justify-items: start; gap: 12px; }
   @media (max-width: 900px) {

@@ -1,6 +1,6 @@
 /** A step of a recording as a picture, carts and a sentence. Invariant: what the recording tab could not know is shown as unknown. */
 import { msg, str } from '@lit/localize';
-import { clipped } from '../graphemes.ts';
+import { clipped, initialsOf } from '../graphemes.ts';
 import { asName } from '../own-name.ts';
 import type { Flight, SceneNode } from '../picture/scene.ts';
 import { productOf } from '../shop/products.ts';
@@ -51,7 +51,8 @@ export function viewOfStep(recording: SplitRecording, at: number): StepView {
     const node: SceneNode = {
       id: `${place}`,
       name: plain(name),
-      ...(initials && { initials: plain(initials, 2) }),
+      // Links of format 1 have no initials. Those of "Otter 47" would look like a code.
+      initials: initials ? plain(initials, 2) : initialsOf(plain(name).replace(/ \d\d$/, '')),
       slot,
       state: role === 'visitor' ? 'visitor' : isBehindCut(place) ? 'cut' : 'up',
       side: Number(isBehindCut(place)),
