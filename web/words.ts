@@ -26,6 +26,7 @@ const nouns = {
   item: () => [msg('item'), msg('items')],
   'kept node': () => [msg('kept node'), msg('kept nodes')],
   key: () => [msg('key'), msg('keys')],
+  node: () => [msg('node'), msg('nodes')],
   'other tab': () => [msg('other tab'), msg('other tabs')],
   partition: () => [msg('partition'), msg('partitions')],
   tab: () => [msg('tab'), msg('tabs')],

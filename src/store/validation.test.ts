@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { KeyError, ValueTooLargeError } from '../api/errors.ts';
-import { checkKey, checkQuorums, checkValue } from './validation.ts';
+import { checkKey, checkQuorums, checkValue, describeValue } from './validation.ts';
 
 test.each(['a', '\0', 'k'.repeat(1024), '💡'.repeat(256), '\ufeffbom', 'ключ'])(
   '[KEY-1] a key of 1–1024 bytes passes: %j',
@@ -20,4 +20,8 @@ test('[KEY-4] a value has at most 1,048,576 bytes', () => {
 test('r and w are from 1 to n', () => {
   for (const good of [1, 3]) expect(() => checkQuorums('', { n: 3, r: good, w: 1 })).not.toThrow();
   for (const bad of [0, 4, 1.5, Number.NaN]) expect(() => checkQuorums('', { n: 3, r: 1, w: bad })).toThrow(TypeError);
+});
+
+test('an error message shortens a long text without half an emoji', () => {
+  expect(describeValue(`${'a'.repeat(99)}💡💡`)).toBe(`"${'a'.repeat(99)}…"`);
 });

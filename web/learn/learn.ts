@@ -8,9 +8,9 @@ import { lessons } from '../../sim/lessons/lessons.ts';
 import { translate } from '../language.ts';
 import { invitationTo } from '../room-secrets.ts';
 import { formatRoute, type Route } from '../router.ts';
-import { isPresent } from '../state/reachability.ts';
 import type { OpenSession, RoomSession } from '../state/room-controller.ts';
 import { base, controls } from '../theme/shared.ts';
+import { shortened } from '../words.ts';
 import { GoalWatch } from './goal-watch.ts';
 import { type Goal, goals } from './goals.ts';
 import './lesson.ts';
@@ -97,7 +97,7 @@ export class Learn extends LitElement {
   }
 
   #standing(goal: Goal) {
-    const tabs = this.room?.view.members.filter(isPresent).length;
+    const tabs = this.room?.model.open.count;
     return { isReached: this.#watch.reached.has(goal), tabs };
   }
 
@@ -139,7 +139,7 @@ export class Learn extends LitElement {
     return html`<div class="intro">
         <h1>${msg(str`How it works, in ${lessons.length} lessons`)}</h1>
         <p class="soft">${msg('Five simulated tabs run in this page, with the same code as real ones. You see what they really send and store.')}</p>
-        ${this.lesson ? html`<p role="alert">${msg(str`There is no lesson “${this.lesson.slice(0, 40)}”: choose one of these.`)}</p>` : ''}
+        ${this.lesson ? html`<p role="alert">${msg(str`There is no lesson “${shortened(this.lesson, 40)}”: choose one of these.`)}</p>` : ''}
       </div>
       <ol class="list">${lessons.map(
         ({ name, title, about }, at) =>

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { addWinsMap } from '../../src/index.ts';
 import { FixtureStore, type Scene } from '../fixtures/fixture-store.ts';
 import type { Route } from '../router.ts';
+import { roomModel } from '../state/room-model.ts';
 import { type Observation, observationOf } from './observation.ts';
 
 const key = 'cart/main';
@@ -10,9 +11,8 @@ const key = 'cart/main';
 async function seen(scene: Partial<Scene>, route: Route = { page: 'home' }): Promise<Observation> {
   const up = { status: 'up' } as const;
   const store = new FixtureStore({ members: [up, up, up, up], ...scene });
-  const cuts = { cut: new Set<string>(), endsAt: undefined, splitting: false, isLate: false };
   return observationOf(
-    { store, view: store.view(), cuts },
+    { store, model: roomModel(store.view()) },
     { key, ...(await store.get(key)), replicas: await store.inspect(key) },
     route,
   );

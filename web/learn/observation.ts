@@ -4,7 +4,6 @@
  */
 import { addWinsMap, type ReplicaState, type Versions } from '../../src/index.ts';
 import { keyProblem, type Route } from '../router.ts';
-import { isPresent, reachableOthers } from '../state/reachability.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 export interface Observation {
@@ -32,7 +31,7 @@ interface CartAnswers extends Pick<Versions<unknown>, 'values' | 'dots'> {
 }
 
 export function observationOf(
-  { view, cuts, store }: Pick<OpenSession, 'view' | 'cuts' | 'store'>,
+  { model, store }: Pick<OpenSession, 'model' | 'store'>,
   { key: cart, values, dots, replicas }: CartAnswers,
   route: Route,
 ): Observation {
@@ -43,11 +42,11 @@ export function observationOf(
   const { key, node } = route.page === 'ring' ? route : {};
   const walk = key === undefined || keyProblem(key) ? [] : store.explain(key).walk;
   return {
-    isApart: reachableOthers(view, cuts) + 1 < view.members.filter(isPresent).length,
+    isApart: [...model.missing.tabs, ...(model.cut?.there.tabs ?? [])].some(({ member }) => member),
     versions: dots.toSorted(),
     items: addWinsMap.entries(addWinsMap.addWins(values.filter(addWinsMap.isAddWinsMap))).map(({ item }) => item),
     copies: dots.length > 0 ? holders.length : 0,
-    needed: view.ring.w,
+    needed: model.view.ring.w,
     hasStandIn: isOwnerAway && dots.length > 0 && holders.some(({ role }) => role === 'fallback'),
     isCartShown: route.page === 'cart',
     isOwnerChosen: key !== cart && node !== undefined && walk.find(({ role }) => role === 'primary')?.node === node,

@@ -101,12 +101,14 @@ export class LinksPanel extends LitElement {
   }
 
   /** The table in sentences, for readers who do not go through its cells. */
-  #summary({ names }: Inspected, cells: readonly MatrixCell[]) {
+  #summary({ names, model }: Inspected, cells: readonly MatrixCell[]) {
     const oneWay = cells.filter(({ state }) => state === 'one-way');
     const isWhole = cells.every(({ state }) => state === 'open');
+    // The table has no visitors.
+    const all = model.visitors.count > 0 ? msg('All members hear each other.') : msg('All tabs hear each other.');
     const deaf = oneWay.map(({ from, to }) => msg(str`${names(to).name} does not hear ${names(from).name}.`));
     return html`<div class="summary" data-testid="links-summary">
-      ${isWhole ? html`<p>${msg('All tabs hear each other.')}</p>` : nothing}${deaf.map((sentence) => html`<p>${sentence}</p>`)}
+      ${isWhole && !model.cut ? html`<p>${all}</p>` : nothing}${deaf.map((sentence) => html`<p>${sentence}</p>`)}
     </div>`;
   }
 

@@ -6,7 +6,8 @@ import type { NodeView } from '../../src/index.ts';
 import { duration } from '../durations.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
-import { crowdSize, isPresent } from '../state/reachability.ts';
+import { isPresent } from '../state/reachability.ts';
+import { countedVisitors } from '../state/room-words.ts';
 import type { Tab } from '../state/room-tabs.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
@@ -123,7 +124,7 @@ export class Members extends LitElement {
     const owned = shares(session.view.ring.owners);
     const chosen = tabs.find(({ id }) => id === node);
     // In the order of the picture.
-    const rows = chosen ? [chosen] : tabs.filter(({ member }) => member).toSorted((a, b) => (a.id < b.id ? -1 : 1));
+    const rows = chosen ? [chosen] : tabs.filter(({ role }) => role !== 'visitor').toSorted((a, b) => (a.id < b.id ? -1 : 1));
     return html`${this.failed ? html`<p class="notice bad">${this.failed}</p>` : nothing}
       ${node && !chosen ? html`<p class="notice warn small" data-testid="no-such-node">${msg(str`This room has no tab “${shortened(node, 40)}”: choose one below.`)}</p>` : nothing}
       <table data-testid="members" aria-label=${msg('The tabs of this room, as this tab sees them')}>
@@ -145,9 +146,9 @@ export class Members extends LitElement {
   #visitors({ view, model, names, authority }: Inspected) {
     const { config } = view.ring;
     const { crowd, self } = view;
-    const visitors = model.tabs.filter(({ role, isYou }) => role === 'visitor' && !isYou);
+    const visitors = model.visitors.tabs.filter(({ isYou }) => !isYou);
     const others = crowd ? '' : listed(visitors.map(({ name }) => name));
-    const guests = count(crowdSize(view) ?? 0, 'visitor');
+    const guests = countedVisitors(model);
     const gateways = listed(crowd?.gateways.map((id) => names(id).name) ?? []);
     const probation = duration(config.probationMs);
     const closed = (who: string, seconds: number) =>

@@ -56,11 +56,10 @@ export class OutageButtons extends LitElement {
     const { session, node } = this;
     if (!session) return;
     await this.#answer();
-    const { self, members, visitors, crowd } = session.view;
-    const others = [...members.map(({ id }) => id), ...visitors].filter((id) => id !== self.id);
+    const others = session.model.open.tabs.filter(({ isYou }) => !isYou).map(({ id }) => id);
     this.failed = await announceFailure(
       this,
-      session.outages.begin(type, node ? [node] : others, !node && crowd !== undefined),
+      session.outages.begin(type, node ? [node] : others, !node),
     );
     if (this.failed === undefined)
       announce(this, type === 'pause' ? msg('The tabs pause in a moment.') : msg('The tabs are killed in a moment.'));

@@ -9,8 +9,8 @@ type Status = Scene['members'][number]['status'];
 const up = (count: number): Status[] => Array.from({ length: count }, () => 'up');
 
 /** The made-up ring has N, R and W of 3, 2 and 2; its unreachable nodes have been silent for 48 s. */
-function effects(statuses: Status[], change: Partial<RingConfig>): string[] {
-  const view = new FixtureStore({ members: statuses.map((status) => ({ status })) }).view();
+function effects(statuses: Status[], change: Partial<RingConfig>, visitors = 0): string[] {
+  const view = new FixtureStore({ members: statuses.map((status) => ({ status })), visitors }).view();
   return Object.values(preview(view, nameMembers(view.members), change))
     .flat()
     .map(({ text, isWarning }) => (isWarning ? `! ${text}` : text));
@@ -23,6 +23,10 @@ describe('the preview of a change of settings', () => {
       'A save waits for 3 tabs: with 5 tabs, two may be away.',
       'A read waits for 2 answers: with 5 tabs, three may be away.',
     ]);
+  });
+
+  test('in a room with visitors, does not call the members all of its tabs', () => {
+    expect(effects(up(5), { w: 3 }, 3)).toEqual(['A save waits for 3 nodes: with 5 nodes, two may be away.']);
   });
 
   test('[CFG-1] for fewer copies names how many go', () => {

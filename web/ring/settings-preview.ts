@@ -8,7 +8,8 @@ import type { NodeView, RingConfig } from '../../src/index.ts';
 import type { Names } from '../animals.ts';
 import { duration } from '../durations.ts';
 import { isPresent } from '../state/reachability.ts';
-import { count, listed, milliseconds, share } from '../words.ts';
+import { roomModel } from '../state/room-model.ts';
+import { type Noun, count, listed, milliseconds, share } from '../words.ts';
 import { type Effect, says, warns } from './effects.ts';
 import type { Group } from './settings-fields.ts';
 
@@ -42,7 +43,7 @@ function copies({ view, now, next, changes }: Asked): Effect[] {
   if (!isPossible) return [];
   const found: Effect[] = [];
   const members = view.members.filter(isPresent).length;
-  if (changes('n')) found.push(says(moved(now.n, n, members)));
+  if (changes('n')) found.push(says(moved(now.n, n, members, nounOf(view))));
   if (changes('n') || changes('w')) found.push(...quorum('put', w, view));
   if (changes('n') || changes('r')) found.push(...quorum('get', r, view));
   const overlaps = r + w > n;
@@ -59,14 +60,20 @@ function copies({ view, now, next, changes }: Asked): Effect[] {
   return found;
 }
 
+/** The word for members. They are "the tabs" only in a room without visitors and kept nodes. */
+function nounOf(view: NodeView): Noun {
+  const { visitors, tabs } = roomModel(view);
+  return visitors.count > 0 || tabs.some(({ role }) => role === 'kept') ? 'node' : 'tab';
+}
+
 /** If there are fewer members than copies, each member has one ([PUT-4]). */
-function moved(from: number, to: number, members: number): string {
+function moved(from: number, to: number, members: number, noun: Noun): string {
   const before = Math.min(from, members);
   const after = Math.min(to, members);
   const changes = `${from} → ${count(to, 'copy')}`;
   const missing = after < to ? ` ${msg(str`That takes ${to} tabs.`)}` : '';
   if (before === after)
-    return `${changes}: ${msg(str`nothing moves now, because each of ${count(members, 'tab')} stores all keys.`)}${missing}`;
+    return `${changes}: ${msg(str`nothing moves now, because each of ${count(members, noun)} stores all keys.`)}${missing}`;
   const what =
     after > before
       ? msg(str`about ${share((after - before) / after)} of all copies are new`)
@@ -82,17 +89,18 @@ function moved(from: number, to: number, members: number): string {
 function quorum(request: 'put' | 'get', waitsFor: number, view: NodeView): Effect[] {
   const members = view.members.filter(isPresent).length;
   const reachable = view.members.filter(({ status }) => status === 'up' || status === 'hidden').length;
+  const noun = nounOf(view);
   const needed = Math.min(waitsFor, members);
   const fewNumbers = [msg('none'), msg('one'), msg('two'), msg('three'), msg('four'), msg('five')];
   const away = fewNumbers[members - needed] ?? String(members - needed);
-  const tolerance = members > 1 ? msg(str`: with ${count(members, 'tab')}, ${away} may be away`) : '';
+  const tolerance = members > 1 ? msg(str`: with ${count(members, noun)}, ${away} may be away`) : '';
   const waits =
     request === 'put'
-      ? msg(str`A save waits for ${count(needed, 'tab')}`)
+      ? msg(str`A save waits for ${count(needed, noun)}`)
       : msg(str`A read waits for ${count(needed, 'answer')}`);
   const found = [says(`${waits}${tolerance}.`)];
   if (needed > reachable) {
-    const within = msg(str`Only ${count(reachable, 'tab')} of ${members} can be reached now`);
+    const within = msg(str`Only ${count(reachable, noun)} of ${members} can be reached now`);
     const ends = request === 'put' ? msg('a save would reach too few tabs.') : msg('a read would reach too few tabs.');
     found.push(warns(`${within}: ${ends}`));
   }

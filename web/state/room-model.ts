@@ -22,6 +22,8 @@ export interface RoomModel {
   readonly reached: Group;
   /** The tabs that should answer and do not: silent ones, and closed members that still own data. None is behind a cut of this tab. */
   readonly missing: Group;
+  /** The open tabs that own nothing. */
+  readonly visitors: Group;
   /** Whether a split begins in a moment. */
   readonly isSplitting: boolean;
   readonly cut: Cut | undefined;
@@ -98,6 +100,7 @@ export function roomModel(view: NodeView, facts: RoomFacts = {}): RoomModel {
     open: groupOf(tabs.filter(isOpen), unnamed, isWhole),
     reached: groupOf(tabs.filter(isReached), unnamed),
     missing: groupOf(tabs.filter(isMissing)),
+    visitors: groupOf(tabs.filter((tab) => tab.role === 'visitor' && isOpen(tab)), unnamed, isWhole),
     isSplitting: cuts.splitting,
     cut: isCut ? cut : undefined,
     outage: facts.outage && outageOf(facts.outage, tabs, now),

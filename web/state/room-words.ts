@@ -1,7 +1,7 @@
 /** The groups and times of the room's model, in words. */
 import { msg, str } from '@lit/localize';
 import { count, listed } from '../words.ts';
-import type { CutEnd, Group } from './room-model.ts';
+import type { CutEnd, Group, RoomModel } from './room-model.ts';
 
 /** "3 tabs", "at least 5 tabs", "2 tabs and 1 kept node" */
 export function counted({ tabs, count: amount, isExact }: Group): string {
@@ -22,6 +22,12 @@ export function named(group: Group, most = 3): string {
     tabs.map(({ name }) => name),
     most,
   );
+}
+
+/** "3 visitors", "at least 3 visitors" */
+export function countedVisitors({ visitors }: RoomModel): string {
+  const amount = count(visitors.count, 'visitor');
+  return visitors.isExact ? amount : msg(str`at least ${amount}`);
 }
 
 /** The end of a sentence about a cut: "for 12 s more", "until the teacher reconnects". */
