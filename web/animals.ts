@@ -16,6 +16,7 @@ export interface NodeName {
   readonly initials: string;
   /** Whether a person has typed the name. */
   readonly isTyped?: boolean;
+  readonly isKept?: boolean;
   /** If the node is not a real tab, this says what kind of node it is. */
   readonly note?: string;
   /** "OT47 · Otter 47" */
@@ -120,7 +121,8 @@ export function nameNodes(ids: readonly NodeId[], { typed, simulated, kept }: Ot
     }
     if (kept.includes(id)) {
       const name = msg('Kept node');
-      return renamed(animal, kept.length > 1 ? `${name} ${kept.toSorted().indexOf(id) + 1}` : name);
+      const unique = kept.length > 1 ? `${name} ${kept.toSorted().indexOf(id) + 1}` : name;
+      return { ...renamed(animal, unique), isKept: true };
     }
     const name = typed?.get(id);
     if (name === undefined) return animal;

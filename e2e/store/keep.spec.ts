@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { figure, skip, test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 /** Starts the command, and resolves when its node is a member. The link is not among its arguments. */
@@ -51,6 +52,11 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
   let kept = await keep(node, cluster.address, data);
   try {
     await copied(first, before);
+    // The page does not take the kept node for a tab, and lists it once.
+    const { page } = first;
+    await expect(page.getByTestId('health')).toHaveText('1 tab and 1 kept node connected');
+    await openRing(page, 'Key');
+    await expect(page.getByTestId('walk').getByText('Kept node')).toHaveCount(1);
     await cluster.crash(first);
     await kill(kept);
     const from = performance.now();

@@ -17,7 +17,8 @@ export type Given<O> = { readonly [K in keyof O]: O[K] | undefined };
 export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** Half of a surrogate pair at the end would be printed as an escape. */
-const beginningOf = (text: string): string => (text.length > 100 ? `${text.slice(0, 100).replace(/[\uD800-\uDBFF]$/, '')}…` : text);
+const beginningOf = (text: string): string =>
+  text.length > 100 ? `${text.slice(0, 100).replace(/[\uD800-\uDBFF]$/, '')}…` : text;
 
 /** Describes a value for an error message: a string in quotes, a number or the like as it is, anything else by its type. Calls no method of the value. */
 export function describeValue(value: unknown): string {

@@ -74,7 +74,9 @@ export class CutPanel extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const { model, cutControl, cuts } = session;
-    const others = model.tabs.filter(({ member, isYou, side }) => member && !isYou && (isPresent(member) || side === 'there'));
+    const others = model.tabs.filter(
+      ({ member, isYou, side }) => member && !isYou && (isPresent(member) || side === 'there'),
+    );
     if (others.length === 0 && model.open.count === 1 && !model.cut)
       return html`<p class="soft small">${msg('Open another tab first. Then you can cut the connection between the two here.')}</p>`;
     const apart = others.map(({ id }) => id).filter((id) => cuts.cut.has(id));

@@ -7,12 +7,12 @@ import { duration } from '../durations.ts';
 import { explained } from '../errors.ts';
 import { announce } from '../shell/announce.ts';
 import { isPresent } from '../state/reachability.ts';
-import { countedVisitors } from '../state/room-words.ts';
 import type { Tab } from '../state/room-tabs.ts';
+import { countedVisitors } from '../state/room-words.ts';
 import { icon } from '../theme/icons.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
-import { ago, count, listed, milliseconds, share, shortened } from '../words.ts';
+import { ago, listed, milliseconds, share, shortened } from '../words.ts';
 import { hasRoomFaults, type Inspected } from './inspected.ts';
 import './outage-buttons.ts';
 import './own-node.ts';
@@ -124,7 +124,9 @@ export class Members extends LitElement {
     const owned = shares(session.view.ring.owners);
     const chosen = tabs.find(({ id }) => id === node);
     // In the order of the picture.
-    const rows = chosen ? [chosen] : tabs.filter(({ role }) => role !== 'visitor').toSorted((a, b) => (a.id < b.id ? -1 : 1));
+    const rows = chosen
+      ? [chosen]
+      : tabs.filter(({ role }) => role !== 'visitor').toSorted((a, b) => (a.id < b.id ? -1 : 1));
     return html`${this.failed ? html`<p class="notice bad">${this.failed}</p>` : nothing}
       ${node && !chosen ? html`<p class="notice warn small" data-testid="no-such-node">${msg(str`This room has no tab “${shortened(node, 40)}”: choose one below.`)}</p>` : nothing}
       <table data-testid="members" aria-label=${msg('The tabs of this room, as this tab sees them')}>

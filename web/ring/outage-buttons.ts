@@ -57,10 +57,7 @@ export class OutageButtons extends LitElement {
     if (!session) return;
     await this.#answer();
     const others = session.model.open.tabs.filter(({ isYou }) => !isYou).map(({ id }) => id);
-    this.failed = await announceFailure(
-      this,
-      session.outages.begin(type, node ? [node] : others, !node),
-    );
+    this.failed = await announceFailure(this, session.outages.begin(type, node ? [node] : others, !node));
     if (this.failed === undefined)
       announce(this, type === 'pause' ? msg('The tabs pause in a moment.') : msg('The tabs are killed in a moment.'));
   }

@@ -9,7 +9,7 @@ import type { Names } from '../animals.ts';
 import { duration } from '../durations.ts';
 import { isPresent } from '../state/reachability.ts';
 import { roomModel } from '../state/room-model.ts';
-import { type Noun, count, listed, milliseconds, share } from '../words.ts';
+import { count, listed, milliseconds, type Noun, share } from '../words.ts';
 import { type Effect, says, warns } from './effects.ts';
 import type { Group } from './settings-fields.ts';
 

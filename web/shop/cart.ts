@@ -103,7 +103,7 @@ export class Cart extends LitElement {
   protected override updated(changed: PropertyValues<this>): void {
     const { state } = this;
     if (!changed.has('state') || !state) return;
-    const receipt = receiptText(state.save);
+    const receipt = receiptText(state.save, this.names);
     if (receipt !== this.#told && receipt !== '') announce(this, `${receipt}.`, 'receipt');
     this.#told = receipt;
     if (state.heard.length > 0 && changed.get('state')?.heard !== state.heard) {

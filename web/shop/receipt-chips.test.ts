@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nameMembers } from '../animals.ts';
+import { nameMembers, nameNodes } from '../animals.ts';
 import { type AskedReplica, chips, everywhere, headline, type Saved } from './receipt-chips.ts';
 
 const names = nameMembers([{ id: 'a' }, { id: 'b' }, { id: 'c' }, { id: 'd' }]);
@@ -29,6 +29,11 @@ describe('a receipt', () => {
   test('says stored of the tabs that acknowledged, sending of the rest', () => {
     expect(texts(saved())).toEqual([`● stored by ${a}`, `● stored by ${b}`, `○ sending to ${c}`]);
     expect(headline(saved())).toBe('Saved on 2 tabs; the third gets it later');
+  });
+
+  test('does not count a kept node as a tab', () => {
+    const withKept = nameNodes(['a', 'b', 'c'], { simulated: [], kept: ['b'] });
+    expect(headline(saved({}, has('a', 'b', 'c')), withKept)).toBe('Saved on 3 nodes');
   });
 
   test('[PUT-3] names the tab that holds a copy for an absent owner', () => {

@@ -95,19 +95,21 @@ export function everywhere(saved: Saved): boolean {
 }
 
 /** "Saved on 2 tabs; the third gets it later" */
-export function headline(saved: Saved): string {
+export function headline(saved: Saved, names?: Names): string {
   const { receipt, self, primaries } = saved;
   const stored = storedOn(saved);
-  const tabs = count(stored.size, 'tab');
+  // A kept node is no tab.
+  const noun = [...stored].some((node) => names?.(node).isKept) ? 'node' : 'tab';
+  const tabs = count(stored.size, noun);
   // An isolated node has no other owners, but still has too few copies ([PUT-4]). An owner that has left since is not missing.
   const isEnough = receipt.quorum === 'met' || stored.size > receipt.acks.length || primaries.length < saved.owners;
   if (!isEnough)
     return stored.size === 1 && stored.has(self)
       ? msg('Saved here only; the others get it when they are back')
       : msg(str`Saved on ${tabs}; the others get it when they are back`);
-  if (everywhere(saved)) return msg(str`Saved on ${count(primaries.length, 'tab')}`);
+  if (everywhere(saved)) return msg(str`Saved on ${count(primaries.length, noun)}`);
   if (stored.size >= primaries.length) return msg(str`Saved on ${tabs}`);
-  return stored.size === 2 && primaries.length === 3
+  return noun === 'tab' && stored.size === 2 && primaries.length === 3
     ? msg('Saved on 2 tabs; the third gets it later')
     : msg(str`Saved on ${tabs}; the others get it later`);
 }

@@ -10,8 +10,8 @@ import type { Save } from './cart-session.ts';
 import { chips, headline } from './receipt-chips.ts';
 
 /** The receipt in one line; empty if there is none. */
-export function receiptText(save: Save): string {
-  if (save.state === 'saved') return headline(save);
+export function receiptText(save: Save, names?: Names): string {
+  if (save.state === 'saved') return headline(save, names);
   return save.state === 'failed' ? `${notSaved(save)} ${explained(save.error)}` : '';
 }
 
@@ -63,7 +63,7 @@ export class ReceiptView extends LitElement {
     const { save, waiting, names } = this;
     if (save.state === 'none' || save.state === 'failed' || !names) return nothing;
     const isSaved = save.state === 'saved';
-    const said = isSaved ? headline(save) : msg('Saving…');
+    const said = isSaved ? headline(save, names) : msg('Saving…');
     // The head of the cart has room for the first clause alone.
     const [brief] = said.split(';');
     return html`<details class="dropdown" data-testid="receipt">

@@ -16,6 +16,7 @@ import {
   secondsLeft,
   sideIn,
   untilHealedS,
+  withOwnerOnEachSide,
 } from './network-partition.ts';
 import { others, rollCall } from './roll-call.ts';
 import { type Authority, leadMs, RoomCommands } from './room-commands.ts';
@@ -48,8 +49,10 @@ interface CutBeginning {
 }
 
 /** The cuts of any store, as its view alone shows them. */
-export function linkCuts({ links, members }: NodeView): CutState {
-  const left = new Set(members.filter(({ status }) => status === 'left').map(({ id }) => id));
+export function linkCuts({ links, members, visitors }: NodeView): CutState {
+  const left = new Set(
+    members.filter(({ id, status }) => status === 'left' && !visitors.includes(id)).map(({ id }) => id),
+  );
   const cut = new Set(links.filter(({ state, peer }) => state === 'cut' && !left.has(peer)).map(({ peer }) => peer));
   return { cut, endsAt: undefined, splitting: false, isLate: false };
 }
@@ -147,9 +150,10 @@ export class CutControl {
   split(seconds: number | undefined, apart?: readonly NodeId[]): Promise<void> {
     const view = this.#store.view();
     const { all, keepers, absent, isComplete } = rollCall(view, this.#present());
+    const owners = this.#store.explain(commandKey).walk.flatMap(({ node, role }) => (role === 'primary' ? node : []));
     const halves = apart
       ? ([all.filter((node) => !apart.includes(node)), apart] as const)
-      : halve(keepers, all, absent);
+      : withOwnerOnEachSide(halve(keepers, all, absent), keepers, owners);
     return this.#commands.tell({
       type: 'split',
       halves,

@@ -44,6 +44,24 @@ export function halve(
   ];
 }
 
+/**
+ * If one side has all `owners` of the command's key, exchanges one of them for a keeper of the other side. A tab that reloads or joins
+ * there could not read the command otherwise.
+ */
+export function withOwnerOnEachSide(
+  [first, second]: SplitCommand['halves'],
+  keepers: readonly NodeId[],
+  owners: readonly NodeId[],
+): SplitCommand['halves'] {
+  const open = owners.filter((owner) => keepers.includes(owner));
+  const lacking = [first, second].find((half) => !half.some((node) => open.includes(node)));
+  const other = lacking?.find((node) => keepers.includes(node));
+  const [owner] = open;
+  if (open.length < 2 || owner === undefined || other === undefined) return [first, second];
+  const exchanged = (node: NodeId): NodeId => (node === owner ? other : node === other ? owner : node);
+  return [first.map(exchanged), second.map(exchanged)];
+}
+
 /** In the order of their ids; the first half may have one more. */
 function inTwo(nodes: readonly NodeId[]): [NodeId[], NodeId[]] {
   const sorted = nodes.toSorted();

@@ -24,9 +24,9 @@ type Member = NodeView['members'][number];
 
 export const isPresent = (member: Member): boolean => member.status !== 'left' && member.status !== 'out';
 
-/** Whether this tab's own node has left: then its view of the others is old. */
+/** Whether this tab's own node has left: then its view of the others is old. A member that steps down goes on as a visitor. */
 export const hasLeft = ({ self, members }: NodeView): boolean =>
-  members.some(({ id, status }) => id === self.id && status === 'left');
+  !self.visits && members.some(({ id, status }) => id === self.id && status === 'left');
 
 /** Whether no other tab is in the room, not even behind a cut. */
 export const isAlone = (view: NodeView): boolean =>
@@ -61,27 +61,6 @@ export function linkOf(id: NodeId, view: NodeView, cuts: CutState): Link | 'sile
   return state === 'open' && isSilent ? 'silent' : state;
 }
 
-/** All nodes that have a name here: members, visitors, and this tab. */
-export const nodesOf = ({ self, members, visitors }: NodeView): readonly { readonly id: NodeId }[] => {
-  const ids = new Set([...members.map(({ id }) => id), self.id, ...visitors]);
-  return [...ids].map((id) => ({ id }));
-};
-
-/** In the order of the picture, clockwise from its top: this tab's own node first. */
-export function ownFirst<T extends { readonly id: NodeId }>(nodes: readonly T[], { self }: NodeView): readonly T[] {
-  const own = Math.max(
-    0,
-    nodes.findIndex(({ id }) => id === self.id),
-  );
-  return [...nodes.slice(own), ...nodes.slice(0, own)];
-}
-
-/** The other members with this reach. */
-export const those = (reach: Reach, view: NodeView, cuts: CutState): NodeId[] =>
-  view.members
-    .filter((member) => member.id !== view.self.id && reachOf(member, view, cuts) === reach)
-    .map(({ id }) => id);
-
 /** The number of visitors in a crowd, with this tab if it is one; undefined in a smaller room. */
 export const crowdSize = ({ crowd }: NodeView): number | undefined =>
   crowd?.members.reduce((sum, { visitors }) => sum + visitors, 0);
@@ -89,6 +68,3 @@ export const crowdSize = ({ crowd }: NodeView): number | undefined =>
 /** The member through which this tab reaches the node; undefined if it has a link to it, or does not reach it. */
 export const relayOf = (id: NodeId, { relayed = [] }: NodeView): NodeId | undefined =>
   relayed.find(({ peer }) => peer === id)?.via;
-
-/** The members this tab can talk to now, itself not counted. */
-export const reachableOthers = (view: NodeView, cuts: CutState): number => those('reached', view, cuts).length;

@@ -4,6 +4,8 @@ import { keptZone } from '../../src/core/ring/kept.ts';
 import { json, type NodeId, openStore, type Store, type StoreOptions } from '../../src/index.ts';
 import { MemoryDisk, MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
 import { CutControl } from './cut-control.ts';
+import { health } from './health.ts';
+import { commandKey } from './network-partition.ts';
 import { Outages } from './outages.ts';
 import { People } from './people.ts';
 import type { Authority } from './room-commands.ts';
@@ -167,6 +169,25 @@ test.each([2, 7, 20])('each of %i tabs knows who is on each side of a split, als
   expectConnected();
 });
 
+test('a tab that reloads finds the split, also if halving by ids would put all owners of the command on the other side', async () => {
+  const ownersOf = ({ store }: Page) =>
+    store.explain(commandKey).walk.flatMap(({ node, role }) => (role === 'primary' ? node : []));
+  const isOneSided = () => String(ownersOf(nth(0)).toSorted()) === String(idsOf(pages).slice(0, 3));
+  // One room in ten is like that. This is the first one.
+  seed = 31;
+  await openRoom(5);
+  for (let attempt = 0; attempt < 60 && !isOneSided(); attempt++) {
+    for (const page of pages) await close(page);
+    hub = new MemoryHub();
+    await openRoom(5);
+  }
+  expect(isOneSided()).toBe(true);
+  await split();
+  await reload(found(pages.find(({ id }) => id === idsOf(pages).at(-1))));
+  await pass(8);
+  expectSides(await sides());
+});
+
 test('closed tabs are on no side, and the other side stays when the ring has replaced its members', async () => {
   await openRoom(7);
   const [member, visitor] = [nth(1), nth(6)];
@@ -221,6 +242,17 @@ test('a member that the ring has replaced counts as a visitor when it is back', 
       .tabs.find(({ id }) => id === member.id),
   ).toMatchObject({ role: 'visitor', member: { status: 'out' } });
   expectConnected();
+});
+
+test('a tab that has left the members and goes on as a visitor is counted, and does not say that it has left', async () => {
+  await openRoom(7);
+  const former = nth(1);
+  await within(nth(0).store.remove(former.id));
+  await pass(0.5);
+  expect(former.model().you).toMatchObject({ role: 'visitor', member: { status: 'left' } });
+  expect(health(former.model()).sentence).toBe('7 tabs connected');
+  expectConnected();
+  expectSides(await split());
 });
 
 test('among helpers, the twin of this tab has its name', async () => {

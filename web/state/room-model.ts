@@ -100,7 +100,11 @@ export function roomModel(view: NodeView, facts: RoomFacts = {}): RoomModel {
     open: groupOf(tabs.filter(isOpen), unnamed, isWhole),
     reached: groupOf(tabs.filter(isReached), unnamed),
     missing: groupOf(tabs.filter(isMissing)),
-    visitors: groupOf(tabs.filter((tab) => tab.role === 'visitor' && isOpen(tab)), unnamed, isWhole),
+    visitors: groupOf(
+      tabs.filter((tab) => tab.role === 'visitor' && isOpen(tab)),
+      unnamed,
+      isWhole,
+    ),
     isSplitting: cuts.splitting,
     cut: isCut ? cut : undefined,
     outage: facts.outage && outageOf(facts.outage, tabs, now),

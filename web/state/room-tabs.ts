@@ -4,6 +4,7 @@ import type { NodeId, NodeView } from '../../src/index.ts';
 import { type Names, type NodeName, nameNodes } from '../animals.ts';
 import type { CutState } from './cut-control.ts';
 import { type Reach, reachOf } from './reachability.ts';
+import { others } from './roll-call.ts';
 
 /** `kept`: a member outside of a browser. `simulated`: a member that runs in this page. */
 export type Role = 'member' | 'visitor' | 'kept' | 'simulated';
@@ -59,7 +60,11 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   const names = namesOf(ids, kept, view.self.id, facts);
   const isVisitor = (id: NodeId): boolean => {
     const member = members.get(id);
-    return !member || (id === view.self.id && view.self.visits) || (!far.has(id) && isBack(member, view, company));
+    return (
+      !member ||
+      (id === view.self.id && view.self.visits) ||
+      (far.has(id) ? member.status === 'left' : isBack(member, view, company))
+    );
   };
   const roleOf = (id: NodeId): Role => {
     if (simulated.includes(id)) return 'simulated';
@@ -68,7 +73,7 @@ export function tabsOf(view: NodeView, facts: TabFacts): { readonly tabs: readon
   };
   const stateOf = (id: NodeId): Reach => {
     const member = members.get(id);
-    if (member && (!isVisitor(id) || member.status === 'left')) return memberState(member, view, cuts, far.has(id));
+    if (member && !isVisitor(id)) return memberState(member, view, cuts, far.has(id));
     if (far.has(id)) return 'cut';
     return hasFallenSilent(id, view, company) ? 'suspect' : 'reached';
   };
@@ -94,11 +99,12 @@ function namesOf(ids: readonly NodeId[], kept: readonly NodeId[], self: NodeId, 
   return (id) => ({ ...names(real(id)), id });
 }
 
-/** Whether a member that is out has come back. It visits until it joins again. */
+/** Whether a former member visits: it was out or removed and has come back, or it has stepped down in a crowd. */
 function isBack({ id, status, heardMsAgo }: Member, view: NodeView, company: Company | undefined): boolean {
-  if (status !== 'out') return false;
+  if (status !== 'out' && status !== 'left') return false;
+  if (id === view.self.id) return status === 'out' || view.self.visits;
   const isHeard = heardMsAgo !== undefined && heardMsAgo < view.ring.config.suspectAfterMs;
-  return id === view.self.id || company?.present.has(id) === true || (isHeard && view.visitors.includes(id));
+  return company?.present.has(id) === true || (isHeard && view.visitors.includes(id));
 }
 
 /**
@@ -109,7 +115,7 @@ function farSide(view: NodeView, { cut, beginning }: CutState): ReadonlySet<Node
   if (cut.size === 0) return cut;
   const absent = new Set(beginning?.absent ?? absentNow(view, cut));
   // This tab cuts each member and each visitor that it meets. If such a link is not cut, one of its ends has healed it.
-  const met = new Set([...view.members.map(({ id }) => id), ...view.visitors]);
+  const met = new Set([view.self.id, ...others(view)]);
   const unmet = beginning?.far.filter((id) => !met.has(id)) ?? [];
   return new Set([...cut, ...unmet].filter((id) => !absent.has(id)));
 }
