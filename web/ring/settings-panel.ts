@@ -57,7 +57,7 @@ export class SettingsPanel extends LitElement {
       details .groups { padding-block-start: 16px; }
       fieldset { border: 0; margin: 0; padding: 0; min-inline-size: 0; display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: 12px; }
       legend { padding: 0; margin-block-end: 8px; font-weight: 650; font-size: 0.9375rem; }
-      .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(230px, 1fr)); gap: 12px 20px; }
+      .fields { display: grid; grid-template-columns: minmax(0, 1fr); gap: 12px; }
       .field { display: grid; grid-template-columns: minmax(0, 1fr) auto; align-content: start; align-items: center; gap: 2px 8px; min-inline-size: 0; }
       .field label { font-weight: 550; font-size: 0.875rem; }
       .field p { grid-column: 1 / -1; }

@@ -42,6 +42,7 @@ class WalkPanel extends LitElement {
       table { font-size: 0.875rem; }
       caption, tbody th { overflow-wrap: anywhere; }
       th, td { padding-block: 7px; padding-inline-end: 8px; }
+      tbody th { inline-size: 34%; }
       td:first-child { inline-size: 32px; }
       td:last-child { min-inline-size: 5rem; overflow-wrap: anywhere; text-align: end; }
       .stop { display: inline-grid; place-items: center; min-inline-size: 22px; block-size: 22px; border-radius: 50%; background: var(--ink); color: var(--card); font-size: 0.75rem; font-weight: 650; }
