@@ -104,7 +104,7 @@ function placesOf(form: Label, anchor: Anchor, { frame, fontSize }: Room, isFew:
     y: anchor.y + down * away + clamp(1.5 * down, -1, 1) * (form.height / 2),
   };
   const outer = isFew ? [level(outward), corner] : [corner, level(outward)];
-  const stacks = [stacked(vertical, 0), stacked(vertical, 0.6)];
+  const stacks = [0, 0.6, -0.6, 1].map((aside) => stacked(vertical, aside));
   const inner = isFew ? [stacked(-vertical, 0), stacked(-vertical, 0.6), level(-outward)] : [];
   return [...outer, ...stacks, ...inner].map((point) => ({ ...form, x: point.x, y: point.y }));
 }

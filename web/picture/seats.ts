@@ -78,7 +78,7 @@ export interface Space {
 }
 
 /** Each try has a ring of this part of the size of the one before. */
-const shrink = 0.95;
+const shrink = 0.97;
 /** The ring gives up at most this part of its size for names. */
 const mostForNames = 0.36;
 /** What a ring of the full size is worth, if all names together are worth 1. A small ring has less to spare. */
