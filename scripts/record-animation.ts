@@ -13,8 +13,8 @@ import { launchOptions } from '../e2e/support/launch.ts';
 import { startServer } from '../signaling-server/server.ts';
 
 const target = fileURLToPath(new URL('../docs/split-and-heal.gif', import.meta.url));
-const viewport = { width: 1240, height: 730 };
-const gifWidth = 930;
+const viewport = { width: 1280, height: 768 };
+const gifWidth = 960;
 /** More frames make the file larger, and hardly smoother. */
 const leastFrameMs = 90;
 /** The time to read one sentence of the page. */

@@ -1,12 +1,14 @@
 /**
  * `<details class="dropdown">` opens over the page, so that nothing below it moves. It closes on Escape, after a press on one of its
- * links, and when the user presses or tabs to anything outside of it.
+ * links, when the user presses anything outside of it, and when Tab leads out of it.
  */
 import { css, type LitElement, type ReactiveController } from 'lit';
 
 export class Dropdowns implements ReactiveController {
   readonly #host: LitElement;
   #listening = new AbortController();
+  /** The dropdown that had the focus when Tab went down. */
+  #tabbedIn: HTMLDetailsElement | undefined;
 
   constructor(host: LitElement) {
     this.#host = host;
@@ -18,7 +20,8 @@ export class Dropdowns implements ReactiveController {
     const { signal } = this.#listening;
     document.addEventListener('pointerdown', this.#closeOthers, { signal });
     document.addEventListener('keydown', this.#escape, { signal });
-    document.addEventListener('keyup', (event) => event.key === 'Tab' && this.#closeOthers(event), { signal });
+    document.addEventListener('keydown', this.#beginTab, { signal });
+    document.addEventListener('keyup', this.#endTab, { signal });
     this.#host.renderRoot.addEventListener('click', this.#leave, { signal });
   }
 
@@ -32,6 +35,16 @@ export class Dropdowns implements ReactiveController {
 
   readonly #closeOthers = (event: Event): void => {
     for (const details of this.#open) if (!event.composedPath().includes(details)) details.open = false;
+  };
+
+  readonly #beginTab = (event: KeyboardEvent): void => {
+    if (event.key === 'Tab') this.#tabbedIn ??= this.#open.find((details) => event.composedPath().includes(details));
+  };
+
+  readonly #endTab = (event: KeyboardEvent): void => {
+    if (event.key !== 'Tab') return;
+    if (this.#tabbedIn) this.#closeOthers(event);
+    this.#tabbedIn = undefined;
   };
 
   readonly #escape = (event: KeyboardEvent): void => {

@@ -42,8 +42,8 @@ function thumbnail({ item, quantity }: Line, isNew: boolean): TemplateResult {
 export const basketStyles = css`
   /* The sides of the ring are the same in every direction of writing. */
   .baskets { --gap: 40px; --thumbnail: 40px; display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap); direction: ltr; }
-  .basket { display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; padding: 6px 12px 10px; border-radius: var(--radius); background: var(--paper); text-align: center; transition: translate 900ms, opacity 500ms; }
-  .baskets:not([data-apart]) .here { translate: calc(50% + var(--gap) / 2); }
+  .basket { display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; padding: 6px 12px 10px; border-radius: var(--radius); background: var(--paper); text-align: center; transition: translate 900ms, margin 900ms, opacity 500ms; }
+  .baskets:not([data-apart]) .here { margin-inline: 40% calc(-60% - var(--gap)); }
   .baskets:not([data-apart]) .there { translate: calc(-50% - var(--gap) / 2); opacity: 0; pointer-events: none; }
   .basket .title { color: var(--ink-soft); font-size: 0.8125rem; font-weight: 600; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   .basket ul, .basket .none { display: flex; justify-content: center; align-items: center; block-size: var(--thumbnail); }
