@@ -65,16 +65,14 @@ for (const template of Object.keys(templates))
     const folder = await init(template);
     const { complaints, prepare } = listen();
 
-    await test.step('npm run dev', async () => {
+    await test.step('npm run dev, and npm test beside it', async () => {
       using server = await serving(folder, 'npm', 'run', '-s', 'dev', '--', '--host', '127.0.0.1', '--port', '0');
       const [{ page }] = await ring.open(1, { url: server.url, prepare });
       await expect(page).toHaveURL(invitation);
       await expect(page.getByRole('button', { name: 'Tabring inspector' })).toBeVisible();
       await ring.close();
       expect([server.warnings(), complaints]).toEqual(['', []]);
-    });
 
-    await test.step('npm test', async () => {
       const { stdout } = await runWith({ CHROMIUM: launchOptions.executablePath }, folder, 'npm', 'test');
       expect(stdout).toContain('1 passed');
     });

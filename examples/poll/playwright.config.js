@@ -23,9 +23,9 @@ export default defineConfig({
   testDir: 'tests',
   timeout: 120_000,
   expect: { timeout: 30_000 },
-  // On any free port, so that it runs beside "npm run dev". Playwright puts the named group into the environment.
+  // Playwright puts the named group into the environment.
   webServer: {
-    command: 'npm run dev -- --host 127.0.0.1 --port 0',
+    command: 'node tests/server.js',
     wait: { stdout: /(?<page_url>http:\/\/127\.0\.0\.1:\d+)\// },
   },
   use: { baseURL: process.env.PAGE_URL, launchOptions: { executablePath: findChromium() } },
