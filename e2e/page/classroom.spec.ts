@@ -31,6 +31,7 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
   const [{ page }, pupil] = await openClass(cluster);
   await openDetails(pupil.page);
   await pupil.page.getByRole('checkbox', { name: 'Follow the teacher’s view' }).check();
+  await pupil.page.reload();
   await openRing(page, 'Faults');
   await expect(button(pupil.page, 'Disconnect this tab')).toBeVisible();
   for (const name of ['Split in two halves', 'Pause others', 'Kill others']) {
@@ -64,7 +65,7 @@ test('only the teacher splits the room and sets N, R and W; pupils see who did i
   await visit(page, 'Projector view');
   await expect(page.getByRole('heading', { name: '2 tabs connected' })).toBeVisible();
   await button(page, 'Split in two halves').click();
-  await expect(banner(pupil.page)).toContainText('cut off from Ada');
+  await expect(banner(pupil.page)).toContainText('cut off from Ada until the teacher reconnects');
   await expect(bar(pupil.page)).toContainText('Ada (teacher) split the room.');
   await expect(button(pupil.page, 'Reconnect')).toHaveCount(0);
   await button(page, 'Reconnect').click();

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
 
 test('what a person adds appears with the name and a short highlight; the name is text, and goes with the tab', async ({
   cluster,
@@ -25,11 +26,25 @@ test('what a person adds appears with the name and a short highlight; the name i
 
   await named.page.reload();
   await expect(field).toHaveValue(name);
-  await page.getByRole('link', { name: 'Ring', exact: true }).click();
+  await openRing(named.page, 'Key');
+  await expect(named.page.getByTestId('versions')).toContainText(`${name} #1`);
+  await openRing(page, 'Key');
   await expect(page.locator('tb-picture').getByRole('button', { name })).toBeVisible();
   // The next tab of that browser is the same node, and another person.
   const context = named.page.context();
   await cluster.closeTab(named);
+  await page.reload();
+  await expect(page.getByTestId('versions')).toContainText(`${name} #1`);
   expect((await cluster.openIn(context)).id).toBe(named.id);
   await expect(page.locator('tb-picture')).not.toContainText('Ada');
+
+  // An emoji of several code points is one character of a name.
+  const family = '👨‍👩‍👧‍👦';
+  const own = page.getByRole('textbox', { name: 'Your name' });
+  await own.fill(family.repeat(17));
+  await own.press('Enter');
+  await expect(own).toHaveValue(family.repeat(16));
+  await expect(page.locator('.who .disc')).toHaveText(family);
+  await expect(page.getByTestId('walk')).toContainText(family);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
 });

@@ -1,0 +1,69 @@
+/** What the page says about a room with visitors, and about a crowd, compared with the real tabs. */
+import { expect } from '@playwright/test';
+import { type Cluster, nth } from '../support/cluster.ts';
+import { test } from '../support/fixtures.ts';
+import { openRing } from '../support/ring.ts';
+import { heal, nameOf, type Tab } from '../support/tab.ts';
+
+const health = ({ page }: Tab) => page.getByTestId('health');
+
+async function expectConnected({ tabs }: Cluster): Promise<void> {
+  for (const tab of tabs) await expect(health(tab)).toHaveText(`${tabs.length} tabs connected`, { timeout: 60_000 });
+}
+
+/** The tabs that this tab draws on the other side of the cut. */
+const drawnApart = ({ page }: Tab): Promise<string[]> =>
+  page
+    .locator('tb-picture [data-node][data-side="1"]')
+    .evaluateAll((discs) => discs.map((disc) => disc.getAttribute('data-node') ?? '').sort());
+
+/** Splits the room, and returns the other side of each tab. */
+async function split({ tabs }: Cluster): Promise<(tab: Tab) => string[]> {
+  const giver = nth(tabs, 0);
+  await giver.page.getByRole('button', { name: 'Cut the network' }).click();
+  await expect(health(giver)).toContainText('cut off from');
+  const [command] = (await giver.get('~control/partition')).values;
+  const { halves } = command as { halves: string[][] };
+  expect(halves.flat().toSorted()).toEqual(tabs.map(({ id }) => id).toSorted());
+  return ({ id }) => halves.find((half) => !half.includes(id))?.toSorted() ?? [];
+}
+
+async function expectCutOff(tab: Tab, far: readonly string[]): Promise<void> {
+  await expect(health(tab)).toHaveText(`This tab is cut off from ${far.length} tabs`);
+  await expect.poll(() => drawnApart(tab)).toEqual(far);
+}
+
+test('with visitors and in a crowd of 16, status line and picture have the true sides of a split, also after a reload', async ({
+  cluster,
+}) => {
+  test.setTimeout(360_000);
+  const member = nth(await cluster.open(5), 0);
+  await cluster.agreed();
+  // Sixteen pages share few cores. A tab that is only slow must not count as silent.
+  await member.page.evaluate(() => tabring.configure({ suspectAfterMs: 20_000 }));
+  const visitor = nth(await cluster.open(2), 0);
+  await expectConnected(cluster);
+  await visitor.page.getByRole('button', { name: 'Add Honey' }).click();
+  await expect(member.page.getByTestId('line-honey')).toBeVisible();
+  const farOf = await split(cluster);
+  for (const tab of cluster.tabs) {
+    await expectCutOff(tab, farOf(tab));
+    await expect(tab.page.getByTestId('facts')).toContainText(`this side has ${7 - farOf(tab).length} tabs`);
+  }
+  await heal(member.page);
+  await expectConnected(cluster);
+
+  // A visitor's own change is still its own after a reload.
+  await visitor.page.reload();
+  await openRing(visitor.page, 'Key');
+  await expect(visitor.page.getByTestId('versions')).toContainText(`${await nameOf(visitor.page)} #1`);
+  await visitor.page.getByRole('link', { name: 'Shop', exact: true }).click();
+
+  await cluster.open(9);
+  await expectConnected(cluster);
+  expect((await member.view()).crowd).toBeDefined();
+  const farInCrowd = await split(cluster);
+  for (const tab of cluster.tabs) await expectCutOff(tab, farInCrowd(tab));
+  await member.page.reload();
+  await expectCutOff(member, farInCrowd(member));
+});
