@@ -11,7 +11,7 @@ export const statusStyles = css`
   summary[data-level='degraded'] { color: var(--warn); }
   summary[data-level='bad'] { color: var(--bad); }
   .note, ::slotted([slot='note']) { color: var(--ink-soft); }
-  .note::before, ::slotted([slot='note'])::before { content: '· ' / ''; }
+  .note::before, ::slotted([slot='note'])::before { content: '· '; }
   .dot { flex: none; inline-size: 10px; block-size: 10px; border-radius: 50%; background: var(--accent); }
   [data-level='degraded'] .dot { background: var(--warn); border-radius: 2px; rotate: 45deg; }
   [data-level='bad'] .dot { background: var(--bad); border-radius: 0; }

@@ -5,7 +5,7 @@ import type { Line } from './cart-session.ts';
 import { picture } from './pictures.ts';
 import { productOf } from './products.ts';
 
-export interface Basket {
+interface Basket {
   readonly title: string;
   /** Undefined if this tab cannot know them. */
   readonly lines: readonly Line[] | undefined;
@@ -53,7 +53,7 @@ export const basketStyles = css`
   .basket .picture { inline-size: var(--thumbnail); border-radius: 8px; }
   .basket [data-new] .picture { outline: 2px solid var(--accent); outline-offset: -1px; }
   .basket [data-quantity]::after {
-    content: attr(data-quantity) / ''; position: absolute; inset-block-end: -4px; left: calc(var(--thumbnail) - 15px); z-index: 1; padding-inline: 4px; border-radius: 999px;
+    content: attr(data-quantity); content: attr(data-quantity) / ''; position: absolute; inset-block-end: -4px; left: calc(var(--thumbnail) - 15px); z-index: 1; padding-inline: 4px; border-radius: 999px;
     background: var(--ink); color: var(--paper); font-size: 11px; font-weight: 700; line-height: 15px;
   }
   @keyframes arrive { from { scale: 0.4; } }
