@@ -2,12 +2,27 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitepress';
+import llmstxt from 'vitepress-plugin-llms';
 import { showLiveRing } from './first-page.ts';
 import { checkLinks, followLinks, repositoryAddress, slugify } from './links.ts';
-import { addressOf, root, sidebar } from './pages.ts';
+import { addressOf, reference, root, sidebar } from './pages.ts';
 
 const target = 'es2022';
 const icon = readFileSync(join(root, 'web/theme/favicon.svg'), 'utf8');
+
+/**
+ * llms.txt, llms-full.txt, and a copy of each page as Markdown. The plugin moves a folder's first page out of the folder, which
+ * breaks that page's links. So those pages are left out, and with them the API reference.
+ */
+const textsForModels = llmstxt({
+  details: 'Begin with the guide. The type declarations in the package describe each function and option.',
+  ignoreFiles: ['**/README.md', `${reference}/**`],
+  sidebar: sidebar().map(({ text, items }) => ({
+    text,
+    items: items.filter(({ link }) => !/\/(index\.md)?$/.test(link)),
+  })),
+  injectLLMHint: false,
+});
 
 export default defineConfig({
   title: 'Tabring',
@@ -35,6 +50,7 @@ export default defineConfig({
   vite: {
     configFile: false,
     publicDir: false,
+    plugins: [textsForModels],
     // The present esbuild cannot write for the older browsers that VitePress names.
     build: { target, chunkSizeWarningLimit: 1000 },
     optimizeDeps: { entries: [], esbuildOptions: { target } },

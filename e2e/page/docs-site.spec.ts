@@ -1,5 +1,6 @@
-/** The docs site as it is built: a dead link ends the build, and the ring of the first page is alive. */
+/** The docs site as it is built: a dead link ends the build, llms.txt leads to its pages, and the ring of the first page is alive. */
 import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { serveFolder } from '../../consumers/serve.ts';
@@ -11,6 +12,11 @@ test('the docs site builds, and readers cut, write to, heal and merge the ring o
   // The build takes half a minute, and far longer on a busy machine.
   test.setTimeout(480_000);
   execFileSync('npm', ['run', '--silent', 'docs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
+  const index = readFileSync(`${root}/site/html/llms.txt`, 'utf8');
+  const listed = [...index.matchAll(/\]\((.+?)\)/g)].map(([, path]) => path);
+  expect(listed).toEqual(expect.arrayContaining(['/GUIDE.md', '/COMPARISON.md', '/decisions/crowd.md']));
+  expect(listed.filter((path) => !existsSync(`${root}/site/html${path}`))).toEqual([]);
+
   await using site = await serveFolder(`${root}/site/html`);
   const complaints: string[] = [];
   page.on('console', (message) => {
