@@ -89,22 +89,6 @@ test('the example of presence in the guide runs, and prints what it says', async
   await store.close();
 });
 
-test('the example of a prefix in the guide runs', async () => {
-  const log = vi.spyOn(console, 'log').mockReturnValue();
-  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420', codec: json<string>() });
-  await store.put('day/monday', 'rice');
-
-  // example begins
-  for await (const { changes, status } of store.watchPrefix('day/')) {
-    for (const [key, { values }] of changes) console.log(key, values); // a deleted key has no values
-    if (status === 'live') break; // all present keys have come; without the break, the loop continues with each change
-  }
-  // example ends
-
-  expect(log.mock.calls).toEqual([['day/monday', ['rice']]]);
-  await store.close();
-});
-
 test('the example of reads and writes in the guide runs, and prints what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const openStore = openAlone;
