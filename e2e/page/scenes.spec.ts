@@ -147,7 +147,7 @@ test('a label that has moved is noticed, and letters that another machine draws 
   const kept = 'three-tabs-desk-light.png';
   expect(await pictureOf(page)).toMatchSnapshot(kept, tolerance);
   expect(await pictureOf(page)).toMatchSnapshot(kept, tint);
-  await page.getByRole('heading', { name: 'Your cart' }).evaluate((heading) => (heading.style.translate = '0 4px'));
+  await page.getByTestId('moment').evaluate((label) => (label.style.translate = '0 4px'));
   expect(await pictureOf(page)).not.toMatchSnapshot(kept, tolerance);
   await browser.close();
 });
