@@ -45,7 +45,7 @@ test('[CROWD-2] [CROWD-4] visitors link to two members, are counted, and shop th
   await openRing(visitor.page, 'Faults');
   await expect(visitor.page.getByTestId('health')).toHaveText('8 tabs connected');
   await expect(visitor.page.getByTestId('facts')).toContainText(/3 visitors.*this tab is a visitor/s);
-  await expect(visitor.page.locator('tb-picture .guest')).toHaveCount(3);
+  await expect(visitor.page.locator('tb-picture [data-node]')).toHaveCount(8);
 
   await press(visitor, 'Split in two halves');
   await show(visitor, 'Shop');
