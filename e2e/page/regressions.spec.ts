@@ -126,7 +126,8 @@ test('the ring covers none of its buttons, with a goal and a cut above it, in bo
     page.locator('tb-ring-view').evaluate((ring) => {
       const picture = ring.shadowRoot?.querySelector('tb-picture')?.shadowRoot;
       const bar = ring.shadowRoot?.querySelector('.foot')?.getBoundingClientRect().top ?? 0;
-      const names = [...(picture?.querySelectorAll('.name, .disc') ?? [])];
+      // The box of a disc has an empty margin, so its shapes count.
+      const names = [...(picture?.querySelectorAll('.name, .disc > *') ?? [])];
       return Math.round(Math.max(...names.map((name) => name.getBoundingClientRect().bottom)) - bar);
     });
   for (const viewport of [

@@ -92,7 +92,7 @@ export class LinksPanel extends LitElement {
           const { code, name, id } = names(all[at] ?? '');
           const isChosen = id === viewpoint;
           return html`<tr aria-current=${isChosen ? 'true' : 'false'}>
-          <th scope="row"><button title=${name} aria-label=${name} aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${isMany ? code : name}</button></th>
+          <th scope="row"><button title=${name} aria-label=${isMany ? `${code}, ${name}` : name} aria-pressed=${isChosen ? 'true' : 'false'} @click=${() => this.#choose(id)}>${isMany ? code : name}</button></th>
           ${row.slice(0, at).map(cell)}<td class="self"></td>${row.slice(at).map(cell)}
         </tr>`;
         },

@@ -70,8 +70,8 @@ export class SettingsPanel extends LitElement {
       .field[data-edited] :is(input, select) { border-color: var(--accent); background: var(--accent-soft); }
       .field [aria-invalid='true'] { border-color: var(--bad) !important; background: var(--bad-soft) !important; }
       .error { color: var(--bad); overflow-wrap: anywhere; }
-      .bar { position: sticky; inset-block-end: 0; z-index: 1; display: flex; flex-wrap: wrap; align-items: center; justify-content: end; gap: 4px 8px; padding-block: 8px; background: var(--card); border-block-start: 1px solid var(--line); }
-      .bar p { flex: 1 1 100%; }
+      /* The bar may cover half of a field. Its buttons are on the labels' side, where a press that misses the field does not hit them. */
+      .bar { position: sticky; inset-block-end: 0; z-index: 1; display: flex; flex-wrap: wrap; align-items: center; gap: 4px 8px; padding-block: 8px; background: var(--card); border-block-start: 1px solid var(--line); }
       @media (forced-colors: active) {
         .field [aria-invalid='true'] { outline: 2px solid CanvasText; }
       }
@@ -189,9 +189,9 @@ export class SettingsPanel extends LitElement {
       ${
         changes > 0
           ? html`<div class="bar" data-testid="settings-bar">
-              <p class="small">${this.applying === undefined ? msg(str`${count(changes, 'change')} not applied yet`) : msg('Applying…')}</p>
               <button type="button" class="plain compact" @click=${this.#discard}>${msg('Discard')}</button>
               <button class="primary compact">${msg('Apply')}</button>
+              <p class="small">${this.applying === undefined ? msg(str`${count(changes, 'change')} not applied yet`) : msg('Applying…')}</p>
             </div>`
           : nothing
       }
