@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 
+// The router's words would configure @lit/localize at each load, which it allows only once. These tests read no words.
+vi.mock('./words.ts', () => ({}));
+
 const storage = (kept: Record<string, string> = {}) => ({ getItem: (name: string) => kept[name] ?? null });
 
 /** Loads the module again, as a page load does. */
