@@ -16,6 +16,8 @@ test('[HOST-2] a page that is reloaded without its server is the same node with 
   tag: '@short',
 }, async ({ browser, page, server }) => {
   await page.goto(server.url);
+  // If the helpers are late, the page first shows the shop without them.
+  await expect(page.getByTestId('simulated')).toBeVisible();
   await add(page, 'Sourdough');
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
   const node = await idOf(page);

@@ -29,6 +29,8 @@ test('after a reload on the ring, the page still leads back to its cart, and inv
 
 test('a reload of a lesson does not lose the room', async ({ page, server }) => {
   await page.goto(server.url);
+  // If the helpers are late, the page first shows the shop without them.
+  await expect(page.getByTestId('simulated')).toBeVisible();
   await add(page, 'Honey');
   await expect(page.getByTestId('receipt')).toContainText('Saved');
   const cart = page.url();

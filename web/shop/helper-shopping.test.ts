@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { WatchedKey } from '../../src/bindings/watched-key.ts';
 import { json, openStore } from '../../src/index.ts';
 import { MemoryHub, MemoryStorage } from '../../src/testing/index.ts';
+import { diskOf } from '../helpers/helper.ts';
 import { openHelpers } from '../helpers/helpers.ts';
 import { CutControl } from '../state/cut-control.ts';
 import { CartSession, type Line } from './cart-session.ts';
@@ -29,7 +30,8 @@ const until = (check: () => void) => vi.waitFor(check, { timeout: 60_000, interv
 
 /** A visitor among the helpers, whose network has just been cut. */
 async function cutAmongHelpers() {
-  const ports = { transport: new MemoryHub().transport(), storage: new MemoryStorage() };
+  // The visitor's id decides the owners of the cart and the sides of the cut, so it is the same in each run.
+  const ports = { transport: new MemoryHub().transport(), storage: new MemoryStorage(diskOf('aaaaaaaaaaaa')) };
   const real = await openStore({ room: 'room', codec: json<unknown>(), signal: closing.signal, ports });
   const helpers = await openHelpers(real);
   const cart = new CartSession(helpers.store, 'main', () => shopping.follow(), real.view().self.id);
