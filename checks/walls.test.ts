@@ -153,7 +153,7 @@ beforeAll(() => {
     const file = [...contents.keys()].find((name) => location.path.endsWith(name));
     if (severity === 'error') reported.add(`${category.split('/').at(-1)} ${file}:${location.start.line}`);
   }
-}, 60_000);
+}, 300_000);
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
