@@ -76,14 +76,16 @@ test('[ID-3] a tab that stood still keeps its node, and a tab with a copy of its
 }) => {
   const context = await cluster.newContext();
   const still = await cluster.openIn(context);
-  const [name, id] = await still.page.evaluate(() => Object.entries(sessionStorage)[0] ?? ['', '']);
-  expect(id).toBe(still.id);
+  const session = await still.page.evaluate(() => Object.entries(sessionStorage));
+  expect(session.map(([, value]) => value)).toContain(still.id);
   const wake = stopProcess(await rendererOf(browser, still.page));
   try {
     const from = performance.now();
     const copy = await cluster.openIn(context, {
       prepare: async (page) => {
-        await page.addInitScript(([name, id]) => sessionStorage.setItem(name, id), [name, id] as const);
+        await page.addInitScript((entries) => {
+          for (const [name, value] of entries) sessionStorage.setItem(name, value);
+        }, session);
       },
     });
     figure(`beside a tab that stood still a copy of it was open after ${Math.round(performance.now() - from)} ms`);
