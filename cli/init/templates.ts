@@ -42,7 +42,7 @@ export async function askForTemplate(input: NodeJS.ReadableStream, print: (text:
   throw new Error('no template was chosen, so nothing was written');
 }
 
-/** What installs, builds, tests and servers leave in a project. */
+/** The files that installs, builds, tests and servers leave in a project. */
 const generatedFolders = ['node_modules', 'dist', 'test-results', 'rooms'];
 
 /** npm leaves files of this name out of a package, so no template can bring its own. */

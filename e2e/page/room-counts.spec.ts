@@ -1,4 +1,4 @@
-/** What the page says about a room with visitors, and about a crowd, compared with the real tabs. */
+/** Compares the page's counts and sides with the real tabs, in a room with visitors and in a crowd. */
 import { expect } from '@playwright/test';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';

@@ -1,4 +1,4 @@
-/** What the picture says of its nodes, on screen and to screen readers. */
+/** The picture's words for its nodes, on screen and for screen readers. */
 import { msg, str } from '@lit/localize';
 import { count, listed } from '../words.ts';
 import type { Stop } from './band.ts';

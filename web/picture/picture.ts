@@ -305,7 +305,7 @@ export class Picture extends LitElement {
       ${label(node, place, seat)}`;
   }
 
-  /** What the pointer, the keyboard and a screen reader find of a node. */
+  /** The element of a node that the pointer, the keyboard and a screen reader reach. */
   #handle(node: SceneNode, name: string, box: string) {
     const { id } = node;
     if (!this.isChoosable)

@@ -81,7 +81,7 @@ export interface Space {
 const shrink = 0.97;
 /** The ring gives up at most this part of its size for names. */
 const mostForNames = 0.36;
-/** What a ring of the full size is worth, if all names together are worth 1. A small ring has less to spare. */
+/** The worth of a ring of the full size, if all names together are worth 1. A small ring has less to spare. */
 const worthOfSize = (orbit: number): number => (orbit < 100 ? 1.2 : 0.35);
 const margin = 2;
 

@@ -1,5 +1,5 @@
 /**
- * Who is in the room: the names that people have given to their tabs, and the names under which the tabs write. Both travel by presence,
+ * The names that people have given to their tabs, and the names under which the tabs write. Both travel by presence,
  * so the store has neither. Invariant: a tab keeps what it has last heard of each node, also over a reload, since the cart and the ring
  * also name tabs that are closed or cut off.
  */

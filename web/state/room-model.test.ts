@@ -27,7 +27,7 @@ let hub: MemoryHub;
 let pages: Page[];
 let closing: AbortController;
 let seed: number;
-/** What the signaling server would say. */
+/** Stands in for the signaling server's answer. */
 let isCrowd: boolean;
 
 beforeEach(() => {
