@@ -5,6 +5,8 @@ import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import { heal, nameOf, type Tab } from '../support/tab.ts';
 
+test.use({ serverLimits: { crowdedAbove: 7 } });
+
 const health = ({ page }: Tab) => page.getByTestId('health');
 
 async function expectConnected({ tabs }: Cluster): Promise<void> {
@@ -18,13 +20,17 @@ const drawnApart = ({ page }: Tab): Promise<string[]> =>
     .evaluateAll((discs) => discs.map((disc) => disc.getAttribute('data-node') ?? '').sort());
 
 /** Splits the room, and returns the other side of each tab. */
-async function split({ tabs }: Cluster): Promise<(tab: Tab) => string[]> {
-  const giver = nth(tabs, 0);
+async function split(cluster: Cluster): Promise<(tab: Tab) => string[]> {
+  const giver = nth(cluster.tabs, 0);
   await giver.page.getByRole('button', { name: 'Cut the network' }).click();
   await expect(health(giver)).toContainText('cut off from');
-  const [command] = (await giver.get('~control/partition')).values;
-  const { halves } = command as { halves: string[][] };
-  expect(halves.flat().toSorted()).toEqual(tabs.map(({ id }) => id).toSorted());
+  let halves: string[][] = [];
+  // Until the other side is suspected, a get waits for its owners there, and may end `under` without the command.
+  await cluster.until(async () => {
+    const [command] = (await giver.get('~control/partition')).values;
+    halves = (command as { halves?: string[][] } | undefined)?.halves ?? [];
+    expect(halves.flat().toSorted()).toEqual(cluster.ids);
+  });
   return ({ id }) => halves.find((half) => !half.includes(id))?.toSorted() ?? [];
 }
 
@@ -33,13 +39,13 @@ async function expectCutOff(tab: Tab, far: readonly string[]): Promise<void> {
   await expect.poll(() => drawnApart(tab)).toEqual(far);
 }
 
-test('with visitors and in a crowd of 16, status line and picture have the true sides of a split, also after a reload', async ({
+test('with visitors and in a crowd, status line and picture have the true sides of a split, also after a reload', async ({
   cluster,
 }) => {
   test.setTimeout(360_000);
   const member = nth(await cluster.open(5), 0);
   await cluster.agreed();
-  // Sixteen pages share few cores. A tab that is only slow must not count as silent.
+  // Ten pages share few cores. A tab that is only slow must not count as silent.
   await member.page.evaluate(() => tabring.configure({ suspectAfterMs: 20_000 }));
   const visitor = nth(await cluster.open(2), 0);
   await expectConnected(cluster);
@@ -59,7 +65,7 @@ test('with visitors and in a crowd of 16, status line and picture have the true 
   await expect(visitor.page.getByTestId('versions')).toContainText(`${await nameOf(visitor.page)} #1`);
   await visitor.page.getByRole('link', { name: 'Shop', exact: true }).click();
 
-  await cluster.open(9);
+  await cluster.open(3);
   await expectConnected(cluster);
   expect((await member.view()).crowd).toBeDefined();
   const farInCrowd = await split(cluster);

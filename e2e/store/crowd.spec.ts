@@ -1,19 +1,11 @@
 /** A crowd of real tabs. Its server calls more than five tabs a crowd, so that eight are enough; `npm run bench:hall` has sixty. */
 import { expect } from '@playwright/test';
-import { startServer } from '../../signaling-server/server.ts';
 import { type Cluster, nth } from '../support/cluster.ts';
-import { test as base, pageFolder } from '../support/fixtures.ts';
+import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
-const test = base.extend({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
-  server: async ({}, use) => {
-    const server = await startServer({ dist: pageFolder(), limits: { crowdedAbove: 5 } });
-    await use(server);
-    await server.close();
-  },
-});
+test.use({ serverLimits: { crowdedAbove: 5 } });
 
 const press = ({ page }: Tab, name: string) => page.getByRole('button', { name }).click();
 const show = ({ page }: Tab, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();

@@ -3,6 +3,7 @@
  * throws, the test fails, whatever it asserts.
  */
 import { test as base } from '@playwright/test';
+import type { Limits } from '../../signaling-server/limits.ts';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { Cluster } from './cluster.ts';
 
@@ -20,15 +21,17 @@ let rooms = 0;
 const newRoom = (): string => `room-${++rooms}`;
 
 interface Fixtures {
+  /** A test may lower them, for example so that a few tabs are a crowd. */
+  serverLimits: Partial<Limits>;
   /** Serves the page and introduces its tabs; a test may close it. */
   server: RunningServer;
   cluster: Cluster;
 }
 
 export const test = base.extend<Fixtures>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
-  server: async ({}, use) => {
-    const server = await startServer({ dist: pageFolder() });
+  serverLimits: [{}, { option: true }],
+  server: async ({ serverLimits }, use) => {
+    const server = await startServer({ dist: pageFolder(), limits: serverLimits });
     await use(server);
     await server.close();
   },
@@ -44,7 +47,11 @@ export const test = base.extend<Fixtures>({
 /** The views of the nodes when a test failed. */
 async function attachViews(cluster: Cluster): Promise<void> {
   const views = await cluster.all((tab) => tab.view().catch(String)).catch(String);
-  const text = JSON.stringify(views, (name, value) => (name === 'owners' ? undefined : value), 1);
+  const text = JSON.stringify(
+    views,
+    (name, value) => (name === 'owners' || name === 'primaries' ? undefined : value),
+    1,
+  );
   await base.info().attach('views', { body: text, contentType: 'application/json' });
 }
 
