@@ -90,9 +90,13 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
 test('[MEM-7] one press lets all visitors take part', async ({ cluster }) => {
   const member = nth(await cluster.open(5), 0);
   await cluster.agreed();
-  await cluster.open(2);
   const { page } = member;
-  await cluster.until(async () => expect((await member.view()).visitors).toHaveLength(2));
+  // A new tab joins if it reaches too few members for some seconds. So a slow tab must not count as silent, and the tabs come singly.
+  await page.evaluate(() => tabring.configure({ suspectAfterMs: 20_000 }));
+  for (const visitors of [1, 2]) {
+    await cluster.open(1);
+    await cluster.until(async () => expect((await member.view()).visitors).toHaveLength(visitors));
+  }
   await openRing(page, 'Tabs');
   await page.getByRole('button', { name: 'Let all tabs store data' }).click();
   await cluster.until(async () => expect(new Set((await member.view()).ring.owners).size).toBe(7));
