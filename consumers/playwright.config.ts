@@ -4,7 +4,7 @@
  */
 import { defineConfig } from '@playwright/test';
 import { patienceMs } from '../e2e/support/cluster.ts';
-import { launchOptions } from '../e2e/support/launch.ts';
+import { lightLaunchOptions } from '../e2e/support/launch.ts';
 
 export default defineConfig({
   testDir: '.',
@@ -13,10 +13,10 @@ export default defineConfig({
   outputDir: '../test-results/consumers',
   globalSetup: './pack.ts',
   projects: [{ name: 'long', retries: 1 }],
-  workers: 1,
+  workers: 2,
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: patienceMs },
   reporter: [['list'], ['json', { outputFile: '../test-results/consumers.json' }]],
-  use: { launchOptions },
+  use: { launchOptions: lightLaunchOptions },
 });

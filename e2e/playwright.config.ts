@@ -1,22 +1,31 @@
 /**
  * Real tabs in a real Chromium. Two tests run at a time, since they mostly wait.
  *
- * Each test is in exactly one of two projects. `short` is part of `npm test`: the tests of network partitions, and those
- * with the tag `@short`. `long` has all others, so a new test belongs to it unless it gets the tag.
+ * Each test is in exactly one of three projects. `short` is part of `npm test`: the tests of network partitions, and those
+ * with the tag `@short`. Of all others, `long-page` has those in page/, and `long-store` the rest.
  */
 import { defineConfig } from '@playwright/test';
 import { patienceMs } from './support/cluster.ts';
-import { launchOptions } from './support/launch.ts';
+import { launchOptions, lightLaunchOptions } from './support/launch.ts';
 
 /** Playwright matches this against the file name, the title and the tags of a test. */
 const short = /\bcuts\.spec\.ts|@short\b/;
+const ofThePage = '**/e2e/page/*.spec.ts';
+const long = { grepInvert: short, retries: 1, use: { launchOptions: lightLaunchOptions } };
 
 export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
   projects: [
     { name: 'short', grep: short, retries: 0 },
-    { name: 'long', grepInvert: short, retries: 1 },
+    { ...long, name: 'long-page', testMatch: ofThePage },
+    {
+      ...long,
+      name: 'long-store',
+      testIgnore: ofThePage,
+      // Opening tabs takes most of the time. These tests need neither the page's animations nor its offline copy.
+      use: { ...long.use, serviceWorkers: 'block', contextOptions: { reducedMotion: 'reduce' } },
+    },
   ],
   snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
   outputDir: '../test-results/e2e',

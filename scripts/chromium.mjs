@@ -16,13 +16,23 @@ const applications = [
 /** @param {string} path */
 const works = (path) => existsSync(path) && spawnSync(path, ['--version'], { timeout: 30_000 }).status === 0;
 
+/** @param {string} name */
+const onPath = (name) => (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, name));
+
 /** @returns {string | undefined} */
 export function findChromium() {
-  const { CHROMIUM, PATH = '' } = process.env;
+  const { CHROMIUM } = process.env;
   if (CHROMIUM) {
     if (!works(CHROMIUM)) throw new Error(`CHROMIUM is ${CHROMIUM}, which does not run`);
     return CHROMIUM;
   }
-  const onPath = names.flatMap((name) => PATH.split(delimiter).map((folder) => join(folder, name)));
-  return [...onPath, ...applications, chromium.executablePath()].find(works);
+  return [...names.flatMap(onPath), ...applications, chromium.executablePath()].find(works);
+}
+
+/**
+ * Chromium's engine without its windows, in which a tab opens with a quarter less CPU time. If `CHROMIUM` names a browser, there is none.
+ * @returns {string | undefined}
+ */
+export function findHeadlessShell() {
+  return process.env.CHROMIUM ? undefined : onPath('chromium-headless-shell').find(works);
 }

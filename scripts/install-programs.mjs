@@ -93,6 +93,7 @@ function installFromCondaForge(name, folder) {
  * Packages with the programs that the helpers in e2e/support call.
  */
 const tools = {
+  'chromium-headless-shell': ['chromium-headless-shell'],
   nftables: ['nft'],
   iproute2: ['ip', 'tc'],
   e2fsprogs: ['mkfs.ext4'],

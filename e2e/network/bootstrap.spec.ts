@@ -8,6 +8,9 @@ import { createSecret } from '../../src/secret/keys.ts';
 import { figure, test } from '../support/fixtures.ts';
 import type { Tab } from '../support/tab.ts';
 
+// Without the server, the page comes from its service worker.
+test.use({ serviceWorkers: 'allow' });
+
 /** Notes when the page begins to listen to the other tabs of its browser. */
 function noteListening(): void {
   const Native = BroadcastChannel;

@@ -11,6 +11,9 @@ import { type Browser, chromium, expect, type Page } from '@playwright/test';
 import { test } from '../support/fixtures.ts';
 import { launchOptions } from '../support/launch.ts';
 
+// The pictures are of the whole Chromium, and its headless shell draws differently.
+test.use({ launchOptions });
+
 const looks = {
   desk: { width: 1280, height: 800 },
   // A quarter of 390 is no whole number, and browsers draw half a pixel in different ways.

@@ -1,5 +1,5 @@
 /** Starts Chromium for all tests and benchmarks: the one that was found, without extra output. */
-import { findChromium } from '../../scripts/chromium.mjs';
+import { findChromium, findHeadlessShell } from '../../scripts/chromium.mjs';
 
 function found(): string {
   const path = findChromium();
@@ -35,3 +35,9 @@ export const launchOptionsWithout = (...features: readonly string[]) => ({
 });
 
 export const launchOptions = launchOptionsWithout();
+
+/** For the long tests, which open more than a thousand tabs: the headless shell, if it is installed. */
+export const lightLaunchOptions = {
+  ...launchOptions,
+  executablePath: findHeadlessShell() ?? launchOptions.executablePath,
+};

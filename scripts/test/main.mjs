@@ -20,7 +20,7 @@ process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 
 // This module needs packages, which are there only after the set-up.
 const { provideActionlint, provideChromium, provideNewerNode, provideTools } = await import('../install-programs.mjs');
-process.env.CHROMIUM = provideChromium();
+provideChromium();
 provideTools();
 provideNewerNode();
 provideActionlint();

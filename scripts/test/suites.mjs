@@ -41,7 +41,7 @@ async function plantedBugs() {
 }
 
 /**
- * @param {'short' | 'long'} project
+ * @param {'short' | 'long-*'} project
  * @param {number} minutes
  */
 async function browserTests(project, minutes) {
@@ -64,7 +64,7 @@ export const suites = {
   },
   long: {
     consumers,
-    'long browser tests': () => browserTests('long', 80),
+    'long browser tests': () => browserTests('long-*', 80),
     'long simulation': () => simulation('--seeds', '16', '--events', '10000'),
     'simulation of collections': () =>
       simulation('--collections', '--churn', '--seeds', '8', '--nodes', '5', '--events', '2000'),
