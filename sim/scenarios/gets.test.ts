@@ -368,9 +368,10 @@ test('[GET-9] [XFER-1] a get waits for an old owner while the new owners have on
   for (let i = 0; i < 300; i++) cluster.put(first, `key${i}`, 'x');
   cluster.put(first, 'cart', 'apple');
   const others = [cluster.world.addHost(), cluster.world.addHost()] as const;
+  for (const host of others) cluster.world.network.slow(first.id, host.id, 300);
   for (const host of others) cluster.world.start(host);
   cluster.until(() => others.every((host) => host.joined) && cluster.agreed(), 'them to have joined');
-  for (const host of others) cluster.world.network.slow(first.id, host.id, 60);
   cluster.put(others[0], 'cart', 'pear');
+  expect(others.map((host) => cluster.dots(host, 'cart').length)).toEqual([1, 1]);
   expect(new Set(cluster.read(others[1], 'cart'))).toEqual(new Set(['apple', 'pear']));
 });
