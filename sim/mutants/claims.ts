@@ -31,6 +31,13 @@ export const claims: readonly Mutant[] = [
     test: 'sim/scenarios/watch-claims.test.ts',
   },
   {
+    name: 'an only owner with a loss answers for the old owner',
+    file: 'repair/hand-off.ts',
+    find: '&& (this.#whole.has(partition) || !this.#isMissed(partition))',
+    replace: '',
+    test: 'sim/scenarios/watch-claims.test.ts',
+  },
+  {
     name: 'a watch always meets its quorum',
     file: 'coordinator/watch.ts',
     find: 'const quorum = quorumOf(this.#env, key, watch);',

@@ -58,6 +58,24 @@ test('[WATCH-5] stand-ins that know nothing of a key do not say that it has no v
   expect(watchReplies(asked).filter(({ outcome, isSettled }) => isSettled || saysNever(outcome))).toEqual([]);
 });
 
+test('[WATCH-5] [GET-13] a new only owner whose disk has refused a write does not answer for the old owner', () => {
+  const cluster = new Cluster(2, { replication: { n: 1, r: 1, w: 1 }, times: { outAfter: 0 } });
+  const old = cluster.host(0);
+  const keys = Array.from({ length: 100 }, (_, at) => `key${at}`).filter((key) => cluster.owners(key)[0] === old);
+  for (const key of keys) cluster.put(old, key, 'apple');
+  cluster.crash(old);
+  const heir = cluster.join();
+  const [refused = '', ...watched] = keys.filter((key) => cluster.owners(key)[0] === heir);
+  heir.disk.full = true;
+  cluster.outcome(cluster.begin(heir, refused, 'pear'));
+  heir.disk.full = false;
+  const watches = watched.map((key) => cluster.ask(heir, { kind: 'watch', key }));
+  cluster.wait(20_000);
+  expect(watches.flatMap(watchReplies).filter(({ outcome }) => saysNever(outcome))).toEqual([]);
+  cluster.restart(old);
+  cluster.until(() => watches.every((asked) => latestOf(asked) === 'apple'), 'the values of the old owner');
+});
+
 test.each([1, 2])(
   '[WATCH-5] [GET-7] if all members of a crowd close, no visitor is told that a key has no value (seed %i)',
   (seed) => {

@@ -65,10 +65,10 @@ export function compose(options: NodeOptions) {
   const handOff = new HandOff(env, replica, backoff);
   const values = new ValueReader(env, replica, loader);
   const sender = new StateSender(env, replica, values);
-  const answers = new ReplicaAnswers(env, replica, values, (partition) => handOff.isWhole(partition));
+  const answers = new ReplicaAnswers(env, replica, values, handOff);
 
   const prefixWatches = new PrefixWatches(env, replica);
-  const feeds = new ReplicaFeeds(env, replica, values, loader, () => handOff.partial().partial ?? []);
+  const feeds = new ReplicaFeeds(env, replica, values, loader, (partition) => handOff.hasAllThatIsLeft(partition));
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared: prefixWatches });
 
   const writer = new Writer(env.limits, env.random);

@@ -10,6 +10,7 @@ import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { StoredChange } from '../replica/key-index.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
+import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
 import { lacks, nothing, type Version } from '../version/state.ts';
 import { Buckets } from './buckets.ts';
@@ -32,24 +33,24 @@ export class ReplicaFeeds implements Feeds {
   readonly #replica: Replica;
   readonly #values: ValueReader;
   readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
-  readonly #partial: () => readonly Partition[];
+  readonly #isComplete: (partition: Partition) => boolean;
   readonly #indexes = new Set<Index>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
-  /** `partial`: the partitions that this node owns, and of which it may lack data. */
+  /** `isComplete`: whether this node has all that is left of a partition that it owns. */
   constructor(
     env: Environment,
     replica: Replica,
     values: ValueReader,
     loader: Pick<EntryLoader, 'whenAllKnown'>,
-    partial: () => readonly Partition[],
+    isComplete: (partition: Partition) => boolean,
   ) {
     this.#env = env;
     this.#replica = replica;
     this.#values = values;
     this.#loader = loader;
-    this.#partial = partial;
+    this.#isComplete = isComplete;
   }
 
   open(prefix: string, listener: FeedListener): Feed {
@@ -117,15 +118,10 @@ export class ReplicaFeeds implements Feeds {
   update(): void {
     if (this.#indexes.size === 0 || !this.#replica.isOpen) return;
     const ring = this.#env.ring.hash;
-    const partial = this.#partial().filter((partition) => !this.#hasLostForGood(partition));
+    const partial = partitionsOf(this.#env.ring, this.#env.self).filter((each) => !this.#isComplete(each));
     if (ring === this.#completeness.ring && partial.join() === this.#completeness.partial.join()) return;
     this.#completeness = { kind: 'replica', ring, partial };
     for (const { listener } of this.#indexes) listener.changed([]);
-  }
-
-  /** If the only owner has lost a value, no node brings it back. What is left is then complete. */
-  #hasLostForGood(partition: Partition): boolean {
-    return this.#replica.losses.of(partition) > 0 && this.#env.preference(partition).primaries.length === 1;
   }
 
   #read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void {

@@ -158,6 +158,14 @@ export class HandOff {
     return this.#whole.has(partition);
   }
 
+  /** Whether this node is whole, or is the only owner and lacks only what its own disk has lost: no node brings that back. */
+  hasAllThatIsLeft(partition: Partition): boolean {
+    if (this.isWhole(partition)) return true;
+    const isOnlyOwner = this.#env.owns(partition) && this.#env.preference(partition).primaries.length === 1;
+    if (!isOnlyOwner || this.#replica.losses.of(partition) === 0) return false;
+    return this.#env.holders(partition).length === 0 && (this.#whole.has(partition) || !this.#isMissed(partition));
+  }
+
   get #isKept(): boolean {
     return this.#env.isKept(this.#env.self);
   }

@@ -32,23 +32,28 @@ export function nameOf(state: KeyState): string {
   return name;
 }
 
+/** What this node may lack of a partition ([XFER-1]), as repair/hand-off.ts knows it. */
+interface Completeness {
+  isWhole(partition: Partition): boolean;
+  hasAllThatIsLeft(partition: Partition): boolean;
+}
+
 export class ReplicaAnswers {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #values: ValueReader;
-  readonly #isWhole: (partition: Partition) => boolean;
+  readonly #completeness: Completeness;
   readonly #leases: Leases;
   /** For each write under way, the `store` messages that it completes. */
   readonly #waiting = new Map<number, { readonly to: NodeId; readonly id: number }[]>();
   /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
   #refusedForSiblings: readonly string[] = [];
 
-  /** `isWhole`: whether this node lacks nothing of a partition ([XFER-1]). */
-  constructor(env: Environment, replica: Replica, values: ValueReader, isWhole: (partition: Partition) => boolean) {
+  constructor(env: Environment, replica: Replica, values: ValueReader, completeness: Completeness) {
     this.#env = env;
     this.#replica = replica;
     this.#values = values;
-    this.#isWhole = isWhole;
+    this.#completeness = completeness;
     this.#leases = new Leases(env);
   }
 
@@ -144,7 +149,7 @@ export class ReplicaAnswers {
     const { id, key, brief, knows } = message;
     this.#tell(key, brief === true, (told) => {
       const { partition } = this.#replica.place(key);
-      const settled = this.#isWhole(partition);
+      const settled = this.#completeness.isWhole(partition);
       // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([XFER-1]). `isBehind`: the
       // disk has refused a write that may concern the key. In both cases a miss could be false, so the node refuses instead.
       const isLost = !settled && this.#replica.losses.has(key, partition);
@@ -170,7 +175,7 @@ export class ReplicaAnswers {
   /** Calls `tell` with the key's state and its short values, or with undefined if this node may lack something of the key. */
   tellIfComplete(key: string, tell: (told: KeyState<Told> | undefined) => void): void {
     this.#tell(key, false, (told) => {
-      const isSettled = this.#isWhole(this.#replica.place(key).partition);
+      const isSettled = this.#completeness.isWhole(this.#replica.place(key).partition);
       tell(isSettled && !this.#replica.lacksRefused(key, isSettled, this.#env.now) ? told : undefined);
     });
   }
@@ -220,9 +225,8 @@ export class ReplicaAnswers {
   /** Whether this node has all that it should have of the key. If only this node has lost some, the rest is enough. */
   #lacksNothing(key: string): boolean {
     const { partition } = this.#replica.place(key);
-    const settled = this.#isWhole(partition);
-    const isLeft = this.#replica.losses.of(partition) > 0 && !this.#isOneOfSeveral(partition);
-    return (settled || isLeft) && !this.#replica.lacksRefused(key, settled, this.#env.now);
+    const settled = this.#completeness.isWhole(partition);
+    return this.#completeness.hasAllThatIsLeft(partition) && !this.#replica.lacksRefused(key, settled, this.#env.now);
   }
 
   /** Forgets leases that are over. */
