@@ -62,6 +62,18 @@ const ofSources: readonly Change[] = [
     find: 'unseen.push(key);',
     replace: 'continue;',
   },
+  {
+    name: 'prefix: a source whose answer was overtaken is not asked again',
+    file: 'prefix/prefix-watch.ts',
+    find: 'withNews.has(key) || isOvertaken',
+    replace: 'withNews.has(key)',
+  },
+  {
+    name: 'prefix: a delete that no disk has hides a value for ever',
+    file: 'prefix/prefix-watch.ts',
+    find: 'source.examined?.isLasting',
+    replace: 'false',
+  },
 ];
 
 /** The simulator imports the model itself, so these are planted in a test that runs it. */

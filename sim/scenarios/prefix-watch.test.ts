@@ -153,6 +153,21 @@ describe('the watcher of a prefix', () => {
     watcher.shows(['todo/a=tea'], 30_000);
   });
 
+  test('[PREFIX-1] asks for the rest of the siblings if a change has brought the value that the answer brings', () => {
+    // A page has room for one value.
+    const cluster = new Cluster(2, { replication: { n: 1, r: 1, w: 1 }, limits: { prefixPageBytes: 1 } });
+    const owner = must(cluster.owners(key)[0], 'an owner');
+    const other = must(cluster.others(key)[0], 'another node');
+    const watcher = new PrefixWatcher(cluster, other).until('live');
+    cluster.wait(1000);
+    cluster.world.network.slow(owner.id, other.id, 100);
+    const since = cluster.world.now;
+    const [first] = ['tea', 'jam', 'oil'].map((value) => cluster.put(owner, key, value));
+    cluster.until(() => cluster.sends('prefix-changed', since).length === 2, 'the change with three siblings');
+    cluster.put(owner, key, undefined, first);
+    watcher.shows(['todo/a=jam,oil'], 1000);
+  });
+
   test('[PREFIX-8] is told of a delete that has overtaken the receipt of its own put', () => {
     const cluster = new Cluster(5, { times: { suspectAfter: 60_000, hedgeAfter: 60_000 } });
     const { first, third, outsider } = cluster.roles(key);
@@ -203,6 +218,20 @@ describe('the watcher of a prefix', () => {
     alone.wait(70_000);
     expect(returned.log).toEqual([]);
     expect([...alone.host(0).disk.keys()]).toEqual([]);
+  });
+
+  test('[PREFIX-1] gets a value in the end if a delete that only the watch has heard of is on no disk any more', () => {
+    const cluster = new Cluster(5);
+    const { first, spare, outsider } = cluster.roles(key);
+    const written = cluster.put(first, key, 'tea', { w: 3 });
+    cluster.cut([spare, outsider], cluster.owners(key));
+    cluster.put(spare, key, undefined, written);
+    const watcher = new PrefixWatcher(cluster, outsider).until('offline');
+    for (const host of [spare, outsider]) cluster.wipe(host);
+    cluster.heal();
+    watcher.until('live');
+    expect(watcher.log).toEqual([]);
+    watcher.shows(['todo/a=tea'], 90_000);
   });
 
   test('[PREFIX-3] [PREFIX-4] is not live with a value that only its own stale disk has', () => {

@@ -51,8 +51,9 @@ export class Page {
     if (this.#entries.length === 0) return then(states);
     for (const { key, state, toRead } of this.#entries) {
       this.#feed.read(key, toRead, (found) => {
-        const live = state.live.map((version) => versionAt(found, version.dot) ?? metadataOf(version));
-        states.push({ key, seen: state.seen, live });
+        // A write may have replaced the value. With the old state, the watcher would conclude that this source has no values.
+        const { seen, live } = found.length < toRead.length ? this.#feed.state(key) : state;
+        states.push({ key, seen, live: live.map((version) => versionAt(found, version.dot) ?? metadataOf(version)) });
         if (states.length === this.#entries.length) then(states);
       });
     }

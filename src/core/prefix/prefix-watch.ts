@@ -10,7 +10,7 @@
  */
 import type { KnownKey } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
-import type { Dot, NodeId } from '../ids.ts';
+import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -84,6 +84,7 @@ export class PrefixWatch {
   takeChanged(): string[] {
     const changed = [...this.#changed];
     this.#changed.clear();
+    if (!this.#options.isShared) for (const key of changed) this.keys.told(key);
     return changed;
   }
 
@@ -131,13 +132,18 @@ export class PrefixWatch {
   fetched(source: Source, message: MessageOf<'prefix-fetched'>): void {
     const query = source.answered(message);
     if (query === undefined) return;
+    if (query.kind === 'list' && source.examined?.isLasting)
+      for (const state of message.states) this.keys.doubt(state.key, state);
     const withNews = new Set(message.states.flatMap((state) => (this.#hear(state, source) ? [state.key] : [])));
     if (query.kind === 'keys') {
       const named = new Map(message.states.map(({ key, live }) => [key, live]));
-      for (const [key] of query.keys.slice(0, Math.max(1, message.next))) {
+      for (const [key, , wanted] of query.keys.slice(0, Math.max(1, message.next))) {
         source.toAsk.delete(key);
-        const namesMissing = this.keys.missing(key).some(({ dot }) => versionAt(named.get(key) ?? [], dot));
-        this.#searches.answered(key, source, { hasNews: withNews.has(key), namesMissing });
+        const missing = this.keys.missing(key);
+        const namesMissing = missing.some(({ dot }) => versionAt(named.get(key) ?? [], dot));
+        // A page may have room for only some values. If these have come otherwise since the question, the source may have the rest.
+        const isOvertaken = wanted.some((asked) => !missing.some(({ dot }) => sameDot(dot, asked)));
+        this.#searches.answered(key, source, { hasNews: withNews.has(key) || isOvertaken, namesMissing });
       }
     } else {
       for (const key of source.comparison?.answered(message) ?? []) source.toAsk.add(key);
@@ -277,8 +283,9 @@ export class PrefixWatch {
     const difference = this.#differenceTo(source);
     if (difference === undefined) return;
     source.needsCheck = false;
-    if (difference === 0 || (difference === examined?.difference && now - examined.at < EXAMINE_AGAIN_MS)) return;
-    source.examined = { difference, at: now };
+    const isLasting = difference === examined?.difference;
+    if (difference === 0 || (isLasting && now - examined.at < EXAMINE_AGAIN_MS)) return;
+    source.examined = { difference, at: now, isLasting };
     source.compareAll();
     out.mark('prefix-compared-again');
     this.#ask(source);

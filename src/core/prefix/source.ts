@@ -31,8 +31,8 @@ export class Source {
   isSynced = false;
   /** Whether its checksum is to be held against the watcher's, once the watch has nothing else to do. */
   needsCheck = false;
-  /** The difference of the two checksums when it was last looked into. */
-  examined: { readonly difference: number; readonly at: number } | undefined;
+  /** The difference of the two checksums when it was last looked into. `isLasting`: the comparison before had not removed it. */
+  examined: { readonly difference: number; readonly at: number; readonly isLasting: boolean } | undefined;
   /** The partitions to compare, and the buckets to list that the source does not own. */
   due = new Set<Partition>();
   foreign: readonly BucketRange[] = [];

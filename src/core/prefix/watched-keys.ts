@@ -8,7 +8,7 @@
 import { sameDot } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { Told } from '../message.ts';
-import { covers, dateOf, includes } from '../version/seen.ts';
+import { covers, dateOf, includes, type Seen } from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, nothing, partOf, type Version, versionAt } from '../version/state.ts';
 import { isOutnumbered, remembered } from '../version/writer-limit.ts';
 import { Buckets } from './buckets.ts';
@@ -38,6 +38,8 @@ export class WatchedKeys {
   readonly #incomplete = new Map<string, KeyState<Heard>>();
   /** The keys without a live version, the oldest first. They stop a source that is behind from bringing a value back. */
   readonly #deleted = new Set<string>();
+  /** By key, the `seen` that the client has, if the watch has since heard only of further writes that are obsolete. */
+  readonly #seenByClient = new Map<string, Seen>();
   readonly #writersMax: number;
   /** Bytes of the values that are held. */
   bytes = 0;
@@ -87,7 +89,8 @@ export class WatchedKeys {
     const live = merged.live.map((version) => (hasValue(version) ? version : (copyIn(told, version) ?? version)));
     const writersMax = WRITERS_FACTOR * this.#writersMax;
     const state = { seen: remembered(merged.seen, live, Number.NEGATIVE_INFINITY, writersMax), live };
-    const isSameAsShown = haveSameDots(live, this.#shown.get(key)?.live ?? []);
+    const shown = this.#shown.get(key) ?? nothing;
+    const isSameAsShown = haveSameDots(live, shown.live);
     if (!isSameAsShown && !live.every(hasValue)) {
       this.#wait(key, state);
       const isSame = haveSameDots(live, before.live) && countValues(state) === countValues(before);
@@ -96,8 +99,30 @@ export class WatchedKeys {
     const isUnchanged = merged === before && !this.#incomplete.has(key);
     if (isUnchanged || state.seen.length === 0) return 'same';
     this.#show(key, state);
-    if (!isSameAsShown) return 'shown';
+    if (!isSameAsShown) {
+      this.told(key);
+      return 'shown';
+    }
+    if (!this.#seenByClient.has(key) && !includes(shown.seen, state.seen)) this.#seenByClient.set(key, shown.seen);
     return includes(before.seen, state.seen) ? 'same' : 'seen';
+  }
+
+  /** The client gets the key's present state. */
+  told(key: string): void {
+    this.#seenByClient.delete(key);
+  }
+
+  /**
+   * A source keeps naming versions that count as replaced here. If the client knows nothing of the writes that replaced them, these
+   * are forgotten, since all disks may have lost them. Otherwise a source brings them again.
+   */
+  doubt(key: string, named: KeyState<Told>): void {
+    const seen = this.#seenByClient.get(key);
+    const shown = this.#shown.get(key);
+    if (seen === undefined || shown === undefined) return;
+    if (!named.live.some(({ dot }) => covers(shown.seen, dot) && !covers(seen, dot))) return;
+    this.#seenByClient.delete(key);
+    this.#show(key, { seen, live: shown.live });
   }
 
   /**
@@ -123,6 +148,7 @@ export class WatchedKeys {
   showPart(key: string): void {
     const state = this.#latest(key);
     this.#show(key, partOf(state, state.live.filter(hasValue)));
+    this.told(key);
   }
 
   /** Drops the state that waits for values. The key stays as it was shown. */
@@ -152,6 +178,7 @@ export class WatchedKeys {
       if (this.#deleted.size <= limits.prefixKeys / 2) return;
       this.#deleted.delete(key);
       this.#shown.delete(key);
+      this.#seenByClient.delete(key);
       this.buckets.set(key, undefined);
     }
   }
