@@ -16,9 +16,14 @@ export const utf8Of = (text: string): Uint8Array<ArrayBuffer> => encoder.encode(
 /** Short texts are encoded into this buffer: a browser takes longer to allocate their bytes than to hash them. */
 const scratch = new Uint8Array(4096);
 
+/** For the same reason, all texts share one hash, which is reset to an unused one. */
+const unused = md5.create();
+const hash = md5.create();
+
 export function md5Of(text: string): Uint8Array {
   const { read, written } = encoder.encodeInto(text, scratch);
-  return md5(read === text.length ? scratch.subarray(0, written) : utf8Of(text));
+  const bytes = read === text.length ? scratch.subarray(0, written) : utf8Of(text);
+  return unused._cloneInto(hash).update(bytes).digest();
 }
 
 /** 16 hex digits. */

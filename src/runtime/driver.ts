@@ -429,7 +429,7 @@ export class Driver {
     }
     const { bytes } = this.#encoded;
     this.#transport.send(to, bytes, laneOf(message, bytes.length));
-    this.traces.sent(this.deadlines.now(), to, message);
+    if (this.traces.isRead) this.traces.sent(this.deadlines.now(), to, message);
   }
 
   #isBeforePrefixes(peer: NodeId): boolean {

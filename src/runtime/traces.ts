@@ -65,7 +65,7 @@ export class Traces {
     return {
       step: (now, input) => {
         const ready = node.step(now, input);
-        if (this.#readers.size > 0) this.#stepped(now, input, ready);
+        if (this.isRead) this.#stepped(now, input, ready);
         return ready;
       },
     };
@@ -76,13 +76,17 @@ export class Traces {
     this.#readers.add(reader);
     return () => {
       this.#readers.delete(reader);
-      if (this.#readers.size > 0) return;
+      if (this.isRead) return;
       for (const noted of [this.#calls, this.#requests, this.#writes]) noted.clear();
     };
   }
 
+  get isRead(): boolean {
+    return this.#readers.size > 0;
+  }
+
+  /** Only while `isRead`. */
   sent(at: number, to: NodeId, message: Message): void {
-    if (this.#readers.size === 0) return;
     // A relayed message is told as one between its two ends. Its gateway tells a 'relay'.
     if (message.type === 'relay' && message.to) return this.sent(at, message.to, message.message);
     this.#passed({ at, kind: 'sent', name: message.type, from: this.#self, to }, message);

@@ -101,6 +101,8 @@ export function checkKey(key: unknown): asserts key is string {
     throw new KeyError(
       'a key is well-formed text: this one has a lone surrogate, or is long and begins with a byte order mark',
     );
+  // A character has at most three bytes.
+  if (3 * key.length <= limits.keyBytes) return;
   // A character has at least one byte: a key with too many of them is refused without being encoded.
   const bytes = key.length > limits.keyBytes ? key.length : utf8Of(key).length;
   if (bytes > limits.keyBytes) throw new KeyError(`a key has at most ${limits.keyBytes} bytes of UTF-8, not ${bytes}`);

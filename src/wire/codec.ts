@@ -15,9 +15,13 @@ import { soundHistory } from './valid-history.ts';
 /** The schemas accept each message of the core. `decode` shows the other direction: they accept nothing else. */
 export const encode = (message: Message): Uint8Array => pack(message satisfies WireMessage);
 
+/** These have only a client's arguments, which are checked already, or a number. They are most of a busy node's messages. */
+const needsNoCheck = (message: Message): boolean =>
+  message.type === 'stored' || message.type === 'fetch' || (message.type === 'store' && message.reason === 'put');
+
 /** Whether each peer would take the message. If not, it is a fault of this node, and is not sent ([API-1]). */
 export const isSendable = (message: Message, bytes: Uint8Array): boolean =>
-  bytes.length <= limits.messageBytes && parsed(message.type, message) !== undefined;
+  bytes.length <= limits.messageBytes && (needsNoCheck(message) || parsed(message.type, message) !== undefined);
 
 /** `unsound` is called with the number of invalid events in a history. They are left out, and the rest is taken ([RING-2]). */
 export function decode(bytes: Uint8Array, unsound: (events: number) => void = () => undefined): Message | Rejected {

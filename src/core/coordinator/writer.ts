@@ -10,8 +10,11 @@ import { digest } from '../utf8.ts';
 import { type Seen, spansOf } from '../version/seen.ts';
 import { actorOf } from '../version/writer-name.ts';
 
-/** A long key is counted under its digest, which bounds the memory. Two keys with one count would still never repeat a dot. */
-const counterOf = (key: string): string => (key.length > 32 ? digest(key) : key);
+/**
+ * A long key is counted under its digest, which bounds the memory. Two keys with one count would still never repeat a dot. A prefix
+ * with a UUID is not long: its digest would be made for each answer.
+ */
+const counterOf = (key: string): string => (key.length > 64 ? digest(key) : key);
 
 export class Writer {
   readonly #limits: Limits;

@@ -98,8 +98,14 @@ const newTree = (): Tree => ({ leaves: new Map(), branches: Array.from({ length:
 
 function hashOf(key: string, canonical: string): Hash {
   const bytes = md5Of(JSON.stringify([key, canonical]));
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
-  return { high: view.getInt32(0), low: view.getInt32(4), count: 1 };
+  return { high: int32At(bytes, 0), low: int32At(bytes, 4), count: 1 };
+}
+
+/** Without a DataView, for which a browser would first move the bytes out of its heap. */
+function int32At(bytes: Uint8Array, from: number): number {
+  let number = 0;
+  for (let at = from; at < from + 4; at++) number = (number << 8) | (bytes[at] ?? 0);
+  return number;
 }
 
 /** Adds a key's hash, or removes it. */
