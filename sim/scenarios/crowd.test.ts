@@ -114,21 +114,24 @@ describe('requests of a visitor', () => {
     expect(keys.kind === 'keys' && keys.listed.size).toBe(9);
   });
 
-  test('[CROWD-3] go to a stand-in without waiting, once the gateways have lost an owner', () => {
-    const crowd = new SmallCrowd();
-    const { visitor } = crowd;
-    const key = crowd.keyFarFrom(visitor);
-    const owner = must(crowd.owners(key)[0], 'an owner');
-    // The visitor misses the first news of it.
-    crowd.cut(crowd.members, [visitor], 'filter', true);
-    crowd.world.stop(owner, 'close');
-    crowd.wait(700);
-    crowd.heal();
-    crowd.wait(1500);
-    const since = crowd.world.now;
-    expect(crowd.put(visitor, key, 'tea', { w: 3 }).hinted.map((hint) => hint.for)).toEqual([owner.id]);
-    expect(crowd.world.now - since).toBeLessThan(200);
-  });
+  test.each([700, 1100, 1500])(
+    '[CROWD-3] go to a stand-in at once, even if the news of a lost owner was cut off for %d ms',
+    (cutMs) => {
+      const crowd = new SmallCrowd();
+      const { visitor } = crowd;
+      const key = crowd.keyFarFrom(visitor);
+      const owner = must(crowd.owners(key)[0], 'an owner');
+      // If the cut hides the last news, only a reminder tells the visitor.
+      crowd.cut(crowd.members, [visitor], 'filter', true);
+      crowd.world.stop(owner, 'close');
+      crowd.wait(cutMs);
+      crowd.heal();
+      crowd.wait(1500);
+      const since = crowd.world.now;
+      expect(crowd.put(visitor, key, 'tea', { w: 3 }).hinted.map((hint) => hint.for)).toEqual([owner.id]);
+      expect(crowd.world.now - since).toBeLessThan(200);
+    },
+  );
 
   test('[CROWD-3] hand over what it has kept while it was cut off', () => {
     const crowd = new SmallCrowd();
