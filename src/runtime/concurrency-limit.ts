@@ -3,6 +3,7 @@
  * time. More of them would wait in other tabs, where each delays all others, until they end
  * without an answer. The invariant: a new limit is judged only by requests that began under it.
  */
+import { ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
 
 /** The limit of a new store: it grows from here as fast as answers come. */
 export const firstLimit = 100;
@@ -32,12 +33,15 @@ export class ConcurrencyLimit {
     return this.#value;
   }
 
-  /** A request that began at `begunAt` was answered, or has ended without an answer. `othersWait`: the limit holds up other requests. */
-  answered(begunAt: number, now: number, othersWait: boolean): void {
+  /**
+   * A request that began at `begunAt` was answered, or has ended without an answer. `othersWait`: the limit holds up other requests.
+   * `mayWait`: the request was batched. Its wait is no sign of overload, and a lower limit would make the batches small and costly.
+   */
+  answered(begunAt: number, now: number, othersWait: boolean, mayWait = false): void {
     this.#hasHeldUp ||= othersWait;
     if (begunAt < this.#changedAt) return;
     this.#count += 1;
-    this.#totalMs += now - begunAt;
+    this.#totalMs += Math.max(0, now - begunAt - (mayWait ? ROUND_TRIP_WAIT_MS : 0));
     if (this.#count < sample) return;
     const share = (goalMs * this.#count) / this.#totalMs;
     if (share < 1) this.#change(Math.max(leastLimit, this.#value * Math.min(backoff, share)), now);

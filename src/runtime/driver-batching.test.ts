@@ -1,8 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { ClosedError } from '../api/errors.ts';
-import { NODE_WAIT_MS, PAUSE_MS } from '../core/batching/batcher.ts';
+import { NODE_WAIT_MS, PAUSE_MS, ROUND_TRIP_WAIT_MS } from '../core/batching/batcher.ts';
 import type { Input } from '../core/ready.ts';
-import { batch, other, silent, started, turn } from './driver.fixture.ts';
+import { nothing } from '../core/version/state.ts';
+import { batch, onMessage, other, ping, silent, started, turn } from './driver.fixture.ts';
 import type { Driver } from './driver.ts';
 
 const question = (id: number) => ({ type: 'fetch', id, key: 'k', mayWait: true }) as const;
@@ -82,4 +83,24 @@ test('[BATCH-4] a node that has died neither sends nor commits', async () => {
   await vi.advanceTimersByTimeAsync(NODE_WAIT_MS);
   await driver.close(new ClosedError('closed'));
   expect(released()).toEqual({ isWritten: false, isSent: false });
+});
+
+test.each([
+  { kind: 'requests that may wait', isBulk: false, isHeldUp: false },
+  { kind: 'bulk requests', isBulk: true, isHeldUp: true },
+])('[BATCH-3] slow answers to $kind hold up further ones: $isHeldUp', async ({ isBulk, isHeldUp }) => {
+  const reply = { kind: 'get', outcome: { siblings: [], context: nothing, replicas: [], quorum: 'met' } } as const;
+  const { driver, inputs, receive } = await started(onMessage((id) => ({ replies: [{ id, reply }] })));
+  const answer = (id: number): void => {
+    receive(ping(id));
+    // After a further message, the next request is no reaction to this reply.
+    setTimeout(() => receive(ping(0)), 1);
+  };
+  for (let at = 0; at < 500; at++) {
+    void driver.request(silent, undefined, undefined, isBulk);
+    await vi.advanceTimersByTimeAsync(30);
+    for (const input of inputs.splice(0))
+      if (input.type === 'request') setTimeout(answer, ROUND_TRIP_WAIT_MS + 400, input.id);
+  }
+  expect(driver.requests.load.waiting > 0).toBe(isHeldUp);
 });

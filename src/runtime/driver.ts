@@ -235,7 +235,7 @@ export class Driver {
       });
       if (isBulk) this.#endBulkSoon();
     };
-    return this.requests.ask(request, send, signal);
+    return this.requests.ask(request, send, signal, mayWait);
   }
 
   /**

@@ -34,6 +34,7 @@ const sizeOfContext = ({ seen, live }: KeyContext): number => entryBytes * (seen
 interface Pending {
   readonly kind: ClientRequest['kind'];
   readonly since: number;
+  readonly mayWait: boolean;
   /** Undefined if the request does not count, and never waits. */
   readonly bytes: number | undefined;
   /** When the node got the request. */
@@ -72,8 +73,14 @@ export class PendingRequests {
   /**
    * `send` hands the request to the node under the given id, at once or in its
    * turn. It is not called if the request is refused, or ends while it waits.
+   * `mayWait`: nodes may batch the request ([BATCH-1]).
    */
-  async ask(request: ClientRequest, send: (id: number) => void, signal?: AbortSignal): Promise<ClientReply> {
+  async ask(
+    request: ClientRequest,
+    send: (id: number) => void,
+    signal: AbortSignal | undefined,
+    mayWait: boolean,
+  ): Promise<ClientReply> {
     this.#closed.throwIfAborted();
     throwIfAborted(signal);
     const { kind } = request;
@@ -89,7 +96,7 @@ export class PendingRequests {
       pending?.reject(reason);
     };
     const answer = new Promise<ClientReply>((resolve, reject) => {
-      this.#pending.set(id, { kind, since: this.#now(), bytes, begunAt: undefined, resolve, reject });
+      this.#pending.set(id, { kind, since: this.#now(), mayWait, bytes, begunAt: undefined, resolve, reject });
     });
     const stop = onAbort([signal], abort);
     const begin = (): void => {
@@ -140,9 +147,9 @@ export class PendingRequests {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;
     this.#pending.delete(id);
-    const { begunAt, bytes } = pending;
+    const { begunAt, bytes, mayWait } = pending;
     if (begunAt !== undefined && measuresLoad(reply))
-      this.#limit.answered(begunAt, this.#now(), this.#admission.load.waiting > 0);
+      this.#limit.answered(begunAt, this.#now(), this.#admission.load.waiting > 0, mayWait);
     if (bytes !== undefined) this.#admission.leave(bytes);
     if (reply.kind === 'failed') pending.reject(failure(reply.error));
     else pending.resolve(reply);

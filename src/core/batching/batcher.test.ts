@@ -45,6 +45,17 @@ test('[BATCH-2] a round commits all writes together, and then sends all messages
   expect(batcher.dueAt).toBe(2 * PAUSE_MS + 5);
 });
 
+test.each([
+  { commitMs: 100, pauseMs: 100 },
+  { commitMs: 5000, pauseMs: 150 },
+])('[BATCH-2] a commit of $commitMs ms is followed by a pause of $pauseMs ms', ({ commitMs, pauseMs }) => {
+  const batcher = gathering();
+  batcher.due(PAUSE_MS);
+  batcher.ended(PAUSE_MS + commitMs, 2, []);
+  batcher.take(patient, { ...none, writes: batch(3) });
+  expect(batcher.dueAt).toBe(PAUSE_MS + commitMs + pauseMs);
+});
+
 test('[BATCH-2] messages do not wait for a disk that hangs', () => {
   const batcher = gathering();
   batcher.due(PAUSE_MS);

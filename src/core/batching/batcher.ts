@@ -4,8 +4,8 @@
  *
  *   pause ──► the writes go to the disk ──they have ended, or had their time──► the messages leave ──► pause
  *
- * The messages follow the commit, so that they share their frames with its acks. On an overloaded machine, commits take longer. So
- * its rounds are longer as well, and it makes fewer frames and commits.
+ * The messages follow the commit, so that they share their frames with its acks. On an overloaded machine, commits take longer, and
+ * the pause lasts as long as the commit before it. So such a machine makes fewer frames and commits.
  * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is punctual, nothing waits
  * longer than `NODE_WAIT_MS`.
  */
@@ -14,12 +14,12 @@ import type { Message } from '../message.ts';
 import type { Input, Ready, Send } from '../ready.ts';
 import type { WriteBatch } from '../storage.ts';
 
-/** The pause between two rounds, in ms. */
+/** The shortest pause between two rounds, in ms. */
 export const PAUSE_MS = 60;
 /** How long the messages of a round wait for its commit, in ms. If it takes longer, its acks need frames of their own. */
 const COMMIT_MS = 150;
-/** The longest that one node holds anything back, in ms. */
-export const NODE_WAIT_MS = PAUSE_MS + COMMIT_MS;
+/** The longest that one node holds anything back, in ms: the longest pause, and then a commit. */
+export const NODE_WAIT_MS = 2 * COMMIT_MS;
 /** The longest that batching adds to a round trip, in ms: the coordinator waits, and then the owner. */
 export const ROUND_TRIP_WAIT_MS = 2 * NODE_WAIT_MS;
 
@@ -37,7 +37,7 @@ export class Batcher {
   /** When the pause or the wait for the commit is over. */
   #until = Number.NEGATIVE_INFINITY;
   /** The last write of this round, while the messages wait for it. Undefined in a pause. */
-  #committing: number | undefined;
+  #committing: { readonly id: number; readonly since: number } | undefined;
 
   /** When `due` has something to release. It may be in the past, and is Infinity if nothing waits. */
   get dueAt(): number {
@@ -65,7 +65,7 @@ export class Batcher {
 
   /** A write has ended. `acks`: the messages that have waited for it. */
   ended(now: number, write: number, acks: readonly Send[]): Released {
-    if (write === this.#committing) return { writes: [], sends: [...this.#endRound(now), ...acks] };
+    if (write === this.#committing?.id) return { writes: [], sends: [...this.#endRound(now), ...acks] };
     return { writes: [], sends: acks.flatMap((ack) => [...this.#takeSendsTo(ack.to), ack]) };
   }
 
@@ -74,8 +74,9 @@ export class Batcher {
     if (now < this.dueAt) return nothing;
     if (this.#committing !== undefined) return { writes: [], sends: this.#endRound(now) };
     const writes = this.takeWrites();
-    this.#committing = writes.at(-1)?.id;
-    if (this.#committing === undefined) return { writes, sends: this.#endRound(now) };
+    const last = writes.at(-1);
+    if (last === undefined) return { writes, sends: this.#endRound(now) };
+    this.#committing = { id: last.id, since: now };
     this.#until = now + COMMIT_MS;
     return { writes, sends: [] };
   }
@@ -93,8 +94,9 @@ export class Batcher {
   }
 
   #endRound(now: number): readonly Send[] {
+    const commitMs = Math.min(COMMIT_MS, now - (this.#committing?.since ?? now));
     this.#committing = undefined;
-    this.#until = now + PAUSE_MS;
+    this.#until = now + Math.max(PAUSE_MS, commitMs);
     return this.#takeSends();
   }
 
