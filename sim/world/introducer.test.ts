@@ -79,6 +79,36 @@ test('[PUT-4] a peer that left before a newcomer could meet it does not count as
   expect(shown).toEqual([]);
 });
 
+test('[PUT-4] in a crowd, a visitor to which a node wants no link does not count as unlinked', () => {
+  const crowd = new Cluster(0, {
+    join: 'auto',
+    limits: { crowdAbove: 8, membersMax: 3 },
+    times: { probation: 600_000 },
+  });
+  const arrive = (): Host => {
+    const tab = crowd.world.addHost();
+    crowd.world.start(tab);
+    crowd.wait(1000);
+    return tab;
+  };
+  for (let tabs = 0; tabs < 6; tabs++) arrive();
+  const visitor = arrive();
+  const host = crowd.world.addHost();
+  crowd.cut([host], [visitor], 'wall');
+  let shown: readonly string[] = [];
+  crowd.world.observe({
+    stepped: (stepped, input) => {
+      if (stepped === host && input.type === 'unlinked') shown = input.peers;
+    },
+  });
+  crowd.world.start(host);
+  crowd.until(() => shown.includes(visitor.id), 'the newcomer to miss the other tab');
+  for (let tabs = 0; tabs < 4; tabs++) arrive();
+  crowd.wait(10_000);
+  expect([visitor.isMember, host.dial.has(visitor.id)]).toEqual([false, false]);
+  expect(shown).toEqual([]);
+});
+
 test('[PUT-4] after the introducer becomes honest, invented peers do not count', () => {
   world.introducer.mood = 'lying';
   const hosts = Array.from({ length: 4 }, newcomer);

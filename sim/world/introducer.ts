@@ -26,7 +26,7 @@ interface Room {
   readonly now: number;
   readonly random: SeededRandom;
   readonly network: Pick<Network, 'meet' | 'met' | 'whole'>;
-  readonly discovery: Pick<Discovery, 'namedTo'>;
+  readonly discovery: Pick<Discovery, 'namedTo' | 'seeks'>;
   live(): readonly Host[];
   after(delay: number, run: () => void): void;
   ask(host: Host, request: ClientRequest, then: (reply: ClientReply) => void): void;
@@ -97,7 +97,19 @@ export class Introducer {
     this.#shows(host, this.#unlinked.get(host)?.filter((other) => other !== peer) ?? []);
   }
 
-  #shows(host: Host, unlinked: readonly NodeId[]): void {
+  /** The node has chosen its links anew. */
+  dialled(host: Host): void {
+    this.#shows(host, this.#unlinked.get(host) ?? []);
+  }
+
+  /** Like the browser's transport, a node misses only the links that it wants ([NET-12]). */
+  #wants(host: Host, peer: NodeId): boolean {
+    const other = this.#room.live().find(({ id }) => id === peer);
+    return other === undefined || host.dial.has(peer) || this.#room.discovery.seeks(host, other);
+  }
+
+  #shows(host: Host, withoutLink: readonly NodeId[]): void {
+    const unlinked = withoutLink.filter((peer) => this.#wants(host, peer));
     if (unlinked.length === (this.#unlinked.get(host)?.length ?? 0)) return;
     this.#unlinked.set(host, unlinked);
     host.feed({ type: 'unlinked', peers: unlinked });

@@ -244,6 +244,7 @@ export class World {
           this.network.hangUp(dialling.id, peer);
         }
         if (hasJoined) this.discovery.turned(dialling);
+        this.introducer.dialled(dialling);
       },
       gathered: () => this.mark('gathered'),
       replied: (asked, id, reply) => this.#replied(asked, id, reply),
