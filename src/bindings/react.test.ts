@@ -6,6 +6,7 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Codec, Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ClosedError, DecodeError, SignalingError } from '../api/errors.ts';
+import { nextTask } from '../async/next-task.ts';
 import { union } from '../reconcile/union.ts';
 import * as opener from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
@@ -327,10 +328,10 @@ test('the store asks the latest function of its component for ICE servers', asyn
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, 5));
 
-async function* slowly(): AsyncGenerator<[string, number]> {
+async function* slowly(beforeLast: () => Promise<unknown> = pause): AsyncGenerator<[string, number]> {
   await pause();
   yield ['other', 1];
-  await pause();
+  await beforeLast();
   yield ['key', 2];
 }
 
@@ -370,12 +371,19 @@ test('[BIND-1] a component that comes while the last writes are under way keeps 
   const app = using(() => useStore({ room: 'kitchen', signaling, codec: json<number>(), ports }));
   const { unmount } = await render(app.component, {});
   await until(() => opened(app.now()));
-  const written = all(opened(app.now()).putMany(slowly()));
+  let goOn = (): void => undefined;
+  const hasCome = new Promise<void>((resolve) => {
+    goOn = resolve;
+  });
+  const written = all(opened(app.now()).putMany(slowly(() => hasCome)));
   await unmount();
-  await pause();
+  // An unused store closes in the next task.
+  await nextTask();
   await render(app.component, {});
+  goOn();
   await written;
-  await pause();
+  await nextTask();
+  expect(openStore).toHaveBeenCalledTimes(1);
   expect((await opened(app.now()).get('key')).values).toEqual([2]);
 });
 
