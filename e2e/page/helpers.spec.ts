@@ -44,7 +44,8 @@ test('four marked helpers join a new room, and leave with their items for a real
   await press(page, 'Heal the network');
   await expect(page.getByTestId('line-eggs')).toHaveAttribute('data-merged');
   await press(page, 'Cut the network');
-  await expect(page.getByTestId('cut-banner')).toContainText('cut off from Helper');
+  // The ids decide whether this tab is in the larger half. The banner names two tabs, and counts three.
+  await expect(page.getByTestId('cut-banner')).toContainText(/cut off from (Helper|3 tabs)/);
   await press(page, 'Add Milk');
 
   const second = nth(await cluster.open(1, { url: page.url() }), 0);
