@@ -183,7 +183,12 @@ test('[NET-5] [STO-4] [HINT-1] tabs of the last release and of this build are on
     cluster.forget(before);
     const upgraded = await openBuild('this', before.page);
     expect(upgraded.id).toBe(before.id);
-    await expect.poll(() => hintsOf(upgraded)).toEqual(expect.arrayContaining(hints));
+    // A failure names each missing hint, and what the tab holds in its place.
+    const missing = async (): Promise<string[]> => {
+      const roles = new Map((await upgraded.held()).map(({ key, role }) => [key, role]));
+      return hints.filter((key) => roles.get(key) !== 'hint').map((key) => `${key}: ${roles.get(key) ?? 'nothing'}`);
+    };
+    await expect.poll(missing).toEqual([]);
   }
   expect((await openBuild('this', await profile.newPage())).id).toBe(away.id);
   await cluster.agreed();
