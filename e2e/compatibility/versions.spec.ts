@@ -175,10 +175,12 @@ test('[NET-5] [STO-4] [HINT-1] tabs of the last release and of this build are on
   await seen(cluster, [tab], [away], ['unreachable']);
   const keys = Array.from({ length: 60 }, (_, at) => `meanwhile ${at}`);
   // With W = N, each receipt waits until a stand-in has the hint on disk.
-  await Promise.all(keys.map((key) => tab.put(key, key, { w: 3 })));
-  const hintsOf = async (each: Tab) => (await each.held()).filter(({ role }) => role === 'hint').map(({ key }) => key);
+  const receipts = await Promise.all(keys.map((key) => tab.put(key, key, { w: 3 })));
+  // Only these hints must stay. An open put may leave another one for a tab that reloads, which then takes it.
+  const hintsOf = ({ id }: Tab): string[] =>
+    keys.filter((_, at) => receipts[at]?.hinted.some((hint) => hint.by === id && hint.for === away.id));
   for (const before of [old, otherOld]) {
-    const hints = await hintsOf(before);
+    const hints = hintsOf(before);
     expect(hints).not.toEqual([]);
     cluster.forget(before);
     const upgraded = await openBuild('this', before.page);

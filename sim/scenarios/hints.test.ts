@@ -48,6 +48,22 @@ describe('a hint', () => {
     expect(cluster.view(spare).hints).toEqual({ held: 0, bytes: 0 });
   });
 
+  test('[HINT-1] [HINT-2] is made after the receipt if an owner that missed the put reloads', () => {
+    const cluster = new Cluster(5, { times: { syncInterval: 1e9 } });
+    const { first, third, spare } = cluster.roles('cart');
+    cluster.cut([first], [third]);
+    expect(cluster.put(first, 'cart', 'apple')).toMatchObject({ quorum: 'met', hinted: [] });
+    cluster.wait(100);
+    cluster.heal();
+    expect(cluster.role(spare, 'cart')).toBeUndefined();
+    cluster.world.stop(third, 'close');
+    cluster.until(() => cluster.role(spare, 'cart') === 'hint', 'the hint');
+    cluster.restart(third);
+    cluster.until(() => cluster.role(spare, 'cart') === undefined, 'the hint to go');
+    expect(cluster.mark('hint-delivered')).toBe(1);
+    expect(cluster.onDisk(third, 'cart')).toHaveLength(1);
+  });
+
   test('[HINT-1] survives a restart of its holder', () => {
     const { cluster, first, second, third, spare } = hintHeld();
     cluster.crash(spare);
