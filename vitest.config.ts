@@ -1,28 +1,45 @@
+/**
+ * Unit tests lie beside their subject; anything that needs a browser is in e2e.
+ *
+ * Each file is in exactly one project. The projects `long-*` are part of `npm run test:long`, the others of `npm test`.
+ */
 import { defineConfig } from 'vitest/config';
 import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
 
 /** In ms. It ends a test that hangs, and says nothing about speed. */
 const testTimeout = 120_000;
 
-/** Unit tests lie beside their subject; anything that needs a browser is in e2e. */
+/** These tests change nothing outside of themselves, and share what they load. */
+const pure = { isolate: false, testTimeout };
+
+const edges = {
+  testTimeout,
+  hookTimeout: testTimeout,
+  setupFiles: ['checks/patient-waits.ts'],
+  expect: { poll: { timeout: 20_000 } },
+};
+
+const wholeSimulations = 'sim/{run,experiments,mutants}/**/*.test.ts';
+
 export default defineConfig({
   test: {
     // By itself it leaves one core of two idle.
     maxWorkers: 2,
     projects: [
-      // They change nothing outside of themselves, and share what they load.
-      { test: { name: 'pure', include: ['{src/core,sim}/**/*.test.ts'], isolate: false, testTimeout } },
+      { test: { ...pure, name: 'pure', include: ['{src/core,sim}/**/*.test.ts'], exclude: [wholeSimulations] } },
+      { test: { ...pure, name: 'long-pure', include: [wholeSimulations] } },
       {
         plugins: [simplePeerPlugin()],
         test: {
+          ...edges,
           name: 'edges',
-          include: ['{src,signaling-server,cli,web,integration,stress,checks,scripts}/**/*.test.ts'],
+          include: ['{src,signaling-server,web,checks,scripts}/**/*.test.ts'],
           exclude: ['src/core/**'],
-          testTimeout,
-          hookTimeout: testTimeout,
-          setupFiles: ['checks/patient-waits.ts'],
-          expect: { poll: { timeout: 20_000 } },
         },
+      },
+      {
+        plugins: [simplePeerPlugin()],
+        test: { ...edges, name: 'long-edges', include: ['{cli,integration,stress}/**/*.test.ts'] },
       },
     ],
   },

@@ -22,10 +22,11 @@ async function staticChecks() {
   return { ok };
 }
 
-async function unitTests() {
+/** @param {'!long-*' | 'long-*'} project */
+async function unitTests(project) {
   const file = 'test-results/unit.json';
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const { ok, report } = await withReport(file, 25, 'test:unit', ...reporters);
+  const { ok, report } = await withReport(file, 25, 'test:unit', '--project', project, ...reporters);
   return { ok, count: countUnitTests(report) };
 }
 
@@ -58,11 +59,12 @@ async function consumers() {
 export const suites = {
   short: {
     'static checks': staticChecks,
-    'unit tests': unitTests,
+    'unit tests': () => unitTests('!long-*'),
     simulation: () => simulation('--seeds', '16', '--events', '2000'),
     'browser tests': () => browserTests('short', 20),
   },
   long: {
+    'long unit tests': () => unitTests('long-*'),
     consumers,
     'long browser tests': () => browserTests('long-*', 80),
     'long simulation': () => simulation('--seeds', '16', '--events', '10000'),

@@ -6,7 +6,7 @@ import type { Mutant } from './mutant.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
-/** Whether a test fails. All pass without the bug, since `npm test` runs them, too. */
+/** Whether a test fails. All pass without the bug, since `.ci/run` runs them, too. */
 export async function failsTest(mutant: Mutant, file: string): Promise<boolean> {
   // Without the configuration of the suite: its projects would not have the plugin, nor the bug.
   const options: CliOptions = {
