@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { nothing } from '../../src/core/version/state.ts';
+import type { Host } from '../world/host.ts';
 import { nothingTracked } from '../world/operation-log.ts';
 import { AcksChecker } from './acks.ts';
 import { batch, found, ready, receipt, strangers, versionOf, written } from './fixture.ts';
@@ -156,4 +157,23 @@ test('[S7] a quorum is judged by the ring of its coordinator, however little a n
   const later = { ...write, node: coordinator.id, invokedAt: world.now + 1 };
   checker.answered(later, { kind: 'put', outcome: receipt({ acks: [coordinator.id] }) });
   expect(found(world)).toEqual(['S7']);
+});
+
+test('[S1] a write that was left to one disk is excused only if a disk has lost it', () => {
+  const { world, write, version, checker, hosts } = answered([0, 1], [0, 1]);
+  const [heir, old] = hosts as [Host, Host];
+  write.leftToOne = true;
+  checker.committed(old, batch(2, undefined));
+  expect(write.excused).toBe(false);
+
+  for (const { disk } of [heir, old]) disk.write(batch(3, [version]), () => undefined);
+  world.pass(1000);
+  checker.losing(heir, true, 'wiped');
+  heir.disk.wipe();
+  checker.losing(heir, false, 'wiped');
+  expect(write.excused).toBe(false);
+  old.disk.write(batch(4, undefined), () => undefined);
+  world.pass(1000);
+  checker.committed(old, batch(4, undefined));
+  expect(write.excused).toBe(true);
 });

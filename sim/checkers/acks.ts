@@ -120,7 +120,7 @@ export class AcksChecker implements Observer {
   /** If a write was left to one disk, and that disk was lost while this one gave up its copy, both copies are gone. */
   #dropped(key: string): void {
     for (const write of this.#world.log.writesOf(key)) {
-      if (write.leftToOne && !this.#isOnSomeDisk(write, undefined)) write.excused = true;
+      if (write.leftToOne && this.#lostOnce.has(write) && !this.#isOnSomeDisk(write, undefined)) write.excused = true;
     }
   }
 

@@ -152,6 +152,27 @@ export const repair: readonly Mutant[] = [
     needs: { faults: ['full-disk', 'write-error', 'join', 'leave'] },
   },
   {
+    name: 'a key stays in the Merkle tree while the disk removes it',
+    file: 'replica/key-index.ts',
+    find: 'if (after === undefined) this.#updateForest(key, undefined);',
+    replace: '',
+    test: 'sim/scenarios/changing-owners.test.ts',
+  },
+  {
+    name: 'a comparison outlasts a change of the owners',
+    file: 'reactions.ts',
+    find: 'sync.ringChanged();',
+    replace: '',
+    test: 'sim/scenarios/changing-owners.test.ts',
+  },
+  {
+    name: 'a peer’s comparison outlasts the loss of the partition',
+    file: 'repair/hand-off.ts',
+    find: 'this.#had, ...this.#wholeAt.values()]',
+    replace: 'this.#had]',
+    test: 'sim/scenarios/changing-owners.test.ts',
+  },
+  {
     name: 'a comparison asks only for keys that are missing',
     file: 'repair/sync.ts',
     find: 'listed.stored && this.#needs(this.#replica.state(listed.key), listed)',

@@ -264,6 +264,7 @@ export class Reactions {
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
     handOff.ringChanged();
+    sync.ringChanged();
     this.#parts.pulls.ringChanged(membership.withManyKeys());
     this.#linksMayHaveChanged();
     hints.reassign();

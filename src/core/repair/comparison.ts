@@ -37,8 +37,10 @@ export interface Exchange {
 export interface Comparison {
   readonly id: number;
   readonly peer: NodeId;
-  /** The revision of each partition when its root was sent. */
+  /** The revision of each partition when its root was sent. A partition is taken out when this node gains or loses it. */
   readonly revisions: Map<Partition, number>;
+  /** The partitions that this node did not own at the beginning. */
+  readonly toHandOver: ReadonlySet<Partition>;
   readonly differ: { readonly partition: Partition; readonly branches: readonly string[] }[];
   /** Partitions of which the peer may lack something. */
   partial: ReadonlySet<Partition>;
@@ -56,7 +58,7 @@ export interface Comparison {
   heardAt: number;
 }
 
-type Beginning = Pick<Comparison, 'id' | 'peer' | 'revisions' | 'heardAt'>;
+type Beginning = Pick<Comparison, 'id' | 'peer' | 'revisions' | 'toHandOver' | 'heardAt'>;
 
 export const newComparison = (beginning: Beginning): Comparison => ({
   ...beginning,

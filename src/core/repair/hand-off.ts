@@ -38,8 +38,8 @@ export class HandOff {
    * Partitions that were not complete when this node's last run ended, or at another owner. A node with the rest may have been away since.
    */
   #partial = new Set<Partition>();
-  /** By peer, the partitions that it was complete in when it began its last comparison with this node. */
-  readonly #wholeAt = new Map<NodeId, ReadonlySet<Partition>>();
+  /** By peer, the partitions that differed when it began its last comparison with this node, and whether it had all of each. */
+  readonly #wholeAt = new Map<NodeId, Map<Partition, boolean>>();
   /** Partitions that this node no longer owns, and that were complete until then. */
   readonly #wereWhole = new Set<Partition>();
   /** Partitions that were complete when this node's last run ended, and the nodes that were out by then. */
@@ -104,7 +104,7 @@ export class HandOff {
     for (const partition of this.#whole) this.#wereWhole.add(partition);
     for (const partition of this.#wereWhole)
       if (partitions !== this.#partitions || this.#env.owns(partition)) this.#wereWhole.delete(partition);
-    for (const known of [this.#learnt, this.#whole, this.#had]) {
+    for (const known of [this.#learnt, this.#whole, this.#had, ...this.#wholeAt.values()]) {
       if (partitions !== this.#partitions) known.clear();
       // A kept node that is out joins again in the same step, with all its data.
       if (this.#isKept) continue;
@@ -132,16 +132,19 @@ export class HandOff {
     this.isWhole(partition);
   }
 
-  /** A peer begins a comparison, and says that it has all of these partitions. */
-  comparing(peer: NodeId, whole: readonly Partition[]): void {
-    this.#wholeAt.set(peer, new Set(whole));
+  /** A peer begins a comparison in which these partitions differ. It may lack something of those in `partial`. */
+  comparing(peer: NodeId, partitions: readonly Partition[], partial: readonly Partition[]): void {
+    this.#wholeAt.set(peer, new Map(partitions.map((partition) => [partition, !partial.includes(partition)])));
   }
 
-  /** That comparison has ended: this node lacks nothing that the peer had of these partitions. */
+  /** That comparison has ended: this node lacks nothing that the peer had of these partitions, if it has owned them since ([XFER-10]). */
   synced(peer: NodeId, partitions: readonly Partition[]): void {
     const whole = this.#wholeAt.get(peer);
     this.#wholeAt.delete(peer);
-    for (const partition of partitions) this.learnt(partition, peer, whole?.has(partition) ?? false);
+    for (const partition of partitions) {
+      const isWhole = whole?.get(partition);
+      if (isWhole !== undefined) this.learnt(partition, peer, isWhole);
+    }
   }
 
   /** Another owner may lack something of these. So may this node, which may know of fewer former holders. */

@@ -83,7 +83,8 @@ export class SyncAnswers {
     }
     this.#handOff.comparing(
       from,
-      differ.flatMap(({ partition }) => (partial.includes(partition) ? [] : [partition])),
+      differ.map(({ partition }) => partition),
+      partial,
     );
     const isRelaxed = roots.some(([partition]) => this.#env.owns(partition) && !this.#replica.isDurable(partition));
     const write = strict && isRelaxed ? this.#replica.flush() : undefined;

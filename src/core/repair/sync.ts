@@ -110,6 +110,17 @@ export class Sync implements CallOwner {
     this.#close(peer);
   }
 
+  /**
+   * A comparison under way proves nothing of a partition that this node has gained or lost ([XFER-10]). As an owner, the node has
+   * not asked for durable copies. As an old owner, it has not asked for the peer's keys.
+   */
+  ringChanged(): void {
+    for (const { revisions, toHandOver } of this.#sessions.values()) {
+      for (const partition of revisions.keys())
+        if (toHandOver.has(partition) !== this.#handsOver(partition)) revisions.delete(partition);
+    }
+  }
+
   /** Storage was opened again: comparisons under way are void. */
   clear(): void {
     for (const peer of [...this.#sessions.keys()]) this.#close(peer);
@@ -128,11 +139,12 @@ export class Sync implements CallOwner {
     const partitions = this.#handOff.toCompare(peer).filter((partition) => !this.#pulls.isUnderWay(partition));
     if (partitions.length === 0) return;
     const revisions = new Map(partitions.map((partition) => [partition, this.#replica.revision(partition)]));
-    const session = newComparison({ id: calls.nextId(), peer, revisions, heardAt: now });
+    const toHandOver = new Set(partitions.filter((partition) => this.#handsOver(partition)));
+    const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, heardAt: now });
     this.rounds += 1;
     this.#sessions.set(peer, session);
     const roots = partitions.map((partition) => [partition, this.#replica.forest.root(partition)] as const);
-    const strict = partitions.some((partition) => this.#handsOver(partition));
+    const strict = toHandOver.size > 0;
     out.send(peer, {
       type: 'compare',
       id: session.id,
@@ -348,8 +360,8 @@ export class Sync implements CallOwner {
     if (session.wanted.isLow) this.#pump(session);
   }
 
-  #learnt({ peer, partial }: Comparison, partition: Partition): void {
-    this.#handOff.learnt(partition, peer, !partial.has(partition));
+  #learnt({ peer, partial, revisions }: Comparison, partition: Partition): void {
+    if (revisions.has(partition)) this.#handOff.learnt(partition, peer, !partial.has(partition));
   }
 
   #cover({ peer, revisions }: Comparison, partition: Partition): void {

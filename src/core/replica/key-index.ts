@@ -6,7 +6,8 @@
  *   apply ──► index (states) ──► one write per change ──► failed: what the disk has
  *                                       └──► written: Merkle forest (keys that are no hints)
  *
- * Reads see the index. The Merkle forest sees only what is on disk, because other nodes drop their copies if it matches.
+ * Reads see the index. The Merkle forest sees only what is on disk and stays there, because other nodes drop their copies if it
+ * matches. So a key enters the forest when its write is complete, and leaves it when its removal begins ([XFER-9]).
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import { assert } from '../assert.ts';
@@ -241,6 +242,7 @@ export class KeyIndex {
     this.#pending.set(key, [...states, { write, entry: after, changed, replaced }]);
     this.#set(key, after);
     this.#writes.set(write, (this.#writes.get(write) ?? new Set<string>()).add(key));
+    if (after === undefined) this.#updateForest(key, undefined);
     if (after !== before) this.out.notice({ kind: 'changed', key });
     return write;
   }
@@ -272,9 +274,9 @@ export class KeyIndex {
     for (const key of this.#writes.get(write) ?? []) {
       const all = this.#pending.get(key) ?? [];
       const states = all.slice(all.findLastIndex((state) => state.write === write));
-      this.#plant(key, states[0]?.entry);
       if (states.length > 1) this.#pending.set(key, states);
       else this.#pending.delete(key);
+      this.#plant(key, states[0]?.entry);
     }
     this.#writes.delete(write);
   }
@@ -287,6 +289,7 @@ export class KeyIndex {
       if (this.uncommitted(key) !== write) continue;
       const onDisk = this.#pending.get(key)?.[0]?.entry;
       this.#pending.delete(key);
+      this.#updateForest(key, onDisk);
       const entry = this.entryOf(key);
       if (entry) undone.push([key, entry]);
       for (const { dot } of entry?.live ?? []) this.#values.refused(key, dot);
@@ -311,11 +314,18 @@ export class KeyIndex {
     count(this.oversized.writers, key, writers, writers >= this.limits.writersMax);
   }
 
-  /** Updates the key's hash in the Merkle forest, which follows what is on disk. */
+  /** The disk has a new entry of the key. */
   #plant(key: string, entry: Entry | undefined): void {
+    const underWay = this.#pending.get(key)?.slice(1);
+    const isBeingRemoved = underWay?.some((state) => state.entry === undefined);
+    this.#updateForest(key, isBeingRemoved ? undefined : entry);
+    const { partition } = this.place(key);
+    this.#revisions.set(partition, this.revision(partition) + 1);
+  }
+
+  #updateForest(key: string, entry: Entry | undefined): void {
     const { partition, leaf } = this.place(key);
     this.forest.set(partition, leaf, key, entry?.hintFor.length === 0 ? textOf(entry) : undefined);
-    this.#revisions.set(partition, this.revision(partition) + 1);
   }
 }
 
