@@ -111,4 +111,18 @@ export const reads: readonly Mutant[] = [
     replace: 'if (env.leaves)',
     test: 'sim/scenarios/visitors.test.ts',
   },
+  {
+    name: 'a get without values has a context that replaces versions',
+    file: 'coordinator/get.ts',
+    find: 'context: nothing,',
+    replace: 'context: contextOf(shown),',
+    test: 'sim/scenarios/unread-versions.test.ts',
+  },
+  {
+    name: 'read repair removes a version without bringing its replacement',
+    file: 'coordinator/read-repair.ts',
+    find: 'if (versions.length < lacking.length) continue;',
+    replace: '',
+    test: 'sim/scenarios/unread-versions.test.ts',
+  },
 ];

@@ -17,7 +17,7 @@ import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
-import { contextOf, partOf, sizeOf, wholeOf } from '../version/state.ts';
+import { contextOf, nothing, sizeOf, wholeOf } from '../version/state.ts';
 import { Answers, countsTowardsR } from './answers.ts';
 import { type Fanout, readersOf, type Target } from './fanout.ts';
 import { type HedgeBudget, PeerLatencies } from './hedging.ts';
@@ -323,6 +323,7 @@ export function outcomeOf(answers: Answers, quorum: Quorum): GetOutcome {
   if (siblings.length === shown.live.length) return { siblings, context: contextOf(shown), replicas, quorum };
   if (siblings.length > 0)
     return { siblings, context: contextOf(shown), replicas, quorum: 'under', lacksSiblings: true };
-  // No node could send a value. The context leaves these versions out, so that a put with it does not replace them unread.
-  return { siblings, context: contextOf(partOf(shown, [])), replicas, quorum: 'under', unread: contextOf(shown) };
+  // No node could send a value. A put with the context must replace neither these versions nor the earlier ones: the new
+  // versions may be on no disk yet, and if they never get there, the earlier ones are all that is left ([GET-15]).
+  return { siblings, context: nothing, replicas, quorum: 'under', unread: contextOf(shown) };
 }

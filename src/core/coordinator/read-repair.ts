@@ -15,7 +15,10 @@ export function readRepair(env: Environment, key: string, answers: Answers, aske
     const found = answers.found.get(node);
     // If the owner's disk has just refused the state, it would refuse it again. Anti-entropy tries later, after a pause.
     if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
-    const versions = answers.withValues(state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined));
+    const lacking = state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined);
+    const versions = answers.withValues(lacking);
+    // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-16]).
+    if (versions.length < lacking.length) continue;
     out.mark('read-repair');
     out.send(node, {
       type: 'store',
