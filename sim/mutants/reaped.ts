@@ -75,4 +75,11 @@ export const reaped: readonly Mutant[] = [
     replace: 'const arriving = false ?',
     test: 'src/store/late-return.test.ts',
   },
+  {
+    name: 'a write of a key relies on the reaped set in an earlier write',
+    file: 'replica/reaped-set.ts',
+    find: 'return this.#writes.has(write);',
+    replace: 'return false;',
+    test: 'sim/scenarios/late-returns.test.ts',
+  },
 ];

@@ -112,6 +112,25 @@ describe('offline deletes and replacements hold after a long absence', () => {
     expectEdited(cluster);
   });
 
+  test('[REAP-1] [STO-2] if the disk refuses the reaped set, and takes the next write of the key', () => {
+    const { cluster, kept, laptop } = roomOf(2);
+    cluster.isolate(laptop, 'wall');
+    edit(cluster, laptop);
+    laptop.disk.full = true;
+    cluster.until(() => laptop.core?.state('note').seen.length === 0, 'it to begin to forget', long);
+    laptop.disk.full = false;
+    cluster.begin(laptop, 'note', 'new');
+    cluster.until(() => cluster.onDisk(laptop, 'note').length > 0, 'the put to be on disk');
+    laptop.disk.full = true;
+    cluster.world.stop(laptop, 'crash');
+    laptop.disk.full = false;
+    cluster.heal();
+    cluster.restart(laptop);
+    cluster.wait(3000);
+    cluster.settle();
+    expect(cluster.read(kept, 'note')).toEqual(['new']);
+  });
+
   test('[REAP-1] [STO-2] if the disk refuses the first write of the reaped set', () => {
     const { cluster, laptop } = roomOf(2);
     cluster.isolate(laptop, 'wall');

@@ -167,6 +167,11 @@ export class ReapedSet {
     return write;
   }
 
+  /** Whether this write is under way, and carries shards. */
+  isCarriedBy(write: number): boolean {
+    return this.#writes.has(write);
+  }
+
   /** A write is on disk, or the disk has refused it. */
   ended(write: number, complete: boolean): void {
     const carried = this.#writes.get(write) ?? [];

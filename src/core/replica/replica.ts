@@ -122,6 +122,18 @@ export class Replica extends KeyIndex {
     return this.reaped.save(strict) ?? (strict ? this.flush() : undefined);
   }
 
+  /** The disk may refuse the write that reaps some of a key, and take the key's next one. So both carry the reaped set ([REAP-1]). */
+  protected override apply(
+    key: string,
+    after: Entry | undefined,
+    incoming: readonly Version[],
+    strict: boolean,
+  ): number {
+    const earlier = this.uncommitted(key);
+    if (earlier !== undefined && this.reaped.isCarriedBy(earlier)) this.reaped.save(strict);
+    return super.apply(key, after, incoming, strict);
+  }
+
   /**
    * Drops dots that have had their time, so that a peer that has not forgotten
    * them yet does not bring them back. Returns `before` itself if nothing changes.
