@@ -52,6 +52,8 @@ describe('a write is under quorum', () => {
 describe('a stand-in is found', () => {
   test('if it holds a change that was written meanwhile', () =>
     expect(findsStandIn([calm, cut, written, { ...written, hasStandIn: true }])).toBe(true));
+  test('if it holds a change that was written before this tab missed the owner', () =>
+    expect(findsStandIn([calm, { ...written, isApart: false }, { ...written, hasStandIn: true }])).toBe(true));
   test('not if it had a copy before', () => expect(findsStandIn([calm, { ...cut, hasStandIn: true }])).toBe(false));
 });
 

@@ -40,8 +40,9 @@ export const findsSkipped = (observations: readonly Observation[]): boolean => l
 export const writesUnderQuorum = (observations: readonly Observation[]): boolean =>
   writtenApart(observations).some(({ isApart, copies, needed }) => isApart && copies > 0 && copies < needed);
 
+/** The change may come before this tab has missed the owner: a tab that closes without a goodbye is missed only seconds later. */
 export const findsStandIn = (observations: readonly Observation[]): boolean =>
-  writtenApart(observations).some(({ hasStandIn }) => hasStandIn);
+  observations.some((observation) => observation.hasStandIn && !isSame(observation, observations[0]));
 
 export function unitesVersions(observations: readonly Observation[]): boolean {
   const now = last(observations);
