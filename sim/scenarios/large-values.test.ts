@@ -182,6 +182,17 @@ describe('a long value that does not come', () => {
     expect(asked.replies).toMatchObject([{ outcome: { quorum: 'under', siblings: [] } }]);
   });
 
+  test('[REQ-2] is given up within seconds if its only owner falls silent', () => {
+    const { cluster, owners, outsider } = onDisk(1_000_000, { replication: { n: 1, r: 1, w: 1 } });
+    const since = cluster.world.now;
+    const asked = cluster.beginGet(outsider, 'cart');
+    cluster.until(() => cluster.sends('load', since).length > 0, 'the question');
+    cluster.cut([outsider], owners);
+    const { ms, said } = timed(cluster, [asked]);
+    expect(said).toEqual(new Set(['under 0']));
+    expect(ms).toBeLessThan(8000);
+  });
+
   test('[REQ-1] delays no get because other clients ask for it, too', () => {
     const { cluster, owners, outsider } = onDisk(300_000, { replication: { n: 1, r: 1, w: 1 } });
     cluster.freeze(owners[0]);
@@ -198,6 +209,16 @@ describe('on slow links', () => {
     const { cluster, owners, outsider } = onDisk(1_000_000, { replication: { n: 1, r: 1, w: 1 } });
     cluster.world.network.limit(owners[0].id, outsider.id, 100);
     expect(timed(cluster, [cluster.beginGet(outsider, 'cart')]).said).toEqual(new Set(['met 1']));
+  });
+
+  test('[REQ-2] a get waits for a value while all its links stand still for three seconds', () => {
+    const { cluster, owners, outsider } = onDisk(1_000_000);
+    const since = cluster.world.now;
+    const asked = cluster.beginGet(outsider, 'cart');
+    cluster.until(() => cluster.sends('load', since).length > 0, 'the question');
+    for (const owner of owners) cluster.world.network.slow(owner.id, outsider.id, 3000);
+    cluster.until(() => owners.some((owner) => cluster.status(outsider, owner) !== 'up'), 'the suspicion');
+    expect(timed(cluster, [asked]).said).toEqual(new Set(['met 1']));
   });
 
   test('[GET-10] [NET-1] 60 values of 1 MB are read beside an owner that was away, and no link overflows', () => {

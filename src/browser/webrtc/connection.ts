@@ -17,6 +17,7 @@ import { FrameReader, FrameWriter } from '../../wire/frames.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
 import { isHealing } from './link-payloads.ts';
+import { SendBuffer } from './send-buffer.ts';
 
 /** `overflow`: the peer reads so little that the send queue is full. */
 export type CloseReason = 'failed' | 'ended' | 'malformed' | 'overflow';
@@ -48,8 +49,6 @@ export interface Connection {
 
 export type MakeConnection = (initiator: boolean, events: ConnectionEvents, peer: PeerName) => Connection;
 
-/** The channel's buffer is filled up to here, so that control can still overtake bulk that waits in the queue. */
-const bufferedBytes = 262_144;
 /** A connection is closed after this many malformed frames or messages. */
 const malformedMax = 20;
 /** The kinds of records in a frame. */
@@ -86,6 +85,8 @@ class WebRtcConnection implements Connection {
   readonly #events: ConnectionEvents;
   readonly #reader = new FrameReader();
   readonly #writer = new FrameWriter();
+  /** Undefined until the connection is open. */
+  #buffer: SendBuffer | undefined;
   readonly #prove: Prove;
   #proof: LinkProof | undefined;
   #state: 'connecting' | 'proving' | 'open' | 'closed' = 'connecting';
@@ -162,10 +163,10 @@ class WebRtcConnection implements Connection {
   #flush(): void {
     this.#flushing = false;
     const peer = this.#peer;
-    const channel = peer?.channel;
-    if (this.#state !== 'open' || this.#isCut('send') || !peer || !channel) return;
+    if (this.#state !== 'open' || this.#isCut('send') || !peer?.channel) return;
+    const now = performance.now();
     try {
-      while (channel.bufferedAmount < bufferedBytes) {
+      while (this.#buffer?.hasRoom(now)) {
         const frame = this.#writer.next();
         if (frame === undefined) return;
         peer.send(frame);
@@ -231,7 +232,12 @@ class WebRtcConnection implements Connection {
 
   #opened(): void {
     this.#state = 'open';
-    this.#peer?.channel?.addEventListener('bufferedamountlow', () => this.#flush());
+    const channel = this.#peer?.channel;
+    this.#buffer = channel && new SendBuffer(channel);
+    channel?.addEventListener('bufferedamountlow', () => {
+      this.#buffer?.drained(performance.now());
+      this.#flush();
+    });
     this.#events.open();
   }
 

@@ -126,8 +126,11 @@ export class Loads implements CallOwner {
     this.#end(from, answer.id, answer.type === 'loaded' ? answer : nothing);
   }
 
+  /** A link that carries long values may stand still for seconds. So a peer that is still linked has time to be heard again ([REQ-2]). */
   suspected(peer: NodeId, id: number): void {
-    this.#giveUp(peer, id);
+    const { timers, now, times } = this.#env;
+    if (this.#env.linked().includes(peer)) timers.at(now + times.requestTimeout, { kind: 'end', of: 'load', id });
+    else this.#giveUp(peer, id);
   }
 
   /** The load is late: another node is asked as well, as soon as the budget allows it. */
@@ -144,11 +147,16 @@ export class Loads implements CallOwner {
     for (const [peer, loads] of this.#queues) {
       const load = loads.find((each) => each.id === id);
       if (load === undefined) continue;
-      const longest = Math.max(...loads.map(({ versions }) => sizeOf(versions)));
-      const until = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + patienceFor(longest, times);
-      if (now < until) timers.at(until, { kind: 'end', of: 'load', id });
+      const until = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + patienceFor(this.#bytesAtOnce, times);
+      if (now < until && this.#env.isReadable(peer)) timers.at(until, { kind: 'end', of: 'load', id });
       else this.#giveUp(peer, id);
     }
+  }
+
+  /** The bytes of the longest load of each peer: these share this node's link. */
+  get #bytesAtOnce(): number {
+    const longest = (loads: readonly Load[]): number => Math.max(...loads.map(({ versions }) => sizeOf(versions)));
+    return [...this.#queues.values()].reduce((sum, loads) => sum + longest(loads), 0);
   }
 
   /**
