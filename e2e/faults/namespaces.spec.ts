@@ -136,6 +136,35 @@ test('[MEM-3] [HINT-1] networks: a cable is pulled and put back, again and again
     }
   }));
 
+test('[REQ-2] [NET-14] [NET-15] networks: a tab with a megabit a second reads and writes long values', async ({
+  browser,
+  networked,
+}) => {
+  if (typeof networked === 'string') return skip(networked);
+  test.slow();
+  const { networks, devices } = networked;
+  const cluster = new Cluster(browser, networks.url, `apart-${++rooms}`);
+  const tabs = await Promise.all(devices.map(({ context }) => cluster.openIn(context)));
+  await cluster.agreed();
+  const [slow, other] = [nth(tabs, 0), nth(tabs, 1)];
+  const names = Array.from({ length: 100 }, (_, at) => `photo ${at}`);
+  const owners = await other.owners(names);
+  const [theirs = '', own = ''] = names.filter((_, at) => !owners[at]?.includes(slow.id));
+  await other.put(theirs, 'x'.repeat(999_998), { w: 3 });
+  await networks.bandwidth(0, 1000);
+  try {
+    const read = await slow.get(theirs);
+    expect([read.found, read.quorum]).toEqual(['value', 'met']);
+    await slow.put(own, 'x'.repeat(500_000));
+    const hints = () => slow.page.evaluate(() => tabring.view().hints.held);
+    await expect.poll(hints, { timeout: 90_000 }).toBe(0);
+    expect((await other.get(own)).found).toBe('value');
+  } finally {
+    await networks.bandwidth(0, undefined);
+    for (const tab of tabs) await tab.page.close();
+  }
+});
+
 test('[NET-1] networks: one of 200 kilobits a second', ({ surviveApart }) =>
   surviveApart(async (networks, { carts }) => {
     await networks.bandwidth(0, 200);

@@ -84,6 +84,20 @@ export const reads: readonly Mutant[] = [
     test: 'sim/scenarios/large-values.test.ts',
   },
   {
+    name: 'a long value is given up as soon as its holder is suspected',
+    file: 'coordinator/loads.ts',
+    find: 'this.#env.linked().includes(peer)',
+    replace: 'false',
+    test: 'sim/scenarios/large-values.test.ts',
+  },
+  {
+    name: 'a long copy is sent again after each suspicion',
+    file: 'reactions.ts',
+    find: 'if (mayArrive)',
+    replace: 'if (false)',
+    test: 'sim/scenarios/slow-links.test.ts',
+  },
+  {
     name: 'read repair replaces all that its receiver has',
     file: 'replica/replica-answers.ts',
     find: "const confirm = reason === 'hint' || reason === 'sync';",

@@ -274,6 +274,8 @@ export class RingNode {
         return membership.gossip();
       case 'probe':
         return detector.probeEnded(timer.peer);
+      case 'copies':
+        return this.#reactions.giveUpCopies(timer.peer);
       case 'join':
         return this.#reactions.tryJoin();
       case 'hedge':

@@ -198,8 +198,19 @@ export class Reactions {
     env.out.notice({ kind: 'membership' });
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     backoff.clear(peer);
-    for (const part of [hints, sync, handOff, gets]) part.forget(peer);
+    // Long copies on an open link most likely still arrive. If they were sent again, they would only keep the link full ([NET-14]).
+    const mayArrive =
+      env.linked().includes(peer) && hints.bytesTo(peer) + sync.bytesWith(peer) > env.limits.answerBytes;
+    if (mayArrive) env.timers.at(env.now + env.times.requestTimeout, { kind: 'copies', peer });
+    else for (const part of [hints, sync]) part.forget(peer);
+    for (const part of [handOff, gets]) part.forget(peer);
     this.#parts.pulls.forget(peer);
+  }
+
+  /** Gives up the hints and repairs that are under way, unless the suspect is back. */
+  giveUpCopies(peer: NodeId): void {
+    const { env, hints, sync } = this.#parts;
+    if (!env.isUsable(peer)) for (const part of [hints, sync]) part.forget(peer);
   }
 
   /** The introducer has said whether the room is a crowd. */

@@ -10,6 +10,8 @@ export type Timer =
   | { readonly kind: 'ping' }
   | { readonly kind: 'gossip' }
   | { readonly kind: 'probe'; readonly peer: NodeId }
+  /** A suspect with long copies under way has had its time to be heard again. */
+  | { readonly kind: 'copies'; readonly peer: NodeId }
   | { readonly kind: 'join' }
   /** For a request under way, by its id. `hedge`: other nodes are asked as well. `end`: the request ends with what it has. */
   | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'put-page' | 'load'; readonly id: number }
@@ -28,7 +30,7 @@ export type Timer =
   | { readonly kind: 'scrub' }
   | { readonly kind: 'slice' };
 
-const AWAIT_ANSWERS: ReadonlySet<Timer['kind']> = new Set(['hedge', 'end', 'probe']);
+const AWAIT_ANSWERS: ReadonlySet<Timer['kind']> = new Set(['hedge', 'end', 'probe', 'copies']);
 
 interface Entry {
   time: number;

@@ -118,6 +118,11 @@ export class Hints implements CallOwner {
     this.#backoff.refused(owner);
   }
 
+  /** The bytes of hints on their way to this peer. */
+  bytesTo(peer: NodeId): number {
+    return this.#sender.bytesTo(peer);
+  }
+
   /** When a suspected peer is back, delivery begins with the first hint. */
   forget(peer: NodeId): void {
     this.#sender.forget(peer);

@@ -103,6 +103,11 @@ export class Sync implements CallOwner {
     }
   }
 
+  /** The bytes of copies on their way to this peer, or from it. */
+  bytesWith(peer: NodeId): number {
+    return this.#sender.bytesTo(peer) + (this.#sessions.get(peer)?.wanted.bytes ?? 0);
+  }
+
   /** The peer is suspected: its comparison is dropped. When the peer is back, it is `due`. */
   forget(peer: NodeId): void {
     this.#pauses.delete(peer);
@@ -161,9 +166,9 @@ export class Sync implements CallOwner {
   }
 
   /** If a peer is silent, its session is dropped, and begun again later. */
-  #dropIfSilent({ peer, heardAt, wanted }: Comparison): void {
+  #dropIfSilent({ peer, heardAt }: Comparison): void {
     const { now, times, out } = this.#env;
-    if (now < heardAt + patienceFor(this.#sender.bytesTo(peer) + wanted.bytes, times)) return;
+    if (now < heardAt + patienceFor(this.bytesWith(peer), times)) return;
     this.#close(peer);
     this.#due.set(peer, now);
     out.mark('sync-interrupted');

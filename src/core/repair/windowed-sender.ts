@@ -78,6 +78,9 @@ export interface SentCopy {
   readonly until: number;
 }
 
+/** After a long copy has come too late, the next ones to that peer get this many times as long, up to the most. */
+const SLOWDOWN = { step: 4, most: 16 };
+
 export class WindowedSender {
   readonly #env: Environment;
   readonly #replica: Replica;
@@ -86,6 +89,8 @@ export class WindowedSender {
   /** By the ids of their messages. */
   readonly #copies = new Map<number, SentCopy>();
   readonly #windows = new Map<NodeId, SendWindow<SentCopy>>();
+  /** For peers whose link seems slower than the slowest one, because other copies share it: by which factor ([NET-14]). */
+  readonly #slowdowns = new Map<NodeId, number>();
 
   constructor(env: Environment, replica: Replica, sender: StateSender, task: Task) {
     this.#env = env;
@@ -124,7 +129,8 @@ export class WindowedSender {
     const state = this.#replica.state(key);
     const underWay = this.#windows.get(to) ?? new SendWindow<SentCopy>(window);
     const bytes = sizeOf(state.live);
-    const copy: SentCopy = { key, to, state, left: new Set(), until: now + patienceFor(underWay.bytes + bytes, times) };
+    const patience = patienceFor((underWay.bytes + bytes) * (this.#slowdowns.get(to) ?? 1), times);
+    const copy: SentCopy = { key, to, state, left: new Set(), until: now + patience };
     underWay.add(copy, bytes);
     this.#windows.set(to, underWay);
     const nextId = (): number => {
@@ -143,6 +149,7 @@ export class WindowedSender {
     this.#over(answer.id);
     if (copy.left.size > 0 && answer.type === 'stored') return undefined;
     this.#end(copy);
+    if (!this.#windows.has(from)) this.#slowdowns.delete(from);
     return copy;
   }
 
@@ -161,12 +168,18 @@ export class WindowedSender {
 
   /** The peer is suspected, or storage was opened again: the copies under way to the peer are given up. */
   forget(peer: NodeId): void {
+    this.#slowdowns.delete(peer);
     this.#giveUp(({ to }) => to === peer);
   }
 
   /** Gives up the copies that have had their time. */
   giveUpLate(): void {
-    this.#giveUp(({ until }) => this.#env.now > until);
+    const isLate = ({ until }: SentCopy): boolean => this.#env.now > until;
+    for (const [peer, window] of this.#windows) {
+      if (window.bytes <= this.#env.limits.answerBytes || !window.entries().some(isLate)) continue;
+      this.#slowdowns.set(peer, Math.min(SLOWDOWN.most, (this.#slowdowns.get(peer) ?? 1) * SLOWDOWN.step));
+    }
+    this.#giveUp(isLate);
   }
 
   #giveUp(which: (copy: SentCopy) => boolean): void {
