@@ -49,6 +49,25 @@ test('[VER-2] a put replaces the versions that its writer has seen, and no other
   for (const host of cluster.hosts) expect(cluster.read(host, 'cart', 3).toSorted()).toEqual(['pear', 'plum']);
 });
 
+test('[VER-4] a replacement whose part was cut off comes when its sender is back', () => {
+  const cluster = new Cluster(2, { replication: { n: 2, r: 1, w: 1 }, limits: { partBytes: 30_000 } });
+  const [sender, receiver] = cluster.hosts as [Host, Host];
+  const old = cluster.put(sender, 'hot', 'old', { w: 2 });
+  cluster.cut([sender], [receiver]);
+  cluster.until(() => cluster.status(sender, receiver) !== 'up', 'the suspicion');
+  cluster.put(sender, 'hot', 'sibling'.padEnd(20_000));
+  cluster.put(sender, 'hot', 'replacement'.padEnd(20_000), old);
+  cluster.heal();
+  cluster.world.network.limit(sender.id, receiver.id, 20);
+  cluster.until(() => receiver.disk.entry('hot')?.live.some(({ size }) => size > 100) === true, 'the first part');
+  cluster.crash(sender);
+  const atReceiver = () => cluster.read(receiver, 'hot').map((value) => value.trim());
+  expect(atReceiver()).toEqual(['sibling']);
+  cluster.restart(sender);
+  cluster.settle();
+  expect(atReceiver().toSorted()).toEqual(['replacement', 'sibling']);
+});
+
 describe('a key with many siblings', () => {
   test('[VER-16] of 25 raises an alarm that names it, until they are merged', () => {
     const cluster = new Cluster(3);
