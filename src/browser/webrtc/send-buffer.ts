@@ -1,5 +1,5 @@
 /**
- * How far a data channel's buffer is filled ([NET-1]). Nothing overtakes the bytes in that buffer. If they take seconds to
+ * How far a data channel's buffer is filled ([NET-15]). Nothing overtakes the bytes in that buffer. If they take seconds to
  * leave, pings wait as long, and peers suspect each other. If they are too few, a fast link stands idle between two fills.
  * So the size follows the speed of the link: it halves if the buffer drains slowly, and doubles if it drains fast.
  */
