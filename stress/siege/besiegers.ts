@@ -4,6 +4,7 @@
  * not end by itself.
  */
 import { connect, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 
 export interface Siege {
@@ -30,6 +31,7 @@ const perAddress = 120;
 const churners = 16;
 /** The most attempts under way at a time. */
 const attempts = 200;
+const idlerTries = 5;
 const tickMs = 10;
 /** The pause before a besieger replaces a connection that was cut. */
 const againMs = 500;
@@ -57,16 +59,27 @@ function member(address: string, room: string): WebSocket {
   return socket;
 }
 
-/** Resolves once the socket has joined, or was refused. */
-function idler(at: number): Promise<void> {
+/**
+ * More idlers connect at once than the server lets wait, so it may cut one before its request has come. That one tries
+ * again, as a tab does. One that has joined does not: the server must keep it.
+ */
+async function idler(at: number): Promise<void> {
+  for (let left = idlerTries; left > 0; left--) {
+    if (await tryToIdle(at)) return;
+    await sleep(againMs);
+  }
+}
+
+/** Resolves with whether the socket has joined. */
+function tryToIdle(at: number): Promise<boolean> {
   const socket = member(addressOf(1, Math.floor(at / perAddress)), `idle ${Math.floor(at / 100)}`);
   return new Promise((resolve) => {
     socket.once('message', () => {
       idle++;
       socket.once('close', () => idle--);
-      resolve();
+      resolve(true);
     });
-    socket.once('close', () => resolve());
+    socket.once('close', () => resolve(false));
   });
 }
 
