@@ -61,8 +61,15 @@ export const claims: readonly Mutant[] = [
   {
     name: 'an incomplete owner makes its successor complete',
     file: 'repair/hand-off.ts',
-    find: '!this.#wereWhole.has(partition)',
+    find: '!this.#handsOverAll(partition)',
     replace: 'false',
+    test: 'sim/scenarios/former-owners.test.ts',
+  },
+  {
+    name: 'a former owner vouches for the writes of its absent successor',
+    file: 'repair/hand-off.ts',
+    find: '!this.#handsOverAll(partition)',
+    replace: '!this.#wereWhole.has(partition)',
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {

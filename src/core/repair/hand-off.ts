@@ -40,8 +40,11 @@ export class HandOff {
   #partial = new Set<Partition>();
   /** By peer, the partitions that differed when it began its last comparison with this node, and whether it had all of each. */
   readonly #wholeAt = new Map<NodeId, Map<Partition, boolean>>();
-  /** Partitions that this node no longer owns, and that were complete until then. */
-  readonly #wereWhole = new Set<Partition>();
+  /**
+   * Partitions that this node has yet to hand over, and that were complete while it owned them. Each has the nodes that were
+   * absent by then.
+   */
+  readonly #wereWhole = new Map<Partition, readonly NodeId[]>();
   /** Partitions that were complete when this node's last run ended, and the nodes that were out by then. */
   #had = new Set<Partition>();
   #wereOut: ReadonlySet<NodeId> = new Set();
@@ -101,8 +104,9 @@ export class HandOff {
    */
   ringChanged(): void {
     const { partitions } = this.#env.ring;
-    for (const partition of this.#whole) this.#wereWhole.add(partition);
-    for (const partition of this.#wereWhole)
+    for (const partition of this.#env.extras())
+      if (this.#whole.has(partition)) this.#wereWhole.set(partition, this.#absentHolders(partition));
+    for (const partition of this.#wereWhole.keys())
       if (partitions !== this.#partitions || this.#env.owns(partition)) this.#wereWhole.delete(partition);
     for (const known of [this.#learnt, this.#whole, this.#had, ...this.#wholeAt.values()]) {
       if (partitions !== this.#partitions) known.clear();
@@ -189,9 +193,20 @@ export class HandOff {
    */
   partial(partitions = partitionsOf(this.#env.ring, this.#env.self)): { readonly partial?: readonly Partition[] } {
     const partial = partitions.filter((partition) =>
-      this.#env.owns(partition) ? !this.isWhole(partition) : !this.#wereWhole.has(partition),
+      this.#env.owns(partition) ? !this.isWhole(partition) : !this.#handsOverAll(partition),
     );
     return partial.length > 0 ? { partial } : {};
+  }
+
+  /** Whether this former owner still has all. Later writes went to its successors, and W of them may have gone since. */
+  #handsOverAll(partition: Partition): boolean {
+    const wereAbsent = this.#wereWhole.get(partition);
+    if (wereAbsent === undefined) return false;
+    return this.#absentHolders(partition).filter((node) => !wereAbsent.includes(node)).length < this.#env.ring.w;
+  }
+
+  #absentHolders(partition: Partition): NodeId[] {
+    return this.#env.missing(partition, true).filter((node) => !this.#env.isUsable(node));
   }
 
   /**
@@ -297,6 +312,7 @@ export class HandOff {
       if (keys.some((key) => this.#replica.uncommitted(key) !== undefined)) continue;
       const entries = keys.map((key) => [key, this.#replica.held(key)?.entry] as const);
       this.#dropping = partition;
+      this.#wereWhole.delete(partition);
       for (const [key, entry] of entries) {
         // If this node has learnt something meanwhile, the partition or the key may have changed: the rest is compared again.
         if (this.#dropping !== partition) break;
