@@ -2,8 +2,8 @@
  * How the two ends of a connection let each other in ([SEC-1]). The invariant: an end is let in only if it has the room's
  * key, has sent this hello on this very connection, and means this node by it. Until then, nothing else from it is taken.
  *
- *   connected ─(our hello)─► greeted ─(its hello; our proof)─► proving ─(its proof)─► in
- *                               └──────────────┴─(anything else)─► refused
+ *   connected ─(its hello; our proof)─► proving ─(its proof)─► in
+ *       └──────────────────────────────────┴─(anything else)─► refused
  *
  *   hello   0    newest version of this proof that the sender knows, from 1
  *           1    oldest
@@ -31,7 +31,7 @@ const helloLength = 34;
 const helloLongest = 1024;
 
 export class LinkProof {
-  /** It must be sent first. */
+  /** It must be sent before the proof. */
   readonly hello: Uint8Array = Uint8Array.of(version, version, ...randomBytes(32));
   readonly #key: Uint8Array;
   readonly #self: CertifiedPeer;

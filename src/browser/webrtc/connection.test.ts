@@ -99,6 +99,43 @@ describe('[SEC-1] a link of a closed room', () => {
     ]);
   });
 
+  test('opens if the browser shows the answer only after it has opened the channel', async () => {
+    const { a, b, first, second } = await connected(gateOf(idA, keys), gateOf(idB, keys));
+    const answer = first._pc.remoteDescription;
+    first._pc.remoteDescription = null;
+    first.tell('connect');
+    second.tell('connect');
+    await settled();
+    first._pc.remoteDescription = answer;
+    first.tell('connect');
+    await settled();
+    expect([a.log[0], b.log[0]]).toEqual(['open', 'open']);
+  });
+
+  test('opens if the browser loses what the responder sends before it has received anything', async () => {
+    const { a, b, first, second } = await connected(gateOf(idA, keys), gateOf(idB, keys));
+    second.other = undefined;
+    second.tell('connect');
+    await settled();
+    second.other = first;
+    first.tell('connect');
+    await settled();
+    expect([a.log[0], b.log[0]]).toEqual(['open', 'open']);
+  });
+
+  test('opens if the responder is of a build that sends its hello first', async () => {
+    const [own, other] = [gateOf(idA, keys), gateOf(idB, keys)];
+    const { a, first, second } = await connected(own, other);
+    const proof = other.proof(own.self, false, certificate('02'), certificate('01'));
+    second.tell = (_, data) => {
+      const answer = proof.hear(data);
+      if (answer instanceof Uint8Array) second.send(answer);
+    };
+    second.send(proof.hello);
+    await settled();
+    expect([a.log, first.destroyed]).toEqual([['open'], false]);
+  });
+
   test('never opens, and ends, if one end has another secret', async () => {
     const stranger = gateOf(idB, keysOf(createSecret(), '', 'kitchen'));
     const { a, b, first } = await connected(gateOf(idA, keys), stranger);

@@ -179,7 +179,7 @@ class WebRtcConnection implements Connection {
   #receive(data: Uint8Array | string): void {
     // The other side may be ready first: its data proves that the channel is open.
     this.#connected();
-    if (this.#state === 'proving') return this.#receiveProof(data);
+    if (this.#state === 'proving' && this.#proof) return this.#receiveProof(this.#proof, data);
     if (this.#state !== 'open') return;
     if (typeof data === 'string') return this.#reject('bad-frame');
     const accepted = this.#reader.accept(data, performance.now());
@@ -209,16 +209,22 @@ class WebRtcConnection implements Connection {
     const { local, remote } = peer.descriptions;
     this.#proof = this.#prove(local, remote);
     if (this.#proof === undefined) return this.#opened();
+    // A busy Chromium can open the channel before it shows the answer. The peer reports `connect` again once it does.
+    if (remote === '') return;
     this.#state = 'proving';
-    this.#sendUnframed(this.#proof.hello);
+    if (this.#side.initiator) this.#sendUnframed(this.#proof.hello);
   }
 
-  #receiveProof(data: Uint8Array | string): void {
-    const answer = typeof data === 'string' ? 'refused' : this.#proof?.hear(data);
-    if (answer instanceof Uint8Array) return this.#sendUnframed(answer);
+  #receiveProof(proof: LinkProof, data: Uint8Array | string): void {
+    const answer = typeof data === 'string' ? 'refused' : proof.hear(data);
     if (answer === 'in') return this.#opened();
-    this.#events.rejected('proof');
-    this.#fail('malformed');
+    if (answer === 'refused') {
+      this.#events.rejected('proof');
+      return this.#fail('malformed');
+    }
+    // The responder sends its hello second, since Chromium can lose one that leaves as soon as the channel appears.
+    if (!this.#side.initiator) this.#sendUnframed(proof.hello);
+    this.#sendUnframed(answer);
   }
 
   /** Sends a part of the proof. */

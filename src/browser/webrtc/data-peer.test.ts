@@ -14,6 +14,7 @@ class FakeConnection {
   readonly localDescription = { sdp: 'of this end' };
   readonly remoteDescription = { sdp: 'of the other end' };
   onicecandidate = (_: { candidate: object }): void => {};
+  onsignalingstatechange = (): void => {};
   createDataChannel = () => this.channel;
   createOffer = () => new Promise(() => {});
   close(): void {}
@@ -49,6 +50,17 @@ test('[NET-1] simple-peer calls `_maybeReady` when the channel opens, so no stat
   peer.on('connect', connected);
   connection.channel.readyState = 'open';
   connection.channel.onopen();
+  expect(connected).toHaveBeenCalledOnce();
+});
+
+test('[SEC-1] an open channel is reported again when a description has come', () => {
+  const { peer, connection } = connecting();
+  const connected = vi.fn();
+  peer.on('connect', connected);
+  connection.onsignalingstatechange();
+  expect(connected).not.toHaveBeenCalled();
+  connection.channel.readyState = 'open';
+  connection.onsignalingstatechange();
   expect(connected).toHaveBeenCalledOnce();
 });
 

@@ -11,11 +11,12 @@ export class DataPeer extends Peer {
     // With `trickle`, each candidate is sent at once, so nothing waits for the last one. simple-peer starts its timer for
     // that wait all the same, and never clears it. The default of 5 s would keep a Node process alive after `close`.
     super({ ...options, trickle: true, iceCompleteTimeout: 1 });
+    this.on('signalingStateChange', () => this._maybeReady());
   }
 
   /**
-   * Reports `connect` as soon as the channel is open, perhaps more than once. By itself, simple-peer first polls the
-   * browser's statistics for the addresses of the connection. That takes time, and nothing here needs them.
+   * Reports `connect` as soon as the channel is open, and again if a description comes after that. By itself, simple-peer
+   * first polls the browser's statistics for the addresses of the connection. That takes time, and nothing here needs them.
    */
   protected override _maybeReady(): void {
     if (this.channel?.readyState === 'open') this.emit('connect');

@@ -14,6 +14,7 @@ declare module 'simple-peer' {
     signal: (signal: unknown) => void;
     connect: () => void;
     iceStateChange: (state: RTCIceConnectionState) => void;
+    signalingStateChange: (state: RTCSignalingState) => void;
     /** Text comes as text. */
     data: (data: Uint8Array | string) => void;
     close: () => void;
