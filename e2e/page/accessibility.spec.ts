@@ -45,6 +45,16 @@ async function missedByTab(page: Page): Promise<string[]> {
   return walk.evaluate(({ left }) => [...left].map((one) => `${one.localName} ${one.ariaLabel ?? one.textContent}`));
 }
 
+/** Runs in the page: each animation that a script starts stays at its beginning. */
+function holdHighlights(): void {
+  const { animate } = Element.prototype;
+  Element.prototype.animate = function (...options) {
+    const animation = animate.apply(this, options);
+    animation.pause();
+    return animation;
+  };
+}
+
 for (const scene of Object.keys(fixtures)) {
   test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, async ({
     page,
@@ -59,6 +69,16 @@ for (const scene of Object.keys(fixtures)) {
     expect(await missedByTab(page)).toEqual([]);
   });
 }
+
+test('a highlighted line of the cart stays readable if the colours turn dark meanwhile', async ({ page, server }) => {
+  await page.addInitScript(holdHighlights);
+  await show(page, server.url, 'first-visit');
+  const background = () => page.getByTestId('line-loaf').evaluate((line) => getComputedStyle(line).backgroundColor);
+  const isClear = (color: string): boolean => /[,/] 0\)$/.test(color);
+  await expect.poll(async () => isClear(await background())).toBe(false);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  expect(await problemsOf(page)).toEqual([]);
+});
 
 test('with reduced motion a change waits at its first step; in forced colours its messages stand out', async ({
   page,

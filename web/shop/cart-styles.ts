@@ -9,6 +9,7 @@ export const cartStyles = css`
   tb-receipt { min-inline-size: 0; }
   .lines { display: grid; gap: 2px; margin-inline: -8px; }
   .line { display: grid; grid-template-columns: 40px minmax(0, 1fr) auto auto; column-gap: 2px; align-items: center; min-block-size: 50px; padding-inline: 8px 4px; border-radius: 10px; }
+  .line { --glow: color-mix(in srgb, var(--accent-soft) var(--highlight, 0%), transparent); background: var(--glow); box-shadow: 0 0 0 6px var(--glow); }
   .line[data-merged] { background: var(--accent-soft); }
   .line .picture { border-radius: 8px; }
   .text { display: grid; grid-template-columns: minmax(0, 1fr); padding-inline-start: 8px; line-height: 1.15; }

@@ -114,11 +114,10 @@ export class Cart extends LitElement {
 
   /** Only a colour fades, so it is shown with reduced motion, too. */
   #highlight(heard: readonly Line[]): void {
-    const lit = { background: 'var(--accent-soft)', boxShadow: '0 0 0 6px var(--accent-soft)' };
     for (const line of this.renderRoot.querySelectorAll<HTMLElement>('.line'))
       if (heard.some(({ item }) => item === line.dataset.item))
         line.animate(
-          [0, 0.5].map((offset) => ({ ...lit, offset })),
+          [0, 0.5].map((offset) => ({ '--highlight': '100%', offset })),
           highlightMs,
         );
   }
