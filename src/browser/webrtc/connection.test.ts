@@ -102,7 +102,7 @@ describe('[SEC-1] a link of a closed room', () => {
   test('opens if the browser shows the answer only after it has opened the channel', async () => {
     const { a, b, first, second } = await connected(gateOf(idA, keys), gateOf(idB, keys));
     const answer = first._pc.remoteDescription;
-    first._pc.remoteDescription = null;
+    Object.assign(first._pc, { remoteDescription: null });
     first.tell('connect');
     second.tell('connect');
     await settled();
@@ -127,8 +127,9 @@ describe('[SEC-1] a link of a closed room', () => {
     const [own, other] = [gateOf(idA, keys), gateOf(idB, keys)];
     const { a, first, second } = await connected(own, other);
     const proof = other.proof(own.self, false, certificate('02'), certificate('01'));
+    if (proof === undefined) throw new Error('a room with a secret has proofs');
     second.tell = (_, data) => {
-      const answer = proof.hear(data);
+      const answer = data instanceof Uint8Array && proof.hear(data);
       if (answer instanceof Uint8Array) second.send(answer);
     };
     second.send(proof.hello);
