@@ -73,10 +73,17 @@ export const claims: readonly Mutant[] = [
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {
+    name: 'a new owner is complete as soon as the old owner is back',
+    file: 'repair/hand-off.ts',
+    find: ' || this.#awaitsSource(partition)',
+    replace: '',
+    test: 'sim/scenarios/former-owners.test.ts',
+  },
+  {
     name: 'a new owner ignores nodes that went out before it came',
     file: 'repair/hand-off.ts',
-    find: 'this.#env.missing(partition, true)',
-    replace: 'this.#env.missing(partition, false)',
+    find: 'this.#env.missing(partition, true).length',
+    replace: 'this.#env.missing(partition, false).length',
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {

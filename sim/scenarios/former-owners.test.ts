@@ -286,3 +286,28 @@ describe('an owner that was complete does not vouch for the writes of its absent
     for (const key of moved) expect(cluster.get(newcomer, key)).toMatchObject(missed);
   });
 });
+
+test('[GET-13] a new owner does not count a miss before it has compared with the old owner that is back', () => {
+  const cluster = new Cluster(3, { replication: one, times: { outAfter: 20_000 } });
+  const [gone, host] = [cluster.host(0), cluster.host(1)];
+  const keys = many.filter((key) => cluster.owners(key)[0] === gone);
+  for (const key of keys) cluster.put(gone, key, 'apple');
+  cluster.settle();
+  cluster.crash(gone);
+  const times = ringTimesOf({ ...defaultTimes, outAfter: 20_000 });
+  cluster.answer(host, { kind: 'configure', config: { n: 2, r: 1, w: 1, times } });
+  cluster.until(() => cluster.status(host, gone) === 'out', 'the owner to be out');
+  cluster.wait(20_000);
+  cluster.world.start(gone);
+  const gets = [];
+  for (let round = 0; round < 100; round++) {
+    for (const reader of cluster.except(gone)) gets.push(...keys.map((key) => cluster.beginGet(reader, key)));
+    cluster.wait(5);
+  }
+  cluster.settle();
+  const outcomes = gets.flatMap(({ replies }) =>
+    replies.flatMap((reply) => (reply.kind === 'get' ? [reply.outcome] : [])),
+  );
+  expect(outcomes.filter(({ siblings, quorum }) => siblings.length === 0 && quorum === 'met').length).toBe(0);
+  expect(outcomes.at(-1)).toMatchObject({ quorum: 'met' });
+});

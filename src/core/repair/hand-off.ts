@@ -22,16 +22,21 @@ import type { Backoff } from './backoff.ts';
 
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
 
+/** What this node has learnt of a partition since its last loss there. */
+interface Learnt {
+  readonly losses: number;
+  /** The nodes from which it has learnt all that they had. */
+  readonly from: Set<NodeId>;
+  /** Whether these were all nodes within reach, at some time. */
+  readonly isFromAll?: true;
+}
+
 export class HandOff {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #backoff: Backoff;
   readonly #covered = new Map<NodeId, Map<Partition, number>>();
-  /**
-   * The nodes from which this node has learnt all that they had of a
-   * partition, since its last loss there. `all`: all that were within reach.
-   */
-  readonly #learnt = new Map<Partition, { readonly losses: number; readonly from: Set<NodeId> | 'all' }>();
+  readonly #learnt = new Map<Partition, Learnt>();
   /** Partitions of which this node had all when no holder was missing, or has learnt all from a node that had. */
   readonly #whole = new Set<Partition>();
   /**
@@ -131,7 +136,7 @@ export class HandOff {
     if (isWhole) this.#whole.add(partition);
     const learnt = this.#learnt.get(partition);
     if (learnt?.losses !== losses) this.#learnt.set(partition, { losses, from: new Set([from]) });
-    else if (learnt.from !== 'all') learnt.from.add(from);
+    else learnt.from.add(from);
     // Checked at once, not at the next request: until then an owner may have gone.
     this.isWhole(partition);
   }
@@ -161,8 +166,23 @@ export class HandOff {
     const isWholeForGood = this.#isKept && (this.#whole.has(partition) || this.#had.has(partition));
     if (isWholeForGood && this.#replica.losses.of(partition) === 0) return true;
     if (!this.#hasLearntAll(partition)) return false;
-    if (!this.#whole.has(partition) && !this.#isMissed(partition)) this.#whole.add(partition);
-    return this.#whole.has(partition);
+    if (this.#whole.has(partition)) return true;
+    if (this.#isMissed(partition) || this.#awaitsSource(partition)) return false;
+    this.#whole.add(partition);
+    return true;
+  }
+
+  /** Whether this node has yet to learn from a node within reach. One that is back is missed no longer, but may have more. */
+  #awaitsSource(partition: Partition): boolean {
+    const from = this.#learnt.get(partition)?.from;
+    return this.#sources(partition).some((node) => !from?.has(node));
+  }
+
+  /** The nodes within reach that may have data of the partition: its other owners, and those that have to hand it over. */
+  #sources(partition: Partition): NodeId[] {
+    const { primaries } = this.#env.preference(partition);
+    const owners = primaries.filter((node) => node !== this.#env.self && this.#env.isUsable(node));
+    return [...owners, ...this.#env.holders(partition)];
   }
 
   /** Whether this node is whole, or is the only owner and lacks only what its own disk has lost: no node brings that back. */
@@ -179,7 +199,7 @@ export class HandOff {
 
   /** Whether there may be acknowledged writes of the partition that only absent nodes have. */
   #isMissed(partition: Partition): boolean {
-    if (this.#isKept && this.#env.owns(partition) && this.#learnt.get(partition)?.from === 'all') return false;
+    if (this.#isKept && this.#env.owns(partition) && this.#learnt.get(partition)?.isFromAll) return false;
     // A new owner may not know who had the partition before it came: any node may have, unless it has said otherwise.
     if (!this.#had.has(partition)) return this.#env.missing(partition, true).length > 0;
     const missing = this.#env.missing(partition, this.#partial.has(partition));
@@ -243,18 +263,18 @@ export class HandOff {
   #hasLearntAll(partition: Partition): boolean {
     const losses = this.#replica.losses.of(partition);
     const learnt = this.#learnt.get(partition);
+    if (learnt?.losses === losses && learnt.isFromAll) return true;
     const from = learnt?.losses === losses ? learnt.from : undefined;
-    if (from === 'all') return true;
     const { self, ring } = this.#env;
     const others = this.#env.preference(partition).primaries.filter((node) => node !== self);
-    const sources = [...others.filter((node) => this.#env.isUsable(node)), ...this.#env.holders(partition)];
+    const sources = this.#sources(partition);
     if (others.length > 0 && sources.length === 0) return false;
     // A node that is alone lacks nothing of others. But if it has lost something itself, no node brings that back.
     const isAlone = sources.length === 0 && !this.#replica.losses.isInDoubt(partition, this.#env.now);
     // An absent member may have learnt more since, so this holds only for the moment.
     if (isAlone && ring.members.size > 1) return true;
     if (!isAlone && !(from && sources.every((node) => from.has(node)))) return false;
-    this.#learnt.set(partition, { losses, from: 'all' });
+    this.#learnt.set(partition, { losses, from: from ?? new Set(), isFromAll: true });
     this.#replica.losses.settled(partition);
     return true;
   }
