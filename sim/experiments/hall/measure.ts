@@ -87,20 +87,28 @@ function messagesAtRest(hall: Hall): HallFigures['idle'] {
   return { member: rate(hall.members), visitor: rate(hall.visitors) };
 }
 
-/** Looks at the links of all visitors from now on. Returns the most so far of those that have never been members. */
+/**
+ * Looks at the links of all visitors from now on. Returns the most so far of those that were never members, nor called to join. A
+ * visitor that is called links to all members first, and may close before it has joined.
+ */
 function watchLinks(hall: Hall): () => number {
   const { world } = hall;
   const most = new Map<Host, number>();
-  const members = new Set<Host>();
+  const joiners = new Set<Host>();
+  world.observe({
+    stepped: (host, input) => {
+      if (input.type === 'message' && input.message.type === 'status' && input.message.census?.join) joiners.add(host);
+    },
+  });
   const look = (): void => {
     for (const host of world.live()) {
-      if (host.isMember) members.add(host);
+      if (host.isMember) joiners.add(host);
       most.set(host, Math.max(most.get(host) ?? 0, world.network.linksOf(host.id).length));
     }
     world.after(times.lookAtLinks, look);
   };
   look();
-  return () => Math.max(...[...most].flatMap(([host, links]) => (members.has(host) ? [] : [links])));
+  return () => Math.max(...[...most].flatMap(([host, links]) => (joiners.has(host) ? [] : [links])));
 }
 
 /** The last write comes while the fault lasts. The time begins again whenever the ring is not calm, or has another state. */
