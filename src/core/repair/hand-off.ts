@@ -22,7 +22,7 @@ import type { Backoff } from './backoff.ts';
 
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
 
-/** What this node has learnt of a partition since its last loss there. */
+/** This node keeps one record for each partition. If its storage loses something there, it begins a new one. */
 interface Learnt {
   readonly losses: number;
   /** The nodes from which it has learnt all that they had. */
