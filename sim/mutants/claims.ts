@@ -73,6 +73,13 @@ export const claims: readonly Mutant[] = [
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {
+    name: 'a former owner vouches for a partition that it has dropped',
+    file: 'repair/hand-off.ts',
+    find: 'this.#dropping = partition;\n      this.#wereWhole.delete(partition);',
+    replace: 'this.#dropping = partition;',
+    test: 'src/core/repair/hand-off.test.ts',
+  },
+  {
     name: 'a new owner is complete as soon as the old owner is back',
     file: 'repair/hand-off.ts',
     find: ' || this.#awaitsSource(partition)',

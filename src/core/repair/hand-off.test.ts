@@ -102,3 +102,31 @@ test('[XFER-1] a settled partition is settled only in a ring with the same numbe
   expect(still.length).toBeGreaterThan(0);
   expect(still.filter((partition) => handOff.isWhole(partition))).toEqual([]);
 });
+
+test('[GET-13] a former owner says that it has all only until it drops the partition', () => {
+  const found: RingEvent = { stamp: [1, names[0] ?? ''], kind: 'found', partitions: 16, n: 3, r: 2, w: 2 };
+  const { node, parts, replica, handOff, owned, peers } = member(found);
+  const before = owned();
+  for (const partition of before) for (const peer of peers) handOff.learnt(partition, peer, true);
+  const state = { seen: [['x', 0, [1, 1]]], live: [] } as const;
+  for (let i = 0; i < 100; i++) {
+    if (before.includes(replica.place(`key${i}`).partition))
+      replica.ended(replica.store(`key${i}`, state, [], true) ?? 0, true, 0);
+  }
+
+  const successor = 'ffffffffffff';
+  const join: RingEvent = { stamp: [9, successor], kind: 'join', node: successor, weight: 4, zone: successor };
+  node.step(3, { type: 'peer-up', peer: successor });
+  node.step(4, { type: 'message', from: successor, message: { type: 'history', events: [found, ...joins, join] } });
+  handOff.ringChanged();
+  const lost = parts.env.extras();
+  expect(lost.length).toBeGreaterThan(0);
+  expect(handOff.partial(lost)).toEqual({});
+
+  for (const partition of lost) {
+    for (const peer of parts.env.preference(partition).primaries)
+      handOff.cover(peer, partition, replica.revision(partition));
+  }
+  handOff.dropHandedOver();
+  expect(handOff.partial(lost)).toEqual({ partial: lost });
+});
