@@ -148,7 +148,7 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   await banner(nth(tabs, 0)).getByRole('button', { name: 'Reconnect' }).click();
   for (const tab of [...tabs, late]) {
     await expect(banner(tab)).toBeHidden();
-    await expect(tab.page.getByTestId('health')).toContainText('4 tabs connected');
+    await expect(tab.page.getByTestId('health')).toContainText(/^4 tabs connected/);
   }
 });
 
@@ -169,6 +169,6 @@ test('Heal reaches a tab that was alone on its side and was reloaded meanwhile',
   await heal(healer.page);
   for (const tab of tabs) {
     await expect(banner(tab)).toBeHidden();
-    await expect(tab.page.getByTestId('health')).toContainText('3 tabs connected');
+    await expect(tab.page.getByTestId('health')).toContainText(/^3 tabs connected/);
   }
 });

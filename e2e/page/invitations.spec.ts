@@ -136,7 +136,7 @@ test('[HOST-2] [HOST-3] links with parameters, or with an encoded #, lead into t
     await page.goto('about:blank');
     await page.goto(form);
     await expect(page).toHaveURL(link);
-    await expect(page.getByTestId('health')).toContainText('2 tabs');
+    await expect(page.getByTestId('health')).toContainText(/^2 tabs connected/);
   }
   const tab = await cluster.adopt(page);
   expect(await invitation(tab)).toBe(link);

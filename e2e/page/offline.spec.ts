@@ -48,7 +48,7 @@ test('[HOST-2] a page that is reloaded without its server is the same node with 
   const other = await browser.newPage();
   try {
     await other.goto(invitation);
-    await expect(other.getByTestId('health')).toContainText('2 tabs connected', { timeout: 40_000 });
+    await expect(other.getByTestId('health')).toContainText(/^2 tabs connected/, { timeout: 40_000 });
     await expect(other.getByTestId('line-loaf').getByRole('spinbutton')).toHaveValue('2');
   } finally {
     await other.close();
@@ -82,7 +82,7 @@ test('[HOST-5] a newer build waits until the user asks for it, and the other tab
   await expect(page.getByTestId('health')).toHaveText('5 tabs connected');
   expect(await isKept(page)).toBe(true);
   await other.goto(page.url());
-  await expect(other.getByTestId('health')).toContainText('2 tabs');
+  await expect(other.getByTestId('health')).toContainText(/^2 tabs connected/);
   await server.close();
   const folder = await newerBuild();
   const newer = await startServer({ dist: folder, port: server.port });

@@ -27,7 +27,7 @@ test('one press kills all other tabs of the room, and each comes back as the sam
   await nth(tabs, 1).page.getByRole('button', { name: 'Start it now' }).click();
   await nth(tabs, 2).page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
   for (const each of pages) {
-    await expect(each.getByTestId('health')).toContainText('3 tabs connected', { timeout: 60_000 });
+    await expect(each.getByTestId('health')).toContainText(/^3 tabs connected/, { timeout: 60_000 });
     for (const item of ['honey', 'lemon']) await expect(each.getByTestId(`line-${item}`)).toBeVisible();
   }
   expect((await cluster.all((tab) => tab.view())).map(({ self }) => self.id).toSorted()).toEqual(cluster.ids);
@@ -52,7 +52,7 @@ test('one press pauses a tab: the others go on without it, and it does its waiti
   await expect(page.getByTestId('receipt')).toContainText('Saved');
   await expect(page.getByTestId('line-lemon')).toBeHidden();
   for (const { page: each } of tabs) {
-    await expect(each.getByTestId('health')).toContainText('3 tabs connected', { timeout: 45_000 });
+    await expect(each.getByTestId('health')).toContainText(/^3 tabs connected/, { timeout: 45_000 });
     for (const item of ['honey', 'lemon']) await expect(each.getByTestId(`line-${item}`)).toBeVisible();
   }
 });
@@ -86,7 +86,7 @@ test('[HINT-1] before a tab is killed, the page says how many keys will lack an 
   const said = Number(/(\d+)% of all keys lack an owner/.exec(effects)?.[1]);
   expect(said, effects).toBeGreaterThan(0);
   await expect.poll(async () => Math.abs((await kept()) - said)).toBeLessThanOrEqual(2);
-  await expect(page.getByTestId('health')).toContainText('5 tabs connected', { timeout: 45_000 });
+  await expect(page.getByTestId('health')).toContainText(/^5 tabs connected/, { timeout: 45_000 });
   await expect.poll(kept).toBe(0);
   expect((await first.view()).ring.hash).toBe(hash);
 });

@@ -177,7 +177,7 @@ test('two tabs fill a cart by its buttons, edit it apart, and see it merged', { 
       const half = page.locator('.side').filter({ has: heading });
       await expect(half.getByRole('listitem')).toHaveText([`1 × ${own}`, '2 × Sourdough']);
     }
-    await expect(page.getByTestId('health')).toContainText('2 tabs connected');
+    await expect(page.getByTestId('health')).toContainText(/^2 tabs connected/);
   }
   await mine.getByRole('button', { name: 'Remove Sourdough' }).click();
   await expect(line(theirs, 'loaf')).toHaveCount(0);
@@ -263,7 +263,7 @@ test('a first visit shows a cart and an invitation, by which another tab joins',
   const opened = page.context().waitForEvent('page');
   await invitation.click();
   const other = await opened;
-  for (const tab of [other, page]) await expect(tab.getByTestId('health')).toContainText('2 tabs connected');
+  for (const tab of [other, page]) await expect(tab.getByTestId('health')).toContainText(/^2 tabs connected/);
   const joined = Math.round(await other.evaluate(() => performance.now()));
   figure(`another tab had joined ${joined} ms after its navigation began`);
   await expect(line(other, 'honey')).toBeVisible();

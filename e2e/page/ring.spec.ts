@@ -188,7 +188,7 @@ test('[RING-4] before a weight changes or a tab leaves, the page predicts what m
   // The tab has left the ring, and can join it again.
   await expect(page.locator('tabring-inspector')).toHaveCount(0);
   await page.getByTestId('left').getByRole('button', { name: 'Reload' }).click();
-  await expect(page.getByTestId('health')).toContainText('5 tabs connected');
+  await expect(page.getByTestId('health')).toContainText(/^5 tabs connected/);
 });
 
 test('[MEM-3] the ring shows that a killed tab is out of reach, in the picture and in the details of its link', async ({
