@@ -15,7 +15,7 @@ const pure = { isolate: false, testTimeout };
 const edges = {
   testTimeout,
   hookTimeout: testTimeout,
-  setupFiles: ['checks/patient-waits.ts'],
+  setupFiles: ['tests/repository/patient-waits.ts'],
   expect: { poll: { timeout: 20_000 } },
 };
 
@@ -33,13 +33,13 @@ export default defineConfig({
         test: {
           ...edges,
           name: 'edges',
-          include: ['{src,signaling-server,web,checks,scripts}/**/*.test.ts'],
+          include: ['{src,signaling-server,web,tests/repository,scripts}/**/*.test.ts'],
           exclude: ['src/core/**'],
         },
       },
       {
         plugins: [simplePeerPlugin()],
-        test: { ...edges, name: 'long-edges', include: ['{cli,integration,stress}/**/*.test.ts'] },
+        test: { ...edges, name: 'long-edges', include: ['{cli,tests/servers,tests/robustness}/**/*.test.ts'] },
       },
     ],
   },

@@ -1,7 +1,7 @@
 /**
  * The code examples of README.md and docs/GUIDE.md. The invariant: each example on these pages is, line for line, code that a
- * test runs. The examples of the API run here, in memory; those in consumers/app, and the excerpts of
- * examples/, run in consumers/*.spec.ts.
+ * test runs. The examples of the API run here, in memory; those in tests/package/app, and the excerpts of
+ * examples/, run in tests/package/*.spec.ts.
  */
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
@@ -235,7 +235,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
     'node.mjs',
     'sim.mjs',
   ];
-  const run = [...here, ...consumers.map((name) => textOf(`../consumers/app/${name}`))];
+  const run = [...here, ...consumers.map((name) => textOf(`../tests/package/app/${name}`))];
 
   const shown = [...blocksIn(textOf('../README.md')), ...blocksIn(textOf('../docs/GUIDE.md'))];
   const plain = shown.map((block) => (run.includes(block) ? block : withoutImport(block)));

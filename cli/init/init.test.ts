@@ -1,4 +1,4 @@
-/** `tabring init` on real folders. consumers/examples.spec.ts installs and runs what it makes. */
+/** `tabring init` on real folders. tests/package/examples.spec.ts installs and runs what it makes. */
 import { execFileSync } from 'node:child_process';
 import { cp, lstat, mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

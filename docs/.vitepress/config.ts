@@ -29,7 +29,7 @@ export default defineConfig({
   description: 'An always-writeable key-value store whose nodes are browser tabs',
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(icon)}` }]],
   srcDir: root,
-  srcExclude: ['checks/api/**', 'test-results/**'],
+  srcExclude: ['tests/repository/api/**', 'test-results/**'],
   rewrites: addressOf,
   outDir: join(root, 'site/html'),
   markdown: {

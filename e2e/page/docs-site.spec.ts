@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { serveFolder } from '../../consumers/serve.ts';
+import { serveFolder } from '../../tests/package/serve.ts';
 import { problemsOf } from '../support/accessibility.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -1,4 +1,4 @@
-/** Cases that take too long on workerd, or cannot be caused there. integration/worker.test.ts has the rest. */
+/** Cases that take too long on workerd, or cannot be caused there. tests/servers/worker.test.ts has the rest. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { limitsWith } from '../limits.ts';
 import { Connection } from './connection.ts';

@@ -1,6 +1,6 @@
 /**
  * The oldest versions in which Tabring runs. vite.config.ts builds the page for
- * them, and checks/browsers.test.ts checks the code and the README against them.
+ * them, and tests/repository/browsers.test.ts checks the code and the README against them.
  */
 export const oldestBrowsers = { Chrome: 123, Edge: 123, Firefox: 120, Safari: 17.5 };
 

@@ -5,8 +5,8 @@ import { expect, test, vi } from 'vitest';
 import './react.test.ts';
 import './react-collections.test.ts';
 
-vi.mock('react', () => vi.importActual('../../consumers/node_modules/react'));
-vi.mock('react-dom/client', () => vi.importActual('../../consumers/node_modules/react-dom/client'));
-vi.mock('react-dom/server', () => vi.importActual('../../consumers/node_modules/react-dom/server'));
+vi.mock('react', () => vi.importActual('../../tests/package/node_modules/react'));
+vi.mock('react-dom/client', () => vi.importActual('../../tests/package/node_modules/react-dom/client'));
+vi.mock('react-dom/server', () => vi.importActual('../../tests/package/node_modules/react-dom/server'));
 
 test('this is React 18', () => expect(version).toMatch(/^18\./));

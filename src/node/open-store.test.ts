@@ -1,4 +1,4 @@
-/** `tabring/node` in this process. consumers/scripts.spec.ts has the tests of whole processes, and of folders. */
+/** `tabring/node` in this process. tests/package/scripts.spec.ts has the tests of whole processes, and of folders. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -2,7 +2,7 @@
 import { supportedBrowsers } from '../api/browsers.ts';
 import { UnsupportedError } from '../api/errors.ts';
 
-/** Features that browsers of 2022 and before may lack. checks/browsers.test.ts says which ones belong here. */
+/** Features that browsers of 2022 and before may lack. tests/repository/browsers.test.ts says which ones belong here. */
 export const recent = [
   'AbortSignal.prototype.throwIfAborted',
   'AbortSignal.timeout',

@@ -19,7 +19,7 @@ import type { Protocols } from './greeting.ts';
 /** `oldest`: the lowest protocol that this build can talk with. */
 export const protocols: Protocols = { protocol: 7, oldest: 3 };
 
-/** By protocol, a hash of all schemas of messages; `checks/formats.test.ts` holds the last against the code. */
+/** By protocol, a hash of all schemas of messages; `tests/repository/formats.test.ts` holds the last against the code. */
 export const protocolHashes: Readonly<Record<number, string>> = {
   2: '19527a1224032727',
   3: 'cffcb178e4ddb80d',

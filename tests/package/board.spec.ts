@@ -1,0 +1,120 @@
+/** examples/board in real tabs, used only through its page. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { type RingTab, test } from '../../src/testing/playwright.ts';
+import { buildBoard } from './board.ts';
+import { serveFolder } from './serve.ts';
+
+const cardsOf = (page: Page): Locator => page.getByRole('list', { name: 'Cards' });
+const peopleOf = (page: Page): Locator => page.getByRole('list', { name: 'Who is here' }).getByRole('listitem');
+const cardAt = ({ page }: RingTab, at: number): Locator => cardsOf(page).getByRole('listitem').nth(at);
+const press = (tab: RingTab, at: number, name: string) => cardAt(tab, at).getByRole('button', { name }).click();
+
+async function add({ page }: RingTab, title: string): Promise<void> {
+  await page.getByLabel('New card').fill(title);
+  await page.getByRole('button', { name: 'Add' }).click();
+}
+
+/** Each card as a line: its check mark, its title, and its likes. Runs in the page. */
+const linesIn = (list: Element): string[] =>
+  [...list.children].map((card) => {
+    const [done, title] = card.querySelectorAll('input');
+    return `[${done?.checked ? 'x' : ' '}] ${title?.value} ${card.querySelector('button')?.textContent}`;
+  });
+
+/** Waits until each tab shows these cards, and has receipts for all its edits. */
+async function expectCards(tabs: readonly RingTab[], lines: readonly string[]): Promise<void> {
+  for (const { page } of tabs) {
+    await expect.poll(() => cardsOf(page).evaluate(linesIn), { timeout: 60_000 }).toEqual(lines);
+    await expect(cardsOf(page)).toHaveAttribute('aria-busy', 'false');
+  }
+}
+
+async function expectPeople(tabs: readonly RingTab[]): Promise<void> {
+  for (const { page } of tabs) await expect(peopleOf(page)).toHaveCount(tabs.length, { timeout: 60_000 });
+}
+
+test('six tabs of the board end equal after typing, a cut, an offline reload of a visitor, and a late tab', async ({
+  ring,
+}) => {
+  test.setTimeout(300_000);
+  await using served = await serveFolder(await buildBoard());
+  const errors: string[] = [];
+  const prepare = async (page: Page): Promise<void> => {
+    page.setDefaultTimeout(60_000);
+    page.on('pageerror', (error) => errors.push(String(error)));
+  };
+  const open = async (): Promise<RingTab> => (await ring.open(1, { url: `${served.url}/#/r/kitchen`, prepare }))[0];
+  const [ada, ben, third, fourth, fifth] = [await open(), await open(), await open(), await open(), await open()];
+  await ring.agreed(60_000);
+  const visitor = await open();
+  expect(await visitor.store.evaluate((store) => store.view().members.map(({ id }) => id))).not.toContain(visitor.id);
+
+  await test.step('all tabs see each other, and each card', async () => {
+    await ada.page.getByLabel('Your name').fill('Ada');
+    await expectPeople(ring.tabs);
+    await expect(peopleOf(visitor.page).filter({ hasText: 'Ada' })).toHaveCount(1);
+    for (const title of ['buy tea', 'rum', 'salt']) await add(ada, title);
+    await expectCards(ring.tabs, ['[ ] buy tea ♥ 0', '[ ] rum ♥ 0', '[ ] salt ♥ 0']);
+  });
+
+  await test.step('a title keeps its caret and its letters while all other tabs like its card', async () => {
+    const field = cardAt(ben, 0).getByLabel('Title');
+    await field.focus();
+    await field.evaluate((input: HTMLInputElement) => input.setSelectionRange(4, 4));
+    const likes = ring.tabs.filter((tab) => tab !== ben).map((tab) => press(tab, 0, 'Like'));
+    await Promise.all([ben.page.keyboard.type('fine green ', { delay: 30 }), ...likes]);
+    await expectCards(ring.tabs, ['[ ] buy fine green tea ♥ 5', '[ ] rum ♥ 0', '[ ] salt ♥ 0']);
+  });
+
+  await test.step('the edits of both sides of a cut stay', async () => {
+    const [here, there] = [
+      [ada, third, visitor],
+      [ben, fourth, fifth],
+    ];
+    await ring.cut(here, there);
+    await expectPeople(here);
+    await expectPeople(there);
+    await cardAt(ada, 1).getByLabel('Title').fill('dark rum');
+    await press(ada, 1, 'Like');
+    await press(ada, 2, 'Delete');
+    await cardAt(ben, 1).getByLabel('Done').check();
+    await press(ben, 1, 'Like');
+    await press(ben, 1, 'Move up');
+    await expectCards([ada], ['[ ] buy fine green tea ♥ 5', '[ ] dark rum ♥ 1']);
+    await expectCards([ben], ['[x] rum ♥ 1', '[ ] buy fine green tea ♥ 5', '[ ] salt ♥ 0']);
+    await ring.heal();
+    await expectCards(ring.tabs, ['[x] dark rum ♥ 2', '[ ] buy fine green tea ♥ 5']);
+    await expectPeople(ring.tabs);
+  });
+
+  await test.step('a visitor has its cards and its edits after reloads without a network', async () => {
+    const { page } = visitor;
+    const reload = async (): Promise<void> => {
+      await page.reload();
+      await expect(page.getByRole('status')).toHaveText('offline');
+    };
+    await expect.poll(() => page.evaluate(async () => (await caches.match(location.href))?.ok)).toBe(true);
+    await page.context().setOffline(true);
+    await reload();
+    await expectCards([visitor], ['[x] dark rum ♥ 2', '[ ] buy fine green tea ♥ 5']);
+    await add(visitor, 'honey');
+    await press(visitor, 0, 'Delete');
+    await press(visitor, 0, 'Like');
+    await expectCards([visitor], ['[ ] buy fine green tea ♥ 6', '[ ] honey ♥ 0']);
+    await reload();
+    await expectCards([visitor], ['[ ] buy fine green tea ♥ 6', '[ ] honey ♥ 0']);
+    await expectPeople([ada, ben, third, fourth, fifth]);
+    await cardAt(ada, 1).getByLabel('Done').check();
+    await page.context().setOffline(false);
+  });
+
+  await test.step('a late tab shows what all others show', async () => {
+    await open();
+    await expectCards(ring.tabs, ['[x] buy fine green tea ♥ 6', '[ ] honey ♥ 0']);
+    await expectPeople(ring.tabs);
+    for (const { page } of ring.tabs) await expect(page.getByRole('status')).toHaveText('live');
+    await ring.closeTab(ada);
+    await expectPeople(ring.tabs);
+  });
+  expect(errors).toEqual([]);
+});

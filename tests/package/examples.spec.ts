@@ -1,0 +1,135 @@
+/** Each template as `tabring init` of the packed package makes it: its own test, its development server, and its build. */
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { templates } from '../../cli/init/templates.ts';
+import { launchOptions } from '../../e2e/support/launch.ts';
+import { test as base } from '../../src/testing/playwright.ts';
+import { emptyFolder, run, runWith } from './empty.ts';
+import { root, tarball } from './pack.ts';
+import { serving } from './serving.ts';
+
+/** The packages that the templates name, each in the oldest version that they allow, so that no release changes a run. */
+async function packagesOfTemplates(): Promise<Set<string>> {
+  const packages = new Set<string>();
+  for (const template of Object.keys(templates)) {
+    const manifest = JSON.parse(await readFile(join(root, 'examples', template, 'package.json'), 'utf8'));
+    for (const [name, range] of Object.entries<string>({ ...manifest.dependencies, ...manifest.devDependencies }))
+      packages.add(name === 'tabring' ? tarball() : `${name}@${range.replace('^', '')}`);
+  }
+  return packages;
+}
+
+const test = base.extend<{ init: (template: string) => Promise<string> }, { installed: string }>({
+  /** One installation for all templates. Each finds its packages in the folder above it. */
+  installed: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
+    async ({}, use) =>
+      emptyFolder(async (folder) => {
+        // With workspaces, Vite may serve the files of this folder, as it would those of a project's own node_modules.
+        await writeFile(join(folder, 'package.json'), '{ "private": true, "workspaces": [] }');
+        await run(folder, 'npm', 'install', '--prefer-offline', ...(await packagesOfTemplates()));
+        await use(folder);
+      }),
+    { scope: 'worker', timeout: 300_000 },
+  ],
+  init: ({ installed }, use, { testId }) =>
+    use(async (template) => {
+      const name = `Übung ${template} ${testId.slice(-6)}`;
+      await run(installed, 'node_modules/.bin/tabring', 'init', name, '--template', template);
+      // For Vite's cache.
+      await mkdir(join(installed, name, 'node_modules'));
+      return join(installed, name);
+    }),
+});
+
+/** `prepare` makes a page add its warnings and errors to `complaints`. */
+function listen() {
+  const complaints: string[] = [];
+  const prepare = async (page: Page): Promise<void> => {
+    page.on('pageerror', (error) => complaints.push(String(error)));
+    page.on('console', (message) => {
+      if (['warning', 'error'].includes(message.type())) complaints.push(message.text());
+    });
+  };
+  return { complaints, prepare };
+}
+
+/** A busy machine makes Vite's bundler remark on its own speed. */
+const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_TIMINGS\][\s\S]*/m, '').trim();
+
+const invitation = /#\/r\/~\w+\?s=[\w-]{43}$/;
+
+for (const template of Object.keys(templates))
+  test(`[INIT-3] ${template}: its test passes, and only development has the inspector`, async ({ init, ring }) => {
+    const folder = await init(template);
+    const { complaints, prepare } = listen();
+
+    await test.step('npm run dev, and npm test beside it', async () => {
+      using server = await serving(folder, 'npm', 'run', '-s', 'dev', '--', '--host', '127.0.0.1', '--port', '0');
+      const [{ page }] = await ring.open(1, { url: server.url, prepare });
+      await expect(page).toHaveURL(invitation);
+      await expect(page.getByRole('button', { name: 'Tabring inspector' })).toBeVisible();
+      await ring.close();
+      expect([server.warnings(), complaints]).toEqual(['', []]);
+
+      const { stdout } = await runWith({ CHROMIUM: launchOptions.executablePath }, folder, 'npm', 'test');
+      expect(stdout).toContain('1 passed');
+    });
+
+    await test.step('npm run build, and npm start', async () => {
+      const { stderr } = await runWith({}, folder, 'npm', 'run', '-s', 'build');
+      expect(withoutTimings(stderr)).toBe('');
+      using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
+      const [{ page }] = await ring.open(1, { url: server.url, prepare });
+      await expect(page).toHaveURL(invitation);
+      await expect(page.locator('main output')).toHaveText(/live|saved|the bot is away/);
+      await expect.poll(() => page.workers().length).toBe(1);
+      expect(await page.evaluate(() => customElements.get('tabring-inspector') !== undefined)).toBe(false);
+      await ring.close();
+      expect(complaints).toEqual([]);
+    });
+  });
+
+test('[SEC-3] the address of the list invites to its room, even after the secret was replaced', async ({
+  init,
+  ring,
+}) => {
+  const folder = await init('list');
+  await run(folder, 'npm', 'run', 'build');
+  using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
+  const [one] = await ring.open(1, { url: server.url });
+  const first = one.page.url();
+  const [two] = await ring.open(1, { url: first });
+  await ring.agreed();
+  await one.store.evaluate((store) => store.rotate());
+  await expect.poll(() => two.page.url()).not.toBe(first);
+  await expect(one.page).toHaveURL(two.page.url());
+  const [three] = await ring.open(1, { url: two.page.url() });
+  await ring.agreed();
+
+  await test.step('text stays text, and a deleted item goes in all tabs', async () => {
+    await one.page.getByLabel('New item').fill('<b>tea</b>');
+    await one.page.keyboard.press('Enter');
+    await three.page.getByRole('listitem').filter({ hasText: '<b>tea</b>' }).getByLabel('Delete').click();
+    for (const { page } of ring.tabs) await expect(page.getByRole('listitem')).toHaveCount(0);
+  });
+
+  await test.step('a cut invitation opens nothing, and the bare address returns to the last room', async () => {
+    const page = await two.page.context().newPage();
+    await page.goto(two.page.url().slice(0, -1));
+    await expect(page.getByRole('alert')).toContainText('Ask for the whole link');
+    await page.goto(server.url);
+    await expect(page).toHaveURL(two.page.url());
+  });
+});
+
+test('[INIT-3] the test of a template finds a Chromium on the PATH, or says how to get one', async ({ init }) => {
+  const folder = await init('list');
+  const script = "import('./playwright.config.js').then((config) => console.log(config.default.use.launchOptions))";
+  const machine = { CHROMIUM: '', PATH: folder, PLAYWRIGHT_BROWSERS_PATH: folder };
+  const load = (more = {}) => runWith({ ...machine, ...more }, folder, process.execPath, '--eval', script);
+  await writeFile(join(folder, 'chromium'), '');
+  expect((await load()).stdout).toContain(join(folder, 'chromium'));
+  await expect(load({ CHROMIUM: 'none' })).rejects.toThrow(/no Chromium at none.*npx playwright install chromium/s);
+});

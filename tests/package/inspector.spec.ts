@@ -1,0 +1,181 @@
+/** `tabring/inspector` in pages of other applications. */
+import { copyFile, mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { build } from 'esbuild';
+import { problemsOf } from '../../e2e/support/accessibility.ts';
+import type { Collection } from '../../src/index.ts';
+import { type RingTab, test } from '../../src/testing/playwright.ts';
+import { run } from './empty.ts';
+import { project, root } from './pack.ts';
+import { serveFolder } from './serve.ts';
+
+declare global {
+  /** Of app/inspector.js. */
+  var inspectedTodos: Collection<{ title: string }>;
+  var unmount: () => void;
+}
+
+const markup = '<img src=x onerror=alert(1)>';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const launcher = (page: Page) => page.getByRole('button', { name: /^Tabring inspector/ });
+const status = (page: Page) => page.getByTestId('inspector-status');
+
+const keysOf = ({ store }: RingTab): Promise<string[]> =>
+  store.evaluate(async (store) => {
+    const keys: string[] = [];
+    for await (const key of store.keys()) keys.push(key);
+    return keys;
+  });
+
+const cutLinksOf = ({ store }: RingTab): Promise<number> =>
+  store.evaluate((store) => store.view().links.filter(({ state }) => state === 'cut').length);
+
+const putText = ({ store }: RingTab, key: string, text: string) =>
+  store.evaluate((store, { key, text }) => store.put(key, new TextEncoder().encode(text)), { key, text });
+
+/** Everything of the page that the inspector must leave alone. */
+const surroundingsOf = (page: Page) =>
+  page.evaluate(() => ({
+    address: location.href,
+    history: history.length,
+    globals: Object.keys(globalThis).filter((name) => !name.startsWith('__')),
+    symbols: Object.getOwnPropertyNames(Symbol),
+    markup: document.documentElement.outerHTML,
+    sheets: document.adoptedStyleSheets.length,
+    storage: [Object.keys(localStorage), Object.keys(sessionStorage)],
+    violations: Reflect.get(globalThis, 'violations'),
+  }));
+
+test('[INSP-1] under a strict policy, the floating panel shows any value as text, and leaves its page alone', async ({
+  ring,
+}) => {
+  await using served = await serveFolder(project());
+  const url = `${served.url}/inspector.html#strict`;
+  const [one, other] = await ring.open(2, { url });
+  await ring.agreed();
+  const { page } = one;
+  await putText(other, markup, markup);
+  await other.store.evaluate((store) => store.put('binary', new Uint8Array(200_000).fill(255)));
+  await other.page.evaluate(() => inspectedTodos.set('1', { title: 'tea' }));
+  const before = await surroundingsOf(page);
+  expect(await page.evaluate(() => customElements.get('tabring-frame'))).toBeUndefined();
+
+  await launcher(page).click();
+  await expect(status(page)).toContainText('2 tabs');
+  const rows = page.getByTestId('keys').getByRole('listitem');
+  await expect(rows).toHaveText([`${markup} ${markup}`, 'binary 200 kB', 'todo/1 {"title": "tea"}']);
+  await expect(rows.first()).toHaveCSS('text-transform', 'none');
+  await expect(rows.first().locator('bdi').first()).toHaveCSS('font-size', '13px');
+  await rows.first().getByRole('button').click();
+  await expect(page.getByTestId('ring-sentence')).toContainText(`${markup} belongs to`);
+  await expect(page.getByTestId('versions')).toContainText(markup);
+  await expect(page.locator('img')).toHaveCount(0);
+
+  await test.step('offline, the tab also cuts off a tab that joins; online, one sibling is kept', async () => {
+    await button(page, 'Go offline').click();
+    await expect(launcher(page)).toHaveText('Tabring inspector: cut off');
+    await ring.open(1, { url });
+    await expect.poll(() => cutLinksOf(one)).toBe(2);
+    expect((await putText(one, markup, 'written offline')).acks).toEqual([one.id]);
+    await button(page, 'Go online').click();
+    await expect(page.getByTestId('versions')).toContainText('2 versions, written apart');
+    await page.getByRole('listitem').filter({ hasText: 'written offline' }).getByRole('button').click();
+    await expect(page.getByTestId('versions').getByRole('listitem')).toHaveText([/written offline/]);
+  });
+
+  await test.step('each panel opens, and none offers faults for the room', async () => {
+    await button(page, 'Write').click();
+    await expect(page.getByTestId('life')).toContainText('This tab saves');
+    await button(page, 'Log').click();
+    await expect(page.getByTestId('latencies')).toBeVisible();
+    await button(page, 'Links').click();
+    await expect(page.getByTestId('links')).toBeVisible();
+    await button(page, 'Faults, settings, files').click();
+    await expect(page.getByText('Cut single connections')).toBeVisible();
+    await expect(page.getByRole('button', { name: /Split|Pause|Kill/ })).toHaveCount(0);
+    await button(page, 'Files').click();
+    await button(page, 'Save to a file').click();
+    await expect(page.getByTestId('room-file-end')).toContainText('Saved 3 keys.');
+  });
+
+  await test.step('an alarm is shown', async () => {
+    for (let at = 0; at < 25; at++) await putText(one, 'binary', 'sibling');
+    await expect(page.getByTestId('inspector-alarm').filter({ hasText: 'many versions' })).toBeVisible();
+  });
+
+  expect(await surroundingsOf(page)).toEqual({ ...before, violations: [] });
+  expect(await keysOf(one)).toEqual([markup, 'binary', 'todo/1']);
+  const defined = page.locator(':defined').evaluateAll((all) => all.map(({ localName }) => localName));
+  expect((await defined).filter((name) => name.includes('-') && !name.startsWith('tabring-'))).toEqual([]);
+
+  await test.step('Escape closes the drawer, then the panel, and removing the panel ends its cuts', async () => {
+    await button(page, 'Go offline').click();
+    await button(page, 'Faults').press('Escape');
+    await expect(page.getByTestId('ring-sentence')).toBeVisible();
+    expect(await problemsOf(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(launcher(page)).toBeFocused();
+    await expect(status(page)).toBeHidden();
+    expect(await cutLinksOf(one)).toBe(2);
+    await page.evaluate(() => unmount());
+    await expect(launcher(page)).toHaveCount(0);
+    expect(await cutLinksOf(one)).toBe(0);
+  });
+});
+
+test('[INSP-3] with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
+  await using served = await serveFolder(project());
+  const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html?faults#faults` });
+  await ring.agreed();
+  await expect(other.page.locator('tabring-frame')).toBeAttached();
+  await launcher(one.page).click();
+  await button(one.page, 'Faults, settings, files').click();
+  await one.page.getByLabel('How long the split lasts').selectOption('no limit');
+  await button(one.page, 'Split in two halves').click();
+  for (const { page } of [one, other]) await expect(launcher(page)).toHaveText('Tabring inspector: cut off');
+  await button(one.page, 'Go online').click();
+  for (const { page } of [one, other]) await expect(launcher(page)).toHaveText('Tabring inspector');
+});
+
+for (const [version, folder] of [
+  [18, 'tests/package/node_modules'],
+  [19, 'node_modules'],
+] as const) {
+  test(`in React ${version}, the element follows a store that comes late, is replaced and closes`, async ({ page }) => {
+    const outdir = join(project(), `inspector-in-react-${version}`);
+    await mkdir(outdir, { recursive: true });
+    await copyFile(join(project(), 'index.html'), join(outdir, 'index.html'));
+    await build({
+      entryPoints: { main: join(project(), 'inspector-in-react.tsx') },
+      alias: { react: join(root, folder, 'react'), 'react-dom': join(root, folder, 'react-dom') },
+      outdir,
+      bundle: true,
+      splitting: true,
+      format: 'esm',
+      jsx: 'automatic',
+    });
+    await using served = await serveFolder(outdir);
+    const errors: Error[] = [];
+    page.on('pageerror', (error) => errors.push(error));
+    await page.goto(served.url);
+    const inline = page.locator('#inline');
+    await button(page, 'Write a note').click();
+    await expect(inline.getByTestId('keys')).toHaveText('note of first "tea"');
+    await expect(launcher(page)).toHaveCount(1);
+    expect(await inline.evaluate((element) => Reflect.get(element, 'roomFaults'))).toBe(false);
+    await button(page, 'Change the room').click();
+    await expect(inline).toContainText('Nothing is stored yet.');
+    await button(page, 'Write a note').click();
+    await expect(inline.getByTestId('keys')).toHaveText('note of second "tea"');
+    await button(page, 'Close the store').click();
+    await expect(inline).toContainText(/The store is closed|Waiting for a store/);
+    expect(errors).toEqual([]);
+  });
+}
+
+test('a server may import the inspector, which does nothing there', async () => {
+  const script = `const { mountInspector } = await import('tabring/inspector'); console.log(typeof mountInspector({}));`;
+  expect(await run(project(), process.execPath, '--input-type=module', '--eval', script)).toBe('function\n');
+});

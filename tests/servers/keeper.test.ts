@@ -1,0 +1,234 @@
+/** The keeper of `tabring serve --keep`. Nodes in this process stand for tabs. */
+import { createHmac } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { WebSocket } from 'ws';
+import { buildCli } from '../../scripts/build-cli.mjs';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { startServer } from '../../signaling-server/server.ts';
+import { createSecret, json, openCollection, type Store } from '../../src/index.ts';
+import { openNode } from '../../src/node/open-node.ts';
+import { type Served, Tabring } from './keeper.fixture.ts';
+
+/** A folder in which the command finds the package for WebRTC. */
+const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper', import.meta.url));
+const node = findNewerNode() ?? '';
+const tabring = new Tabring(node, join(built, 'main.js'));
+const patience = { timeout: 60_000, interval: 100 };
+
+let data: string;
+
+beforeAll(() => buildCli(built));
+afterAll(() => rm(built, { recursive: true }));
+beforeEach(async ({ skip }) => {
+  data = await mkdtemp(join(tmpdir(), 'tabring-'));
+  if (node === '') skip(withoutNewerNode);
+});
+afterEach(() => rm(data, { recursive: true, force: true }));
+
+const serve = (environment: Record<string, string> = {}) =>
+  tabring.serve(['--keep', data], { TABRING_KEEPER_IDLE_MS: '0', ...environment });
+
+interface Place {
+  readonly room: string;
+  readonly secret?: string;
+  readonly app?: string;
+}
+
+function openTab({ url }: { url: string }, { room, secret, app = '' }: Place): Promise<Store<unknown>> {
+  const invitation = { page: new URL(url), room, ...(secret !== undefined && { secret }) };
+  return openNode<unknown>(invitation, { codec: json(), app });
+}
+
+/** A tab writes the room's name into the room, has it kept, and closes. */
+async function keepRoom(server: Served, place: Place, token?: string): Promise<void> {
+  await using tab = await openTab(server, place);
+  await tab.put('name', place.room);
+  await tab.keep({ token });
+}
+
+/** The first answer that a fresh tab gets. */
+async function nameIn(server: Served, place: Place): Promise<unknown[]> {
+  await using tab = await openTab(server, place);
+  return (await tab.get('name')).values;
+}
+
+const untilAsleep = (server: Served) => expect.poll(() => server.metric('tabring_kept_rooms_open'), patience).toBe(0);
+
+async function idOf(room: string): Promise<string> {
+  const lines = (await tabring.run('status', '--data', data, '--json')).split('\n').slice(0, -1);
+  return lines.map((line) => JSON.parse(line)).find((listed) => listed.room === room).id;
+}
+
+describe('the keeper', { timeout: 180_000 }, () => {
+  test('[KEEP-4] [KEEP-7] has all keys when keep() resolves, and a kill loses nothing', async () => {
+    const place = { room: '../../kitchen\n', secret: createSecret(), app: 'shop' };
+    const keys = Array.from({ length: 1100 }, (_, at) => `key ${at}`);
+    await using first = await serve();
+    {
+      await using tab = await openTab(first, place);
+      for await (const outcome of tab.putMany(keys.map((key) => [key, key] as const)))
+        expect(outcome.status).toBe('fulfilled');
+      await tab.delete('key 0');
+      await Promise.all([tab.keep(), tab.keep()]);
+      await expect.poll(async () => (await tab.update('last', () => 1)).kept, patience).toBe(true);
+      await first.stop('SIGKILL');
+    }
+
+    await using second = await serve();
+    await using fresh = await openTab(second, place);
+    const listed: string[] = [];
+    for await (const key of fresh.keys()) listed.push(key);
+    expect(listed).toEqual([...keys.slice(1), 'last'].sort());
+    await fresh.keep();
+
+    const status = await tabring.run('status', '--data', data);
+    expect(status).toMatch(/^The keeper runs .*1 room,.*\n\w{16} \.\.\/\.\.\/kitchen\\u000a \(app shop\): .*\nexit 0$/);
+    const metrics = await (await fetch(`${second.url}/metrics`)).text();
+    expect(first.log + second.log + metrics + status).not.toContain(place.secret);
+    expect(first.log + second.log + metrics).not.toContain('kitchen');
+    for (const name of await readdir(data, { recursive: true })) {
+      expect(name).not.toContain('kitchen');
+      // The keeper's report may be replaced meanwhile.
+      if (!name.endsWith('.new')) expect((await stat(join(data, name))).mode & 0o077, name).toBe(0);
+    }
+    expect(await second.stop('SIGTERM')).toBe(0);
+    expect(await tabring.run('status', '--data', data)).toMatch(/does not run.*asleep, 1,100 keys.*exit 1$/s);
+  });
+
+  test('[KEEP-10] [KEEP-8] closes a room without tabs, and opens it before the next tab is welcomed', async () => {
+    const place = { room: 'kitchen' };
+    // The node of the keeper needs no socket, so a tab can have them all.
+    await using server = await serve({ TABRING_CONNECTIONS_PER_ADDRESS: '1', TABRING_KEEPER_OPEN_ROOMS: '1' });
+    await keepRoom(server, place);
+    await untilAsleep(server);
+    const socket = new WebSocket(server.url.replace('http', 'ws'), { origin: server.url });
+    await once(socket, 'open');
+    socket.send(JSON.stringify({ type: 'join', room: 'kitchen', id: 'aaaaaaaaaaaa', instance: 'a' }));
+    const welcome = JSON.parse(String(await once(socket, 'message').then(([text]) => text)));
+    expect(welcome).toMatchObject({ type: 'welcome', peers: [{}], keeper: { isKept: true } });
+
+    // A client cannot keep a room that it is not in.
+    socket.send(JSON.stringify({ type: 'keep', id: 1, app: '', room: 'garden' }));
+    await new Promise<void>((resolve) => {
+      socket.on('message', (text) => String(text).includes('"refusal":"other-room"') && resolve());
+    });
+    socket.close();
+    await untilAsleep(server);
+    expect(await nameIn(server, place)).toEqual(['kitchen']);
+  });
+
+  test('[KEEP-3] [KEEP-5] refuses tabs at its limit of open rooms, and later makes their collection live', async () => {
+    await using server = await serve({ TABRING_KEEPER_OPEN_ROOMS: '1' });
+    {
+      await using tab = await openTab(server, { room: 'kitchen' });
+      await (await openCollection(tab, 'list/')).set('tea', { done: false });
+      await tab.keep();
+    }
+    await untilAsleep(server);
+    {
+      await using other = await openTab(server, { room: 'garden' });
+      await other.keep();
+      await expect(openTab(server, { room: 'kitchen' })).rejects.toMatchObject({ reason: 'full' });
+      await expect(keepRoom(server, { room: 'attic' })).rejects.toMatchObject({ reason: 'full' });
+      expect(await server.metric('tabring_keep_refused_total{reason="open-rooms"}')).toBeGreaterThan(0);
+    }
+    await untilAsleep(server);
+    await using fresh = await openTab(server, { room: 'kitchen' });
+    const list = await openCollection(fresh, 'list/');
+    await expect.poll(() => list.snapshot().status, patience).toBe('live');
+    expect(list.get('tea')).toEqual({ done: false });
+  });
+
+  test('[KEEP-9] follows a new secret, also if it was asleep, and the old one no longer leads to the room', async () => {
+    const old = { room: 'kitchen', secret: createSecret() };
+    await using first = await serve();
+    await keepRoom(first, old);
+    await untilAsleep(first);
+    const tab = await openTab(first, old);
+    const secret = await tab.rotate();
+    await tab.close();
+    await first.stop('SIGKILL');
+    await using second = await serve();
+    expect(await nameIn(second, { ...old, secret })).toEqual(['kitchen']);
+    expect(await nameIn(second, old)).toEqual([]);
+  });
+
+  test('[KEEP-5] [KEEP-6] refuses with a reason', async () => {
+    const key = 'the secret of the backend';
+    const tokenFor = (room: string): string =>
+      `9999999999.${createHmac('sha256', key).update(`9999999999\n\n${room}`).digest('hex')}\n`;
+    const limits = { TABRING_KEEPER_ROOMS: '2', TABRING_KEEPER_ROOM_BYTES: '100000' };
+    await using server = await serve({ ...limits, TABRING_KEEPER_SECRET: key });
+    const refusal = (place: Place, token?: string) => keepRoom(server, place, token).catch((error: unknown) => error);
+    const kitchen = { room: 'kitchen', secret: createSecret() };
+    expect(await refusal(kitchen)).toMatchObject({ name: 'KeepError', reason: 'token' });
+    expect(await refusal(kitchen, tokenFor('garden'))).toMatchObject({ reason: 'token' });
+    await keepRoom(server, kitchen, tokenFor('kitchen'));
+    await keepRoom(server, kitchen);
+    const namesake = { ...kitchen, secret: createSecret() };
+    expect(String(await refusal(namesake, tokenFor('kitchen')))).toContain('was used for another room');
+
+    await using large = await openTab(server, { room: 'large' });
+    await large.put('film', 'x'.repeat(200_000));
+    await expect(large.keep({ token: tokenFor('large') })).rejects.toMatchObject({ reason: 'too-large' });
+    await large.delete('film');
+    await large.keep();
+    expect(await refusal({ room: 'third' }, tokenFor('third'))).toMatchObject({ reason: 'full' });
+    expect(await server.metric('tabring_keep_refused_total{reason="full"}')).toBe(1);
+  });
+
+  test('[KEEP-11] forgets a room by a command, while it runs or not, and when it is unused', async () => {
+    await using first = await serve();
+    for (const room of ['kitchen', 'garden', 'attic']) await keepRoom(first, { room });
+    {
+      await using _open = await openTab(first, { room: 'kitchen' });
+      expect(await tabring.run('forget', 'kitchen', '--data', data)).toMatch(/^Forgot .*exit 0$/s);
+    }
+    expect(await first.metric('tabring_kept_rooms')).toBe(2);
+    await first.stop('SIGKILL');
+    expect(await tabring.run('forget', await idOf('garden'), '--data', data)).toMatch(/exit 0$/);
+    expect(await tabring.run('forget', 'garden', '--data', data)).toMatch(/no kept room.*exit 1$/s);
+    await using _second = await serve({ TABRING_KEEPER_UNUSED_DAYS: '0.000001' });
+    await expect.poll(() => readdir(join(data, 'rooms')), patience).toEqual([]);
+  });
+
+  test('[KEEP-7] goes on beside a damaged room, and refuses a second server', async () => {
+    await using first = await serve();
+    for (const room of ['kitchen', 'garden', 'attic']) await keepRoom(first, { room });
+    expect(await tabring.run('serve', '--port', '0', '--keep', data)).toMatch(/another server keeps.*exit 1$/s);
+    await first.stop('SIGTERM');
+    await writeFile(join(data, 'rooms', `${await idOf('garden')}.sqlite`), 'no database'.repeat(100));
+    await writeFile(join(data, 'rooms', `${await idOf('attic')}.room`), '{');
+    await using second = await serve();
+    expect(await nameIn(second, { room: 'kitchen' })).toEqual(['kitchen']);
+    await expect(keepRoom(second, { room: 'garden' })).rejects.toMatchObject({ reason: 'failed' });
+    await expect
+      .poll(() => tabring.run('status', '--data', data), patience)
+      .toMatch(/is damaged.*cannot be read.*exit 1$/s);
+  });
+
+  test('[KEEP-7] refuses a folder that the server would publish', async () => {
+    await mkdir(join(data, 'page'));
+    await writeFile(join(data, 'page/index.html'), '<!doctype html>');
+    const said = await tabring.run('serve', '--static', join(data, 'page'), '--keep', join(data, 'page/kept'));
+    expect(said).toMatch(/within the page.*exit 1$/s);
+  });
+});
+
+test('[KEEP-5] keep() says so if the server has no keeper, and checks its options', async () => {
+  const server = await startServer({});
+  try {
+    await using tab = await openTab(server, { room: 'kitchen' });
+    await expect(tab.keep()).rejects.toMatchObject({ reason: 'no-keeper' });
+    await expect(tab.keep({ signal: AbortSignal.abort('stop') })).rejects.toBe('stop');
+    await expect(tab.keep(Object({ tokn: 'a' }))).rejects.toThrow('did you mean token');
+    expect(tab.view().signaling).toBe('open');
+  } finally {
+    await server.close();
+  }
+});
