@@ -63,7 +63,7 @@ describe('[SIG-5] connections before their upgrade', () => {
     await writeFile(join(dist, 'large.js'), 'x'.repeat(20_000_000));
     const url = await start({ limits: { idleTimeoutMs: 500 }, dist });
     await silent(url, 'GET /large.js HTTP/1.1\r\nHost: x\r\n\r\n');
-    await expect.poll(() => refused(url, 'late'), { timeout: 10_000 }).toBe(1);
+    await expect.poll(() => refused(url, 'late')).toBe(1);
     await rm(dist, { recursive: true });
   });
 

@@ -2,7 +2,7 @@
  * A proxy may send several requests over one connection before it has an answer. If some get none, it sends them again.
  */
 import { connect } from 'node:net';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { type RunningServer, startServer } from './server.ts';
 
 let server: RunningServer | undefined;
@@ -17,9 +17,10 @@ async function answered(port: number, count: number): Promise<number> {
   });
   socket.on('error', () => undefined);
   socket.write('GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(count));
-  await new Promise((resolve) => setTimeout(resolve, 200));
+  const answers = (): number => received.split('ok\n').length - 1;
+  await vi.waitUntil(() => socket.closed || answers() === count);
   socket.destroy();
-  return received.split('ok\n').length - 1;
+  return answers();
 }
 
 it.each([4, 5, 10, 20])('%i requests sent at once are all answered, over a few connections', async (count) => {

@@ -95,7 +95,7 @@ describe('[SIG-2] flow control', () => {
     // More than the operating system buffers for a socket.
     const said = 400;
     for (let count = 0; count < said; count += 1) first.say({ type: 'signal', to: bob, payload: big });
-    await vi.waitFor(async () => expect(await metric(url, 'tabring_relayed_total')).toBe(said), 10_000);
+    await vi.waitFor(async () => expect(await metric(url, 'tabring_relayed_total')).toBe(said));
     second.socket.resume();
     first.socket.close();
     let heard = 0;

@@ -180,5 +180,5 @@ test.runIf(existsSync('/proc/self/fd'))('clients that leave during a download le
     await once(socket, 'data');
     socket.destroy();
   }
-  await expect.poll(openFiles, { timeout: 5000 }).toBeLessThanOrEqual(before);
+  await expect.poll(openFiles).toBeLessThanOrEqual(before);
 });

@@ -67,7 +67,7 @@ it('[SIG-5] a client that offers an upgrade and does not read the answer is cut,
   socket.on('error', () => undefined);
   const offer = Object.entries(h2c).map(([name, value]) => `${name}: ${value}\r\n`);
   socket.write(`GET /large.js HTTP/1.1\r\nHost: x\r\n${offer.join('')}\r\n`);
-  await expect.poll(() => metric(url, 'tabring_refused_total{reason="late"}'), { timeout: 10_000 }).toBe(1);
+  await expect.poll(() => metric(url, 'tabring_refused_total{reason="late"}')).toBe(1);
   socket.resume();
   await closed(socket);
 });

@@ -89,9 +89,11 @@ test('[SIG-14] requests above the rate of an address get no answer', async () =>
     TABRING_STUN_PER_SECOND: '1',
   });
   const socket = await udpSocket('127.0.0.1');
+  const begun = performance.now();
   for (let count = 0; count < 50; count++) socket.send(request(), stunPort, '127.0.0.1');
   const counted = (result: string) => metric(url, `tabring_stun_total{result="${result}"}`);
-  await expect.poll(async () => (await counted('answered')) + (await counted('limited')), { timeout: 10_000 }).toBe(50);
+  await expect.poll(async () => (await counted('answered')) + (await counted('limited'))).toBe(50);
   expect(await counted('answered')).toBeGreaterThanOrEqual(5);
-  expect(await counted('answered')).toBeLessThan(15);
+  const seconds = (performance.now() - begun) / 1000;
+  expect(await counted('answered')).toBeLessThanOrEqual(5 + seconds);
 });

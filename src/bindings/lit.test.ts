@@ -14,7 +14,7 @@ import { CollectionController, KeyController, PresenceController, StoreControlle
 
 const signaling = 'ws://127.0.0.1:7420';
 const portsOf = (hub = new MemoryHub()) => ({ transport: hub.transport(), storage: new MemoryStorage() });
-const until = (check: () => unknown) => vi.waitFor(check, { interval: 5, timeout: 5000 });
+const until = (check: () => unknown) => vi.waitFor(check, { interval: 5 });
 
 class List extends LitElement {
   room = 'kitchen';

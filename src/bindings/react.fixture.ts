@@ -13,7 +13,7 @@ afterEach(() =>
   }),
 );
 
-export const until = (check: () => void) => act(() => vi.waitFor(check, { interval: 5, timeout: 5000 }));
+export const until = (check: () => void) => act(() => vi.waitFor(check, { interval: 5 }));
 
 /** A component that only uses this hook. `returned` has the hook's result at each render. */
 export function using<T, P extends object>(hook: (props: P) => T) {

@@ -419,7 +419,7 @@ test('[BIND-1] [BIND-6] a text field keeps each letter, and its last ones are wr
   await unmount();
   await Promise.all(receipts);
   expect((await other.get('title')).values).toEqual(['tea']);
-  await vi.waitFor(() => expect(store.closed.aborted).toBe(true), { timeout: 5000 });
+  await vi.waitFor(() => expect(store.closed.aborted).toBe(true));
 });
 
 test('[BIND-6] an update of a key that the codec cannot read fails with a context that replaces it', async () => {

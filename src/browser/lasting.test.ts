@@ -91,7 +91,7 @@ test('[STO-6] after site data was deleted under an open tab, the same node goes 
   await new Promise((resolve) => {
     indexedDB.deleteDatabase(name).addEventListener('success', resolve);
   });
-  await vi.waitFor(() => expect(codes(store)).toEqual(['storage-cleared']), 5000);
+  await vi.waitFor(() => expect(codes(store)).toEqual(['storage-cleared']));
   expect(store.view().self).toMatchObject({ id, zone });
   expect([...profile.session.items.values()]).toEqual([id]);
   expect(profile.local.items).toEqual(known);

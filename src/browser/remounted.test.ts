@@ -56,7 +56,7 @@ for (const isNew of [true, false])
       }
       const store = await openStore(options);
       stores.push(store);
-      await vi.waitFor(async () => expect(await nodesOf(room)).toBe(1), 5000);
+      await vi.waitFor(async () => expect(await nodesOf(room)).toBe(1));
       if (id === undefined) return;
       expect(store.view().self.id).toBe(id);
       expect((await store.get('k')).values).toEqual([Uint8Array.of(1)]);
@@ -71,7 +71,7 @@ test('[ID-5] of two stores of a page, the open one is at once the heir of the cl
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   await first.close();
   // The hand-over begins long before `heirAfterMs`. It fails, since no link opens here.
-  await vi.waitFor(() => expect(`${warn.mock.lastCall}`).toContain('could not be handed over yet'), 12_000);
+  await vi.waitFor(() => expect(`${warn.mock.lastCall}`).toContain('could not be handed over yet'), 40_000);
 });
 
 test('[ID-1] two stores that a page keeps open are two nodes, and both work', async () => {

@@ -53,7 +53,7 @@ test('[STO-6] [SEC-3] after site data was deleted in a room with a new secret, a
   for (const storage of [localStorage, sessionStorage]) Reflect.get(storage, 'items').clear();
   const name = await databaseOf(id);
   await new Promise((resolve) => indexedDB.deleteDatabase(name).addEventListener('success', resolve));
-  await vi.waitFor(() => expect(store.view().alarms.map(({ code }) => code)).toContain('storage-cleared'), 5000);
+  await vi.waitFor(() => expect(store.view().alarms.map(({ code }) => code)).toContain('storage-cleared'));
   await store.put('k', Uint8Array.of(2));
   await store.close();
   const again = await openStore({ ...room, secret });

@@ -38,7 +38,7 @@ test('[ID-2] the node of a closed tab is handed over in its own room', async () 
   await left.put('k', value);
   await left.close();
   const before = edges.joined.length;
-  await expect.poll(() => edges.joined.length, { timeout: 10_000 }).toBeGreaterThan(before);
+  await expect.poll(() => edges.joined.length).toBeGreaterThan(before);
   await heir.close();
   expect(edges.joined.slice(before)).toEqual(['one']);
 });

@@ -101,7 +101,7 @@ if (openSqlite === undefined) {
         copyFileSync(path, copy);
         return keysOf(copy);
       };
-      await expect.poll(keysOfCopy, { timeout: 10_000, interval: 300 }).toEqual(['k']);
+      await expect.poll(keysOfCopy, { interval: 300 }).toEqual(['k']);
       await storage.close();
     });
 

@@ -66,7 +66,7 @@ test('the teacher’s tab undoes a pupil’s change of N, R and W, also after a 
   const hub = new MemoryHub();
   const teacher = await enter(room, key, hub);
   const pupil = await enter(room, undefined, hub);
-  const isSet = (w: number) => vi.waitFor(() => expect(pupil.store.view().ring.w).toBe(w), 10_000);
+  const isSet = (w: number) => vi.waitFor(() => expect(pupil.store.view().ring.w).toBe(w));
   await teacher.classroom.configure({ w: 3 });
   await isSet(3);
   teacher.classroom.dispose();

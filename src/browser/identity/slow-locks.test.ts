@@ -39,7 +39,7 @@ test('[ID-3] a lock that the browser closes under a tab is taken again, even if 
   disk.deletingMs = 300;
   first?.close();
   if (first) forceClose(first);
-  await vi.waitFor(() => expect(connection).not.toBe(first), 5000);
+  await vi.waitFor(() => expect(connection).not.toBe(first));
   await vi.waitFor(async () => expect((await locks.query()).held).toEqual([{ name: 'cleared' }]));
   opening.mockRestore();
   expect(lost).not.toHaveBeenCalled();

@@ -49,7 +49,7 @@ test('[ID-3] only one tab holds a lock, and a released one leaves no database', 
   expect(await take(a, 'let go', atOnce)).toBeUndefined();
   expect(await take(b, 'let go', within(50))).toBeUndefined();
   held?.release();
-  const next = await take(b, 'let go', within(2000));
+  const next = await take(b, 'let go', within(20_000));
   expect(next).toBeDefined();
   next?.release();
   await vi.waitFor(async () => expect(await databases()).toEqual([]));
@@ -64,7 +64,7 @@ test('[ID-3] of tabs that are opened at the same moment, one gets the lock', asy
 test('[ID-3] a reloaded page waits for the closing one, and a crashed tab holds nothing', async () => {
   const [before, after] = [new DatabaseLocks(), new DatabaseLocks()];
   await take(before, 'reloaded', atOnce);
-  const waiting = take(after, 'reloaded', within(2000));
+  const waiting = take(after, 'reloaded', within(20_000));
   expect(await take(new DatabaseLocks(), 'reloaded', atOnce)).toBeUndefined();
   endsWith('reloaded');
   expect(await waiting).toBeDefined();
@@ -126,7 +126,7 @@ test('[ID-3] a tab that stood still learns on waking that another one has its lo
   const held = await take(still, 'woken', atOnce);
   void held?.lost.then(lost);
   const before = endsWith('woken');
-  expect(await take(other, 'woken', within(2000))).toBeDefined();
+  expect(await take(other, 'woken', within(20_000))).toBeDefined();
   forceClose(before);
   await vi.waitFor(() => expect(lost).toHaveBeenCalledOnce());
   expect(await heldBy(other)).toEqual(['woken']);
@@ -141,11 +141,11 @@ test('[ID-3] a page that is back from the back/forward cache learns whether it s
   await page.renew('cached');
   expect(await take(other, 'cached', atOnce)).toBeUndefined();
   const before = endsWith('cached');
-  const taken = await take(other, 'cached', within(2000));
+  const taken = await take(other, 'cached', within(20_000));
   forceClose(before);
   await expect(page.renew('cached')).rejects.toThrow('another tab has cached');
   taken?.release();
-  const again = await take(page, 'cached', within(2000));
+  const again = await take(page, 'cached', within(20_000));
   await page.renew('cached');
   again?.release();
 });

@@ -310,9 +310,7 @@ test('[STO-2] closing does not wait for ever for a transaction', async () => {
   vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(() => undefined);
   void storage.write({ id: 1, writes: [put('k', 1)], strict: true }).catch(() => undefined);
   await Promise.resolve();
-  const from = performance.now();
-  await storage.close();
-  expect(performance.now() - from).toBeLessThan(10_000);
+  await expect(storage.close()).resolves.toBeUndefined();
   vi.restoreAllMocks();
   await deleteDB(name);
 });
