@@ -10,6 +10,9 @@ import { MissingItemError } from './errors.ts';
 import { CollectionModel } from './model.ts';
 import { openCollection } from './open-collection.ts';
 
+/** A watch that never yields. */
+const silent = { [Symbol.asyncIterator]: () => ({ next: () => new Promise<never>(() => undefined) }) };
+
 test('[COLL-1] all tabs list the same items in the order of their ids, and `get` reads them', async () => {
   const { a, b, c } = await ring(3);
   const [one, two] = [await todosOf(a), await todosOf(b)];
@@ -169,7 +172,6 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   const first = await todosOf(a);
   await within(Promise.all(['1', '2', '3'].map((id) => first.set(id, { ...tea, tags: [] }))));
   await within(first.increment('2', 'likes', 5));
-  const silent = { [Symbol.asyncIterator]: () => ({ next: () => new Promise<never>(() => undefined) }) };
   vi.spyOn(b.bytes, 'watchPrefix').mockReturnValue(silent);
   const todos = await within(openCollection<Todo>(b, 'todo/'));
   const edits = [
@@ -181,8 +183,11 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   expect([todos.snapshot().pending, todos.get('2')]).toEqual([4, tea]);
   await within(Promise.all(edits));
   await expect(within(todos.patch('3', { done: true }))).rejects.toThrow(MissingItemError);
-  await until(() => first.snapshot().items.size === 2 && first.get('2')?.likes === 0 && first.get('1')?.done === true);
-  expect([...first.snapshot().items.values()]).toEqual([{ ...tea, tags: [], done: true, likes: 1 }, tea]);
+  await until(() => first.snapshot().items.size === 2 && first.get('1')?.done === true);
+  expect([...first.snapshot().items.values()]).toEqual([
+    { ...tea, tags: [], done: true, likes: 1 },
+    { ...tea, tags: [], likes: 5 },
+  ]);
 });
 
 test.each([
@@ -257,17 +262,19 @@ test.each(['collection', 'store', 'leave'] as const)('[COLL-12] closing sends th
   await expect(todos.set('3', tea)).rejects.toThrow(ClosedError);
 });
 
-test('[COLL-12] a set replaces an item that has not loaded, although the collection closes at once', async () => {
+test('[COLL-6] a set of an item that has not loaded keeps its fields, and its values as conflicts', async () => {
   const { a, b } = await ring(3);
   const first = await todosOf(a);
   await within(first.set('1', { ...tea, tags: [] }));
+  await vi.advanceTimersByTimeAsync(10);
+  vi.spyOn(b.bytes, 'watchPrefix').mockReturnValue(silent);
   const script = async (): Promise<void> => {
     await using todos = await openCollection<Todo>(b, 'todo/');
     void todos.set('1', { ...tea, title: 'rum' });
   };
   await within(script());
   await until(() => first.get('1')?.title === 'rum');
-  expect([first.get('1'), first.conflicts('1')]).toEqual([{ ...tea, title: 'rum' }, {}]);
+  expect([first.get('1'), first.conflicts('1')]).toEqual([{ ...tea, title: 'rum', tags: [] }, { title: ['tea'] }]);
 });
 
 test('[COLL-13] one collection too many is refused, and opens when another has closed', async () => {

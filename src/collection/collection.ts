@@ -76,7 +76,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     });
     followSurroundings(store, this.#ender.signal, {
       storeClosing: () => this.#flush(),
-      pageMayEnd: () => this.#driver.flush(true),
+      pageMayEnd: () => this.#driver.flush(),
       pageLeft: (isLeft) => {
         this.#driver.isUrgent = isLeft || this.#closing !== undefined;
       },
@@ -163,7 +163,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   /** Sends what waits. Resolves when the edits made so far have ended; undefined if there are none. */
   #flush(): Promise<unknown> | undefined {
-    this.#driver.flush(false);
+    this.#driver.flush();
     return this.#pending.size > 0 ? Promise.all(this.#pending) : undefined;
   }
 
@@ -187,7 +187,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   #begin(id: string): { ticket: Ticket; receipt: Promise<Receipt> } {
     const outcome = withResolvers<Receipt>();
     const ended = withResolvers<void>();
-    if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => this.#driver.flush(true));
+    if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => this.#driver.flush());
     this.#pending.add(ended.promise);
     const end = (): void => {
       this.#pending.delete(ended.promise);

@@ -23,9 +23,6 @@ export interface DriverEvents {
   watchFailed(error: unknown): void;
 }
 
-/** The most reads for `set` at a time. Further new items wait until the collection has loaded, which is cheaper than a get for each. */
-const readsMax = 64;
-
 export class CollectionDriver {
   readonly model: CollectionModel<Ticket>;
   readonly #bytes: ByteStore;
@@ -37,8 +34,6 @@ export class CollectionDriver {
   #watch = new AbortController();
   /** Runs while the model has a version that the watch does not know. */
   #unwatchedTimer: ReturnType<typeof setTimeout> | undefined;
-  /** New items whose put waits until the tab knows whether the key has a value. */
-  readonly #held = new Set<string>();
   /** Called after the next news from the watch. */
   #waiters: (() => void)[] = [];
   #status: CollectionSnapshot<unknown>['status'] = 'loading';
@@ -74,10 +69,7 @@ export class CollectionDriver {
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
   edit(id: string, edit: Edit, ticket: Ticket): void {
     this.#stopper.signal.throwIfAborted();
-    const isUnknown = !this.model.items.has(id) && !this.model.storedItems.has(id);
     this.model.edit(id, edit, ticket, !this.#isAfterReceipt);
-    // Without the key's context, the set would stand beside an existing item instead of replacing it.
-    if (edit.kind === 'set' && isUnknown && this.#status === 'loading') this.#holdUntilRead(id);
     this.#sendSoon();
   }
 
@@ -96,9 +88,8 @@ export class CollectionDriver {
     this.#events.changed(ids);
   }
 
-  /** Sends all edits that can be sent, and saves the copy. If the page may end now, a new item does not wait for the read of its key. */
-  flush(mayPageEnd: boolean): void {
-    if (mayPageEnd) for (const id of this.#held) this.#release(id);
+  /** Sends all edits that can be sent, and saves the copy. */
+  flush(): void {
     this.#send(true);
     this.#copy?.save();
   }
@@ -153,7 +144,6 @@ export class CollectionDriver {
 
   #setStatus(status: CollectionSnapshot<unknown>['status']): void {
     this.#status = status;
-    if (status !== 'loading') for (const id of this.#held) this.#release(id);
     for (const resolve of this.#waiters.splice(0)) resolve();
     this.publish();
   }
@@ -164,19 +154,6 @@ export class CollectionDriver {
     this.model.read(id, versions);
     this.publish();
     return versions.quorum === 'met';
-  }
-
-  #holdUntilRead(id: string): void {
-    this.model.hold(id, true);
-    this.#held.add(id);
-    const release = (): void => this.#release(id);
-    if (this.#held.size <= readsMax) this.#read(id).then(release, release);
-  }
-
-  #release(id: string): void {
-    this.model.hold(id, false);
-    this.#held.delete(id);
-    this.#sendSoon();
   }
 
   /** Edits that one piece of code makes in a row share their puts. */

@@ -62,8 +62,6 @@ interface Editing<Ticket> {
   /** Puts under way. There is more than one only after a flush. */
   flights: Flight<Ticket>[];
   sentAt: number;
-  /** Whether the queue waits for a read of the key. */
-  isHeld: boolean;
 }
 
 /** `Ticket` is what the driver knows an edit by. */
@@ -166,11 +164,6 @@ export class CollectionModel<Ticket> {
     this.#show(id);
   }
 
-  /** While an item is held, its edits show, and are not sent. */
-  hold(id: string, isHeld: boolean): void {
-    this.#editingOf(id).isHeld = isHeld;
-  }
-
   /** The fields that the item would have after the edit. Throws what `edit` would throw. */
   preview(id: string, edit: Edit): Fields | undefined {
     checkPending(this.#pending);
@@ -209,7 +202,7 @@ export class CollectionModel<Ticket> {
     let wakeAt = Number.POSITIVE_INFINITY;
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
-      if (editing.isHeld || (isFlush ? !canOvertake(editing) : editing.flights.length > 0)) continue;
+      if (isFlush ? !canOvertake(editing) : editing.flights.length > 0) continue;
       const dueAt = editing.sentAt + limits.paceMs;
       // If the clock was set back, the put goes at once.
       if (!isFlush && editing.sentAt <= now && now < dueAt) wakeAt = Math.min(wakeAt, dueAt);
@@ -351,7 +344,6 @@ export class CollectionModel<Ticket> {
       queue: [],
       flights: [],
       sentAt: Number.NEGATIVE_INFINITY,
-      isHeld: false,
     };
     this.#editing.set(id, editing);
     return editing;
