@@ -18,6 +18,7 @@
  *   --crowd         let most of 12 nodes be visitors with gateways
  *   --mesh          let all or some pairs of tabs never link, beside a kept node
  *   --collections   let each tab also edit a collection; it combines with all of the above
+ *   --everyday      in place of load and faults: months of short visits by --nodes devices (2 to 30, most up to 5)
  *   --only-faults 1-3,7, --only-operations 4    run only the faults and operations of these numbers, or none
  *   --workers N     use N processes (2)
  *   --twice         run each seed twice, and compare both runs to the last step
@@ -29,11 +30,11 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
-import { RingNode } from '../../src/core/node.ts';
 import { work } from './pool.ts';
 import {
   commandOf,
   nodesOf,
+  outcomeOf,
   parseSettings,
   planOf,
   type RunSettings,
@@ -41,7 +42,7 @@ import {
   UsageError,
   whole,
 } from './replay.ts';
-import { type Outcome, simulate } from './run.ts';
+import type { Outcome } from './run.ts';
 import { Shrinker } from './shrink.ts';
 import { addTotals, noTotals, type Totals, took, totalsOf, totalsSchema } from './totals.ts';
 import type { Done } from './worker.ts';
@@ -55,9 +56,22 @@ const dayHours = 24;
 
 const oneSeedOnly = ['trace', 'shrink', 'only-faults', 'only-operations'] as const;
 const manySeedsOnly = ['seeds', 'from', 'days', 'workers'] as const;
+const notEveryday = [
+  'events',
+  'without',
+  'liars',
+  'churn',
+  'crowd',
+  'mesh',
+  'collections',
+  'shrink',
+  'only-faults',
+  'only-operations',
+];
 
 function options() {
-  const { values, positionals } = parseArgs({
+  const { values, positionals, tokens } = parseArgs({
+    tokens: true,
     allowPositionals: true,
     options: {
       seeds: { type: 'string' },
@@ -74,6 +88,7 @@ function options() {
       crowd: { type: 'boolean', default: false },
       mesh: { type: 'boolean', default: false },
       collections: { type: 'boolean', default: false },
+      everyday: { type: 'boolean', default: false },
       workers: { type: 'string' },
       twice: { type: 'boolean', default: false },
       trace: { type: 'boolean', default: false },
@@ -87,6 +102,9 @@ function options() {
   const [alone, meant] = values.seed === undefined ? [oneSeedOnly, 'needs'] : [manySeedsOnly, 'makes no sense with'];
   for (const name of alone) if (values[name]) throw new UsageError(`--${name} ${meant} --seed`);
   if (values.days !== undefined && values.seeds !== undefined) throw new UsageError('--days or --seeds, not both');
+  for (const token of values.everyday ? tokens : [])
+    if (token.kind === 'option' && notEveryday.includes(token.name))
+      throw new UsageError(`--${token.name} makes no sense with --everyday`);
   return { values, files: positionals };
 }
 
@@ -110,18 +128,16 @@ function run(values: Values, settings: RunSettings): Promise<Totals> | Totals {
 
 function one(seed: number, settings: RunSettings, { trace, twice }: Values): Totals {
   const tell = trace ? (line: string) => process.stdout.write(`${line}\n`) : undefined;
-  const plan = planOf(seed, settings);
-  if (trace) say(JSON.stringify(plan));
-  const outcome = simulate(plan, (options) => new RingNode(options), tell);
-  const again = twice ? simulate(plan, (options) => new RingNode(options)).traceHash === outcome.traceHash : undefined;
+  if (trace) say(JSON.stringify(planOf(seed, settings)));
+  const outcome = outcomeOf(seed, settings, tell);
+  const again = twice ? outcomeOf(seed, settings).traceHash === outcome.traceHash : undefined;
   report({ outcome, again }, settings);
-  return totalsOf(outcome, nodesOf(seed, settings.nodes), again);
+  return totalsOf(outcome, nodesOf(seed, settings), again);
 }
 
 function shrunk(seed: number, settings: RunSettings): Totals {
-  const attempt = (changed: SizedSettings): Outcome =>
-    simulate(planOf(seed, changed), (options) => new RingNode(options));
-  const found = Shrinker.shrink({ ...settings, nodes: nodesOf(seed, settings.nodes) }, attempt, shrinkRuns);
+  const attempt = (changed: SizedSettings): Outcome => outcomeOf(seed, changed);
+  const found = Shrinker.shrink({ ...settings, nodes: nodesOf(seed, settings) }, attempt, shrinkRuns);
   if (found === undefined) throw new UsageError(`seed ${seed} fails in no checker: nothing to shrink`);
   const { onlyFaults = [], onlyOperations = [], events, nodes } = found.settings;
   const parts = `${onlyFaults.length} faults, ${onlyOperations.length} operations, ${nodes} nodes and ${events} steps`;
@@ -149,7 +165,7 @@ async function many(values: Values, settings: RunSettings): Promise<Totals> {
       next: () => (begun < seeds && share() < 1 ? from + begun++ : undefined),
       done: (done) => {
         if (totals.failed < shown.seeds) report(done, settings);
-        totals = addTotals(totals, totalsOf(done.outcome, nodesOf(done.outcome.seed, settings.nodes), done.again));
+        totals = addTotals(totals, totalsOf(done.outcome, nodesOf(done.outcome.seed, settings), done.again));
       },
     });
   } finally {

@@ -50,9 +50,10 @@ async function runSeeds(about: Work): Promise<void> {
 
 /** Undefined if the seed hangs. */
 function runSeed(child: ChildProcess, task: RunTask): Promise<Done | undefined> {
-  const { events, nodes } = task.settings;
+  const { events } = task.settings;
   const patience =
-    Math.max(hang.least * Math.max(1, nodesOf(task.seed, nodes) / 10), hang.perEvent * events) * (task.twice ? 2 : 1);
+    Math.max(hang.least * Math.max(1, nodesOf(task.seed, task.settings) / 10), hang.perEvent * events) *
+    (task.twice ? 2 : 1);
   let stop = (): void => undefined;
   const ended = new Promise<Done | undefined>((resolve, reject) => {
     const exited = (code: number | null, signal: string | null): void =>

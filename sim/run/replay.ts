@@ -2,6 +2,9 @@
  * The settings of a run besides its seed, and the command that repeats the run. Invariant: the command has all
  * settings, and parsing it gives the same settings.
  */
+import { RingNode } from '../../src/core/node.ts';
+import { drawCalendar, drawnDevices } from '../everyday/calendar.ts';
+import type { CreateCore } from '../world/host.ts';
 import {
   allFaultKinds,
   crowdNodes,
@@ -17,6 +20,8 @@ import {
   withLiars,
   withMesh,
 } from '../world/plan.ts';
+import { simulateEveryday } from './everyday.ts';
+import { type Outcome, simulate } from './run.ts';
 
 export interface RunSettings {
   /** `drawn`: each seed has its own number. */
@@ -38,6 +43,8 @@ export interface RunSettings {
   readonly mesh?: boolean;
   /** Whether each tab also edits a collection. */
   readonly collections?: boolean;
+  /** Whether the run is months of short visits. Then `nodes` counts devices, and no other setting applies. */
+  readonly everyday?: boolean;
 }
 
 /** The settings of a run whose ring has a known size. */
@@ -48,9 +55,16 @@ export interface SizedSettings extends RunSettings {
 /** An option that makes no sense: the message is for the user. */
 export class UsageError extends Error {}
 
+export function outcomeOf(seed: number, settings: RunSettings, trace?: (line: string) => void): Outcome {
+  const create: CreateCore = (options) => new RingNode(options);
+  if (settings.everyday) return simulateEveryday(drawCalendar(seed, nodesOf(seed, settings)), create, trace);
+  return simulate(planOf(seed, settings), create, trace);
+}
+
 export function planOf(seed: number, settings: RunSettings): Plan {
-  const { nodes, events, without, onlyFaults, onlyOperations, liars, churn, crowd } = settings;
-  const drawn = sometimesBulk(sometimesBusy(makePlan(seed, nodesOf(seed, nodes), events, without)));
+  if (settings.everyday) return drawCalendar(seed, nodesOf(seed, settings)).plan;
+  const { events, without, onlyFaults, onlyOperations, liars, churn, crowd } = settings;
+  const drawn = sometimesBulk(sometimesBusy(makePlan(seed, nodesOf(seed, settings), events, without)));
   const linked = settings.mesh ? withMesh(drawn) : drawn;
   const calm = crowd ? withCrowd(linked) : linked;
   const honest = churn ? withChurn(calm) : calm;
@@ -60,12 +74,15 @@ export function planOf(seed: number, settings: RunSettings): Plan {
   return { ...plan, faults, ...(onlyFaults && { onlyFaults }), ...(onlyOperations && { onlyOperations }) };
 }
 
-export const nodesOf = (seed: number, nodes: RunSettings['nodes']): number =>
-  nodes === 'drawn' ? drawnNodes(seed) : nodes;
+export function nodesOf(seed: number, { nodes, everyday }: RunSettings): number {
+  if (nodes !== 'drawn') return nodes;
+  return everyday ? drawnDevices(seed) : drawnNodes(seed);
+}
 
 export function commandOf(seed: number, settings: RunSettings): string {
-  const { nodes, events, without, onlyFaults, onlyOperations, liars, churn } = settings;
-  const parts = [`npm run sim -- --seed ${seed} --nodes ${nodesOf(seed, nodes)} --events ${events}`];
+  const { events, without, onlyFaults, onlyOperations, liars, churn } = settings;
+  const parts = [`npm run sim -- --seed ${seed} --nodes ${nodesOf(seed, settings)}`];
+  parts.push(settings.everyday ? '--everyday' : `--events ${events}`);
   if (liars) parts.push('--liars');
   if (churn) parts.push('--churn');
   if (settings.crowd) parts.push('--crowd');
@@ -89,6 +106,7 @@ export interface SettingTexts {
   readonly crowd?: boolean | undefined;
   readonly mesh?: boolean | undefined;
   readonly collections?: boolean | undefined;
+  readonly everyday?: boolean | undefined;
 }
 
 export function parseSettings(texts: SettingTexts): RunSettings {
@@ -103,6 +121,7 @@ export function parseSettings(texts: SettingTexts): RunSettings {
     ...(texts.crowd && { crowd: true }),
     ...(texts.mesh && { mesh: true }),
     ...(texts.collections && { collections: true }),
+    ...(texts.everyday && { everyday: true }),
   };
 }
 

@@ -1,7 +1,6 @@
 /** Runs seeds in its own process, one at a time, and sends the outcome of each. */
-import { RingNode } from '../../src/core/node.ts';
-import { planOf, type RunSettings } from './replay.ts';
-import { type Outcome, simulate } from './run.ts';
+import { outcomeOf, type RunSettings } from './replay.ts';
+import type { Outcome } from './run.ts';
 
 export interface RunTask {
   readonly seed: number;
@@ -16,7 +15,7 @@ export interface Done {
 }
 
 process.on('message', ({ seed, settings, twice }: RunTask) => {
-  const run = (): Outcome => simulate(planOf(seed, settings), (options) => new RingNode(options));
+  const run = (): Outcome => outcomeOf(seed, settings);
   const outcome = run();
   const again = twice ? JSON.stringify(run()) === JSON.stringify(outcome) : undefined;
   process.send?.({ outcome, again } satisfies Done);

@@ -212,7 +212,7 @@ function absencesOf(seed: number): Pick<Times, 'outAfter' | 'removeAfter' | 'pro
 }
 
 /** How long nodes remember replaced writes, and the length of the days in which they count that. */
-const memoryOf = (reapMemory: number): Pick<Times, 'reapMemory' | 'day' | 'alive'> => ({
+export const memoryOf = (reapMemory: number): Pick<Times, 'reapMemory' | 'day' | 'alive'> => ({
   reapMemory,
   day: Math.min(defaultTimes.day, reapMemory / 4),
   // Clocks that differ by less than this are in step, so it is a small part of a day.

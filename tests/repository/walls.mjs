@@ -300,9 +300,14 @@ export const walls = {
     imports: [core, 'sim/world', 'sim/load/{clients,collections,collection-tab}.ts'],
     tests: [cluster],
   },
+  'sim/everyday': {
+    is: 'months of short visits by a few devices, and what their lists must show',
+    imports: [core, 'src/collection', 'sim/world', 'sim/load'],
+    tests: ['sim/checkers/fixture.ts'],
+  },
   'sim/run': {
     is: 'runs of many seeds, and how they are reported, replayed and shrunk',
-    imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'valibot', 'node:*'],
+    imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'sim/everyday', 'valibot', 'node:*'],
   },
   'sim/scenarios': { is: 'tests of one behaviour each, in a small ring', imports: [core, 'sim/world'] },
   'sim/transcripts': {
@@ -317,7 +322,7 @@ export const walls = {
   },
   'sim/mutants': {
     is: 'planted bugs, which the checkers must find',
-    imports: [core, 'sim/world', 'sim/run', 'vite', 'vitest/node', 'node:*'],
+    imports: [core, 'sim/world', 'sim/everyday', 'sim/run', 'vite', 'vitest/node', 'node:*'],
   },
   'sim/experiments/paper': {
     is: "the Dynamo paper's figures",

@@ -1,0 +1,155 @@
+/** Plays the occasions of a calendar in a world. No node runs between two occasions, so that time costs nothing. */
+import type { StoredItem } from '../../src/collection/stored-item.ts';
+import { keeperZone } from '../../src/core/ring/kept.ts';
+import type { Clients } from '../load/clients.ts';
+import { CollectionTab, type Copy } from '../load/collection-tab.ts';
+import type { Host } from '../world/host.ts';
+import { shortName } from '../world/names.ts';
+import type { World } from '../world/world.ts';
+import type { Occasion, StorageEvent, Visit } from './calendar.ts';
+import { Device } from './device.ts';
+import { dayOf, Editors } from './editors.ts';
+import { Lists, type OpenPage } from './lists.ts';
+
+/** In ms. */
+const pace = {
+  /** How often a new tab looks whether its store is open. */
+  opening: 50,
+  /** How often the lists are checked. They are also checked before a tab closes. */
+  look: 2500,
+  /** How long the keeper's node runs after the last tab, as in cli/keeper/settings.ts. */
+  keeperIdle: 10_000,
+};
+
+export class Room {
+  /** How often each kind of storage event took place. */
+  readonly faults: Record<string, number> = {};
+  readonly #world: World;
+  readonly #clients: Clients;
+  readonly #editors: Editors;
+  readonly #lists: Lists;
+  readonly #keeper: Device;
+  readonly #devices = new Map<number, Device>();
+  readonly #pages = new Map<Host, OpenPage>();
+  readonly #copies = new Map<Host, Map<string, StoredItem>>();
+  #itemsToAdd: number;
+  #isOffline = false;
+
+  constructor(world: World, clients: Clients, firstItems: number) {
+    this.#world = world;
+    this.#clients = clients;
+    this.#itemsToAdd = firstItems;
+    this.#editors = new Editors(world);
+    this.#lists = new Lists(world, this.#editors);
+    this.#keeper = new Device(world, 'the keeper', keeperZone);
+  }
+
+  play({ gapMs, before, visits, isOffline, keeperAt }: Occasion): void {
+    const world = this.#world;
+    world.pass(gapMs);
+    world.note(`${dayOf(world)}${isOffline ? ', offline' : ''}`);
+    this.#isOffline = isOffline;
+    for (const event of before) this.#befall(event);
+    if (keeperAt !== undefined) world.after(keeperAt, () => this.#open(this.#keeper));
+    for (const visit of visits) world.after(visit.from, () => this.#visit(visit));
+    const lastsMs = Math.max(...visits.map(({ until }) => until));
+    for (let ms = pace.look; ms < lastsMs; ms += pace.look) world.after(ms, () => this.#look());
+    world.pass(lastsMs + pace.keeperIdle);
+    if (world.broken) return;
+    for (const host of world.live()) world.stop(host, 'close');
+    this.#lists.emptied();
+  }
+
+  #device(which: number | 'keeper' | 'private'): Device {
+    if (which === 'keeper') return this.#keeper;
+    if (which === 'private') return new Device(this.#world, 'a private window');
+    const device = this.#devices.get(which) ?? new Device(this.#world, `device ${which}`);
+    this.#devices.set(which, device);
+    return device;
+  }
+
+  #befall({ kind, of }: StorageEvent): void {
+    const device = this.#device(of);
+    if (device.nodes.length === 0 || (kind === 'restored' && !device.restore())) return;
+    this.#world.note(`the storage of ${device.name} is ${kind}`);
+    if (kind === 'backed-up') return device.backUp();
+    this.#lists.forget(device);
+    if (kind === 'lost') device.lose();
+    const fault = `${of === 'keeper' ? 'keeper' : 'device'}-${kind}`;
+    this.faults[fault] = (this.faults[fault] ?? 0) + 1;
+  }
+
+  #open(device: Device): Host {
+    this.#world.note(`${device.name} opens`);
+    this.#lists.changed();
+    return device.open();
+  }
+
+  #visit(visit: Visit): void {
+    const world = this.#world;
+    const device = this.#device(visit.device);
+    const host = this.#open(device);
+    this.#openList(device, host);
+    for (const at of visit.editsAt) world.after(at - visit.from, () => this.#edit(host));
+    this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device));
+    world.after(visit.until - visit.from, () => {
+      this.#close(device, host, visit.end);
+      if (visit.device === 'private') device.lose();
+    });
+  }
+
+  #whileOpen(host: Host, afterMs: number, run: () => void): void {
+    const { incarnation } = host;
+    this.#world.after(afterMs, () => {
+      if (host.incarnation === incarnation) run();
+    });
+  }
+
+  #openList(device: Device, host: Host): void {
+    const world = this.#world;
+    const session = this.#clients.session(host);
+    if (!host.joined || !session) return this.#whileOpen(host, pace.opening, () => this.#openList(device, host));
+    const tab = new CollectionTab(world, session, world.random.name(), this.#copyOf(host), this.#editors);
+    const page = { name: `${device.name} (node ${shortName(host.id)})`, tab, device, openedAt: world.now };
+    this.#pages.set(host, page);
+    this.#lists.changed();
+    for (; this.#itemsToAdd > 0; this.#itemsToAdd--) this.#editors.add(page);
+  }
+
+  #copyOf(host: Host): Copy {
+    const items = this.#copies.get(host) ?? new Map<string, StoredItem>();
+    this.#copies.set(host, items);
+    return { items, update: (id, stored) => void (stored ? items.set(id, stored) : items.delete(id)) };
+  }
+
+  #edit(host: Host): void {
+    const page = this.#pages.get(host);
+    if (page === undefined) return;
+    this.#editors.editAny(page);
+    this.#lists.changed();
+  }
+
+  #inherit(device: Device): void {
+    if (this.#isOffline) return;
+    for (const orphan of device.free) {
+      this.#world.retire(orphan);
+      this.#world.mark('node of a closed tab opened');
+      this.#lists.changed();
+    }
+  }
+
+  #close(device: Device, host: Host, end: Visit['end']): void {
+    this.#look();
+    this.#world.stop(host, end);
+    this.#pages.get(host)?.tab.close();
+    this.#pages.delete(host);
+    // An orphan runs in the tab of its heir.
+    const running = device.nodes.filter(({ lives }) => lives);
+    if (running.every(({ leaving }) => leaving)) for (const orphan of running) this.#world.stop(orphan, end);
+  }
+
+  #look(): void {
+    const keeper = this.#keeper.nodes.find(({ lives }) => lives);
+    this.#lists.look([...this.#pages.values()], keeper, this.#isOffline);
+  }
+}
