@@ -46,9 +46,9 @@ const changes: readonly Change[] = [
   },
   {
     name: 'an earlier build is offered relayed links',
-    file: 'relay/direct-links.ts',
-    find: 'protocol < FIRST_PROTOCOL',
-    replace: 'protocol < 0',
+    file: 'protocol.ts',
+    find: 'relays: 5',
+    replace: 'relays: 0',
   },
   {
     name: 'a direct link that opens stays relayed',

@@ -60,7 +60,7 @@ export const repair: readonly Mutant[] = [
   },
   {
     name: 'a write that a full disk refused is never sent again',
-    file: 'repair/backoff.ts',
+    file: 'repair/refusing-peers.ts',
     find: 'return this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);',
     replace: 'return this.#pauses.has(peer);',
     test: 'sim/scenarios/hints.test.ts',

@@ -32,13 +32,13 @@ import { DirectLinks } from './relay/direct-links.ts';
 import { Relay } from './relay/relay.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
-import { Backoff } from './repair/backoff.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
 import { Hints } from './repair/hints.ts';
 import { PullAnswers } from './repair/pull-answers.ts';
 import { Pulls } from './repair/pulls.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
+import { RefusingPeers } from './repair/refusing-peers.ts';
 import { Scrub } from './repair/scrub.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
@@ -61,8 +61,8 @@ export function compose(options: NodeOptions) {
   const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
   Object.assign(sources, { ...peers, uptime, replica } satisfies Sources);
   const loader = new EntryLoader(env, replica);
-  const backoff = new Backoff(env);
-  const handOff = new HandOff(env, replica, backoff);
+  const refusing = new RefusingPeers(env);
+  const handOff = new HandOff(env, replica, refusing);
   const values = new ValueReader(env, replica, loader);
   const sender = new StateSender(env, replica, values);
   const answers = new ReplicaAnswers(env, replica, values, handOff);
@@ -78,15 +78,15 @@ export function compose(options: NodeOptions) {
   const puts = new Puts(env, writer, budget, seenHere, (key, write) => prefixWatches.wrote({ key, ...write }));
   const gets = new Gets(env, writer, loads, budget, replica);
   const takesPages = (node: NodeId) =>
-    node === env.self || (peers.directLinks.knowsRequestPages(node) && peers.detector.via(node) === undefined);
+    node === env.self || (peers.directLinks.knows(node, 'requestPages') && peers.detector.via(node) === undefined);
   const isReady = (node: NodeId) => takesPages(node) && env.isUsable(node);
   const putPages = new PutPages(env, puts, isReady);
   const getPages = new GetPages(env, gets, writer, replica, isReady);
   const inspections = new Inspections(env, loads);
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
-  const hints = new Hints(env, replica, sender, backoff);
-  const knowsPages = (peer: NodeId) => peers.directLinks.knowsPages(peer) && peers.detector.via(peer) === undefined;
+  const hints = new Hints(env, replica, sender, refusing);
+  const knowsPages = (peer: NodeId) => peers.directLinks.knows(peer, 'pulls') && peers.detector.via(peer) === undefined;
   const pulls: Pulls = new Pulls(env, replica, handOff, {
     knowsPages,
     merge: (key, state) => {
@@ -96,7 +96,7 @@ export function compose(options: NodeOptions) {
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
   });
-  const sync = new Sync(env, replica, sender, handOff, backoff, forgetting, pulls);
+  const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);
   const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
@@ -120,7 +120,7 @@ export function compose(options: NodeOptions) {
     loader,
     answers,
     handOff,
-    backoff,
+    refusing,
     writer,
     budget,
     loads,

@@ -5,7 +5,7 @@ import { type Limits, limits } from './limits.ts';
 /** The options of one node; `replication` and the ring times count only if it founds the ring. */
 export interface NodeOptions {
   readonly self: NodeId;
-  /** `auto`: the node visits while there are enough members, until it has stayed for long; `visit`: while there are any ([MEM-7]). */
+  /** `auto`: the node visits while there are enough members, until it has stayed for long; `visit`: while there are any ([MEM-7], [MEM-26]). */
   readonly join: 'now' | 'auto' | 'visit';
   /** Seeds the node's own generator: gossip partners, probes, jitter. */
   readonly seed: number;
@@ -37,9 +37,9 @@ interface Bounds {
 }
 
 /**
- * The times of the ring, with their bounds in ms ([CFG-1]). Below `least`, a node would suspect every peer, or
+ * The times of the ring, with their bounds in ms ([CFG-2]). Below `least`, a node would suspect every peer, or
  * give up every request. A request waits for at most a minute, so that no member can keep the requests of others
- * from ending ([OVR-1]). The order is that of the digest of a history. Earlier builds have only the first six.
+ * from ending ([REQ-1]). The order is that of the digest of a history. Earlier builds have only the first six.
  */
 const ringTimes = {
   suspectAfter: { least: 1000, most: 60_000 },
@@ -80,7 +80,7 @@ export interface Times {
   readonly probeTimeout: number;
   /** A hidden peer gets this many times as long ([MEM-4]). */
   readonly hiddenFactor: number;
-  /** A gap between two steps longer than this voids the verdicts ([MEM-3]). */
+  /** A gap between two steps longer than this voids the verdicts ([MEM-16]). */
   readonly stalledAfter: number;
   /** If a replica has not answered for this long, the next node of the preference list is asked as well. */
   readonly hedgeAfter: number;
@@ -89,7 +89,7 @@ export interface Times {
   /** How long a get waits for stragglers, to repair them ([GET-2]). */
   readonly straggler: number;
   readonly hintScan: number;
-  /** After this long, counted while this node runs, a hint goes to the owners that are there ([HINT-1]). */
+  /** After this long, counted while this node runs, a hint goes to the owners that are there ([HINT-4]). */
   readonly hintAge: number;
   readonly syncInterval: number;
   /** The first pause after a round of anti-entropy that moved something; it doubles, up to `syncInterval`. */
@@ -105,15 +105,15 @@ export interface Times {
   readonly alive: number;
   /** If no node has heard of a member for this long, it is out: others make its copies again. 0: never ([MEM-6]). */
   readonly outAfter: number;
-  /** If no node has heard of a member for this long, it is removed. 0: never ([MEM-1]). */
+  /** If no node has heard of a member for this long, it is removed. 0: never ([MEM-11]). */
   readonly removeAfter: number;
   /** If the tab of a node was closed for this long, another tab of its profile hands its data over. 0: never ([ID-2]). */
   readonly heirAfter: number;
   /** A visitor becomes a member after this long without a break. 0: at once ([MEM-7]). */
   readonly probation: number;
-  /** The pause between two slices of the pass over storage ([AE-1]). */
+  /** The pause between two slices of the pass over storage ([AE-6]). */
   readonly scrub: number;
-  /** The pause between two slices of work over many keys ([OVR-1]). */
+  /** The pause between two slices of work over many keys ([OVR-5]). */
   readonly slice: number;
 }
 
@@ -130,7 +130,7 @@ const usual = 250;
 export const lateAfter = (bytes: number, { hedgeAfter, requestTimeout }: Times): number =>
   Math.max(hedgeAfter, Math.min(hedgeAfter + Math.round(bytes / usual), requestTimeout / 2));
 
-/** Whether a commit must be strict: always, or, in mode one-strict, at the node that the put has chosen ([STO-1]). */
+/** Whether a commit must be strict: always, or, in mode one-strict, at the node that the put has chosen ([STO-9]). */
 export const mustBeStrict = ({ durability }: Pick<NodeOptions, 'durability'>, isChosen = false): boolean =>
   durability === 'strict' || (durability === 'one-strict' && isChosen);
 

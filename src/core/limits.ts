@@ -2,6 +2,7 @@
 export const limits = {
   /** [KEY-1] */
   keyBytes: 1024,
+  /** [KEY-4] */
   valueBytes: 1_048_576,
   /** [VER-16] A key with this many siblings raises an alarm. */
   siblingsAlarm: 25,
@@ -25,7 +26,7 @@ export const limits = {
    * adds a writer to each key that it writes again. So the number is above what a tab can hold. A count takes under 100 bytes.
    */
   countedKeys: 1_000_000,
-  /** [OVR-1] [WATCH-1] Watchers of one store, and the leases that a replica keeps for one node. */
+  /** [WATCH-3] Watchers of one store, and the leases that a replica keeps for one node. */
   watches: 1000,
   /** [PREFIX-9] Prefix watches of one store. Prefixes that a gateway watches for its visitors, and that a replica serves. */
   prefixWatches: 64,
@@ -37,9 +38,9 @@ export const limits = {
   /** [PREFIX-7] A message to the watcher of a prefix is full with this many keys, or bytes. */
   prefixPageKeys: 500,
   prefixPageBytes: 262_144,
-  /** [OVR-1] Keys that background work looks at in one step. */
+  /** [OVR-5] Keys that background work looks at in one step. */
   sliceKeys: 128,
-  /** [VER-4] An answer to a reader has values of up to this length together. Longer ones are asked for, one after the other. */
+  /** [VER-14] An answer to a reader has values of up to this length together. Longer ones are asked for, one after the other. */
   answerBytes: 65_536,
   /** [VER-4] Bytes of values in one message. A longer state goes in parts, each with at least one value. */
   partBytes: 2_097_152,
@@ -53,17 +54,17 @@ export const limits = {
   leastPageKeys: 2,
   /** [AE-7] A new owner pulls if a peer has at least this many of its empty partitions. Fewer are compared as quickly. */
   pullPartitions: 8,
-  /** [OVR-1] Bytes of states under way from one node to another. A lane takes 32 MiB, and has other messages, too ([NET-1]). */
+  /** [AE-3] Bytes of states under way from one node to another. A lane takes 32 MiB, and has other messages, too ([NET-1]). */
   windowBytes: 4_194_304,
-  /** [VER-6] Bytes of one key's values that a get or a watch gathers. */
+  /** [VER-18] Bytes of one key's values that a get or a watch gathers. */
   readBytes: 67_108_864,
   /** The longest message between nodes, assembled from chunks: the longest piece, and the longest history, fit. */
   messageBytes: 33_554_432,
   /** The longest message that overtakes others on its link. A longer one goes by the bulk lane. */
   controlBytes: 4_194_304,
-  /** The longest frame on a data channel ([NET-1]). */
+  /** The longest frame on a data channel ([NET-7]). */
   frameBytes: 16_384,
-  /** [RING-2] A history with more events is folded into a checkpoint once all members have them. */
+  /** [RING-7] A history with more events is folded into a checkpoint once all members have them. */
   historyLength: 32,
   historyEvents: 10_000,
   /** The last places in a history are kept for events that make it shorter: leave and remove. */
@@ -75,10 +76,10 @@ export const limits = {
   /** Characters of a zone, and of a room's name as the introducer takes it ([SIG-1]). */
   zoneLength: 256,
   roomLength: 128,
-  /** The longest time that may be configured, ten years in ms ([CFG-1]). */
+  /** The longest time that may be configured, ten years in ms ([CFG-2]). */
   timeMax: 315_576_000_000,
   partitionsMax: 4096,
-  /** The most copies of a key that a ring is configured to ([CFG-1]). */
+  /** The most copies of a key that a ring is configured to ([CFG-2]). */
   copiesMax: 16,
   /** [CROWD-1] A room with visitors, and with more tabs than this, is a crowd. */
   crowdAbove: 12,
@@ -92,7 +93,7 @@ export const limits = {
   presenceNodes: 2000,
   /** Bytes of values kept in memory by the replica ([STO-3]). */
   cacheBytes: 33_554_432,
-  /** Bytes of hints kept for other coordinators ([HINT-1]). */
+  /** Bytes of hints kept for other coordinators ([HINT-3]). */
   hintBytes: 67_108_864,
 } as const;
 

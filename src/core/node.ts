@@ -251,8 +251,8 @@ export class RingNode {
 
   /** An answer goes to the part that asked. If the call has ended, the answer is dropped. */
   #answer(from: NodeId, answer: Answer): void {
-    const { env, callers, backoff, budget } = this.#parts;
-    if (answer.type === 'stored') backoff.clear(from);
+    const { env, callers, refusing, budget } = this.#parts;
+    if (answer.type === 'stored') refusing.clear(from);
     budget.answered(answer.id, from);
     const purpose = env.calls.purpose(answer.id);
     if (purpose) callers[purpose].answered(from, answer);

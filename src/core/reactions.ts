@@ -194,10 +194,10 @@ export class Reactions {
   }
 
   #outOfReach(peer: NodeId): void {
-    const { env, callers, backoff, hints, sync, handOff, gets } = this.#parts;
+    const { env, callers, refusing, hints, sync, handOff, gets } = this.#parts;
     env.out.notice({ kind: 'membership' });
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
-    backoff.clear(peer);
+    refusing.clear(peer);
     // Long copies on an open link most likely still arrive. If they were sent again, they would only keep the link full ([NET-14]).
     const mayArrive =
       env.linked().includes(peer) && hints.bytesTo(peer) + sync.bytesWith(peer) > env.limits.answerBytes;

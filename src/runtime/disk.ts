@@ -5,6 +5,7 @@
  */
 
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
+import { backoff } from '../core/backoff.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
 import type { DriverAlarms } from './alarms.ts';
 import { soundStored } from './damaged-records.ts';
@@ -22,17 +23,17 @@ export interface DiskHandlers {
   cleared(): void;
 }
 
-/** Milliseconds before the second attempt to open again, doubling up to the last. The first attempt is made at once. */
-const firstBackoff = 100;
-const lastBackoff = 10_000;
+/** The backoff between attempts to open again. The first attempt is made at once. */
+const reopenMs = { least: 100, most: 10_000 };
 
 /** Milliseconds that an opening may take. An IndexedDB that has not answered by then will not answer later. */
 const openMs = 20_000;
 
-/** If a database refuses work, and does not say that space is missing, it is opened again after this many ms without a completed write. */
-const refusingMs = 1000;
-/** This time doubles up to the last, until a write is completed. */
-const refusingMaxMs = 30_000;
+/**
+ * If a database refuses work, and does not say that space is missing, it is opened again after this long without a completed
+ * write. The time doubles until a write is completed.
+ */
+const refusingMs = { least: 1000, most: 30_000 };
 
 /** If no write under way ends within this many ms, the database counts as lost. */
 const silentMs = 10_000;
@@ -221,7 +222,7 @@ export class DriverDisk {
     } catch (error) {
       const { kind, message } = StorageFailure.of(error);
       // Entries may stay unreadable while writes are completed all the same.
-      const wait = kind === 'lost' ? 0 : Math.min(refusingMs * 2 ** this.#partialReads++, refusingMaxMs);
+      const wait = kind === 'lost' ? 0 : backoff(refusingMs, this.#partialReads++);
       if (wait === 0) this.#lose(generation, message);
       else this.#deadlines.set('read rest', this.#deadlines.now() + wait, () => this.#lose(generation, message));
     }
@@ -255,7 +256,7 @@ export class DriverDisk {
     const { kind, message } = StorageFailure.of(error);
     if (kind === 'full' || this.#isReopenDue || !this.#isCurrent(generation)) return;
     this.#isReopenDue = true;
-    const wait = Math.min(refusingMs * 2 ** this.#forcedReopens++, refusingMaxMs);
+    const wait = backoff(refusingMs, this.#forcedReopens++);
     this.#deadlines.set('refusing', this.#deadlines.now() + wait, () => {
       // The wait is over already.
       this.#attempts = 0;
@@ -281,7 +282,7 @@ export class DriverDisk {
 
   #retry(): void {
     const attempt = this.#attempts++;
-    const wait = attempt === 0 ? 0 : Math.min(firstBackoff * 2 ** (attempt - 1), lastBackoff);
+    const wait = attempt === 0 ? 0 : backoff(reopenMs, attempt - 1);
     if (wait === 0) this.#reopen();
     else this.#deadlines.set('reopen', this.#deadlines.now() + wait, () => this.#reopen());
   }

@@ -16,6 +16,7 @@ import type { NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
 import { isPrefixMessage } from '../core/prefix-messages.ts';
+import { hasFeature } from '../core/protocol.ts';
 import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
@@ -45,9 +46,6 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
 }
 
 type DriverHost = Pick<StoreHost, 'claim' | 'bucket' | 'node' | 'fresh'> & { readonly ports: Omit<Ports, 'random'> };
-
-/** The first protocol that has watches of prefixes. */
-const firstWithPrefixes = 6;
 
 /** In ms, between two looks of `until`. */
 const lookMs = 20;
@@ -433,7 +431,7 @@ export class Driver {
   }
 
   #isBeforePrefixes(peer: NodeId): boolean {
-    return (this.#greetings.olderProtocol(peer)?.protocol ?? firstWithPrefixes) < firstWithPrefixes;
+    return !hasFeature(this.#greetings.olderProtocol(peer)?.protocol, 'prefixWatches');
   }
 
   /** [faults] A cut also drops the messages that go through a relay, of which the transport sees only the relay ([RELAY-9]). */

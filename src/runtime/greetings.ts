@@ -11,7 +11,8 @@
  * only with peers in `talks`, and hears of each in strict alternation that it is `up` and `down`.
  */
 import type { NodeId } from '../core/ids.ts';
-import { canTalk, decodeGreeting, encodeGreeting, greetsNobody, type Protocols } from '../wire/greeting.ts';
+import { canTalk, isOlder, isTooOldFor, type Protocols } from '../core/protocol.ts';
+import { decodeGreeting, encodeGreeting, greetsNobody } from '../wire/greeting.ts';
 import type { DriverAlarms } from './alarms.ts';
 import type { Deadlines } from './deadlines.ts';
 
@@ -97,13 +98,13 @@ export class Greetings {
   /** Whether the peer may send messages that this build does not know. */
   isNewer(peer: NodeId): boolean {
     const known = this.#peers.get(peer);
-    return known?.kind === 'talks' && known.protocols.protocol > this.#own.protocol;
+    return known?.kind === 'talks' && isOlder(this.#own, known.protocols);
   }
 
   /** The peer's protocol, if it is older than this build's: the peer does not know all messages. */
   olderProtocol(peer: NodeId): { readonly protocol: number } | undefined {
     const known = this.#peers.get(peer);
-    if (known?.kind !== 'talks' || known.protocols.protocol >= this.#own.protocol) return undefined;
+    if (known?.kind !== 'talks' || !isOlder(known.protocols, this.#own)) return undefined;
     return { protocol: known.protocols.protocol };
   }
 
@@ -152,10 +153,10 @@ export class Greetings {
     const foreign = [...this.#peers].flatMap(([peer, state]) =>
       state.kind === 'foreign' && (state.greeted || state.times > 1) ? [{ peer, ...state }] : [],
     );
-    const isOlder = ({ protocols }: { protocols: Protocols }): boolean => protocols.protocol < this.#own.oldest;
+    const isTooOld = ({ protocols }: { protocols: Protocols }): boolean => isTooOldFor(protocols, this.#own);
     const message = messageOf(
-      foreign.filter(isOlder).map(({ peer }) => peer),
-      foreign.filter((other) => !isOlder(other)).map(({ peer }) => peer),
+      foreign.filter(isTooOld).map(({ peer }) => peer),
+      foreign.filter((other) => !isTooOld(other)).map(({ peer }) => peer),
     );
     this.#alarms.update({ 'other-version': message });
   }

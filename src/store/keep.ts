@@ -8,6 +8,7 @@
 import type { KeepOptions, NodeView } from '../api/api.ts';
 import type { KeeperAnswer, TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
+import { backoff } from '../core/backoff.ts';
 import type { KeysOutcome } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { MessageOf } from '../core/message.ts';
@@ -24,9 +25,8 @@ const wait = {
   server: 10_000,
   /** For a link to the keeper, or for the next key to arrive there. */
   progress: 30_000,
-  /** Between two looks: at first, and at most. */
-  first: 25,
-  most: 1000,
+  /** Between two looks. */
+  look: { least: 25, most: 1000 },
   /** While keys are missing, the server is asked again at this interval, since it may know why. */
   ask: 2000,
 };
@@ -63,7 +63,7 @@ export async function meetKeeper(host: KeepHost): Promise<void> {
     const isKept = state === 'kept' || (state === 'unknown' && keepers.length > 0);
     if (!isKept || keepers.some(({ status }) => status === 'up')) return;
     if (deadlines.now() >= until) throw notRotated();
-    await pause(host.driver, wait.first, undefined);
+    await pause(host.driver, wait.look.least, undefined);
   }
 }
 
@@ -117,7 +117,7 @@ class Keeping {
       if (answer?.refusal !== undefined) throw refusalError(answer.refusal);
       if (answer !== undefined) return answer;
       if (this.#now >= until) throw keepError('unreachable');
-      await pause(driver, wait.first, this.#signal);
+      await pause(driver, wait.look.least, this.#signal);
     }
   }
 
@@ -130,18 +130,18 @@ class Keeping {
   async #awaitPage(after: string): Promise<string | undefined> {
     const page = new AwaitedPage();
     this.#progressAt = this.#now;
-    for (let pauseMs = wait.first; ; ) {
+    for (let looks = 0; ; ) {
       const keeper = keepersIn(this.#host.view()).find(({ status }) => status === 'up');
       if (keeper !== undefined) {
         const before = page.missing;
         page.update(keeper.id, await this.#list(after));
         if (page.missing === 0) return page.last;
         if (page.missing < before) this.#progressAt = this.#now;
-        pauseMs = Math.min(wait.most, 2 * pauseMs);
+        looks++;
       }
       if (this.#now - this.#askedAt >= wait.ask) await this.#checkLimit();
       if (this.#now - this.#progressAt >= wait.progress) throw keeper === undefined ? noLink() : noProgress();
-      await pause(this.#host.driver, pauseMs, this.#signal);
+      await pause(this.#host.driver, backoff(wait.look, looks), this.#signal);
     }
   }
 

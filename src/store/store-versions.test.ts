@@ -2,9 +2,10 @@
 import { encode as pack } from '@msgpack/msgpack';
 import { expect, test } from 'vitest';
 import type { TransportHandlers, TransportPort } from '../api/ports.ts';
+import type { Protocols } from '../core/protocol.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { decode, encode } from '../wire/codec.ts';
-import { decodeGreeting, encodeGreeting, type Protocols } from '../wire/greeting.ts';
+import { decodeGreeting, encodeGreeting } from '../wire/greeting.ts';
 import { protocols } from '../wire/version.ts';
 import { openStore } from './open-store.ts';
 import { idOf, newDisk, open, optionsOn, ring, until, within } from './store.fixture.ts';

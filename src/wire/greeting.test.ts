@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { canTalk } from '../core/protocol.ts';
 import { decode } from './codec.ts';
-import { canTalk, decodeGreeting, encodeGreeting } from './greeting.ts';
+import { decodeGreeting, encodeGreeting } from './greeting.ts';
 import { protocols } from './version.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });

@@ -11,13 +11,9 @@
  *
  * It travels as a message of the core does, in the control lane, in frames (frames.ts). So the format of frames is fixed for good, too.
  */
-import { utf8Of } from '../core/utf8.ts';
 
-/** The protocols that a build can talk with: its own, and others down to `oldest`. */
-export interface Protocols {
-  readonly protocol: number;
-  readonly oldest: number;
-}
+import type { Protocols } from '../core/protocol.ts';
+import { utf8Of } from '../core/utf8.ts';
 
 export interface Greeting extends Protocols {
   /** Whether the sender has had the receiver's greeting. If not, it must be sent again. */
@@ -52,5 +48,3 @@ export function decodeGreeting(bytes: Uint8Array): Greeting | undefined {
   if (oldest < 1 || oldest > protocol) return undefined;
   return { protocol, oldest, heard: (view.getUint8(12) & heardFlag) !== 0 };
 }
-
-export const canTalk = (a: Protocols, b: Protocols): boolean => a.protocol >= b.oldest && b.protocol >= a.oldest;

@@ -14,7 +14,7 @@
  *       Gateways name their visitors that are out and hold nothing. An earlier owner doubts these until it has a link to them
  *   7   pages of gets and puts. An earlier node, or one behind a relay, gets a message for each key
  */
-import type { Protocols } from './greeting.ts';
+import type { Protocols } from '../core/protocol.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
 export const protocols: Protocols = { protocol: 7, oldest: 3 };

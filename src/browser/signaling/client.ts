@@ -10,6 +10,7 @@
  */
 import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
+import { backoff } from '../../core/backoff.ts';
 import { type ClientMessage, type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { onForbidden } from './content-security-policy.ts';
@@ -36,8 +37,7 @@ type Joining = Omit<Extract<ClientMessage, { type: 'join' }>, 'type'>;
 const welcomeMs = 8000;
 /** In ms. A socket that takes longer to open may open yet, but the tab does not wait for it. */
 const openMs = 4000;
-const retryFirstMs = 200;
-const retryMaxMs = 5000;
+const retryMs = { least: 200, most: 5000 };
 /** After a link was lost, the delay between tries is at most this share of the time since then, but not below `hurriedMs`. */
 const hurriedShare = 1 / 30;
 const hurriedMs = 500;
@@ -304,7 +304,7 @@ export class SignalingClient {
     if (welcomed && performance.now() - this.#welcomedAt > steadyMs) this.#failures = 0;
     const isFirst = welcomed && this.#failures === 0;
     this.#closeSockets();
-    const delay = withJitter(Math.min(retryMaxMs, this.#hurriedDelayMs, retryFirstMs * 2 ** this.#failures));
+    const delay = withJitter(Math.min(this.#hurriedDelayMs, backoff(retryMs, this.#failures)));
     this.#failures = Math.min(this.#failures + 1, 10);
     this.#timer = setTimeout(() => this.#connect(), delay);
     if (!isFirst) this.#setState('connecting');

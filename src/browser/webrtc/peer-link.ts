@@ -22,8 +22,8 @@ import type { KnownLink, Lane, LinkState } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import { parseSteps } from '../signaling/negotiation-steps.ts';
-import { Backoff } from './backoff.ts';
 import type { CloseReason, Connection, ConnectionEvents } from './connection.ts';
+import { LinkAttempts } from './link-attempts.ts';
 import { ping } from './link-payloads.ts';
 import { type Connecting, isDirect, type LinkHost, type Path, type PeerLinkState, timings } from './link-state.ts';
 import { LivenessProbe } from './liveness-probe.ts';
@@ -38,7 +38,7 @@ export class PeerLink {
   readonly peer: NodeId;
   readonly #host: LinkHost;
   readonly #isInitiator: boolean;
-  readonly #backoff = new Backoff();
+  readonly #attempts = new LinkAttempts();
   readonly #instances = new PeerInstances();
   readonly #probe = new LivenessProbe(
     () => this.sendPayload(ping),
@@ -86,9 +86,9 @@ export class PeerLink {
 
   /** Skips the backoff, because something has changed. An ask or attempt under way goes on, unless it is unlikely to succeed. */
   retryNow(): void {
-    this.#backoff.reset();
+    this.#attempts.resetBackoff();
     if (this.isOpen && this.#isInterrupted) return this.#askToReplace();
-    const isStalled = this.#state.kind === 'connecting' && this.#backoff.isStalled;
+    const isStalled = this.#state.kind === 'connecting' && this.#attempts.isStalled;
     const asksThroughRelays = this.#state.kind === 'asking' && !this.#paths.some(isDirect);
     if (isStalled || asksThroughRelays) this.#close();
     if (this.#state !== idle) return;
@@ -163,11 +163,11 @@ export class PeerLink {
     // The responder takes only offers above the number that it knows, even if a relay has forged that number.
     this.#attempt = Math.max(this.#attempt, knownAttempt);
     const isBackingOff = state.kind === 'idle' && this.#isWanted && this.isStranger;
-    if (this.#backoff.mayAccept(isBackingOff)) this.#initiate();
+    if (this.#attempts.mayAccept(isBackingOff)) this.#initiate();
   }
 
   #resendOffer({ sent }: Connecting, path: Path): void {
-    if (!this.#isInitiator || this.#backoff.attemptAgeMs < timings.crossing) return;
+    if (!this.#isInitiator || this.#attempts.attemptAgeMs < timings.crossing) return;
     this.#paths = [path];
     for (const signal of sent) this.#host.post(this.peer, { ...signal, toInstance: this.instance }, [path]);
   }
@@ -176,7 +176,7 @@ export class PeerLink {
   #receiveOffer(attempt: number, data: string, path: Path): void {
     const steps = parseSteps(data);
     if (steps === undefined) return this.#host.rejected('signal');
-    if (steps[0]?.type !== 'offer' || !this.#backoff.mayAccept(false)) return;
+    if (steps[0]?.type !== 'offer' || !this.#attempts.mayAccept(false)) return;
     this.#close();
     this.#attempt = attempt;
     this.#paths = [path];
@@ -192,8 +192,8 @@ export class PeerLink {
     this.#paths = [path];
     if (state.kind === 'connecting' && steps.some(({ type }) => type === 'answer')) {
       // However late the answer is, the connection gets its time to open from here on.
-      this.#backoff.negotiated();
-      this.#enter(state, this.#backoff.openTimeoutMs);
+      this.#attempts.negotiated();
+      this.#enter(state, this.#attempts.openTimeoutMs);
     }
     state.connection.signal(steps);
   }
@@ -213,7 +213,7 @@ export class PeerLink {
   }
 
   #connect(): Connection {
-    this.#backoff.started();
+    this.#attempts.started();
     const isCurrent = (): boolean => 'connection' in this.#state && this.#state.connection === connection;
     const events: ConnectionEvents = {
       signal: (step) => {
@@ -243,11 +243,11 @@ export class PeerLink {
     const connection = this.#host.makeConnection(this.#isInitiator, events, { id: this.peer, instance: this.instance });
     const connecting: Connecting = { kind: 'connecting', connection, sent: [] };
     if (this.#isInitiator) {
-      this.#enter(connecting, this.#backoff.negotiationTimeoutMs);
+      this.#enter(connecting, this.#attempts.negotiationTimeoutMs);
     } else {
       // The initiator decides when to try again. The responder's longer timeout only makes sure that the attempt ends.
-      this.#backoff.negotiated();
-      this.#enter(connecting, 3 * this.#backoff.openTimeoutMs);
+      this.#attempts.negotiated();
+      this.#enter(connecting, 3 * this.#attempts.openTimeoutMs);
     }
     return connection;
   }
@@ -260,14 +260,14 @@ export class PeerLink {
       state.sent.push(signal);
       // The peer can answer only once the offer is out, so the timeout starts again.
       const isOffer = this.#isInitiator && state.sent.length === 1;
-      if (isOffer) this.#enter(state, this.#backoff.negotiationTimeoutMs);
+      if (isOffer) this.#enter(state, this.#attempts.negotiationTimeoutMs);
     }
     this.#host.post(this.peer, signal, this.#paths);
   }
 
   #opened(connection: Connection): void {
-    const afterFailures = this.#backoff.isRetry;
-    this.#backoff.succeeded();
+    const afterFailures = this.#attempts.isRetry;
+    this.#attempts.succeeded();
     this.#isInterrupted = false;
     this.#enter({ kind: 'open', connection });
     connection.cut(this.#cut);
@@ -327,15 +327,15 @@ export class PeerLink {
   /** The connection has ended by itself. */
   #lost(reason: CloseReason): void {
     // A peer that sends malformed data, or reads nothing, is not worth hurrying for.
-    if (reason === 'malformed' || reason === 'overflow') this.#backoff.maximize();
-    else if (!this.isOpen) this.#backoff.failed();
+    if (reason === 'malformed' || reason === 'overflow') this.#attempts.maximizeBackoff();
+    else if (!this.isOpen) this.#attempts.failed();
     this.#close();
   }
 
   /** The ask or the attempt has timed out, or there is no path to the peer. */
   #fail(): void {
     if (this.#state.kind === 'asking') this.#host.unanswered(this.peer);
-    this.#backoff.failed();
+    this.#attempts.failed();
     this.#close();
   }
 
@@ -343,7 +343,7 @@ export class PeerLink {
   #close(saidGoodbye = false): void {
     const before = this.#state;
     this.#enter(idle);
-    this.#dialIn(this.#backoff.delayMs(this.isStranger) + this.#peersHeadStartMs);
+    this.#dialIn(this.#attempts.backoffMs(this.isStranger) + this.#peersHeadStartMs);
     if ('connection' in before) before.connection.close();
     if (before.kind === 'open') this.#host.down(this.peer, saidGoodbye);
   }
@@ -395,7 +395,7 @@ export class PeerLink {
     if (!this.#instances.switchTo(instance)) return false;
     // A new instance of the initiator numbers its attempts from the beginning.
     if (!this.#isInitiator) this.#attempt = 0;
-    this.#backoff.reset();
+    this.#attempts.resetBackoff();
     return true;
   }
 
@@ -423,7 +423,7 @@ export class PeerLink {
 
   /** Whether the peer is no member, and was never linked. */
   get isStranger(): boolean {
-    return !this.#backoff.wasLinked && !this.#host.isMember(this.peer);
+    return !this.#attempts.wasLinked && !this.#host.isMember(this.peer);
   }
 
   /** The direction in which the open link is cut. */
@@ -432,7 +432,7 @@ export class PeerLink {
   }
 
   get failures(): number {
-    return this.#backoff.failures;
+    return this.#attempts.failures;
   }
 
   /** The peer's current instance; empty while none is known. */

@@ -4,6 +4,8 @@
  * The invariant: a visitor dials at most one member more than it needs.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
+
+import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
@@ -39,7 +41,8 @@ export class Gateways {
   /** The usable gateways and the members that may become some, and when each is given up. */
   #chosen = new Map<NodeId, number>();
   readonly #failedAt = new Map<NodeId, number>();
-  #patience = PATIENCE.least;
+  /** How often links have failed to open since this visitor last had all its gateways. */
+  #failures = 0;
   /** A gateway has sent this visitor on to another member. The old link stays until the new one works ([CROWD-5]). */
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
   /** No two members may reach all others. Then the visitor goes on trying, with pauses. */
@@ -100,6 +103,10 @@ export class Gateways {
 
   #loadsFrom(gateway: NodeId): readonly GatewayLoad[] {
     return this.#crowd.gatewayReports.get(gateway)?.members ?? [];
+  }
+
+  get #patience(): number {
+    return backoff(PATIENCE, this.#failures);
   }
 
   get #deadline(): number {
@@ -208,8 +215,8 @@ export class Gateways {
     for (const node of this.#failedAt.keys()) {
       if (!ring.members.has(node)) this.#failedAt.delete(node);
     }
-    if (failed.length > 0) this.#patience = Math.min(PATIENCE.most, 2 * this.#patience);
-    else if (usable.length === limits.gateways) this.#patience = PATIENCE.least;
+    if (failed.length > 0) this.#failures++;
+    else if (usable.length === limits.gateways) this.#failures = 0;
     return failed;
   }
 

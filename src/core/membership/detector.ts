@@ -10,6 +10,8 @@
  * pinged node has a round trip, too, and need not ping. Each peer has its turn and then rests, the longer
  * the more links there are. A peer is judged only while it owes an answer, to a ping or to a request.
  */
+
+import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Message, MessageOf, MessageType } from '../message.ts';
@@ -334,7 +336,7 @@ export class Detector {
   #isProbeDue(node: NodeId, { verdict, probedAt, probes }: Peer): boolean {
     const { now, ring, times } = this.#env;
     if (verdict === 'up' || (verdict === 'unreachable' && !ring.members.has(node))) return false;
-    return now - probedAt > times.suspectAfter * 2 ** probes;
+    return now - probedAt > backoff({ least: times.suspectAfter }, probes);
   }
 
   #ping(node: NodeId, peer: Peer, patience: number): void {

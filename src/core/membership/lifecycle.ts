@@ -12,6 +12,8 @@
  * In a crowd, a visitor joins when a member calls it, and members above the bound become visitors again ([CROWD-6], [CROWD-10]).
  * Scenarios: sim/scenarios/visitors.test.ts.
  */
+
+import { backoff } from '../backoff.ts';
 import { type Crowd, sizeOf, spareMembers } from '../crowd/crowd.ts';
 import type { Gateways } from '../crowd/gateways.ts';
 import type { Environment } from '../environment.ts';
@@ -290,7 +292,7 @@ export class Lifecycle {
     // A kept node that paused would hand its data over, and drop it.
     if (!ring.out.has(self) || this.#env.isKept(self)) return 0;
     const outs = this.#membership.history.filter((event) => event.kind === 'out' && event.node === self).length;
-    return outs < 2 ? 0 : Math.min(longestPause, times.outAfter * 2 ** (outs - 2));
+    return outs < 2 ? 0 : backoff({ least: times.outAfter, most: longestPause }, outs - 2);
   }
 
   /** The facts by which this node joins, on probation if it has not stayed yet. If there is no ring, it founds one first. */

@@ -2,6 +2,8 @@
  * A watcher's subscription at one source: its lease, and its one query under way. The invariant: `isSynced` holds only if the
  * watcher has compared its keys with the source's, and has got each change that the source has sent since.
  */
+
+import { backoff } from '../backoff.ts';
 import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
@@ -16,8 +18,9 @@ const LEASE_IN_PAUSES = 2.5;
 
 interface Call {
   readonly message: MessageOf<'prefix-fetch'>;
-  /** In ms. It doubles each time that the query is repeated. */
-  patience: number;
+  /** In ms: the wait before the first repeat of the query. */
+  readonly patience: number;
+  repeats: number;
   sentAt: number;
   isLate: boolean;
 }
@@ -122,8 +125,9 @@ export class Source {
     if (now - this.#renewedAt >= LEASE_IN_PAUSES * this.#pause) this.#resubscribed(undefined);
     if (now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
     const call = this.#call;
-    if (call === undefined || now - call.sentAt < call.patience || this.isSilent) return;
-    call.patience *= 2;
+    if (call === undefined || this.isSilent) return;
+    if (now - call.sentAt < backoff({ least: call.patience }, call.repeats)) return;
+    call.repeats++;
     call.sentAt = now;
     call.isLate = true;
     out.send(this.node, call.message);
@@ -170,7 +174,7 @@ export class Source {
   ask(query: PrefixQuery, bytes = 0): void {
     const { calls, now, times, out } = this.#env;
     const message = { type: 'prefix-fetch', id: this.id, seq: calls.nextId(), query } as const;
-    this.#call = { message, patience: patienceFor(bytes, times), sentAt: now, isLate: false };
+    this.#call = { message, patience: patienceFor(bytes, times), repeats: 0, sentAt: now, isLate: false };
     out.send(this.node, message);
   }
 

@@ -110,7 +110,7 @@ export class PresenceExchange {
 
   /** An older build has no presence. As a relay, it would count the message as malformed ([PRES-8]). */
   #talksWith(peer: NodeId): boolean {
-    return this.#detector.usable(peer) && this.#direct.knowsPresence(this.#detector.via(peer) ?? peer);
+    return this.#detector.usable(peer) && this.#direct.knows(this.#detector.via(peer) ?? peer, 'presence');
   }
 
   /** Keeps a subscription to each of these peers whose states this node needs, for its client or for its visitors. */

@@ -2,6 +2,8 @@
  * The sending end of presence on one link. The invariant: one update is under way at a time, and is repeated until the peer
  * confirms it. The next update has the newest states, so a slow peer skips states and never misses the last one ([PRES-3]).
  */
+
+import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
@@ -9,8 +11,8 @@ import { RENEW_AFTER } from './subscription.ts';
 
 /** In gossip intervals: a subscriber that was silent for so long has ended its subscription. */
 const LEASE = 3.5 * RENEW_AFTER;
-/** In gossip intervals: the longest wait before an update is repeated. */
-const PATIENCE_MAX = 4;
+/** In gossip intervals: the wait before an update is repeated. */
+const PATIENCE = { least: 1, most: 4 };
 /** An update takes no further entry once it has so many bytes. The others follow in the next one. */
 const UPDATE_BYTES = 16_384;
 
@@ -31,7 +33,7 @@ export class Subscriber {
   #has = 0;
   #heardAt = 0;
   #repeatsAt = 0;
-  #patience = 1;
+  #repeats = 0;
 
   constructor(env: Environment, peer: NodeId) {
     this.#env = env;
@@ -54,20 +56,20 @@ export class Subscriber {
     const last = this.#last;
     if (last?.seq === this.#has) {
       const update = offer === this.#toldAllOf ? undefined : this.#changes(offer, last.seq);
-      return update && update.entries.length + update.gone.length > 0 ? this.#sent(update, 1) : undefined;
+      return update && update.entries.length + update.gone.length > 0 ? this.#sent(update, 0) : undefined;
     }
     if (this.#env.now < this.#repeatsAt) return undefined;
     if (last !== undefined && (last.after === 0 || last.after === this.#has))
-      return this.#sent(last, Math.min(PATIENCE_MAX, 2 * this.#patience));
+      return this.#sent(last, this.#repeats + 1);
     // The peer is new, or has a copy on which no update can build.
     this.#told.clear();
-    return this.#sent(this.#changes(offer, 0), 1);
+    return this.#sent(this.#changes(offer, 0), 0);
   }
 
-  #sent(update: PresenceUpdate, patience: number): PresenceUpdate {
+  #sent(update: PresenceUpdate, repeats: number): PresenceUpdate {
     this.#last = update;
-    this.#patience = patience;
-    this.#repeatsAt = this.#env.now + patience * this.#env.times.gossip;
+    this.#repeats = repeats;
+    this.#repeatsAt = this.#env.now + backoff(PATIENCE, repeats) * this.#env.times.gossip;
     return update;
   }
 

@@ -2,12 +2,16 @@
  * The receiving end of presence on one link: a copy of the states that the peer offers. The invariant: the copy is the
  * peer's offer as of the update `#has`, since an update is taken only on top of the one before it.
  */
+
+import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
 
 /** In gossip intervals: a quiet subscription is renewed so often. That also mends one which the peer has forgotten. */
 export const RENEW_AFTER = 10;
+/** In gossip intervals: the wait for the first update. It doubles, since a peer behind a relay may have no presence. */
+const PATIENCE = { least: 0.5, most: RENEW_AFTER / 2 };
 
 export class Subscription {
   readonly entries = new Map<NodeId, PresenceEntry>();
@@ -15,8 +19,8 @@ export class Subscription {
   /** The number of the last update that was taken; 0 before the first. */
   #has = 0;
   #dueAt = 0;
-  /** In gossip intervals: the wait for the first update. It doubles, since a peer behind a relay may have no presence. */
-  #patience = 1;
+  /** How often a request was due. */
+  #asks = 0;
 
   constructor(env: Environment) {
     this.#env = env;
@@ -34,8 +38,8 @@ export class Subscription {
   /** Returns the number that confirms the last update, and asks for the next one. */
   ask(): number {
     const { now, times } = this.#env;
-    if (this.isDue) this.#patience = Math.min(RENEW_AFTER, 2 * this.#patience);
-    this.#dueAt = now + (this.hasBegun ? RENEW_AFTER : this.#patience / 2) * times.gossip;
+    if (this.isDue) this.#asks++;
+    this.#dueAt = now + (this.hasBegun ? RENEW_AFTER : backoff(PATIENCE, this.#asks)) * times.gossip;
     return this.#has;
   }
 

@@ -10,6 +10,8 @@
  * A node that has all its links sends nothing.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
+
+import { backoff } from '../backoff.ts';
 import type { Gateways } from '../crowd/gateways.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
@@ -38,7 +40,7 @@ export class RelayedLinks {
   /** The last request to each member, as a text to compare. */
   readonly #requested = new Map<NodeId, string>();
   #repeatsAt = 0;
-  #pause = PAUSE.least;
+  #retries = 0;
 
   constructor(env: Environment, direct: DirectLinks, detector: Detector, gateways: Gateways) {
     this.#env = env;
@@ -141,7 +143,7 @@ export class RelayedLinks {
     const text = nodes.join();
     const isHelped = needless.length === 0 && nodes.every((node) => this.#detector.usable(node));
     const repeats = !isHelped && now >= this.#repeatsAt;
-    const isRelay = (peer: NodeId): boolean => ring.members.has(peer) && this.#direct.knowsRelays(peer);
+    const isRelay = (peer: NodeId): boolean => ring.members.has(peer) && this.#direct.knows(peer, 'relays');
     const members = this.#env.peers().filter((peer) => isRelay(peer) && this.#detector.usableDirectly(peer));
     let isNews = false;
     for (const member of new Set([...this.#requested.keys(), ...needless, ...members.slice(0, ASKED_MAX)])) {
@@ -152,10 +154,10 @@ export class RelayedLinks {
       if (nodes.length > 0) this.#requested.set(member, text);
       else this.#requested.delete(member);
     }
-    if (isNews || isHelped) this.#pause = PAUSE.least;
-    else if (repeats) this.#pause = Math.min(PAUSE.most, 2 * this.#pause);
+    if (isNews || isHelped) this.#retries = 0;
+    else if (repeats) this.#retries++;
     else return;
-    this.#repeatsAt = now + this.#pause * times.gossip;
+    this.#repeatsAt = now + backoff(PAUSE, this.#retries) * times.gossip;
   }
 
   /** The needed nodes that have had no direct link for a gossip interval. Most links open sooner. */

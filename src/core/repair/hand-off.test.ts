@@ -20,7 +20,7 @@ function holder() {
   const opened = { storeId: self, epoch: 1, history, entries: [] };
   node.step(1, { type: 'opened', opened });
   const { replica } = parts;
-  const handOff = new HandOff(parts.env, replica, parts.backoff);
+  const handOff = new HandOff(parts.env, replica, parts.refusing);
   const isForeign = (key: string) => !parts.env.preference(replica.place(key).partition).primaries.includes(self);
   const key = Array.from({ length: 50 }, (_, i) => `key${i}`).find(isForeign) ?? '';
   const { partition } = replica.place(key);
@@ -64,7 +64,7 @@ function member(found: RingEvent) {
   node.step(1, { type: 'opened', opened });
   for (const peer of peers) node.step(2, { type: 'peer-up', peer });
   const { replica } = parts;
-  const handOff = new HandOff(parts.env, replica, parts.backoff);
+  const handOff = new HandOff(parts.env, replica, parts.refusing);
   handOff.ringChanged();
   const owned = () =>
     Array.from({ length: 16 }, (_, p) => p).filter((p) => parts.env.preference(p).primaries.includes(self));

@@ -18,7 +18,7 @@ import type { Ring } from '../ring/fold.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Alive } from '../storage.ts';
-import type { Backoff } from './backoff.ts';
+import type { RefusingPeers } from './refusing-peers.ts';
 
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
 
@@ -34,7 +34,7 @@ interface Learnt {
 export class HandOff {
   readonly #env: Environment;
   readonly #replica: Replica;
-  readonly #backoff: Backoff;
+  readonly #refusing: RefusingPeers;
   readonly #covered = new Map<NodeId, Map<Partition, number>>();
   readonly #learnt = new Map<Partition, Learnt>();
   /** Partitions of which this node had all when no holder was missing, or has learnt all from a node that had. */
@@ -62,10 +62,10 @@ export class HandOff {
   /** The partition whose keys are being dropped, since it is handed over. */
   #dropping: Partition | undefined;
 
-  constructor(env: Environment, replica: Replica, backoff: Backoff) {
+  constructor(env: Environment, replica: Replica, refusing: RefusingPeers) {
     this.#env = env;
     this.#replica = replica;
-    this.#backoff = backoff;
+    this.#refusing = refusing;
   }
 
   /** Storage was opened, or this node's ring has become part of a larger one: this node may have missed anything. */
@@ -359,7 +359,7 @@ export class HandOff {
     if (!leaves) return primaries.length > 0 && missing.length === 0;
     // A leaving node does not wait for dead peers: an acked write is promised W copies.
     const enough = primaries.length - missing.length >= Math.min(ring.w, primaries.length);
-    const takesNothing = (peer: NodeId) => !this.#env.isUsable(peer) || this.#backoff.holds(peer);
+    const takesNothing = (peer: NodeId) => !this.#env.isUsable(peer) || this.#refusing.isPaused(peer);
     return primaries.length > 0 && enough && missing.every(takesNothing);
   }
 }

@@ -8,8 +8,8 @@ import { Replica } from '../replica/replica.ts';
 import { StateSender } from '../replica/state-sender.ts';
 import { ValueReader } from '../replica/value-reader.ts';
 import type { RingEvent } from '../ring/history.ts';
-import { Backoff } from './backoff.ts';
 import { Hints } from './hints.ts';
+import { RefusingPeers } from './refusing-peers.ts';
 
 const self = 'aaaaaaaaaaaa';
 const dead = 'bbbbbbbbbbbb';
@@ -53,7 +53,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
     return parts.env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' ? [message.id] : []));
   };
   const sender = new StateSender(parts.env, replica, new ValueReader(parts.env, replica, parts.loader));
-  return { node, replica, sent, delivery: new Hints(parts.env, replica, sender, new Backoff(parts.env)) };
+  return { node, replica, sent, delivery: new Hints(parts.env, replica, sender, new RefusingPeers(parts.env)) };
 }
 
 test('[HINT-1] an ack does not search all hints for those of one owner', () => {

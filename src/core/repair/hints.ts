@@ -19,7 +19,7 @@ import type { SlicedWork } from '../slices.ts';
 import type { Entry } from '../storage.ts';
 import type { Seen } from '../version/seen.ts';
 import { merge } from '../version/state.ts';
-import type { Backoff } from './backoff.ts';
+import type { RefusingPeers } from './refusing-peers.ts';
 import { type SentCopy, WindowedSender } from './windowed-sender.ts';
 
 /** The most hints that one delivery turns into plain copies. */
@@ -35,7 +35,7 @@ export class Hints implements CallOwner {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #sender: WindowedSender;
-  readonly #backoff: Backoff;
+  readonly #refusing: RefusingPeers;
   /** How far the delivery to each owner has come, so that an ack does not begin with the first hint again. */
   readonly #cursors = new Map<NodeId, Iterator<string>>();
   /** Since when each owner has hints here and has taken none, by `awake`: a sleep makes no hint old. */
@@ -44,11 +44,11 @@ export class Hints implements CallOwner {
   readonly #keptBy = new WeakMap<Seen, readonly NodeId[]>();
   stranded: Stranded = { count: 0, owners: new Set() };
 
-  constructor(env: Environment, replica: Replica, sender: StateSender, backoff: Backoff) {
+  constructor(env: Environment, replica: Replica, sender: StateSender, refusing: RefusingPeers) {
     this.#env = env;
     this.#replica = replica;
     this.#sender = new WindowedSender(env, replica, sender, { purpose: 'hint', reason: 'hint', window: 64 });
-    this.#backoff = backoff;
+    this.#refusing = refusing;
   }
 
   /** The periodic scan: delivers the hints of each owner that can be used. */
@@ -115,7 +115,7 @@ export class Hints implements CallOwner {
   /** The owner's disk refuses the hint: the rest waits, and delivery begins with the first hint again. */
   #refused(owner: NodeId): void {
     this.#cursors.delete(owner);
-    this.#backoff.refused(owner);
+    this.#refusing.refused(owner);
   }
 
   /** The bytes of hints on their way to this peer. */
@@ -183,7 +183,7 @@ export class Hints implements CallOwner {
   }
 
   #takes(owner: NodeId): boolean {
-    return this.#env.isUsable(owner) && !this.#backoff.holds(owner);
+    return this.#env.isUsable(owner) && !this.#refusing.isPaused(owner);
   }
 
   /** Whether the owner has taken no hint for so long that its hints are old. */

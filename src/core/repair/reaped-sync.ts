@@ -10,12 +10,10 @@ import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
+import { hasFeature } from '../protocol.ts';
 import type { Replica } from '../replica/replica.ts';
 import { REAPED_SHARDS } from '../storage.ts';
 import type { Forgetting } from './forgetting.ts';
-
-/** The first protocol that has the messages of this file. */
-const FIRST_PROTOCOL = 5;
 
 /** Bytes that a record takes in a message, roughly. */
 const RECORD_BYTES = 32;
@@ -48,7 +46,7 @@ export class ReapedSync {
 
   /** A link has come up. `protocol`: the peer's, if it is older than this node's. */
   peerUp(peer: NodeId, protocol: number | undefined): void {
-    if (protocol !== undefined && protocol < FIRST_PROTOCOL) this.#older.add(peer);
+    if (!hasFeature(protocol, 'reapedSets')) this.#older.add(peer);
   }
 
   /** The peer may come back with another disk, or with another build. */

@@ -1,5 +1,5 @@
 /**
- * The slow pass over storage ([AE-1]): it reads back a few keys at a time, and compares them with what
+ * The slow pass over storage ([AE-6]): it reads back a few keys at a time, and compares them with what
  * this node believes to have stored. So a loss is found while other replicas still have the data.
  *
  *   entry and values as believed ─► next key        all values at hand ─► written again from memory

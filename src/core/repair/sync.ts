@@ -14,6 +14,8 @@
  * moved something, the next one waits, twice as long each time, until a round finds all equal.
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
+
+import { backoff } from '../backoff.ts';
 import type { Answer, CallOwner } from '../calls.ts';
 import { mustBeStrict, patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
@@ -24,7 +26,6 @@ import type { StateSender } from '../replica/state-sender.ts';
 import { dateOf } from '../version/seen.ts';
 import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
 import { lacksDates } from '../version/writer-limit.ts';
-import type { Backoff } from './backoff.ts';
 import {
   type Comparison,
   type Exchange,
@@ -37,6 +38,7 @@ import {
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
+import type { RefusingPeers } from './refusing-peers.ts';
 import { WindowedSender } from './windowed-sender.ts';
 
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
@@ -47,14 +49,14 @@ export class Sync implements CallOwner {
   readonly #replica: Replica;
   readonly #sender: WindowedSender;
   readonly #handOff: HandOff;
-  readonly #backoff: Backoff;
+  readonly #refusing: RefusingPeers;
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
-  /** The last pause for each peer with which rounds have moved something. */
-  readonly #pauses = new Map<NodeId, number>();
+  /** By peer, how many rounds in a row have moved something. */
+  readonly #busyRounds = new Map<NodeId, number>();
   rounds = 0;
   /** Copies sent. */
   sent = 0;
@@ -64,7 +66,7 @@ export class Sync implements CallOwner {
     replica: Replica,
     sender: StateSender,
     handOff: HandOff,
-    backoff: Backoff,
+    refusing: RefusingPeers,
     forgetting: Forgetting,
     pulls: Pulls,
   ) {
@@ -72,7 +74,7 @@ export class Sync implements CallOwner {
     this.#replica = replica;
     this.#sender = new WindowedSender(env, replica, sender, { purpose: 'sync', reason: 'sync', window: WINDOW });
     this.#handOff = handOff;
-    this.#backoff = backoff;
+    this.#refusing = refusing;
     this.#forgetting = forgetting;
     this.#pulls = pulls;
   }
@@ -95,7 +97,7 @@ export class Sync implements CallOwner {
   tick(): void {
     const { now } = this.#env;
     for (const session of this.#sessions.values()) this.#dropIfSilent(session);
-    for (const peer of this.#handOff.uncovered()) if (!this.#backoff.holds(peer)) this.#due.set(peer, now);
+    for (const peer of this.#handOff.uncovered()) if (!this.#refusing.isPaused(peer)) this.#due.set(peer, now);
     for (const peer of [...this.#due.keys()]) {
       // When a peer comes within reach again, it is due again.
       if (this.#env.isUsable(peer)) this.#begin(peer);
@@ -110,7 +112,7 @@ export class Sync implements CallOwner {
 
   /** The peer is suspected: its comparison is dropped. When the peer is back, it is `due`. */
   forget(peer: NodeId): void {
-    this.#pauses.delete(peer);
+    this.#busyRounds.delete(peer);
     this.#due.delete(peer);
     this.#close(peer);
   }
@@ -259,7 +261,7 @@ export class Sync implements CallOwner {
     session.moved ||= exchange.push.length > 0 || exchange.want.length > 0;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
     if (this.#replica.isRefusing && exchange.want.splice(0).length > 0) session.lacked.add(partition);
-    if (exchange.push.length > 0 && this.#backoff.holds(session.peer)) stop(exchange);
+    if (exchange.push.length > 0 && this.#refusing.isPaused(session.peer)) stop(exchange);
     this.#pump(session);
   }
 
@@ -351,7 +353,7 @@ export class Sync implements CallOwner {
     if (session) session.heardAt = this.#env.now;
     if (this.#sender.answered(from, answer) === undefined || session === undefined) return;
     const isStored = answer.type === 'stored';
-    if (!isStored) this.#backoff.refused(from);
+    if (!isStored) this.#refusing.refused(from);
     // The peer's disk refuses writes: its keys are still asked for.
     if (!isStored) for (const [, exchange] of exchangesOf(session)) stop(exchange);
     if (this.#sender.isLow(from)) this.#pump(session);
@@ -381,9 +383,10 @@ export class Sync implements CallOwner {
     if (done.length > 0) out.send(peer, { type: 'synced', partitions: done });
     this.#handOff.dropHandedOver();
     // After an exchange the roots are compared once more, until they are equal.
-    const pause = Math.min((this.#pauses.get(peer) ?? times.syncAgain / 2) * 2, times.syncInterval);
-    if (!moved) this.#pauses.delete(peer);
-    else this.#pauses.set(peer, pause);
+    const rounds = this.#busyRounds.get(peer) ?? 0;
+    const pause = backoff({ least: times.syncAgain, most: times.syncInterval }, rounds);
+    if (!moved) this.#busyRounds.delete(peer);
+    else this.#busyRounds.set(peer, rounds + 1);
     // A comparison that became due during the round is not put off.
     if (moved && !this.#due.has(peer)) this.#due.set(peer, now + pause);
     this.#begin(peer);

@@ -4,6 +4,8 @@
  * Setting up a connection is costly. The invariant: a stranger cannot make this node set up more failing connections than the
  * backoff allows, however often it asks or the introducer lists it.
  */
+
+import { backoff } from '../../core/backoff.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { timings } from './link-state.ts';
 
@@ -16,12 +18,12 @@ const failuresMax = 10;
 /** An attempt is expected to take at most `times` as long as the last successful one, but gets `leastMs` at least. */
 const expected = { times: 4, leastMs: 700 };
 
-export class Backoff {
+export class LinkAttempts {
   readonly #accepts = new TokenBucket(accepts.perSecond, accepts.burst, performance.now());
   #failures = 0;
   /** When the first of these failures was. */
   #failingSince = Number.POSITIVE_INFINITY;
-  /** Connections that were set up since the link was last open. Unlike `#failures`, `reset` keeps this count. */
+  /** Connections that were set up since the link was last open. Unlike `#failures`, `resetBackoff` keeps this count. */
   #attempts = 0;
   /** When the current attempt began. */
   #startedAt = 0;
@@ -30,7 +32,7 @@ export class Backoff {
   /** How long the last successful attempt took; infinite if there was none. */
   #lastSuccessMs = Number.POSITIVE_INFINITY;
 
-  /** Failed asks and attempts in a row, since the last `reset`. */
+  /** Failed asks and attempts in a row, since the last `resetBackoff`. */
   get failures(): number {
     return this.#failures;
   }
@@ -94,7 +96,7 @@ export class Backoff {
   succeeded(): void {
     this.#lastSuccessMs = this.attemptAgeMs;
     this.#attempts = 0;
-    this.reset();
+    this.resetBackoff();
   }
 
   failed(): void {
@@ -103,13 +105,13 @@ export class Backoff {
   }
 
   /** Goes back to the shortest backoff. */
-  reset(): void {
+  resetBackoff(): void {
     this.#failures = 0;
     this.#failingSince = Number.POSITIVE_INFINITY;
   }
 
   /** Jumps to the longest backoff. */
-  maximize(): void {
+  maximizeBackoff(): void {
     this.#failures = failuresMax;
     this.#failingSince = Number.NEGATIVE_INFINITY;
   }
@@ -118,11 +120,11 @@ export class Backoff {
    * The delay before the next attempt, with jitter. It doubles for a peer that was never linked. For a lost
    * link, it is a tenth of the time that attempts have been failing, so a short outage ends soon after its cause.
    */
-  delayMs(isStranger: boolean): number {
+  backoffMs(isStranger: boolean): number {
     const { backoffMin, backoffMax, strangerMax } = timings;
     const delay = this.wasLinked
       ? Math.max(backoffMin, (performance.now() - this.#failingSince) / 10)
-      : backoffMin * 2 ** this.#failures;
+      : backoff({ least: backoffMin }, this.#failures);
     const jitter = 0.75 + 0.5 * Math.random();
     return Math.min(isStranger ? strangerMax : backoffMax, delay) * jitter;
   }

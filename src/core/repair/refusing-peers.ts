@@ -1,7 +1,9 @@
 /**
- * Peers whose disk has refused a write ([STO-2]): hints and repairs wait before they go there again, longer
+ * Peers whose disk has refused a write ([STO-11]): hints and repairs wait before they go there again, longer
  * each time. The invariant: a peer that has taken a write since, or was out of reach, is not held back.
  */
+
+import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 
@@ -11,10 +13,10 @@ const lastMs = 30_000;
 
 interface Pause {
   readonly until: number;
-  readonly ms: number;
+  readonly refusals: number;
 }
 
-export class Backoff {
+export class RefusingPeers {
   readonly #env: Pick<Environment, 'now'>;
   readonly #pauses = new Map<NodeId, Pause>();
 
@@ -24,10 +26,10 @@ export class Backoff {
 
   /** Many refusals of writes that were sent together count as one. */
   refused(peer: NodeId): void {
-    if (this.holds(peer)) return;
-    const before = this.#pauses.get(peer);
-    const ms = before === undefined ? firstMs : Math.min(before.ms * 2, lastMs);
-    this.#pauses.set(peer, { until: this.#env.now + ms, ms });
+    if (this.isPaused(peer)) return;
+    const before = this.#pauses.get(peer)?.refusals ?? 0;
+    const ms = backoff({ least: firstMs, most: lastMs }, before);
+    this.#pauses.set(peer, { until: this.#env.now + ms, refusals: before + 1 });
   }
 
   /** The peer takes writes again, or was suspected. */
@@ -35,7 +37,7 @@ export class Backoff {
     this.#pauses.delete(peer);
   }
 
-  holds(peer: NodeId): boolean {
+  isPaused(peer: NodeId): boolean {
     return this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);
   }
 }

@@ -1,0 +1,35 @@
+/** All comparisons of protocol numbers ([NET-5]). src/wire/version.ts has the number of this build. */
+
+/** For each feature, the first protocol that has its messages. */
+const firstWith = {
+  /** [RELAY-6] */
+  relays: 5,
+  /** [REAP-3] */
+  reapedSets: 5,
+  /** [PRES-8] */
+  presence: 6,
+  /** [PREFIX-10] */
+  prefixWatches: 6,
+  /** [AE-10] */
+  pulls: 6,
+  /** [PAGE-4] */
+  requestPages: 7,
+} as const;
+
+export type Feature = keyof typeof firstWith;
+
+/** Whether a peer knows the messages of a feature. `protocol`: the peer's, if it is older than this node's. */
+export const hasFeature = (protocol: number | undefined, feature: Feature): boolean =>
+  protocol === undefined || protocol >= firstWith[feature];
+
+/** The protocol of a build, and the lowest that it can talk with. */
+export interface Protocols {
+  readonly protocol: number;
+  readonly oldest: number;
+}
+
+export const isOlder = (build: Protocols, other: Protocols): boolean => build.protocol < other.protocol;
+
+export const isTooOldFor = (build: Protocols, other: Protocols): boolean => build.protocol < other.oldest;
+
+export const canTalk = (a: Protocols, b: Protocols): boolean => !isTooOldFor(a, b) && !isTooOldFor(b, a);

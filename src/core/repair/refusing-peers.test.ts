@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { RefusingPeers } from './refusing-peers.ts';
+
+const peer = 'aaaaaaaaaaaa';
+
+/** How long the peer is held back after a refusal at this time. */
+function pause(refusing: RefusingPeers, env: { now: number }, now: number): number {
+  env.now = now;
+  refusing.refused(peer);
+  while (refusing.isPaused(peer)) env.now += 500;
+  return env.now - now;
+}
+
+test('[STO-11] a peer whose disk refuses gets pauses that double, up to half a minute', () => {
+  const env = { now: 0 };
+  const refusing = new RefusingPeers(env);
+  const pauses: number[] = [];
+  for (let now = 0; pauses.length < 7; now += 100_000) pauses.push(pause(refusing, env, now));
+  expect(pauses).toEqual([1000, 2000, 4000, 8000, 16_000, 30_000, 30_000]);
+});
+
+test('[STO-11] refusals of what was sent together count as one, and an accepted copy ends the pause', () => {
+  const env = { now: 0 };
+  const refusing = new RefusingPeers(env);
+  const isPausedAt = (now: number): boolean => {
+    env.now = now;
+    return refusing.isPaused(peer);
+  };
+  for (env.now of [0, 10, 20]) refusing.refused(peer);
+  expect([999, 1000].map(isPausedAt)).toEqual([true, false]);
+  refusing.clear(peer);
+  expect(pause(refusing, env, 5000)).toBe(1000);
+});
