@@ -12,7 +12,8 @@ export interface Visit {
   readonly device: number | 'private';
   readonly from: number;
   readonly until: number;
-  readonly editsAt: readonly number[];
+  /** The tab increments the counter, or adds, renames or deletes a note. */
+  readonly edits: readonly { readonly at: number; readonly of: 'counter' | 'note' }[];
   /** `crash`: the page gets no last event, as when a phone ends the browser. */
   readonly end: 'close' | 'crash';
 }
@@ -53,6 +54,7 @@ interface Habits {
   readonly eviction: number;
   readonly keeperFault: number;
   readonly longVisit: number;
+  readonly counting: number;
 }
 
 const reunionMs = 15_000;
@@ -69,15 +71,15 @@ export function drawnDevices(seed: number): number {
 export function drawCalendar(seed: number, devices = drawnDevices(seed)): Calendar {
   const random = new SeededRandom(seed + 3_300_000_001);
   // Only a room with many page loads shows what grows with them. Its visits are short, which keeps the run cheap.
-  const hasManyLoads = random.chance(0.08);
-  const count = hasManyLoads ? random.int(100, 200) : devices + random.int(10, 25);
+  const hasManyLoads = random.chance(0.03);
+  const count = hasManyLoads ? random.int(130, 200) : devices + random.int(6, 16);
   const habits = drawHabits(random, devices, hasManyLoads);
   const meanGapMs = (random.int(60, 240) * defaultTimes.day) / count;
   const keptFrom = pick(random, 0, 0, random.int(1, count - 1), count, count, count);
   const occasions = Array.from({ length: count }, (_, at) => drawOccasion(random, habits, meanGapMs, at >= keptFrom));
   return {
     plan: drawPlan(random, seed, devices),
-    firstItems: pick(random, 0, 3, 10, 30),
+    firstItems: pick(random, 0, 3, 3, 8, 8, 30),
     occasions: [...occasions, reunion(random, devices, keptFrom < count)],
   };
 }
@@ -92,7 +94,8 @@ function drawHabits(random: SeededRandom, devices: number, hasManyLoads: boolean
     crash: pick(random, 0, 0.1, 0.5),
     eviction: pick(random, 0, 0.01, 0.08),
     keeperFault: pick(random, 0, 0.05, 0.15),
-    longVisit: hasManyLoads ? 0 : 0.3,
+    longVisit: hasManyLoads ? 0 : 0.15,
+    counting: hasManyLoads ? 0.9 : 0.35,
   };
 }
 
@@ -113,6 +116,8 @@ function drawPlan(random: SeededRandom, seed: number, devices: number): Plan {
     keysAtOnce: pick(random, 0, 0, 10),
     mixed: false,
     someOnlyVisit: false,
+    // Messages pass the codec in one run of eight.
+    lastsDays: seed % 8 !== 0,
     endsAtViolation: true,
   };
 }
@@ -151,16 +156,17 @@ function drawVisit(random: SeededRandom, habits: Habits, device: Visit['device']
   const longestMs = random.chance(habits.longVisit) ? pick(random, 25_000, 25_000, 25_000, 25_000, 120_000) : 14_000;
   const until = from + random.int(3000, longestMs);
   // Most edits come early, so that tabs have time to become equal. Some come in the last moment.
-  const editsAt = Array.from({ length: random.int(0, 4) }, () =>
-    random.chance(0.85) ? from + random.int(300, 2900) : until - random.int(1, 500),
-  );
-  return { device, from, until, editsAt, end: random.chance(habits.crash) ? 'crash' : 'close' };
+  const edits: Visit['edits'] = Array.from({ length: random.int(0, 4) }, () => ({
+    at: random.chance(0.85) ? from + random.int(300, 2900) : until - random.int(1, 500),
+    of: random.chance(habits.counting) ? 'counter' : 'note',
+  }));
+  return { device, from, until, edits, end: random.chance(habits.crash) ? 'crash' : 'close' };
 }
 
 function reunion(random: SeededRandom, devices: number, isKept: boolean): Occasion {
   const visits = Array.from(
     { length: devices },
-    (_, device): Visit => ({ device, from: random.int(100, 2000), until: reunionMs, editsAt: [], end: 'close' }),
+    (_, device): Visit => ({ device, from: random.int(100, 2000), until: reunionMs, edits: [], end: 'close' }),
   );
   return { gapMs: defaultTimes.day, before: [], visits, isOffline: false, keeperAt: isKept ? 0 : undefined };
 }

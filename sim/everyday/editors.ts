@@ -1,4 +1,7 @@
-/** The people of an everyday room: they add, rename and delete notes, and count. This also reads the lists that their tabs show. */
+/**
+ * The people of an everyday room: they add, rename and delete notes, and count. This also reads the lists that their tabs show.
+ * Invariant: an item gets no edit while its last one is under way, so each edit applies to what its tab shows.
+ */
 import type { Edit } from '../../src/collection/edit.ts';
 import { defaultTimes } from '../../src/core/config.ts';
 import { type CollectionTab, type ItemEdit, prefix, type TabListener } from '../load/collection-tab.ts';
@@ -38,11 +41,9 @@ export class Editors implements TabListener {
     this.#write(page, id);
   }
 
-  /** Makes one edit. An item gets no edit while its last one is under way, so each edit applies to what its tab shows. */
-  editAny(page: Page): void {
+  editNote(page: Page): void {
     const { random } = this.#world;
     const { tab } = page;
-    if (random.chance(0.35) && !tab.isEditing(counterId)) return this.#count(page);
     // An id that the tab does not show makes a deleted note again, or one that another device has made too.
     const id = random.pick(random.chance(0.1) ? this.#noteIds : this.#noteIds.filter((each) => tab.items.has(each)));
     if (id === undefined || tab.isEditing(id) || random.chance(0.3)) return this.add(page);
@@ -67,7 +68,8 @@ export class Editors implements TabListener {
     return { value: Number(count), edits: writes.flatMap((write) => this.#byWrite.get(write) ?? []) };
   }
 
-  #count(page: Page): void {
+  count(page: Page): void {
+    if (page.tab.isEditing(counterId)) return;
     if (page.tab.items.has(counterId))
       this.#edit(page, counterId, { kind: 'increment', field: 'count', by: 1 }, 'an increment');
     else this.#edit(page, counterId, { kind: 'set', fields: { count: 0 } }, 'a start at 0');

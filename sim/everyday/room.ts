@@ -17,8 +17,8 @@ const pace = {
   opening: 50,
   /** How often the lists are checked. They are also checked before a tab closes. */
   look: 2500,
-  /** How long the keeper's node runs after the last tab, as in cli/keeper/settings.ts. */
-  keeperIdle: 10_000,
+  /** How long the keeper's node runs after the last tab. */
+  keeperIdle: 2000,
 };
 
 export class Room {
@@ -50,9 +50,9 @@ export class Room {
     world.note(`${dayOf(world)}${isOffline ? ', offline' : ''}`);
     this.#isOffline = isOffline;
     for (const event of before) this.#befall(event);
-    if (keeperAt !== undefined) world.after(keeperAt, () => this.#open(this.#keeper));
-    for (const visit of visits) world.after(visit.from, () => this.#visit(visit));
     const lastsMs = Math.max(...visits.map(({ until }) => until));
+    if (keeperAt !== undefined && keeperAt < lastsMs) world.after(keeperAt, () => this.#open(this.#keeper));
+    for (const visit of visits) world.after(visit.from, () => this.#visit(visit));
     for (let ms = pace.look; ms < lastsMs; ms += pace.look) world.after(ms, () => this.#look());
     world.pass(lastsMs + pace.keeperIdle);
     if (world.broken) return;
@@ -90,7 +90,7 @@ export class Room {
     const device = this.#device(visit.device);
     const host = this.#open(device);
     this.#openList(device, host);
-    for (const at of visit.editsAt) world.after(at - visit.from, () => this.#edit(host));
+    for (const { at, of } of visit.edits) world.after(at - visit.from, () => this.#edit(host, of));
     this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device));
     world.after(visit.until - visit.from, () => {
       this.#close(device, host, visit.end);
@@ -122,10 +122,11 @@ export class Room {
     return { items, update: (id, stored) => void (stored ? items.set(id, stored) : items.delete(id)) };
   }
 
-  #edit(host: Host): void {
+  #edit(host: Host, of: 'counter' | 'note'): void {
     const page = this.#pages.get(host);
     if (page === undefined) return;
-    this.#editors.editAny(page);
+    if (of === 'counter') this.#editors.count(page);
+    else this.#editors.editNote(page);
     this.#lists.changed();
   }
 

@@ -8,6 +8,7 @@ import { ForgottenChecker } from '../checkers/forgotten.ts';
 import { ValuesChecker } from '../checkers/values.ts';
 import { VersionsChecker } from '../checkers/versions.ts';
 import type { Calendar } from '../everyday/calendar.ts';
+import { MembersChecker, MetadataChecker, TrafficChecker } from '../everyday/growth.ts';
 import { Room } from '../everyday/room.ts';
 import { Clients } from '../load/clients.ts';
 import type { CreateCore } from '../world/host.ts';
@@ -32,6 +33,9 @@ export function simulateEveryday(calendar: Calendar, create: CreateCore, trace?:
     new BoundsChecker(world),
     new AvailableChecker(world, clients),
     new ValuesChecker(world),
+    new MembersChecker(world),
+    new MetadataChecker(world),
+    new TrafficChecker(world),
   );
   const room = new Room(world, clients, calendar.firstItems);
   for (const occasion of calendar.occasions) if (!world.broken) world.attempt(() => room.play(occasion));
