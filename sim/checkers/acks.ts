@@ -18,6 +18,7 @@
 import type { ClientReply } from '../../src/core/client-requests.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
+import { isKeptZone } from '../../src/core/ring/kept.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Sighting } from '../../src/core/version/seen.ts';
 import type { CoreView } from '../../src/core/view.ts';
@@ -160,7 +161,10 @@ export class AcksChecker implements Observer {
     }
     if (new Set(acks).size !== acks.length) say('a node is counted twice');
     if (acks.length === 0) say('acknowledged by nobody');
-    const promised = acks.filter((node) => operation.strictlyBy.has(node) && !hinted.some(({ by }) => by === node));
+    // A kept node owns each key, also while it keeps a hint for another owner ([KEEP-1]).
+    const isOwner = (node: NodeId): boolean =>
+      isKeptZone(this.#world.host(node)?.zone ?? '') || !hinted.some(({ by }) => by === node);
+    const promised = acks.filter((node) => operation.strictlyBy.has(node) && isOwner(node));
     if (durable > promised.length + liars)
       say(`durable on ${durable} nodes, but promised by ${promised.map(shortName)}`);
     if (quorum === 'met' && acks.length < this.#needed(operation, operation.w, 'w'))
