@@ -21,6 +21,9 @@ const edges = {
 
 const wholeSimulations = 'sim/{run,experiments,mutants}/**/*.test.ts';
 
+/** These need more than npm's packages: a Node.js with SQLite, and actionlint. */
+const withOtherPrograms = ['src/node/sqlite-storage.test.ts', 'tests/repository/workflow.test.ts'];
+
 export default defineConfig({
   test: {
     // By itself it leaves one core of two idle.
@@ -34,12 +37,16 @@ export default defineConfig({
           ...edges,
           name: 'edges',
           include: ['{src,signaling-server,web,tests/repository,scripts}/**/*.test.ts'],
-          exclude: ['src/core/**'],
+          exclude: ['src/core/**', ...withOtherPrograms],
         },
       },
       {
         plugins: [simplePeerPlugin()],
-        test: { ...edges, name: 'long-edges', include: ['{cli,tests/servers,tests/robustness}/**/*.test.ts'] },
+        test: {
+          ...edges,
+          name: 'long-edges',
+          include: ['{cli,tests/servers,tests/robustness}/**/*.test.ts', ...withOtherPrograms],
+        },
       },
     ],
   },

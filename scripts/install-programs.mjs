@@ -1,98 +1,16 @@
-/**
- * Installs the programs that the tests lack: a Chromium (Playwright's, or else the distribution's), a WebKit, a Firefox, a
- * Node.js with SQLite, actionlint, and tools for tests of networks, power cuts and proxies. If none is missing, it runs nothing.
- */
-import { spawnSync } from 'node:child_process';
+/** The programs that only the long suite needs. They are listed first, and installed only with the user's consent. */
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { actionlintFolder, findActionlint, withoutActionlint } from './actionlint.mjs';
-import { findChromium } from './chromium.mjs';
-import { findNewerNode, newerNodeFolder, withoutNewerNode } from './newer-node.mjs';
+import { actionlintFolder, findActionlint } from './actionlint.mjs';
+import { findNewerNode, newerNodeFolder } from './newer-node.mjs';
+import { canInstallPackages, installPackages, isOnPath, run } from './programs.mjs';
 
-/**
- * @param {string} command
- * @param {string[]} parameters
- * @param {number} minutes
- */
-function run(command, parameters, minutes) {
-  console.log(`  ${command} ${parameters.join(' ')}`);
-  const result = spawnSync(command, parameters, {
-    stdio: 'inherit',
-    timeout: minutes * 60_000,
-    env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
-  });
-  return result.status === 0;
-}
-
-/**
- * Runs a command as root. Returns false if it fails, or if this user cannot become root.
- * @param {string} command
- * @param {string[]} parameters
- * @param {number} minutes
- */
-function runAsRoot(command, parameters, minutes) {
-  if (process.getuid?.() === 0) return run(command, parameters, minutes);
-  return spawnSync('sudo', ['-n', 'true']).status === 0 && run('sudo', ['-n', command, ...parameters], minutes);
-}
-
-/** @param {string[]} packages */
-const installPackages = (...packages) =>
-  existsSync('/usr/bin/apt-get') &&
-  runAsRoot('apt-get', ['update', '-q'], 5) &&
-  runAsRoot('apt-get', ['install', '-y', '-q', '--no-install-recommends', ...packages], 15);
-
-const playwright = ['node_modules/@playwright/test/cli.js'];
-
-/** @type {(() => unknown)[]} */
-const attempts = [
-  () => run(process.execPath, [...playwright, 'install', 'chromium'], 5),
-  // A downloaded browser may lack system libraries.
-  () => installPackages('chromium'),
+const condaPackages = [
+  { name: 'nodejs=24', folder: newerNodeFolder, find: findNewerNode },
+  { name: 'actionlint=1.7', folder: actionlintFolder, find: findActionlint },
 ];
 
-/** Returns the path of a Chromium that runs. If none can be installed, exits with a message that says what to do. */
-export function provideChromium() {
-  const found = findChromium();
-  if (found !== undefined) return found;
-  console.log('No Chromium found; installing one for the tests …');
-  for (const attempt of attempts) {
-    attempt();
-    const installed = findChromium();
-    if (installed !== undefined) return installed;
-  }
-  console.error('The tests need a Chromium: install one, or set CHROMIUM to its path.');
-  process.exit(1);
-}
-
-/** The tests of kept nodes need it, and are skipped without it. */
-export function provideNewerNode() {
-  if (findNewerNode() !== undefined) return;
-  console.log('Installing a Node.js that has SQLite, for the tests of kept nodes …');
-  installFromCondaForge('nodejs=24', newerNodeFolder);
-  if (findNewerNode() === undefined) console.log(`There is ${withoutNewerNode}.`);
-}
-
-/** The test of the GitHub workflow needs it, and is skipped without it. */
-export function provideActionlint() {
-  if (findActionlint() !== undefined) return;
-  console.log('Installing actionlint, for the test of the GitHub workflow …');
-  installFromCondaForge('actionlint=1.7', actionlintFolder);
-  if (findActionlint() === undefined) console.log(`There is ${withoutActionlint}.`);
-}
-
-/**
- * Does nothing on a machine without micromamba.
- * @param {string} name
- * @param {string} folder
- */
-function installFromCondaForge(name, folder) {
-  if (isThere('micromamba')) run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', name], 5);
-}
-
-/**
- * Packages with the programs that the helpers in e2e/support call.
- */
-const tools = {
+/** Debian's packages, with the programs that the helpers in e2e/support call. */
+const systemPackages = {
   'chromium-headless-shell': ['chromium-headless-shell'],
   nftables: ['nft'],
   iproute2: ['ip', 'tc'],
@@ -119,7 +37,7 @@ function installWithoutServices(packages) {
   const isOurs = !existsSync(policy);
   if (isOurs) writeFileSync(policy, '#!/bin/sh\nexit 101\n', { mode: 0o755 });
   try {
-    installPackages(...packages);
+    installPackages(packages);
   } finally {
     if (isOurs) rmSync(policy);
   }
@@ -127,22 +45,30 @@ function installWithoutServices(packages) {
   if (brought.length > 0 && existsSync('/run/systemd/system')) run('systemctl', ['disable', ...brought], 1);
 }
 
-/** @param {string} program */
-const isThere = (program) =>
-  (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
+function lackingPackages() {
+  const system = Object.entries(systemPackages).flatMap(([name, programs]) => (programs.every(isOnPath) ? [] : name));
+  const conda = condaPackages.filter(({ find }) => find() === undefined);
+  return { system, conda, names: [...system, ...conda.map(({ name }) => name)] };
+}
 
-const lackingTools = () =>
-  Object.entries(tools)
-    .filter(([, programs]) => !programs.every(isThere))
-    .map(([name]) => name);
+/** @param {boolean} isAsked whether the user has passed `--install`; a set `CI` counts as consent, too */
+export function providePrograms(isAsked) {
+  const { system, conda, names } = lackingPackages();
+  if (names.length === 0) return;
+  console.log('The long tests need programs that this machine lacks:');
+  for (const name of system) console.log(`  ${name}: a system package, which root installs with apt-get`);
+  for (const { name } of conda) console.log(`  ${name}: micromamba installs it into node_modules/.cache`);
 
-/** Does nothing unless root runs it on Linux: most of the tests that need these tools are skipped for other users. */
-export function provideTools() {
-  if (process.platform !== 'linux' || process.getuid?.() !== 0) return;
-  const lacking = lackingTools();
-  if (lacking.length === 0) return;
-  console.log('Installing what the tests of WebKit, Firefox, networks, power cuts and proxies need …');
-  installWithoutServices(lacking);
-  const still = lackingTools();
+  const isCi = !['', '0', 'false'].includes(process.env.CI ?? '');
+  if (!isAsked && !isCi) {
+    console.log('The tests that need them are skipped. To install them, run "npm run test:long -- --install".');
+    return;
+  }
+  console.log(`Installing them, since ${isAsked ? '--install' : 'CI'} is set …`);
+  if (system.length > 0 && canInstallPackages()) installWithoutServices(system);
+  if (isOnPath('micromamba'))
+    for (const { name, folder } of conda)
+      run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', name], 5);
+  const still = lackingPackages().names;
   if (still.length > 0) console.log(`Could not install ${still.join(', ')}. The tests that need them are skipped.`);
 }

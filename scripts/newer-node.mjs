@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** `npm test` installs one here (install-programs.mjs). */
+/** The long suite installs one here (install-programs.mjs). */
 export const newerNodeFolder = fileURLToPath(new URL('../node_modules/.cache/newer-node', import.meta.url));
 
 /** Returns its path; undefined if there is none. `NEWER_NODE` can name one. */

@@ -24,10 +24,11 @@ const writtenAt = (path) => statSync(`${root}/${path}`, { throwIfNoEntry: false 
 // npm writes this file last, at the end of a complete install.
 if (writtenAt('node_modules/.package-lock.json') < writtenAt('package-lock.json')) {
   console.log('Installing packages (npm ci) …');
-  const install = spawnSync('npm', ['ci', ...whole, '--no-fund', '--no-audit'], {
+  // On Windows, only a shell can start npm.
+  const install = spawnSync(`npm ci ${whole.join(' ')} --no-fund --no-audit`, {
     cwd: root,
     stdio: 'inherit',
-    shell: process.platform === 'win32',
+    shell: true,
   });
   if (install.status !== 0) {
     console.error('The packages could not be installed: see npm’s message above; "npm ci" tries again.');

@@ -14,7 +14,26 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  all:
+  # As a contributor runs it: an ordinary user, with the Chrome that the machine has.
+  short:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - run: npm test
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: short-results
+          path: test-results
+          retention-days: 7
+
+  long:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # On the runner itself the tests are not root, and would skip networks, power cuts, proxies, Firefox and WebKit.
@@ -34,10 +53,10 @@ jobs:
       # Git refuses a repository of another user.
       - run: chown -R root:root .
       # Firefox refuses to run as root with a home folder of another user.
-      - run: HOME=/root .ci/run
+      - run: HOME=/root npm run test:long -- --install
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-results
+          name: long-results
           path: test-results
           retention-days: 7

@@ -5,39 +5,57 @@
  */
 import '../setup.mjs';
 import { fileURLToPath } from 'node:url';
+import { providePrograms } from '../install-programs.mjs';
 import { suites } from './suites.mjs';
 
 /** @typedef {import('./reports.mjs').Count} Count */
 
-const [suiteName = '', ...others] = process.argv.slice(2);
+const [suiteName = '', ...options] = process.argv.slice(2);
 const suite = suites[suiteName];
-if (suite === undefined || others.length > 0) {
-  console.error('This command takes no arguments. To run some tests, use "npm run test:unit -- PATH" or "test:e2e".');
+const isLong = suiteName === 'long';
+if (suite === undefined || options.some((option) => !isLong || option !== '--install')) {
+  console.error(`This command takes ${isLong ? 'only the option --install' : 'no arguments'}.`);
+  console.error('To run some tests, use "npm run test:unit -- PATH" or "npm run test:e2e -- PATH".');
   process.exit(2);
 }
 
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 
-// This module needs packages, which are there only after the set-up.
-const { provideActionlint, provideChromium, provideNewerNode, provideTools } = await import('../install-programs.mjs');
-provideChromium();
-provideTools();
-provideNewerNode();
-provideActionlint();
+if (isLong) providePrograms(options.includes('--install'));
+const whyNoBrowser = await prepareBrowser();
+
+/** Returns the reason if there is no browser. */
+async function prepareBrowser() {
+  // This module needs packages, which are there only after the set-up.
+  const { provideChromium } = await import('../install-chromium.mjs');
+  try {
+    console.log(`The browser of the tests is ${provideChromium()}`);
+    return undefined;
+  } catch (error) {
+    console.log(`${messageOf(error)}\nThe tests that need no browser run now.`);
+    return messageOf(error);
+  }
+}
+
+/** @param {unknown} error */
+function messageOf(error) {
+  return error instanceof Error ? error.message : String(error);
+}
 
 /**
- * @param {() => Promise<import('./suites.mjs').Result>} part
+ * @param {import('./suites.mjs').Part} part
  * @returns {Promise<Count>}
  */
-async function countOf(part) {
+async function countOf({ run, needsBrowser }) {
+  if (needsBrowser && whyNoBrowser !== undefined) return { passed: 0, failed: [`did not run. ${whyNoBrowser}`] };
   try {
-    const { ok, count } = await part();
+    const { ok, count } = await run();
     if (count === undefined) return { passed: 0, failed: ok ? [] : ['see above'] };
     if (count.failed.length > 0) return count;
     if (!ok) return { ...count, failed: ['see above'] };
     return count.passed > 0 ? count : { ...count, failed: ['ran no test'] };
   } catch (error) {
-    return { passed: 0, failed: [`gave no result: ${error instanceof Error ? error.message : error}`] };
+    return { passed: 0, failed: [`gave no result: ${messageOf(error)}`] };
   }
 }
 

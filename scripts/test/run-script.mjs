@@ -1,21 +1,29 @@
 /** Runs the scripts of package.json for the test runner. No process that a script starts outlives the runner. */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 
-/** The process groups of the scripts that run. @type {Set<number>} */
-const groups = new Set();
+/** Windows has none, and opens a console window for a detached process. */
+const hasProcessGroups = process.platform !== 'win32';
 
-/** @param {number} group */
-function end(group) {
+/** @type {Set<import('node:child_process').ChildProcess>} */
+const running = new Set();
+
+/**
+ * Ends a script with all processes that it has started.
+ * @param {import('node:child_process').ChildProcess} script
+ */
+function end({ pid }) {
+  if (pid === undefined) return;
   try {
-    process.kill(-group, 'SIGKILL');
+    if (hasProcessGroups) process.kill(-pid, 'SIGKILL');
+    else spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
   } catch {
     // The group has ended already.
   }
 }
 
-for (const signal of ['SIGINT', 'SIGTERM']) {
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.on(signal, () => {
-    for (const group of groups) end(group);
+    for (const script of running) end(script);
     process.exit(1);
   });
 }
@@ -24,20 +32,18 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
  * Runs a script and prints its output. Returns whether it succeeded, and its last line.
  * @param {number} minutes after which the script counts as hung, and is ended
  * @param {string} name
- * @param {string[]} parameters
+ * @param {string[]} parameters without quotes, `$` or `%`
  * @returns {Promise<{ ok: boolean, lastLine: string }>}
  */
 export function runScript(minutes, name, ...parameters) {
   return new Promise((resolve, reject) => {
-    const child = spawn('npm', ['run', '--silent', name, '--', ...parameters], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-      detached: true,
-    });
-    const group = child.pid ?? 0;
-    if (child.pid) groups.add(group);
+    // On Windows, only a shell can start npm. Double quotes work in both cmd and sh.
+    const command = ['npm run --silent', name, '--', ...parameters.map((parameter) => `"${parameter}"`)].join(' ');
+    const child = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'inherit'], detached: hasProcessGroups });
+    running.add(child);
     const timer = setTimeout(() => {
       console.error(`${name} was ended, since it took more than ${minutes} minutes`);
-      end(group);
+      end(child);
     }, minutes * 60_000);
     let tail = '';
     child.stdout.on('data', (data) => {
@@ -47,7 +53,7 @@ export function runScript(minutes, name, ...parameters) {
     child.on('error', reject);
     child.on('close', (code) => {
       clearTimeout(timer);
-      groups.delete(group);
+      running.delete(child);
       resolve({ ok: code === 0, lastLine: tail.trimEnd().split('\n').at(-1) ?? '' });
     });
   });

@@ -55,21 +55,24 @@ async function consumers() {
   return { ok, count: countBrowserTests(report) };
 }
 
-/** @type {Readonly<Record<string, Readonly<Record<string, () => Promise<Result>>>>>} */
+/** @typedef {{ run: () => Promise<Result>, needsBrowser?: boolean }} Part */
+
+/** The short suite needs only npm's packages and a Chromium. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */
 export const suites = {
   short: {
-    'static checks': staticChecks,
-    'unit tests': () => unitTests('!long-*'),
-    simulation: () => simulation('--seeds', '16', '--events', '2000'),
-    'browser tests': () => browserTests('short', 20),
+    'static checks': { run: staticChecks },
+    'unit tests': { run: () => unitTests('!long-*') },
+    simulation: { run: () => simulation('--seeds', '16', '--events', '2000') },
+    'browser tests': { run: () => browserTests('short', 20), needsBrowser: true },
   },
   long: {
-    'long unit tests': () => unitTests('long-*'),
-    consumers,
-    'long browser tests': () => browserTests('long-*', 80),
-    'long simulation': () => simulation('--seeds', '16', '--events', '10000'),
-    'simulation of collections': () =>
-      simulation('--collections', '--churn', '--seeds', '8', '--nodes', '5', '--events', '2000'),
-    'planted bugs': plantedBugs,
+    'long unit tests': { run: () => unitTests('long-*') },
+    consumers: { run: consumers, needsBrowser: true },
+    'long browser tests': { run: () => browserTests('long-*', 80), needsBrowser: true },
+    'long simulation': { run: () => simulation('--seeds', '16', '--events', '10000') },
+    'simulation of collections': {
+      run: () => simulation('--collections', '--churn', '--seeds', '8', '--nodes', '5', '--events', '2000'),
+    },
+    'planted bugs': { run: plantedBugs },
   },
 };

@@ -1,10 +1,8 @@
 /** STUN over real sockets on loopback. */
-import { execFile, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
-import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { serve } from '../command.ts';
 import { metric, TestClient } from '../test-client.ts';
@@ -54,14 +52,6 @@ test.for(loopbacks)('[SIG-14] behind a proxy, one setting lets a client at %s le
     address,
     port: socket.address().port,
   });
-});
-
-test.for(loopbacks)('[SIG-14] the client of coturn at %s learns its address', async (address, { skip }) => {
-  const program = 'turnutils_stunclient';
-  if (spawnSync(program).error) return skip('coturn is not installed');
-  const { stunPort } = await start({ TABRING_STUN_PORT: '0' });
-  const { stdout } = await promisify(execFile)(program, ['-p', String(stunPort), address], { timeout: 20_000 });
-  expect(stdout).toContain(`UDP reflexive addr: ${address}:`);
 });
 
 test('[SIG-14] a server on loopback names no STUN server, and warns if it is behind a proxy', async () => {

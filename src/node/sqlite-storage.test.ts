@@ -1,4 +1,4 @@
-/** If this Node.js has no SQLite, a newer one runs this file. `npm test` provides it (scripts/install-programs.mjs). */
+/** If this Node.js has no SQLite, a newer one runs this file. The long suite provides it (scripts/install-programs.mjs). */
 import { spawn, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -13,7 +13,7 @@ export const read = (path: string): string => readFileSync(join(root, path), 'ut
 export const filesIn = (folder: string, ending: RegExp): string[] =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .filter((path) => !path.split(sep).includes('node_modules'))
-    .map((path) => join(folder, path))
+    .map((path) => join(folder, path).replaceAll(sep, '/'))
     .filter((path) => ending.test(path))
     .sort();
 

@@ -1,15 +1,14 @@
 /** `engines` of package.json says which versions of Node are supported, and all other places agree with it. */
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesIn, read, root } from './declarations.ts';
+import { filesIn, read } from './declarations.ts';
 
 const { engines } = JSON.parse(read('package.json'));
 
 /** The output of the set-up in a Node that claims to have this version. */
 function saidBy(version: string): string {
   const claim = `Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '${version}' } });`;
-  const check = JSON.stringify(join(root, 'scripts/node-version.mjs'));
+  const check = JSON.stringify(new URL('../../scripts/node-version.mjs', import.meta.url));
   const { stderr } = spawnSync(process.execPath, ['--eval', `${claim} import(${check})`], { encoding: 'utf8' });
   return stderr;
 }

@@ -6,8 +6,9 @@ import { filesIn, read, root } from './declarations.ts';
 
 const workflow = read('.github/workflows/tests.yml');
 
-test('the workflow calls .ci/run', () => {
-  expect(workflow).toMatch(/^ +- run: .*\.ci\/run$/m);
+test('the workflow runs both suites', () => {
+  expect(workflow).toMatch(/^ +- run: npm test$/m);
+  expect(workflow).toMatch(/^ +- run: .*npm run test:long -- --install$/m);
 });
 
 test('actionlint finds nothing in the workflows', ({ skip }) => {
