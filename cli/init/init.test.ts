@@ -22,6 +22,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   vi.restoreAllMocks();
+  vi.unstubAllEnvs();
   await rm(folder, { recursive: true });
 });
 
@@ -207,6 +208,27 @@ test('the command prints steps that a shell takes, and names the cause of wrong 
   await expect(run([folder, '--template', 'react'])).rejects.toThrow(/no template "react".*board .*React/s);
   await expect(run([folder, 'list'])).rejects.toThrow(/"list" is not used.*quotes.*--template/);
   await expect(run([''])).rejects.toThrow('is empty');
+});
+
+test.for<[manager: string, agent: string, files: Record<string, string>]>([
+  ['pnpm', 'pnpm/10.34.10 npm/? node/v20.20.2', {}],
+  ['yarn', 'yarn/4.19.0 npm/? node/v20.20.2', {}],
+  ['pnpm', 'npm/11.19.1 node/v20.20.2', { 'pnpm-lock.yaml': '' }],
+  ['npm', '', {}],
+])('the printed commands are those of %s if "%s" runs init beside %j', async ([manager, agent, files]) => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  vi.stubEnv('npm_config_user_agent', agent);
+  await write({ ...files, 'package.json': { dependencies: { tabring: 'file:tabring.tgz' } } });
+  await run([folder, '-t', 'list']);
+  const commands = log.mock.calls.join().match(/(?<=^ {2})(?!cd ).*/gm);
+  expect(commands).toEqual([`${manager} install`, `${manager} run dev`, `${manager} run test`]);
+});
+
+test('[INIT-1] under Yarn, a new project gets its own lockfile, and keeps settings that are there', async () => {
+  await write({ 'host/app/.yarnrc.yml': 'mine' });
+  await createProject(await fromTarball(), 'list', join(folder, 'host/app'), 'yarn');
+  expect(await readFile(join(folder, 'host/app/yarn.lock'), 'utf8')).toBe('');
+  expect(await readFile(join(folder, 'host/app/.yarnrc.yml'), 'utf8')).toBe('mine');
 });
 
 test('the package ships each template, and the files that they share are equal', async () => {

@@ -3,6 +3,7 @@ import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readArguments, UsageError, unusedArgument } from '../arguments.ts';
 import { printable } from '../output.ts';
+import { type PackageManager, packageManagerFor } from './package-manager.ts';
 import { createProject } from './project.ts';
 import { askForTemplate, defaultTemplate, templateLines, templateNamed } from './templates.ts';
 
@@ -32,9 +33,10 @@ export async function run(args: readonly string[]): Promise<void> {
   if (folder.trim() === '') throw new UsageError('the name of the folder is empty');
 
   const template = await chooseTemplate(values.template);
-  const notes = await createProject(root, template, folder);
+  const manager = packageManagerFor(folder);
+  const notes = await createProject(root, template, folder, manager);
   const made = `Made an application from the template "${template}" in ${resolve(folder)}`;
-  console.log([made, ...notes, '', 'Next:', ...nextSteps(folder)].map(printable).join('\n'));
+  console.log([made, ...notes, '', ...nextSteps(folder, manager)].map(printable).join('\n'));
 }
 
 async function chooseTemplate(named: string | undefined): Promise<string> {
@@ -43,12 +45,15 @@ async function chooseTemplate(named: string | undefined): Promise<string> {
   return stdin.isTTY && stdout.isTTY ? askForTemplate(stdin, (text) => stdout.write(text)) : defaultTemplate;
 }
 
-function nextSteps(folder: string): string[] {
+function nextSteps(folder: string, manager: PackageManager): string[] {
   return [
+    'Next:',
     ...(relative('.', folder) === '' ? [] : [`  cd ${forShell(folder)}`]),
-    '  npm install',
-    '  npm run dev   # open the printed address in two tabs',
-    '  npm test      # a network partition, in real tabs',
+    `  ${manager} install`,
+    `  ${manager} run dev`,
+    '',
+    'Then open the printed address in two tabs. To test a network partition in real tabs:',
+    `  ${manager} run test`,
   ];
 }
 

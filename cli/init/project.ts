@@ -1,14 +1,21 @@
 /** Makes a project from a template. It checks everything before it writes anything. */
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileError } from '../output.ts';
 import { replaceFile } from '../replace-file.ts';
 import { dependencyOn, scriptPolicyFor } from './dependency.ts';
 import { createFiles, hasCode, obstaclesIn, realFolder } from './folder.ts';
 import { type Manifest, mergeManifests, packageNameOf, readManifest, versionIn } from './manifest.ts';
+import { managerFiles, type PackageManager } from './package-manager.ts';
 import { filesOfTemplate } from './templates.ts';
 
 /** `root`: the folder of the running package. Returns what the user should know beside the new files. */
-export async function createProject(root: string, template: string, named: string): Promise<string[]> {
+export async function createProject(
+  root: string,
+  template: string,
+  named: string,
+  manager: PackageManager = 'npm',
+): Promise<string[]> {
   const folder = await realFolder(resolve(named));
   const files = await filesOfTemplate(root, template);
   await refuseObstacles(folder, files.keys());
@@ -29,10 +36,12 @@ export async function createProject(root: string, template: string, named: strin
   const manifest: Manifest = JSON.parse(String(files.get('package.json')));
   manifest.name = packageNameOf(folder);
   manifest.dependencies = { ...manifest.dependencies, tabring: spec };
-  manifest.allowScripts = scriptPolicyFor(spec, folder);
+  if (manager === 'npm') manifest.allowScripts = scriptPolicyFor(spec, folder);
   let finish = async (): Promise<void> => undefined;
   if (own === undefined) {
     files.set('package.json', Buffer.from(textOf(manifest)));
+    for (const [name, text] of Object.entries(managerFiles[manager] ?? {}))
+      if (!existsSync(join(folder, name))) files.set(name, Buffer.from(text));
   } else {
     const merged = mergeManifests(own, manifest, await hasCode(folder));
     files.delete('package.json');
