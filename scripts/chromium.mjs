@@ -10,15 +10,16 @@ const onMacOs = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
 ];
-const onWindows = [
-  'Google/Chrome/Application/chrome.exe',
-  'Chromium/Application/chrome.exe',
-  'Microsoft/Edge/Application/msedge.exe',
-].flatMap((path) =>
-  ['LOCALAPPDATA', 'PROGRAMFILES', 'PROGRAMFILES(X86)']
-    .flatMap((variable) => process.env[variable] ?? [])
-    .map((folder) => join(folder, path)),
-);
+const onWindows = () =>
+  [
+    'Google/Chrome/Application/chrome.exe',
+    'Chromium/Application/chrome.exe',
+    'Microsoft/Edge/Application/msedge.exe',
+  ].flatMap((path) =>
+    ['LOCALAPPDATA', 'PROGRAMFILES', 'PROGRAMFILES(X86)']
+      .flatMap((variable) => process.env[variable] ?? [])
+      .map((folder) => join(folder, path)),
+  );
 
 /**
  * A browser that cannot print its version is a stub or lacks libraries. On Windows, `--version` would open a window.
@@ -36,7 +37,7 @@ export function findChromium() {
       throw new Error(`CHROMIUM is ${CHROMIUM}, which does not run. Set it to a browser's path, or unset it.`);
     return CHROMIUM;
   }
-  return [...names.flatMap(onPath), ...onMacOs, ...onWindows, chromium.executablePath()].find(works);
+  return [...names.flatMap(onPath), ...onMacOs, ...onWindows(), chromium.executablePath()].find(works);
 }
 
 /**
