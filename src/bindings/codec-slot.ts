@@ -1,22 +1,31 @@
 /**
  * The codec with which a component reads and writes ([BIND-2]).
  *
- * Nothing shows whether two functions do the same: a codec that is written within a component is new at each render,
- * and two codecs from one factory have the same source text. So the codec never decides which store is opened. A
- * component has a slot, and puts its latest codec into it.
+ * Nothing shows whether two functions do the same: a codec that is written within a component is new at each render.
+ * So the codec never decides which store is opened. A component has a slot, and puts its latest codec into it.
  *
  * Components with the very same codec share a slot, and so get the same `store` object. The invariant: a slot that is
  * shared never changes.
  */
 import type { Codec } from '../api/api.ts';
+import { json, raw } from '../api/codec.ts';
 import { isSame } from './same.ts';
+
+/** A key that a component shows with the codec of a slot. */
+export interface SlotReader {
+  /** Whether this codec would make other values of the key. */
+  wouldChangeWith(codec: Codec<unknown>): boolean;
+  codecChanged(): void;
+}
+
+/** These have the same functions at each render, so a change from or to one of them is meant. */
+const isReadyMade = (codec: Codec<unknown>): boolean => isSame(codec, raw) || isSame(codec, json());
 
 /** Slots that still have their first codec, by its `decode`. */
 const unchanged = new WeakMap<object, CodecSlot>();
 
 export class CodecSlot {
-  /** Called after the codec has changed. */
-  readonly listeners = new Set<() => void>();
+  readonly readers = new Set<SlotReader>();
   #codec: Codec<unknown>;
   #isShared = false;
 
@@ -39,6 +48,13 @@ export class CodecSlot {
     return this.#codec;
   }
 
+  /** Whether the codec is known to be another one, and not the slot's own, written anew in a render. */
+  differsFrom(codec: Codec<unknown>): boolean {
+    if (isSame(this.#codec, codec)) return false;
+    if (isReadyMade(this.#codec) || isReadyMade(codec)) return true;
+    return [...this.readers].some((reader) => reader.wouldChangeWith(codec));
+  }
+
   /** A slot that `set` may give this codec: this one, or a copy if other components rely on it. */
   ownFor(codec: Codec<unknown>): CodecSlot {
     return this.#isShared && !isSame(this.#codec, codec) ? new CodecSlot(this.#codec) : this;
@@ -50,7 +66,7 @@ export class CodecSlot {
     this.#codec = codec;
     // React allows no update of a component in the phase in which this is called.
     queueMicrotask(() => {
-      for (const listener of this.listeners) listener();
+      for (const reader of this.readers) reader.codecChanged();
     });
   }
 }

@@ -8,10 +8,15 @@
  */
 import type { Context, Receipt, RequestOptions } from '../api/api.ts';
 import { ValueTooLargeError } from '../api/errors.ts';
+import { Pacer, Pause } from '../async/pacing.ts';
 import { hasSeen } from '../store/answers.ts';
 import type { KeyStore } from './key-store.ts';
 import { copyOf, isSame } from './same.ts';
-import { WritePause } from './write-pause.ts';
+
+/** The pause begins when a write has ended. */
+const pauseMs = 250;
+/** These end the pause: a page that is hidden may be closed next. */
+const pageEvents = ['pagehide', 'visibilitychange'];
 
 export type WriteOptions = RequestOptions & { w?: number };
 
@@ -43,7 +48,8 @@ export class KeyEdits {
   readonly #store: KeyStore<unknown>;
   readonly #key: string;
   readonly #changed: () => void;
-  readonly #pause = new WritePause(() => this.#writeNext());
+  readonly #pause = new Pause(pauseMs);
+  readonly #pacer = new Pacer(() => this.#endPause());
   #waiting: PendingEdit[] = [];
   #writing: PendingEdit[] = [];
   #read: Read | undefined;
@@ -69,6 +75,7 @@ export class KeyEdits {
     return new Promise((resolve, reject) => {
       const isAlone = change === undefined || options !== undefined;
       const edit: PendingEdit = { change, options, resolve, reject, isAlone };
+      if (this.#isIdle && this.#pacer.isAfterReceipt) this.#pause.skip();
       this.#waiting.push(edit);
       this.error = undefined;
       // Before the first reading, nothing is known that the edit could change.
@@ -103,11 +110,26 @@ export class KeyEdits {
     const [first] = this.#waiting;
     if (first === undefined || this.#writing.length > 0) return;
     const alone = this.#waiting.findIndex(({ isAlone }) => isAlone);
-    if (alone === -1 && this.#pause.isOn) return this.#pause.wait();
-    this.#pause.end();
+    if (alone === -1 && this.#pause.isOn(performance.now())) return this.#wait();
+    this.#stopWaiting();
     this.#writing = this.#waiting.splice(0, alone === -1 ? this.#waiting.length : Math.max(1, alone));
     void this.#write(first);
   }
+
+  #wait(): void {
+    this.#pacer.wakeIn(this.#pause.endsAt - performance.now());
+    for (const type of pageEvents) globalThis.addEventListener?.(type, this.#endPause);
+  }
+
+  #stopWaiting(): void {
+    this.#pacer.cancel();
+    for (const type of pageEvents) globalThis.removeEventListener?.(type, this.#endPause);
+  }
+
+  readonly #endPause = (): void => {
+    this.#pause.skip();
+    this.#writeNext();
+  };
 
   async #write({ change, options }: Edit): Promise<void> {
     let values: unknown[] = [];
@@ -129,7 +151,8 @@ export class KeyEdits {
     }
     this.#writing = [];
     this.#show();
-    this.#pause.begin(this.#waiting.length > 0);
+    this.#pause.begin(performance.now());
+    this.#pacer.noteReceipt();
     this.#writeNext();
     this.#changed();
   }

@@ -1,30 +1,25 @@
-/** Counts the calls of a store that have not ended, so that it closes only after them ([BIND-1]). */
+/** Holds a store during each of its calls, so that it closes only after them ([BIND-1]). */
+import type { Release } from './registry.ts';
 
 export class PendingCalls {
-  readonly #onIdle: () => void;
-  #count = 0;
+  readonly #hold: () => Release;
 
-  /** `onIdle` is called whenever the last pending call has ended. */
-  constructor(onIdle: () => void) {
-    this.#onIdle = onIdle;
-  }
-
-  get isIdle(): boolean {
-    return this.#count === 0;
+  constructor(hold: () => Release) {
+    this.#hold = hold;
   }
 
   /** The caller gets another promise, so a rejection that it does not handle is still reported. */
   promise<R>(call: Promise<R>): Promise<R> {
-    return call.finally(this.#begin());
+    return call.finally(this.#hold());
   }
 
   /** A loop is pending from its first step to its end, also while its body runs. */
   loop<R>(call: AsyncIterable<R>): AsyncIterableIterator<R> & AsyncDisposable {
     const steps = call[Symbol.asyncIterator]();
-    let end: (() => void) | undefined;
+    let end: Release | undefined;
     const loop = {
       next: async (): Promise<IteratorResult<R>> => {
-        end ??= this.#begin();
+        end ??= this.#hold();
         try {
           const step = await steps.next();
           if (step.done) end();
@@ -44,17 +39,5 @@ export class PendingCalls {
       },
     };
     return loop;
-  }
-
-  /** Returns a function that ends the call. Only its first use counts. */
-  #begin(): () => void {
-    this.#count += 1;
-    let hasEnded = false;
-    return () => {
-      if (hasEnded) return;
-      hasEnded = true;
-      this.#count -= 1;
-      if (this.#count === 0) this.#onIdle();
-    };
   }
 }

@@ -290,6 +290,21 @@ test.each([
   expect(openStore).toHaveBeenCalledTimes(1);
 });
 
+test('[BIND-2] no render shows the values of an earlier codec, also if one function made both', async () => {
+  const ports = portsOf();
+  const app = using(({ field }: { field: string }) => {
+    const { store } = useStore({ room: 'kitchen', signaling, codec: checked(field), ports });
+    return { store, values: useKey(store, 'note').values };
+  });
+  const { show } = await render(app.component, { field: 'name' });
+  await until(() => opened(app.now()));
+  await act(() => opened(app.now()).bytes.put('note', json().encode(note)));
+  await until(() => expect(app.now().values).toEqual([{ name: 'shopping' }]));
+  app.returned.length = 0;
+  await show({ field: 'text' });
+  expect(new Set(app.returned.map(({ values }) => JSON.stringify(values)))).toEqual(new Set(['[{"text":"tea"}]']));
+});
+
 test('a version that the codec of a component cannot decode is a DecodeError with a context', async () => {
   const ports = portsOf();
   const bytes = using(() => useStore({ room: 'kitchen', signaling, ports }));

@@ -4,11 +4,11 @@
  */
 import type { Receipt } from '../api/api.ts';
 import { callListener } from '../async/call-listener.ts';
-import { nextTask } from '../async/next-task.ts';
 import type { Collection, CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
 import { openCollection } from '../collection/open-collection.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
+import { Registry } from './registry.ts';
 import { partsOf } from './store-handle.ts';
 
 /** The state of a collection in a component. */
@@ -45,7 +45,7 @@ export interface CollectionUser {
   changed(): void;
 }
 
-const shared = new Set<SharedCollection>();
+const shared = /* @__PURE__ */ new Registry<SharedCollection>({ lingers: true });
 
 export class SharedCollection {
   /** The same object until there is news. */
@@ -56,7 +56,6 @@ export class SharedCollection {
   readonly #opened: Promise<void>;
   /** The edits that wait for the opening, in their order. */
   readonly #early: (() => void)[] = [];
-  #edits = 0;
   #editError: unknown;
   /** Why the opening or the watch has failed. */
   #failure: unknown;
@@ -65,7 +64,7 @@ export class SharedCollection {
   static find({ store, prefix, options }: CollectionName): SharedCollection | undefined {
     const isAsked = (name: CollectionName): boolean =>
       name.store.closed === store.closed && name.prefix === prefix && name.options.schema === options.schema;
-    return [...shared].find((each) => isAsked(each.#name));
+    return shared.find((each) => isAsked(each.#name));
   }
 
   static of(name: CollectionName): SharedCollection {
@@ -80,28 +79,25 @@ export class SharedCollection {
 
   /** Returns a function that removes the user. */
   add(user: CollectionUser): () => void {
+    const release = shared.hold(this);
     this.#users.add(user);
     return () => {
       this.#users.delete(user);
-      this.#closeIfUnused();
+      release();
     };
   }
 
   /** A failure is shown in `error`, so the caller may ignore the promise. */
   edit(call: EditCall): Promise<Receipt> {
-    this.#edits += 1;
+    const release = shared.hold(this);
     this.#editError = undefined;
     const started = this.collection ? call(this.collection) : this.#whenOpen(call);
     // A shared store stays open meanwhile ([BIND-1]).
     const receipt = partsOf(this.#name.store)?.calls.promise(started) ?? started;
-    const ended = (): void => {
-      this.#edits -= 1;
-      this.#closeIfUnused();
-    };
-    receipt.then(ended, (error: unknown) => {
+    receipt.then(release, (error: unknown) => {
       this.#editError = error;
       this.#show();
-      ended();
+      release();
     });
     return receipt;
   }
@@ -146,13 +142,8 @@ export class SharedCollection {
     for (const user of this.#users) user.changed();
   }
 
-  #closeIfUnused(): void {
-    const isUsed = (): boolean => this.#users.size > 0 || this.#edits > 0;
-    if (isUsed()) return;
-    void nextTask().then(async () => {
-      if (isUsed() || !shared.delete(this)) return;
-      await this.#opened;
-      await this.collection?.close();
-    });
+  async close(): Promise<void> {
+    await this.#opened;
+    await this.collection?.close();
   }
 }

@@ -6,12 +6,12 @@
 import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import { callListener } from '../async/call-listener.ts';
-import { nextTask } from '../async/next-task.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { openStore } from '../store/open-store.ts';
 import { isCodec } from '../store/settings.ts';
 import type { CodecSlot } from './codec-slot.ts';
 import { PendingCalls } from './pending-calls.ts';
+import { Registry } from './registry.ts';
 import { handleOf } from './store-handle.ts';
 
 /** The options of `openStore`, without `signal`: the store closes when no component uses it any more. */
@@ -67,13 +67,13 @@ const areSamePorts = (one: Options['ports'], other: Options['ports']): boolean =
   one?.transport === other?.transport && one?.storage === other?.storage && one?.clock === other?.clock;
 
 /** All stores that are open, or about to be. */
-const shared = new Set<SharedStore>();
+const shared = new Registry<SharedStore>({ lingers: true });
 
 export class SharedStore {
   /** The names by which it is asked for: a replaced secret adds one. */
   readonly names: Set<string>;
   readonly #users = new Set<StoreUser>();
-  readonly #calls = new PendingCalls(() => this.#closeIfUnused());
+  readonly #calls = new PendingCalls(() => shared.hold(this));
   readonly #end = new AbortController();
   #options: Options;
   #opening: Opening<unknown>;
@@ -81,7 +81,7 @@ export class SharedStore {
   #readyBySlot = new WeakMap<CodecSlot, Opening<unknown>>();
 
   static find(name: string, ports: Options['ports']): SharedStore | undefined {
-    return [...shared].find((store) => store.names.has(name) && areSamePorts(store.#options.ports, ports));
+    return shared.find((store) => store.names.has(name) && areSamePorts(store.#options.ports, ports));
   }
 
   constructor(options: Options) {
@@ -103,23 +103,19 @@ export class SharedStore {
 
   /** Returns a function that removes the user. */
   add(user: StoreUser): () => void {
+    const release = shared.hold(this);
     this.#users.add(user);
     const { secret } = this.#options;
     // The secret was replaced before this component came.
     if (secret !== undefined && secret !== user.options.secret) callListener(user.options.onSecret, secret);
     return () => {
       this.#users.delete(user);
-      this.#closeIfUnused();
+      release();
     };
   }
 
-  #closeIfUnused(): void {
-    if (this.#users.size > 0) return;
-    void nextTask().then(() => {
-      if (this.#users.size > 0 || !this.#calls.isIdle) return;
-      shared.delete(this);
-      this.#end.abort();
-    });
+  close(): void {
+    this.#end.abort();
   }
 
   async #open(): Promise<void> {

@@ -6,6 +6,7 @@ import type { Context, Receipt, Versions } from '../api/api.ts';
 import { ClosedError, DecodeError, KeyError, SiblingsTooLargeError } from '../api/errors.ts';
 import { type Edit, KeyEdits } from './key-edits.ts';
 import type { KeyStore } from './key-store.ts';
+import { Registry } from './registry.ts';
 
 /** Milliseconds until a key is read again that could not be read, or was out of reach. */
 const retryMs = 3000;
@@ -19,32 +20,26 @@ export type Reading =
 /** `editError`: why the last edit was taken back. */
 type Listener = (reading: Reading, editError: unknown) => void;
 
-const watches = new WeakMap<KeyStore<unknown>, Map<string, SharedWatch>>();
+const shared = new Registry<SharedWatch>({ lingers: false });
 
 /** Calls the listener with each reading, and at once if there is one already. Returns a function that ends this. */
 export function listenToKey(store: KeyStore<unknown>, key: string, listener: Listener): () => void {
-  const watch = watchOf(store, key);
+  const watch = SharedWatch.of(store, key);
+  const release = shared.hold(watch);
   watch.listeners.add(listener);
   if (watch.reading !== undefined) listener(watch.withEdits(watch.reading), watch.edits.error);
   return () => {
-    if (!watch.listeners.delete(listener) || watch.listeners.size > 0) return;
-    watches.get(store)?.delete(key);
-    watch.stop();
+    watch.listeners.delete(listener);
+    release();
   };
 }
 
 /** Shows the edit to all listeners of the key at once, and writes it. */
 export function editKey(store: KeyStore<unknown>, key: string, edit: Edit): Promise<Receipt> {
+  const watch = SharedWatch.of(store, key);
   // An edit outlasts its component, and the next component must find it.
-  const stop = listenToKey(store, key, () => undefined);
-  return watchOf(store, key).edits.add(edit).finally(stop);
-}
-
-function watchOf(store: KeyStore<unknown>, key: string): SharedWatch {
-  const byKey = watches.get(store) ?? new Map<string, SharedWatch>();
-  const watch = byKey.get(key) ?? new SharedWatch(store, key);
-  watches.set(store, byKey.set(key, watch));
-  return watch;
+  const release = shared.hold(watch);
+  return watch.edits.add(edit).finally(release);
 }
 
 class SharedWatch {
@@ -57,14 +52,19 @@ class SharedWatch {
   #retry: ReturnType<typeof setTimeout> | undefined;
   #editCheck: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(store: KeyStore<unknown>, key: string) {
+  static of(store: KeyStore<unknown>, key: string): SharedWatch {
+    return shared.find((watch) => watch.#store === store && watch.#key === key) ?? new SharedWatch(store, key);
+  }
+
+  private constructor(store: KeyStore<unknown>, key: string) {
     this.#store = store;
     this.#key = key;
     this.edits = new KeyEdits(store, key, () => this.#tell());
+    shared.add(this);
     void this.#watch();
   }
 
-  stop(): void {
+  close(): void {
     this.#end.abort();
     clearTimeout(this.#retry);
     clearTimeout(this.#editCheck);

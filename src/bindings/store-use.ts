@@ -10,13 +10,6 @@ import { nameOf, notYet, type Opening, SharedStore, type SharedStoreOptions, typ
 
 const codecOf = ({ codec }: SharedStoreOptions<unknown>): Codec<unknown> => (isCodec(codec) ? codec : raw);
 
-/**
- * Codecs of different source texts may have values of different types. A component that changes between them gets
- * another `store` object, so that it never renders the values of the first. The same text proves nothing.
- */
-const haveSameSource = (one: Codec<unknown>, other: Codec<unknown>): boolean =>
-  String(one.encode) === String(other.encode) && String(one.decode) === String(other.decode);
-
 export class StoreUse<T> implements StoreUser {
   options: SharedStoreOptions<T>;
   changed = (): void => undefined;
@@ -32,12 +25,15 @@ export class StoreUse<T> implements StoreUser {
     this.#slot = CodecSlot.of(codecOf(options));
   }
 
-  /** This use, if these options ask for the same store; else another one. */
+  /**
+   * This use, if these options ask for the same store; else another one. A component whose codec has other values gets
+   * another `store` object, so that it never renders the values of the earlier codec.
+   */
   next(options: SharedStoreOptions<T>): StoreUse<T> {
     const name = nameOf(options);
     const codec = codecOf(options);
     const isSameStore = name === this.#name || this.#find()?.names.has(name);
-    if (!isSameStore || !haveSameSource(codec, this.#slot.codec)) return new StoreUse(options);
+    if (!isSameStore || this.#slot.differsFrom(codec)) return new StoreUse(options);
     // This render hands out the `store` that will have the new codec.
     this.#slot = this.#slot.ownFor(codec);
     return this;

@@ -3,6 +3,7 @@ import type { Codec, Receipt } from '../api/api.ts';
 import { ClosedError, DecodeError } from '../api/errors.ts';
 import { decoded } from '../store/answers.ts';
 import { encodedBy } from '../store/validation.ts';
+import type { SlotReader } from './codec-slot.ts';
 import { decodeReading, readsDifferently } from './decoded-reading.ts';
 import type { Edit, WriteOptions } from './key-edits.ts';
 import type { KeyStore } from './key-store.ts';
@@ -34,6 +35,8 @@ export class WatchedKey<T> {
   readonly #store: KeyStore<T> | undefined;
   readonly #key: string;
   #now: KeyValues<T> = loading;
+  /** The last reading of a shared store, and the codec that has decoded it. */
+  #decoded: { readonly store: object; readonly bytes: Reading; readonly codec: Codec<unknown> } | undefined;
   #merged: { readonly merge?: unknown; readonly values?: T[]; readonly value?: unknown } = {};
 
   /** Without a store the key is loading. */
@@ -44,7 +47,13 @@ export class WatchedKey<T> {
 
   /** This one, if it follows the same key; else another one. */
   next(store: KeyStore<T> | undefined, key: string): WatchedKey<T> {
-    return store === this.#store && key === this.#key ? this : new WatchedKey(store, key);
+    if (store === this.#store && key === this.#key) return this;
+    const next = new WatchedKey(store, key);
+    const parts = store && partsOf(store);
+    // If only the codec has changed, the key does not load again.
+    if (parts && key === this.#key && parts.store === this.#decoded?.store)
+      next.#now = next.#shown(next.#decode(parts, this.#decoded.bytes), this.#now.editError);
+    return next;
   }
 
   /** The same object until there is news. */
@@ -54,7 +63,7 @@ export class WatchedKey<T> {
   readonly follow = (changed: () => void): (() => void) => {
     if (this.#store === undefined) return () => undefined;
     const show = (reading: Reading, editError: unknown): void => {
-      const now = { ...this.#shown(reading), ...(editError !== undefined && { editError }) };
+      const now = this.#shown(reading, editError);
       if (isSame(now, this.#now)) return;
       this.#now = now;
       changed();
@@ -64,23 +73,28 @@ export class WatchedKey<T> {
   };
 
   /** Components with different codecs share a watcher of the bytes, and each decodes them. */
-  #followBytes({ store, slot }: HandleParts, show: (reading: Reading, editError: unknown) => void): () => void {
-    const key = this.#key;
-    let last: { readonly bytes: Reading; readonly codec: Codec<unknown> } | undefined;
-    const decode = (bytes: Reading, editError: unknown): void => {
-      last = { bytes, codec: slot.codec };
-      show(decodeReading(key, bytes, slot.codec), editError);
+  #followBytes(parts: HandleParts, show: (reading: Reading, editError: unknown) => void): () => void {
+    const { store, slot } = parts;
+    const showBytes = (bytes: Reading, editError: unknown): void => show(this.#decode(parts, bytes), editError);
+    const reader: SlotReader = {
+      wouldChangeWith: (codec) =>
+        this.#decoded !== undefined && readsDifferently(this.#key, this.#decoded.bytes, this.#decoded.codec, codec),
+      // A reading may have come between the render and its commit.
+      codecChanged: () => {
+        if (this.#decoded && reader.wouldChangeWith(slot.codec)) showBytes(this.#decoded.bytes, this.#now.editError);
+      },
     };
-    const codecChanged = (): void => {
-      if (last !== undefined && readsDifferently(key, last.bytes, last.codec, slot.codec))
-        decode(last.bytes, this.#now.editError);
-    };
-    slot.listeners.add(codecChanged);
-    const stop = listenToKey(store, key, decode);
+    slot.readers.add(reader);
+    const stop = listenToKey(store, this.#key, showBytes);
     return () => {
-      slot.listeners.delete(codecChanged);
+      slot.readers.delete(reader);
       stop();
     };
+  }
+
+  #decode({ store, slot: { codec } }: HandleParts, bytes: Reading): Reading {
+    this.#decoded = { store, bytes, codec };
+    return decodeReading(this.#key, bytes, codec);
   }
 
   /**
@@ -132,7 +146,11 @@ export class WatchedKey<T> {
     throw new ClosedError('nothing was written: the store is not open yet; wait until its state is ready');
   }
 
-  #shown(reading: Reading): KeyValues<T> {
+  #shown(reading: Reading, editError: unknown): KeyValues<T> {
+    return { ...this.#stateOf(reading), ...(editError !== undefined && { editError }) };
+  }
+
+  #stateOf(reading: Reading): KeyValues<T> {
     const values = this.#kept(reading.values as T[]);
     if (reading.state === 'ready') return { state: 'ready', values, error: undefined, quorum: reading.quorum };
     // A key that fails again for the same reason is no news.

@@ -4,6 +4,7 @@
  */
 import type { ByteStore, Receipt } from '../api/api.ts';
 import { nextTask } from '../async/next-task.ts';
+import { Pacer } from '../async/pacing.ts';
 import { randomId } from '../runtime/random-id.ts';
 import type { CollectionSnapshot } from './api.ts';
 import type { CollectionCopy } from './copy.ts';
@@ -37,10 +38,8 @@ export class CollectionDriver {
   /** Called after the next news from the watch. */
   #waiters: (() => void)[] = [];
   #status: CollectionSnapshot<unknown>['status'] = 'loading';
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #pacer = new Pacer(() => this.#send(this.isUrgent));
   #isScheduled = false;
-  /** Set for the task in which a receipt has come. An edit in that task has most likely awaited it, and is no keystroke. */
-  #isAfterReceipt = false;
   /** While it is set, edits are sent without delay, since the page or the collection is closing. */
   isUrgent = false;
 
@@ -69,7 +68,7 @@ export class CollectionDriver {
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
   edit(id: string, edit: Edit, ticket: Ticket): void {
     this.#stopper.signal.throwIfAborted();
-    this.model.edit(id, edit, ticket, !this.#isAfterReceipt);
+    this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt);
     this.#sendSoon();
   }
 
@@ -98,7 +97,7 @@ export class CollectionDriver {
   async stop(reason: unknown): Promise<void> {
     this.#stopper.abort(reason);
     this.#watch.abort(reason);
-    clearTimeout(this.#timer);
+    this.#pacer.cancel();
     const dropped = this.model.dropQueued();
     this.#setStatus('offline');
     for (const ticket of dropped) ticket.fail(reason);
@@ -169,8 +168,7 @@ export class CollectionDriver {
   #send(isFlush: boolean): void {
     const now = Date.now();
     const { puts, refused, wakeAt } = this.model.ready(now, isFlush);
-    clearTimeout(this.#timer);
-    if (Number.isFinite(wakeAt)) this.#timer = setTimeout(() => this.#send(this.isUrgent), wakeAt - now);
+    this.#pacer.wakeIn(wakeAt - now);
     for (const put of puts) {
       this.#request(put).then(
         (receipt) => this.#stored(put, receipt),
@@ -188,7 +186,7 @@ export class CollectionDriver {
   #stored(put: ItemPut, receipt: Receipt): void {
     const tickets = this.model.stored(put, receipt.context);
     this.publish();
-    if (!this.#isAfterReceipt) void this.#noteReceipt();
+    this.#pacer.noteReceipt();
     for (const ticket of tickets) ticket.succeed(receipt);
     this.#sendSoon();
   }
@@ -198,11 +196,5 @@ export class CollectionDriver {
     this.publish();
     for (const ticket of tickets) ticket.fail(error);
     this.#sendSoon();
-  }
-
-  async #noteReceipt(): Promise<void> {
-    this.#isAfterReceipt = true;
-    await nextTask();
-    this.#isAfterReceipt = false;
   }
 }

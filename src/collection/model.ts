@@ -10,6 +10,7 @@
  */
 import { OverloadedError, UnknownOutcomeError, ValueTooLargeError } from '../api/errors.ts';
 import type { Context } from '../api/request-options.ts';
+import { Pause } from '../async/pacing.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { type Edit, editedFields } from './edit.ts';
 import { conflictsOf } from './item.ts';
@@ -61,7 +62,8 @@ interface Editing<Ticket> {
   queue: { readonly edit: Edit; readonly ticket: Ticket }[];
   /** Puts under way. There is more than one only after a flush. */
   flights: Flight<Ticket>[];
-  sentAt: number;
+  /** Begins when a put is sent. */
+  readonly pause: Pause;
 }
 
 /** `Ticket` is what the driver knows an edit by. */
@@ -189,7 +191,7 @@ export class CollectionModel<Ticket> {
     this.#setShown(id, frozen(this.preview(id, edit)), false);
     const editing = this.#editingOf(id);
     editing.queue.push({ edit, ticket });
-    if (!isPaced) editing.sentAt = Number.NEGATIVE_INFINITY;
+    if (!isPaced) editing.pause.skip();
     this.#queued.add(id);
     this.#pending += 1;
   }
@@ -203,9 +205,7 @@ export class CollectionModel<Ticket> {
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
       if (isFlush ? !canOvertake(editing) : editing.flights.length > 0) continue;
-      const dueAt = editing.sentAt + limits.paceMs;
-      // If the clock was set back, the put goes at once.
-      if (!isFlush && editing.sentAt <= now && now < dueAt) wakeAt = Math.min(wakeAt, dueAt);
+      if (!isFlush && editing.pause.isOn(now)) wakeAt = Math.min(wakeAt, editing.pause.endsAt);
       else puts.push(...this.#send(id, editing, now, refused));
     }
     return { puts, refused, wakeAt };
@@ -263,7 +263,7 @@ export class CollectionModel<Ticket> {
       context: stored?.context ?? (isBlindDelete ? undefined : emptyContext(key)),
     };
     editing.flights.push({ put, text, replaces: stored?.dots ?? [], tickets, attempts: 1 });
-    editing.sentAt = now;
+    editing.pause.begin(now);
     return [put];
   }
 
@@ -343,7 +343,7 @@ export class CollectionModel<Ticket> {
       writer: new ItemWriter(id, this.#editor),
       queue: [],
       flights: [],
-      sentAt: Number.NEGATIVE_INFINITY,
+      pause: new Pause(limits.paceMs),
     };
     this.#editing.set(id, editing);
     return editing;
