@@ -46,7 +46,7 @@ test('from the press that opens another tab until both tabs show it', async ({ b
 });
 
 test('from the crash of a tab until the ring shows it', async ({ cluster }) => {
-  const { page } = nth(await cluster.open(2), 0);
+  const { page } = nth(await cluster.open(2, { url: cluster.shop }), 0);
   await page.getByRole('link', { name: 'Ring', exact: true }).click();
   // At rest it is pinged once a second, and has 1.8 s to answer ([MEM-3]).
   await measure('a killed tab', () => killed(cluster, page));
@@ -54,7 +54,7 @@ test('from the crash of a tab until the ring shows it', async ({ cluster }) => {
 
 /** Opens one more tab and kills it. Returns after how long it no longer looks as if it answered. */
 async function killed(cluster: Cluster, page: Page): Promise<number> {
-  const victim = await cluster.openIn(await cluster.newContext());
+  const victim = await cluster.openIn(await cluster.newContext(), { url: cluster.shop });
   await cluster.agreed();
   const name = await nameOf(victim.page);
   const node = (state: string) => page.getByRole('button', { name: new RegExp(`^${name}, ${state}`) });
@@ -90,7 +90,7 @@ const paintedAfter = (page: Page, button: string, line: string, isThere: boolean
   );
 
 test('from a press in the cart until it is painted, with all links cut', async ({ cluster }) => {
-  const { page } = nth(await cluster.open(2), 0);
+  const { page } = nth(await cluster.open(2, { url: cluster.shop }), 0);
   await cluster.agreed();
   await page.evaluate(() => tabring.faults.cut(tabring.view().members.map(({ id }) => id)));
   const times: number[] = [];

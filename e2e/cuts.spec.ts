@@ -131,7 +131,7 @@ test('[NET-2] [MEM-5] two tabs whose network is gone for long lose nothing, and 
 });
 
 test('one press splits the whole room, also for later tabs, and one Heal unites it', async ({ cluster }) => {
-  const tabs = await cluster.open(3);
+  const tabs = await cluster.open(3, { url: cluster.shop });
   await cluster.agreed();
   const { page } = nth(tabs, 0);
   await openRing(page, 'Faults');
@@ -143,7 +143,7 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   await openPanel(page, 'Key');
   await page.getByRole('button', { name: 'All keys' }).click();
   await expect(page.getByTestId('keys')).toHaveText('~control/partition a command to all tabs');
-  const late = nth(await cluster.open(1), 0);
+  const late = nth(await cluster.open(1, { url: cluster.shop }), 0);
   await expect(banner(late)).toContainText('This tab joined while the room was split');
   await banner(nth(tabs, 0)).getByRole('button', { name: 'Reconnect' }).click();
   for (const tab of [...tabs, late]) {
@@ -153,7 +153,7 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
 });
 
 test('Heal reaches a tab that was alone on its side and was reloaded meanwhile', async ({ cluster }) => {
-  const tabs = await cluster.open(3);
+  const tabs = await cluster.open(3, { url: cluster.shop });
   await cluster.agreed();
   const banner = ({ page }: Tab) => page.getByTestId('cut-banner');
   const { page } = nth(tabs, 0);

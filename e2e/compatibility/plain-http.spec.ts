@@ -31,7 +31,8 @@ const databases = (page: Page): Promise<string[]> =>
 const alarmsOf = async (tab: Tab): Promise<string[]> => (await tab.view()).alarms.map(({ code }) => code);
 
 test('[ID-3] a tab that is reloaded five times is one node with its data, and leaves no ghost', async ({ cluster }) => {
-  const [other, first] = await cluster.open(2);
+  const [other] = await cluster.open(1);
+  const [first] = await cluster.open(1, { url: cluster.shop });
   const hasLocks = (): unknown => 'locks' in navigator;
   expect(await first.page.evaluate(hasLocks)).toBe(false);
   await cluster.agreed();

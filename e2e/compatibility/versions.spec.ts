@@ -88,7 +88,7 @@ for (const release of [firstRelease, secondRelease] as const)
     });
     await putAlone(old, 'old', 'of the old tab');
     const context = await cluster.newContext({ scripts: [keepLinks] });
-    const tab = await cluster.openIn(context);
+    const tab = await cluster.openIn(context, { url: cluster.shop });
     await expectAlarm(tab, new RegExp(`^Tab ${old.id} has an older version of this page: reload that tab\\.`));
     // The first release has no alarm for this.
     if (release !== firstRelease) await expectAlarm(old, /^This tab has an older version of this page than tab /);

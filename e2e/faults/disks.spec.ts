@@ -20,13 +20,37 @@ function alarmed(cluster: Cluster, tab: Tab, code: string, isRaised: boolean): P
   });
 }
 
-test('[STO-2] [VER-3] the whole storage of a tab is wiped', ({ cluster, server }) =>
+test('[STO-2] [VER-3] the whole storage of a tab is wiped: it gets its replicas back, and writes under another name', ({
+  cluster,
+  server,
+}) =>
   survive(cluster, {}, async ({ tabs, carts }) => {
     const victim = nth(tabs, 0);
+    const keysOf = (when: string): string[] => Array.from({ length: 60 }, (_, at) => `${when} ${at}`);
+    const write = (keys: string[]) => victim.putAll(keys.map((key) => [key, key]));
+    const dotsOf = async (keys: string[]) => (await victim.getAll(keys)).flatMap(({ dots }) => dots);
+    const expectRead = async (keys: string[]): Promise<void> => {
+      for (const tab of tabs)
+        expect((await tab.getAll(keys)).map(({ values }) => values)).toEqual(keys.map((key) => [key]));
+    };
+    const [before, after] = [keysOf('before'), keysOf('after')];
+    await write(before);
+    await cluster.expectHeld(before);
+    const used = await dotsOf(before);
+    const { actor } = (await victim.view()).self;
+
     const session = await victim.page.context().newCDPSession(victim.page);
     await session.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'all' });
+    await expectRead(before);
     await carts.progress(15);
-    await cluster.until(async () => expect((await victim.view()).keys).toBeGreaterThan(0));
+    await cluster.until(async () => expect((await victim.view()).self.actor).not.toBe(actor));
+    await cluster.expectHeld(before);
+    await cluster.until(() => cluster.expectReplicasEqual(before));
+
+    for (const { quorum } of await write(after)) expect(quorum).toBe('met');
+    expect((await dotsOf(after)).filter((dot) => used.includes(dot))).toEqual([]);
+    await cluster.expectHeld(after);
+    await expectRead([...before, ...after]);
   }));
 
 test('[STO-2] a quota is used up: the tab takes no more, the others do, and it goes on when there is space', ({
@@ -43,7 +67,6 @@ test('[STO-2] a quota is used up: the tab takes no more, the others do, and it g
     const victim = await cluster.openIn(context);
     carts.editIn(victim);
     await cluster.agreed();
-    // The page keeps itself there, too.
     const { usage = 0 } = await victim.page.evaluate(() => navigator.storage.estimate());
     await setQuota(victim.page, { quotaSize: usage + 300_000 });
     // A small write may still find room, and then the alarm ends. So this records all alarms, with the present one.

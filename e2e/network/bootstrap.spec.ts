@@ -69,7 +69,7 @@ test('[API-3] a room that is left while it opens leaves no socket, no worker and
       state.closed = true;
     });
   });
-  await page.goto(cluster.address.replace(/#.*/, '#/r/first/cart/main'));
+  await page.goto(cluster.shop.replace(/#.*/, '#/r/first/cart/main'));
   await page.evaluate(async (room) => {
     for (let at = 0; at < 12; at++) {
       location.hash = `#/r/${at % 3 === 0 ? room : `left-${at}`}/cart/main`;

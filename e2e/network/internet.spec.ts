@@ -52,7 +52,7 @@ async function keep(internet: Internet, cluster: Cluster): Promise<void> {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   await internet.allowUdpPorts(port, 50_000);
-  const command = tabring(node, 'keep', cluster.address, '--data', internet.folder, '--udp-port', '50000');
+  const command = tabring(node, 'keep', cluster.shop, '--data', internet.folder, '--udp-port', '50000');
   await internet.start(internet.server, command, /members? up/);
 }
 

@@ -15,7 +15,7 @@ function onlyRelays(): void {
 test('[NET-6] [PUT-4] two tabs that cannot be linked say so, and that a write is saved on one tab', async ({
   cluster,
 }) => {
-  const tabs = await cluster.open(2, { scripts: [onlyRelays] });
+  const tabs = await cluster.open(2, { url: cluster.shop, scripts: [onlyRelays] });
   for (const tab of tabs) {
     const { quorum, acks } = await tab.put('key', tab.id);
     expect({ quorum, acks }).toEqual({ quorum: 'under', acks: [tab.id] });

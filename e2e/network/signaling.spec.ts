@@ -12,7 +12,7 @@ test('[SIG-1] [MEM-5] without the signaling server, tabs go on and mend their li
   await cluster.agreed();
   const context = await cluster.newContext();
   const newcomer = await context.newPage();
-  await newcomer.goto(cluster.address.replace(cluster.room, `${cluster.room}-other`));
+  await newcomer.goto(cluster.shop.replace(cluster.room, `${cluster.room}-other`));
   await newcomer.waitForFunction(() => 'tabring' in globalThis);
 
   await server.close();

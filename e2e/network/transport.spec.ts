@@ -138,15 +138,20 @@ test('[NET-2] a reload is seen as one down and one up, and leaves no ghost', asy
   await closeAll([first, second]);
 });
 
-test('[NET-2] closing a page is noticed at once', async ({ browser }) => {
+test('[NET-2] a closed page is noticed by its goodbye, not by its silence', async ({ browser }) => {
   const [first, second] = await pairOfPages(browser);
+  // Without a goodbye, the browser would first report the silence, and then give the link up.
+  const states = await first.evaluateHandle(() => {
+    const states: string[] = [];
+    for (const each of links.connections)
+      each.addEventListener('iceconnectionstatechange', () => states.push(each.iceConnectionState));
+    return states;
+  });
   const from = Date.now();
   await second.close();
   await expect.poll(() => eventsOf(first), { intervals: [10] }).toEqual([`up ${b}`, `down ${b}`]);
-  const took = Date.now() - from;
-  figure(`a closed page was noticed after ${took} ms`);
-  // Without a goodbye, the browser gives a link up after 15 s at the earliest.
-  expect(took).toBeLessThan(10_000);
+  figure(`a closed page was noticed after ${Date.now() - from} ms`);
+  expect(await states.jsonValue()).not.toContain('disconnected');
   await closeAll([first, second]);
 });
 

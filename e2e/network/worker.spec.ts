@@ -49,7 +49,7 @@ test('[EDGE-2] [EDGE-3] the object hibernates by itself under open tabs, and a n
   const before = await workerd.constructions();
 
   await expect.poll(() => workerd.isAwake(), { timeout: 60_000, intervals: [250] }).toBe(false);
-  const newcomer = nth(await cluster.open(1), 0);
+  const newcomer = nth(await cluster.open(1, { url: cluster.shop }), 0);
   await cluster.agreed();
   expect((await newcomer.get('list')).values).toEqual(['milk']);
   expect(await workerd.constructions()).toBeGreaterThan(before);

@@ -108,7 +108,7 @@ test('no request leaves the origin, nothing violates the policy, and the clock r
 
 test('markup in values, keys and the name of a room is shown as text and runs nothing', async ({ browser, server }) => {
   const markup = '<img src=x onerror="globalThis.injected=1">';
-  const cluster = new Cluster(browser, server.url, encodeURIComponent(`${markup}<script>injected=2</script>`));
+  const cluster = new Cluster(browser, server.url, encodeURIComponent(`${markup}<script>injected=2</script>`), 'shop');
   try {
     const [writer, reader] = await cluster.open(2, { scripts: [watchViolations] });
     await cluster.agreed();

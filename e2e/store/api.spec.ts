@@ -1,5 +1,6 @@
 /** The interface for the page's console and for scripted tests: the open store as `globalThis.tabring`. */
 import { expect } from '@playwright/test';
+import type { Store } from '../../src/index.ts';
 import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import type { Tab } from '../support/tab.ts';
@@ -8,37 +9,68 @@ declare global {
   var seen: Promise<unknown>;
 }
 
-const methods = [
-  'get',
-  'put',
-  'delete',
-  'update',
-  'watch',
-  'view',
-  'explain',
-  'inspect',
-  'held',
-  'remove',
-  'configure',
-  'leave',
-  'close',
-];
+/** The `typeof` of each member. The compiler refuses a list that lacks a member of `T`, also an optional one. */
+type Members<T> = Record<keyof T & string, 'function' | 'object'>;
+
+const ofStore: Members<Store<unknown>> = {
+  get: 'function',
+  put: 'function',
+  putMany: 'function',
+  getMany: 'function',
+  keys: 'function',
+  getCopy: 'function',
+  putCopy: 'function',
+  delete: 'function',
+  update: 'function',
+  watch: 'function',
+  watchPrefix: 'function',
+  view: 'function',
+  ask: 'function',
+  explain: 'function',
+  inspect: 'function',
+  held: 'function',
+  trace: 'function',
+  persist: 'function',
+  remove: 'function',
+  configure: 'function',
+  rotate: 'function',
+  keep: 'function',
+  leave: 'function',
+  close: 'function',
+  addEventListener: 'function',
+  removeEventListener: 'function',
+  dispatchEvent: 'function',
+  bytes: 'object',
+  faults: 'object',
+  closed: 'object',
+};
+const ofFaults: Members<Store<unknown>['faults']> = {
+  cut: 'function',
+  heal: 'function',
+  crash: 'function',
+  pause: 'function',
+};
+
 const text = expect.any(String);
 const number = expect.any(Number);
 const latency = { count: number, p50: number, p95: number, p99: number, p999: number };
 
 test('globalThis.tabring is the open store, with every method', async ({ cluster }) => {
-  const { page } = nth(await cluster.open(1), 0);
+  const [{ page }] = await cluster.open(1, { url: cluster.shop });
   const found = await page.evaluate(
-    (methods) => ({
-      missing: methods.filter((name) => typeof Reflect.get(tabring, name) !== 'function'),
-      isTarget: tabring instanceof EventTarget,
-      isDisposable: Symbol.asyncDispose in tabring,
-      faults: [typeof tabring.faults.cut, typeof tabring.faults.heal],
-    }),
-    methods,
+    ({ ofStore, ofFaults }) => {
+      const typesIn = (owner: object, members: object) =>
+        Object.fromEntries(Object.keys(members).map((name) => [name, typeof Reflect.get(owner, name)]));
+      return {
+        ofStore: typesIn(tabring, ofStore),
+        ofFaults: typesIn(tabring.faults, ofFaults),
+        isTarget: tabring instanceof EventTarget,
+        isDisposable: Symbol.asyncDispose in tabring,
+      };
+    },
+    { ofStore, ofFaults },
   );
-  expect(found).toEqual({ missing: [], isTarget: true, isDisposable: true, faults: ['function', 'function'] });
+  expect(found).toEqual({ ofStore, ofFaults, isTarget: true, isDisposable: true });
 });
 
 test('view(), explain(), inspect(), receipts and versions have the documented shapes', { tag: '@short' }, async ({
@@ -79,8 +111,7 @@ test('view(), explain(), inspect(), receipts and versions have the documented sh
   expect(view.members.map(({ id }) => id).toSorted()).toEqual(cluster.ids);
   for (const member of view.members) expect(member).toMatchObject({ id: text, status: 'up', zone: text, weight: 1 });
   expect(view.links.map(({ state }) => state)).toEqual(['open', 'open', 'open']);
-  // The page also gets the cart that it shows.
-  expect(view.metrics.get.count).toBeGreaterThanOrEqual(1);
+  expect(view.metrics.get.count).toBe(1);
   expect(view.metrics.put.count).toBe(1);
 
   const { position, partition, walk } = await tab.explain('key');

@@ -11,9 +11,9 @@ const press = ({ page }: Tab, name: string) => page.getByRole('button', { name }
 const show = ({ page }: Tab, name: 'Shop' | 'Ring') => page.getByRole('link', { name, exact: true }).click();
 
 async function openCrowd(cluster: Cluster): Promise<Tab[]> {
-  await cluster.open(5);
+  await cluster.open(5, { url: cluster.shop });
   await cluster.agreed();
-  const visitors = await cluster.open(3);
+  const visitors = await cluster.open(3, { url: cluster.shop });
   await cluster.until(async () => {
     for (const visitor of visitors) {
       const { links, crowd } = await visitor.view();

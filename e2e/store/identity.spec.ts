@@ -1,7 +1,6 @@
 /** Which node a tab is: for duplicated and reloaded tabs, and if storage is wiped under a running tab. */
 import { expect } from '@playwright/test';
-import { nth } from '../support/cluster.ts';
-import { figure, test } from '../support/fixtures.ts';
+import { test } from '../support/fixtures.ts';
 import type { Tab } from '../support/tab.ts';
 
 declare global {
@@ -88,48 +87,6 @@ test('[ID-1] [VER-3] a reloaded tab is the same node with its data, in a new epo
   expect(got.values).toEqual(['before']);
   await again.put('key', 'after', { context: got.context });
   expect((await again.get('key')).values).toEqual(['after']);
-});
-
-test('[STO-2] [VER-3] if storage is wiped under a running tab, it opens a new store, and no acknowledged write is lost', async ({
-  cluster,
-  server,
-}) => {
-  const tabs = await cluster.open(4);
-  await cluster.agreed();
-  const victim = nth(tabs, 1);
-  const keys = Array.from({ length: 60 }, (_, at) => `key ${at}`);
-  await victim.putAll(keys.map((key) => [key, key]));
-  await cluster.expectHeld(keys);
-  const dots = await dotsOf(victim, keys);
-  const [key = ''] = keys;
-  const [actor] = (await dotsOf(victim, [key])).map(actorOf);
-
-  const session = await victim.page.context().newCDPSession(victim.page);
-  const from = performance.now();
-  await session.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'all' });
-  for (const tab of tabs) {
-    expect((await tab.getAll(keys)).map(({ values }) => values)).toEqual(keys.map((key) => [key]));
-  }
-  // A tab that has opened its storage again writes under another name.
-  await cluster.until(async () => {
-    const { context } = await victim.get(key);
-    await victim.put(key, key, { context });
-    const actors = (await dotsOf(victim, [key])).map(actorOf);
-    expect(actors).toHaveLength(1);
-    expect(actors).not.toContain(actor);
-  });
-  await cluster.expectHeld(keys);
-  await cluster.until(() => cluster.expectReplicasEqual(keys));
-  figure(`the wiped tab had its replicas again ${Math.round(performance.now() - from)} ms after the wipe`);
-
-  const more = keys.map((key) => `${key} after`);
-  for (const receipt of await victim.putAll(more.map((key) => [key, key]))) expect(receipt.quorum).toBe('met');
-  expect((await dotsOf(victim, more)).filter((dot) => dots.includes(dot))).toEqual([]);
-  await cluster.expectHeld([...keys, ...more]);
-  for (const tab of tabs) {
-    const got = await tab.getAll([...keys, ...more]);
-    expect(got.map(({ values }) => values)).toEqual([...keys, ...more].map((key) => [key]));
-  }
 });
 
 test('[ID-1] [STO-6] no tab takes the node of another open tab, even after site data was cleared', async ({

@@ -47,9 +47,9 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
   const before = keysOf('before');
   const after = keysOf('after');
 
-  const [first] = await cluster.open(1);
+  const [first] = await cluster.open(1, { url: cluster.shop });
   await write(first, before);
-  let kept = await keep(node, cluster.address, data);
+  let kept = await keep(node, cluster.shop, data);
   try {
     await copied(first, before);
     // The page does not take the kept node for a tab, and lists it once.
@@ -60,7 +60,7 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
     await cluster.crash(first);
     await kill(kept);
     const from = performance.now();
-    kept = await keep(node, cluster.address, data);
+    kept = await keep(node, cluster.shop, data);
     figure(`a kept node was back ${Math.round(performance.now() - from)} ms after it was started`);
 
     // Another browser, with nothing stored.
@@ -69,7 +69,7 @@ test('[HOST-9] tabs and a kept node are killed in turn, and nothing is lost', as
     await write(second, after);
     await kill(kept);
     expect(await values(second, [...before, ...after])).toEqual([...before, ...after].map((key) => [key]));
-    kept = await keep(node, cluster.address, data);
+    kept = await keep(node, cluster.shop, data);
     await copied(second, after);
     await cluster.crash(second);
 

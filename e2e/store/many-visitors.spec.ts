@@ -1,27 +1,12 @@
-/** Many short visits leave a ring as it was. The visitors have a store and no interface, so that they load quickly. */
-import { fileURLToPath } from 'node:url';
+/** Many short visits leave a ring as it was. */
 import { expect } from '@playwright/test';
-import { bundleLibrary } from '../builds/library.ts';
-import { addressOf, serveBuilds } from '../builds/served.ts';
-import { test as base, figure, pageFolder } from '../support/fixtures.ts';
-
-const test = base.extend({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
-  server: async ({}, use) => {
-    const root = fileURLToPath(new URL('../..', import.meta.url));
-    const server = await serveBuilds({ this: await bundleLibrary(root) }, pageFolder());
-    await use(server);
-    await server.close();
-  },
-});
+import { figure, test } from '../support/fixtures.ts';
 
 test('[MEM-7] forty visitors write three keys each and go: all keys are readable, and the members write as before', async ({
   cluster,
-  server,
 }) => {
   test.setTimeout(360_000);
-  const url = addressOf(server, 'this', cluster.room);
-  const [writer, reader] = await cluster.open(5, { url });
+  const [writer, reader] = await cluster.open(5);
   await cluster.agreed();
   // Tabs that open at the same moment may each found a ring, so the length of the history varies from run to run.
   const { history, hash } = (await reader.view()).ring;
@@ -29,7 +14,7 @@ test('[MEM-7] forty visitors write three keys each and go: all keys are readable
   const written: string[] = [];
   for (let visit = 0; visit < 40; visit++) {
     const context = await cluster.newContext();
-    const visitor = await cluster.openIn(context, { url });
+    const visitor = await cluster.openIn(context);
     const own = ['a', 'b', 'c'].map((part) => `${part} of visit ${visit}`);
     const receipts = await visitor.putAll(own.map((key) => [key, key]));
     expect(receipts.map(({ quorum }) => quorum)).toEqual(['met', 'met', 'met']);

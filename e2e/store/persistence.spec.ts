@@ -36,7 +36,7 @@ const setQuota = async (context: BrowserContext, page: Page, origin: string, quo
 test('[STO-5] the page asks the browser to keep what it stores when somebody presses for that, and shows its answer', async ({
   cluster,
 }) => {
-  const [tab] = await cluster.open(1);
+  const [tab] = await cluster.open(1, { url: cluster.shop });
   const { page } = tab;
   await cluster.until(async () => expect((await tab.view()).storage).toBeDefined());
   const { usageBytes = 0, quotaBytes = 0, persisted } = (await tab.view()).storage ?? {};
@@ -113,7 +113,10 @@ test('[STO-6] [ID-1] site data deleted under two open tabs of a profile: both sa
   server,
 }) => {
   const context = await cluster.newContext();
-  const pair = [await cluster.openIn(context), await cluster.openIn(context)];
+  const pair = [
+    await cluster.openIn(context, { url: cluster.shop }),
+    await cluster.openIn(context, { url: cluster.shop }),
+  ];
   await cluster.open(3);
   await cluster.agreed();
   const { zone } = (await nth(pair, 0).view()).self;

@@ -87,7 +87,8 @@ test('[VER-6] a blind writer raises an alarm at 25 siblings, and is refused at 1
 });
 
 test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press ends them', async ({ cluster }) => {
-  const [first, second] = await cluster.open(2);
+  const [first] = await cluster.open(1, { url: cluster.shop });
+  const [second] = await cluster.open(1);
   await cluster.agreed();
   await first.page.evaluate(async () => {
     for (let at = 0; at < 25; at++) await tabring.put('notes', { written: at });
@@ -108,7 +109,8 @@ test('[VER-6] [VER-8] an alarm leads to the versions of its key, and one press e
 test('[VER-2] the ring shows two versions written apart as siblings, and one press merges them', async ({
   cluster,
 }) => {
-  const [first, second] = await cluster.open(2);
+  const [first] = await cluster.open(1, { url: cluster.shop });
+  const [second] = await cluster.open(1);
   await cluster.agreed();
   const { page } = first;
   await openRing(page, 'Key');

@@ -46,9 +46,13 @@ test('[SIG-3] an open socket that is dead is replaced, and at once if the networ
   await cluster.until(async () => expect((await tab.view()).signaling).toBe('open'));
 
   wires.cut();
-  await tab.page.evaluate(() => window.dispatchEvent(new Event('online')));
-  // Without the event, the heartbeat would need longer than this to find the dead socket.
-  await cluster.until(async () => expect(wires.made).toHaveLength(3), 4000);
+  // The tab gives the socket up within the event, so the heartbeat cannot be the cause.
+  const afterEvent = await tab.page.evaluate(() => {
+    window.dispatchEvent(new Event('online'));
+    return tabring.view().signaling;
+  });
+  expect(afterEvent).toBe('connecting');
+  await cluster.until(async () => expect(wires.made).toHaveLength(3));
   await cluster.until(async () => expect((await tab.view()).signaling).toBe('open'));
   await cluster.open(1);
   await cluster.agreed();
@@ -60,7 +64,7 @@ test('[SIG-3] a full room says so, and lets the tab in as soon as there is a pla
   try {
     const [first] = await cluster.open(2);
     const third = await (await cluster.newContext()).newPage();
-    await third.goto(cluster.address);
+    await third.goto(cluster.shop);
     await expect(third.getByText(/has no place: the room is full/)).toBeVisible();
     expect(await third.evaluate(() => 'tabring' in globalThis)).toBe(false);
     await cluster.closeTab(first);
@@ -122,7 +126,7 @@ test('[SIG-3] a server that does not know the page’s origin is not reported as
   const cluster = new Cluster(browser, proxy.url, 'origin');
   try {
     const page = await (await cluster.newContext()).newPage();
-    await page.goto(cluster.address);
+    await page.goto(cluster.shop);
     await expect(page.getByText(/takes no socket of this page.*TABRING_ORIGINS/)).toBeVisible();
   } finally {
     await cluster.close();
@@ -147,7 +151,7 @@ test('[API-4] a database that never answers is named as the cause, and is tried 
     ],
   });
   const page = await context.newPage();
-  await page.goto(cluster.address);
+  await page.goto(cluster.shop);
   await expect(page.getByRole('heading', { name: 'Waiting for this browser’s storage' })).toBeVisible();
   await expect(page.getByText(/the database does not open/)).toBeVisible();
   await page.evaluate(() => Reflect.get(globalThis, 'answers')());

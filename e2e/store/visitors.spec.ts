@@ -73,7 +73,7 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
   const [member] = cluster.tabs;
   if (member === undefined) throw new Error('a member');
   const { history } = (await member.view()).ring;
-  const [visitor] = await cluster.open(1);
+  const [visitor] = await cluster.open(1, { url: cluster.shop });
   expect((await visitor.view()).self.visits).toBe(true);
   await cluster.until(async () => expect((await member.view()).visitors).toEqual([visitor.id]));
   const { acks, quorum, hinted } = await visitor.put('key', 'value');
@@ -88,7 +88,8 @@ test('[MEM-7] the sixth tab of a room visits: it reads, writes and watches, and 
 });
 
 test('[MEM-7] one press lets all visitors take part', async ({ cluster }) => {
-  const member = nth(await cluster.open(5), 0);
+  const [member] = await cluster.open(1, { url: cluster.shop });
+  await cluster.open(4);
   await cluster.agreed();
   const { page } = member;
   // A new tab joins if it reaches too few members for some seconds. So a slow tab must not count as silent, and the tabs come singly.

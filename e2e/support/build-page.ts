@@ -1,18 +1,35 @@
 /**
- * Builds the page once before the tests, so that they see the current code. The build has its own folder: `npm start`
- * may be serving another one meanwhile.
+ * Builds the shop and the bare page once before the tests, so that they see the current code. The build has its own
+ * folder: `npm start` may be serving another one meanwhile.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 import { builtPage } from './fixtures.ts';
 
 export default async function buildPage(): Promise<() => Promise<void>> {
   const outDir = await mkdtemp(join(tmpdir(), 'tabring-page-'));
   const root = fileURLToPath(new URL('../..', import.meta.url));
-  await build({ root, logLevel: 'warn', build: { outDir, emptyOutDir: true } });
+  // The server of each test copies the folder, and source maps would be most of it.
+  await build({ root, logLevel: 'warn', build: { outDir, emptyOutDir: true, sourcemap: false } });
+  const bare = fileURLToPath(new URL('bare-page', import.meta.url));
+  await build({
+    root: bare,
+    configFile: false,
+    logLevel: 'warn',
+    plugins: [simplePeerPlugin()],
+    worker: { format: 'es' },
+    build: {
+      outDir,
+      emptyOutDir: false,
+      assetsDir: 'bare',
+      assetsInlineLimit: 0,
+      rolldownOptions: { input: join(bare, 'bare.html') },
+    },
+  });
   process.env[builtPage] = outDir;
   return () => rm(outDir, { recursive: true, force: true });
 }

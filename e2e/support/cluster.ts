@@ -1,5 +1,5 @@
 /**
- * The tabs of one room of the real page: a ring whose tabs are asked through the store that the page exposes. Tests
+ * The tabs of one room: a ring whose tabs are asked through the store that their page exposes. Tests
  * wait for a state that all tabs report, with a time limit.
  */
 import { type Browser, type BrowserContext, expect, type Page } from '@playwright/test';
@@ -12,24 +12,29 @@ const intervals = [50];
 /** How long a test waits for a state. The bound ends a test that has failed, and says nothing about speed. */
 export const patienceMs = 30_000;
 
+/** The demo, or a page that has only a store and costs far less to open. */
+export type TabPage = 'shop' | 'bare';
+
 export class Cluster extends TabRing<Tab> {
   readonly room: string;
   /** Exceptions that no code of a page caught. */
   readonly errors: string[] = [];
+  /** The address of the room in the shop. */
+  readonly shop: string;
+  /** The address that tabs load unless the test names another. */
+  readonly address: string;
   readonly #url: string;
 
-  constructor(browser: Browser, url: string, room: string) {
+  constructor(browser: Browser, url: string, room: string, page: TabPage = 'bare') {
     super(browser, Tab.of);
     this.#url = url;
     this.room = room;
+    this.shop = `${url}/#/r/${room}/cart/main`;
+    this.address = page === 'shop' ? this.shop : `${url}/bare.html#/r/${room}`;
   }
 
   get ids(): string[] {
     return this.tabs.map(({ id }) => id).toSorted();
-  }
-
-  get address(): string {
-    return `${this.#url}/#/r/${this.room}/cart/main`;
   }
 
   /** The prefix of the names of the room's databases. */

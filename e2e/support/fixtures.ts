@@ -1,11 +1,12 @@
 /**
- * The basis of every test of the real page: the server of the production build, and the tabs of a new room. If a page
+ * The basis of the tests in real tabs: the server of the production build, and the tabs of a new room. If a page
  * throws, the test fails, whatever it asserts.
  */
+import { basename, dirname } from 'node:path';
 import { test as base } from '@playwright/test';
 import type { Limits } from '../../signaling-server/limits.ts';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, type TabPage } from './cluster.ts';
 
 /** The environment variable that names the folder of the built page. */
 export const builtPage = 'TABRING_BUILT_PAGE';
@@ -20,11 +21,14 @@ let rooms = 0;
 
 const newRoom = (): string => `room-${++rooms}`;
 
+const pageFor = (testFile: string): TabPage => (basename(dirname(testFile)) === 'page' ? 'shop' : 'bare');
+
 interface Fixtures {
   /** A test may lower them, for example so that a few tabs are a crowd. */
   serverLimits: Partial<Limits>;
   /** Serves the page and introduces its tabs; a test may close it. */
   server: RunningServer;
+  /** Its tabs load the shop in the tests of e2e/page, and the bare page in all others. */
   cluster: Cluster;
 }
 
@@ -36,7 +40,7 @@ export const test = base.extend<Fixtures>({
     await server.close();
   },
   cluster: async ({ browser, server }, use, info) => {
-    const cluster = new Cluster(browser, server.url, newRoom());
+    const cluster = new Cluster(browser, server.url, newRoom(), pageFor(info.file));
     await use(cluster);
     if (info.status !== info.expectedStatus) await attachViews(cluster);
     await cluster.close();

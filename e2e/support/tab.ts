@@ -55,8 +55,9 @@ export class Tab implements RingTab {
     return new Tab(tab, await tab.store.evaluate((store) => store.view().self.epoch));
   }
 
-  view(): Promise<NodeView> {
-    return this.page.evaluate(() => tabring.view());
+  /** Tests poll this. Playwright carries one text five times as fast as the tables of the ring. */
+  async view(): Promise<NodeView> {
+    return JSON.parse(await this.page.evaluate(() => JSON.stringify(tabring.view())));
   }
 
   put(key: string, value: unknown, options: { context?: Context; w?: number } = {}): Promise<Receipt> {

@@ -44,6 +44,12 @@ export async function tabOf(page: Page): Promise<RingTab> {
   return { page, store, id: await store.evaluate((store) => store.view().self.id) };
 }
 
+/** Runs in a page. The whole view is too large to fetch from each tab at each poll. */
+function ringOf(store: Store<unknown>): { up: NodeId[]; hash: string } {
+  const { members, ring } = store.view();
+  return { up: members.filter(({ status }) => status === 'up').map(({ id }) => id), hash: ring.hash };
+}
+
 /** The tabs of a test. They must share a room that nobody else uses. */
 export class TabRing<T extends RingTab = RingTab> {
   /** The tabs that are open. */
@@ -107,12 +113,9 @@ export class TabRing<T extends RingTab = RingTab> {
     const from = performance.now();
     const ids = this.tabs.map(({ id }) => id).toSorted();
     const isOneRing = async (): Promise<void> => {
-      const views = await Promise.all(this.tabs.map(({ store }) => store.evaluate((store) => store.view())));
-      for (const { members } of views) {
-        const up = members.filter(({ status }) => status === 'up').map(({ id }) => id);
-        expect(up.toSorted()).toEqual(ids);
-      }
-      expect(new Set(views.map(({ ring }) => ring.hash)).size).toBe(1);
+      const rings = await Promise.all(this.tabs.map(({ store }) => store.evaluate(ringOf)));
+      for (const { up } of rings) expect(up.toSorted()).toEqual(ids);
+      expect(new Set(rings.map(({ hash }) => hash)).size).toBe(1);
     };
     await expect(isOneRing).toPass({ timeout: withinMs, intervals });
     return Math.round(performance.now() - from);

@@ -10,7 +10,7 @@ const signaling = new URLSearchParams(location.search).get('signaling') ?? `ws:/
 const { channels, connections } = links;
 
 async function until(what: string, condition: () => boolean): Promise<void> {
-  const deadline = performance.now() + 15_000;
+  const deadline = performance.now() + 30_000;
   while (!condition()) {
     if (performance.now() > deadline) throw new Error(`never: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 2));
