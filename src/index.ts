@@ -53,8 +53,17 @@ export type {
   RequestOptions,
 } from './api/request-options.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
-export type { Collection, CollectionOptions, CollectionSnapshot, NumberField } from './collection/api.ts';
-export { InvalidItemError, type ItemIssue, MissingItemError } from './collection/errors.ts';
+export type {
+  ArrayField,
+  Collection,
+  CollectionOptions,
+  CollectionSnapshot,
+  ElementOf,
+  FullCollection,
+  FullCollectionSnapshot,
+  NumberField,
+} from './collection/api.ts';
+export { InvalidItemError, type ItemIssue, MissingItemError, OutdatedError } from './collection/errors.ts';
 export { openCollection } from './collection/open-collection.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';

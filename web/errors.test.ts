@@ -6,7 +6,7 @@ import { showLanguage } from './language.ts';
 import './locales/de.ts';
 
 /** The page passes on contexts as it gets them, opens no collection, and asks for no keeper. */
-const neverMet = ['ContextError', 'InvalidItemError', 'MissingItemError', 'KeepError'];
+const neverMet = ['ContextError', 'InvalidItemError', 'MissingItemError', 'OutdatedError', 'KeepError'];
 const names = Object.keys(api).filter((name) => name.endsWith('Error') && !neverMet.includes(name));
 
 test('an error says what happened, and what to do next', () => {

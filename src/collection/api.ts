@@ -12,10 +12,19 @@ export interface CollectionOptions<T, Input = unknown> {
    */
   schema?: StandardSchemaV1<Input, T> | undefined;
   /**
-   * Called for each edit that fails, for each invalid item from elsewhere, and, without an id, if the watch of the collection ends.
-   * Without it, a failed edit whose promise is ignored is an unhandled rejection, and the rest goes to the console.
+   * Called for each edit that fails, for each invalid item from elsewhere, and, without an id, if the watch of the collection ends
+   * or the page is outdated. Without it, a failed edit whose promise is ignored is an unhandled rejection, and the rest goes to the console.
    */
   onError?: ((error: unknown, id: string | undefined) => void) | undefined;
+  /**
+   * Upgrades an item as it is read, before the schema ([COLL-17]). It must be pure, leave out the fields that it renames, and return an
+   * item of this version as it is. Reading writes nothing, and the edits of older pages still count.
+   */
+  migrate?: { migrate(item: Record<string, unknown>): object }['migrate'] | undefined;
+  /** The version of your application, a whole number. Default: 1. */
+  version?: number | undefined;
+  /** Declares in the room that pages with a lower `version` are outdated. They then refuse edits with an OutdatedError ([COLL-18]). */
+  minVersion?: number | undefined;
 }
 
 /** A collection at one moment. It never changes, and its items are frozen. */
@@ -31,11 +40,33 @@ export interface CollectionSnapshot<T> {
   readonly pending: number;
 }
 
+/** The snapshot of a `FullCollection`. */
+export interface FullCollectionSnapshot<T> extends CollectionSnapshot<T> {
+  /** The number of invalid items that `items` leaves out. */
+  readonly leftOut: number;
+  /** Whether a newer page has declared this one outdated. Ask the user to reload. */
+  readonly outdated: boolean;
+  /** Whether `undo` has a step to take back. */
+  readonly canUndo: boolean;
+  /** Whether `redo` has a step to make again. */
+  readonly canRedo: boolean;
+}
+
+/** The type of the elements of a field. */
+export type ElementOf<Field> = unknown extends Field
+  ? unknown
+  : Field extends readonly (infer Element)[]
+    ? Element
+    : never;
+
+/** The names of the fields that can hold an array. */
+export type ArrayField<T> = { [K in keyof T]-?: [ElementOf<T[K]>] extends [never] ? never : K }[keyof T] & string;
+
 /** The names of the fields that can hold a number. */
 export type NumberField<T> = { [K in keyof T]-?: number extends T[K] ? K : never }[keyof T] & string;
 
 /**
- * The items under one prefix, as `openCollection` returns them. All methods also work apart from the object.
+ * The items under one prefix, with the basic methods of a `FullCollection`. All methods also work apart from the object.
  *
  * Each edit shows at once, and resolves with the receipt of its put ([COLL-3]). If it fails, it is taken back and rejects ([COLL-4]):
  * like `Store.put`, with a TypeError for a value that JSON cannot represent, and with an InvalidItemError if the schema refuses the item.
@@ -49,7 +80,10 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   get(id: string): T | undefined;
   /** An id that no other item has. Ids sort by the time at which they were made. */
   newId(): string;
-  /** Creates the item, or replaces it. Only fields that differ are written, so concurrent changes of other fields stay ([COLL-5]). */
+  /**
+   * Creates the item, or replaces what the tab shows of it. Only fields that differ are written, so concurrent changes of other fields stay
+   * ([COLL-5]). So do fields that the tab does not show ([COLL-20]). For initial data, use `seed`.
+   */
   set(id: string, item: Input): Promise<Receipt>;
   /**
    * Writes these fields, and keeps the others. An object or array in a field is replaced as a whole.
@@ -79,4 +113,29 @@ export interface Collection<T, Input = T> extends AsyncDisposable {
   invalid(): ReadonlyMap<string, InvalidItemError>;
   /** Sends the edits that wait, and resolves when they have ended ([COLL-12]). Further edits reject with a ClosedError. */
   close(): Promise<void>;
+}
+
+/** The result of `openCollection`. Later versions may add members, so give a test double the type `Collection`. */
+export interface FullCollection<T, Input = T> extends Collection<T, Input> {
+  snapshot(): FullCollectionSnapshot<T>;
+  subscribe(listener: (snapshot: FullCollectionSnapshot<T>) => void): () => void;
+  /**
+   * Writes initial data, which loses against every edit and delete of the item ([COLL-14]). Call it at each start, also offline. It looks
+   * for the item first, and resolves with undefined if there is nothing to write.
+   */
+  seed(id: string, item: Input): Promise<Receipt | undefined>;
+  /**
+   * Adds an element to an array, which then is a set: it has equal elements once, and keeps the additions of all tabs ([COLL-15]).
+   * A missing field counts as empty, or as the schema's default. Needs an item, like `patch`.
+   */
+  add<Field extends ArrayField<Input>>(id: string, field: Field, value: ElementOf<Input[Field]>): Promise<Receipt>;
+  /** Removes an element from a set. If another tab adds it concurrently, it stays. Needs an item, like `patch`. */
+  remove<Field extends ArrayField<Input>>(id: string, field: Field, value: ElementOf<Input[Field]>): Promise<Receipt>;
+  /**
+   * Takes back the last step of this collection, and leaves the edits of other tabs alone ([COLL-16]). Edits without an `await` between
+   * them are one step, and so is the typing in one form control. Resolves with whether anything has changed, and rejects like an edit.
+   */
+  undo(): Promise<boolean>;
+  /** Takes back the last `undo`, unless an edit has followed it. */
+  redo(): Promise<boolean>;
 }

@@ -149,7 +149,7 @@ test('[COLL-4] a failed edit is taken back, rejects, and is reported although it
     [error, '1'],
     [error, '2'],
   ]);
-  expect(todos.snapshot()).toEqual({ items: new Map([['1', tea]]), status: 'live', pending: 0 });
+  expect(todos.snapshot()).toMatchObject({ items: new Map([['1', tea]]), status: 'live', pending: 0 });
 });
 
 test('[COLL-7] an increment whose receipt is lost counts once', async () => {
@@ -293,7 +293,7 @@ test('[COLL-4] edits reject if their store crashes', async () => {
   const edits = Promise.allSettled([todos.set('1', tea), todos.patch('2', { done: true })]);
   void a.faults.crash();
   expect(await within(edits)).toEqual([0, 1].map(() => ({ status: 'rejected', reason: expect.any(ClosedError) })));
-  expect(todos.snapshot()).toEqual({ items: new Map(), status: 'offline', pending: 0 });
+  expect(todos.snapshot()).toMatchObject({ items: new Map(), status: 'offline', pending: 0 });
   await expect(openCollection(a, 'todo/')).rejects.toThrow(ClosedError);
 });
 
@@ -323,7 +323,7 @@ test('[COLL-11] wrong arguments are refused with their cause, and change nothing
   await expect(call('increment', '1', 'title')).rejects.toThrow('is no number');
   for (const id of [1, undefined, '\ud800', 'x'.repeat(1024)])
     await expect(call('set', id, tea)).rejects.toThrow(KeyError);
-  expect(todos.snapshot()).toEqual({ items: new Map([['1', tea]]), status: 'live', pending: 0 });
+  expect(todos.snapshot()).toMatchObject({ items: new Map([['1', tea]]), status: 'live', pending: 0 });
 
   const opening = (...given: unknown[]) => Reflect.apply(openCollection, undefined, given);
   await expect(opening(Promise.resolve(a), 'todo/')).rejects.toThrow('is no store');

@@ -1,7 +1,7 @@
 /**
  * The public face of a collection: promises, snapshots and the schema around a driver.
  *
- *   edit ─► arguments ─► (read of a missing item) ─► schema ─► driver ─► receipt
+ *   edit ─► arguments ─► (read of a missing item) ─► lens ─► driver ─► receipt
  *
  * The invariant: the edits of one item reach the driver in the order of their calls, and in the same task if nothing must be awaited.
  */
@@ -10,27 +10,47 @@ import { bindMethods } from '../api/bind-methods.ts';
 import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
-import type { Collection, CollectionOptions, CollectionSnapshot } from './api.ts';
+import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
+import { consoleReport } from './console-report.ts';
 import { CollectionDriver, type Ticket } from './driver.ts';
 import { type Edit, needsItem } from './edit.ts';
 import type { InvalidItemError } from './errors.ts';
-import { incrementOf, patchOf, setOf, unsetOf } from './given-edits.ts';
+import { elementEditOf, incrementOf, patchOf, seedOf, setOf, unsetOf } from './given-edits.ts';
+import { type Direction, History, type Step } from './history.ts';
+import { ItemLens } from './item-lens.ts';
 import { ItemList } from './item-list.ts';
-import { type Fields, fieldOf, frozen, isRecord, isSameJson } from './json.ts';
-import { checkPending } from './model.ts';
-import { newId } from './new-id.ts';
-import { andThen, type Eventually, ItemSchema } from './schema.ts';
+import { type Fields, frozen, isSameJson } from './json.ts';
+import { MarkerWriter } from './marker-writer.ts';
+import { minVersionId } from './markers.ts';
+import { type Change, checkPending } from './model.ts';
+import { laterId, newIdAfter } from './new-id.ts';
+import { andThen, type Eventually } from './schema.ts';
 import { Subscribers } from './subscribers.ts';
 import { beforeUnload, type CollectionStore, copyOf, followSurroundings } from './surroundings.ts';
+import { TypedField } from './typed-field.ts';
+import { inverseOf } from './undo.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 
-export class LiveCollection<T> implements Collection<T, Fields> {
+/** Notes an edit that the model has taken. Returns what to do if its put fails. */
+type Recorder = (change: Change) => () => void;
+
+/** A call of the application that has not ended. */
+interface Call<Result> {
+  readonly succeed: (result: Result) => void;
+  readonly fail: (error: unknown) => void;
+}
+
+export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #prefix: string;
-  readonly #schema: ItemSchema<T>;
+  readonly #lens: ItemLens<T>;
   readonly #onError: CollectionOptions<T>['onError'];
   readonly #driver: CollectionDriver;
   readonly #list: ItemList<T>;
+  readonly #markers: MarkerWriter;
+  readonly #typed: TypedField<T>;
+  readonly #history = new History();
+  readonly #log: (error: unknown, id: string | undefined) => void;
   readonly #subscribers = new Subscribers(() => this.snapshot());
   readonly #ender = new AbortController();
   /** For each edit that has not ended, a promise that resolves when it has. */
@@ -40,7 +60,9 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   /** The conflicts that the application has asked for. Only these are followed, since they cost a look at the metadata. */
   readonly #conflicts = new Map<string, Conflicts>();
   #status: CollectionSnapshot<T>['status'] = 'loading';
-  #snapshot: CollectionSnapshot<T> | undefined;
+  /** The last of the ids that `newId` has made, in any tab. */
+  #latestId = '';
+  #snapshot: FullCollectionSnapshot<T> | undefined;
   /** The invalid items at the time of the snapshot. */
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
   #stopUnloadListener: (() => void) | undefined;
@@ -63,17 +85,27 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   private constructor(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     this.#prefix = prefix;
-    this.#schema = new ItemSchema(options.schema);
     this.#onError = options.onError;
-    this.#list = new ItemList(this.#schema, {
-      // The application hears of it once the whole change is in the list.
-      invalid: (error) => queueMicrotask(() => this.#report(error, error.id)),
-      checked: () => this.#changed([]),
-    });
+    this.#log = consoleReport(prefix, () => this.invalid());
     this.#driver = new CollectionDriver(store.bytes, prefix, copyOf(store, prefix), {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
     });
+    const { model } = this.#driver;
+    this.#lens = new ItemLens(model, options.schema, options.migrate);
+    this.#list = new ItemList(this.#lens, {
+      // The application hears of it once the whole change is in the list.
+      invalid: (error) => queueMicrotask(() => this.#report(error, error.id)),
+      checked: () => this.#changed([]),
+    });
+    this.#markers = new MarkerWriter(store.bytes, prefix, model.storedItems, options, (error, id) => {
+      if (this.#closedBy === undefined) this.#report(error, id);
+    });
+    this.#typed = new TypedField(
+      (id) => this.#list.get(id),
+      this.#ender.signal,
+      () => this.#subscribers.announceSoon(),
+    );
     followSurroundings(store, this.#ender.signal, {
       storeClosing: () => this.#flush(),
       pageMayEnd: () => this.#driver.flush(),
@@ -85,32 +117,58 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     bindMethods(this);
   }
 
-  snapshot(): CollectionSnapshot<T> {
-    const now = { items: this.#list.items(), status: this.#status, pending: this.#pending.size };
+  snapshot(): FullCollectionSnapshot<T> {
     const invalid = this.#list.invalid();
+    const now = {
+      items: this.#typed.over(this.#list.items()),
+      status: this.#status,
+      pending: this.#pending.size,
+      leftOut: invalid.size,
+      outdated: this.#markers.outdated !== undefined,
+      canUndo: this.#history.has('undo'),
+      canRedo: this.#history.has('redo'),
+    };
     const last = invalid === this.#invalid ? this.#snapshot : undefined;
-    if (last?.items === now.items && last.status === now.status && last.pending === now.pending) return last;
+    if (last && Object.entries(now).every(([name, value]) => Reflect.get(last, name) === value)) return last;
     this.#invalid = invalid;
     this.#snapshot = Object.freeze(now);
     return now;
   }
 
-  subscribe(listener: (snapshot: CollectionSnapshot<T>) => void): () => void {
+  subscribe(listener: (snapshot: FullCollectionSnapshot<T>) => void): () => void {
     if (typeof listener !== 'function')
       throw new TypeError(`subscribe: the listener must be a function, not ${describeValue(listener)}`);
     return this.#subscribers.add(listener);
   }
 
   get(id: string): T | undefined {
-    return this.#list.get(id);
+    return this.#typed.get(id);
   }
 
   newId(): string {
-    return newId();
+    this.#latestId = newIdAfter(this.#latestId);
+    return this.#latestId;
   }
 
   set(id: string, item: Fields): Promise<Receipt> {
     return this.#edit(id, () => setOf(item));
+  }
+
+  /** For the bindings: a set that a component has called before it could see any item. */
+  setUnseen(id: string, item: Fields): Promise<Receipt> {
+    return this.#edit(id, () => ({ ...setOf(item), isBlind: true }));
+  }
+
+  seed(id: string, item: Fields): Promise<Receipt | undefined> {
+    const { items, storedItems } = this.#driver.model;
+    const isNeeded = (): boolean => !items.has(id) && !storedItems.has(id) && !this.#markers.outdated;
+    return this.#call(id, (call) => {
+      const edit = seedOf(item);
+      this.#markers.seeded(id);
+      const write = () => (isNeeded() ? this.#write(id, edit, call) : call.succeed(undefined));
+      // The read only saves a needless put, so it may fail.
+      return () => (isNeeded() ? this.#driver.find(id).then(write, write) : write());
+    });
   }
 
   patch(id: string, fields: Partial<Fields>): Promise<Receipt> {
@@ -125,12 +183,28 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     return this.#edit(id, () => incrementOf(field, by));
   }
 
+  add(id: string, field: string, value: unknown): Promise<Receipt> {
+    return this.#edit(id, () => elementEditOf('add', field, value));
+  }
+
+  remove(id: string, field: string, value: unknown): Promise<Receipt> {
+    return this.#edit(id, () => elementEditOf('remove', field, value));
+  }
+
+  undo(): Promise<boolean> {
+    return this.#travel('undo', 'redo');
+  }
+
+  redo(): Promise<boolean> {
+    return this.#travel('redo', 'undo');
+  }
+
   delete(id: string): Promise<Receipt> {
     return this.#edit(id, () => ({ kind: 'delete' }));
   }
 
   conflicts(id: string): Conflicts {
-    const conflicts = this.#conflicts.get(id) ?? frozen(Object.fromEntries(this.#driver.model.conflicts(id)));
+    const conflicts = this.#conflicts.get(id) ?? frozen(this.#lens.conflicts(id));
     this.#conflicts.set(id, conflicts);
     return conflicts;
   }
@@ -168,24 +242,74 @@ export class LiveCollection<T> implements Collection<T, Fields> {
   }
 
   #edit(id: string, given: () => Edit): Promise<Receipt> {
-    const { ticket, receipt } = this.#begin(id);
+    return this.#call(id, (call) => {
+      if (this.#markers.outdated) throw this.#markers.outdated;
+      const edit = given();
+      const typing = this.#typed.note(id, edit);
+      const step = this.#history.stepFor(typing);
+      const write = () =>
+        this.#write(id, edit, call, (change) => {
+          this.#typed.applied(typing);
+          this.#history.edited(step, change);
+          return () => this.#history.drop(step, change);
+        });
+      return () => (needsItem(edit) && !this.#driver.model.items.has(id) ? this.#driver.find(id).then(write) : write());
+    });
+  }
+
+  /** Takes a step from one stack of the history, and puts its inverse on the other. */
+  #travel(from: Direction, to: Direction): Promise<boolean> {
+    const travel = async (): Promise<boolean> => {
+      // Edits that wait for a read or for the schema are not in the history yet.
+      while (this.#waiting.size > 0) await Promise.all(this.#waiting.values());
+      const refusal = this.#closedBy ?? this.#markers.outdated;
+      if (refusal !== undefined) throw refusal;
+      this.#typed.end();
+      const [done, failed]: [Step, Step] = [[], []];
+      const receipts = this.#history.take(from).map((change) =>
+        this.#revert(change, (inverse) => {
+          this.#history.add(to, done, inverse);
+          return () => {
+            this.#history.drop(done, inverse);
+            this.#history.putBack(from, failed, change);
+          };
+        }),
+      );
+      return (await Promise.all(receipts)).some((receipt) => receipt !== undefined);
+    };
+    const result = travel();
+    // `onError` hears of each edit that fails.
+    if (this.#onError !== undefined) result.catch(() => undefined);
+    return result;
+  }
+
+  #revert(change: Change, record: Recorder): Promise<Receipt | undefined> {
+    return this.#call(change.id, (call) => () => {
+      const edit = inverseOf(change, this.#driver.model);
+      return edit ? this.#write(change.id, edit, call, record) : call.succeed(undefined);
+    });
+  }
+
+  /** `prepare` runs at once. The function that it returns runs when the earlier edits of the item have reached the driver. */
+  #call<Result>(id: string, prepare: (call: Call<Result>) => () => Eventually<void>): Promise<Result> {
+    const { call, result } = this.#begin<Result>(id);
     try {
       if (this.#closedBy !== undefined) throw this.#closedBy;
       if (typeof id !== 'string') throw new KeyError(`an id is a string, not ${describeValue(id)}`);
+      if (id === minVersionId) throw new KeyError(`the id ${minVersionId} is reserved: choose another`);
       checkKey(this.#prefix + id);
       checkPending(this.#pending.size - 1);
-      const edit = given();
-      const admitting = andThen(this.#waiting.get(id), () => this.#admit(id, edit, ticket));
-      if (admitting instanceof Promise) this.#wait(id, admitting.catch(ticket.fail));
+      const admitting = andThen(this.#waiting.get(id), prepare(call));
+      if (admitting instanceof Promise) this.#wait(id, admitting.catch(call.fail));
     } catch (error) {
-      ticket.fail(error);
+      call.fail(error);
     }
     this.#subscribers.announceNow();
-    return receipt;
+    return result;
   }
 
-  #begin(id: string): { ticket: Ticket; receipt: Promise<Receipt> } {
-    const outcome = withResolvers<Receipt>();
+  #begin<Result>(id: string): { call: Call<Result>; result: Promise<Result> } {
+    const outcome = withResolvers<Result>();
     const ended = withResolvers<void>();
     if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => this.#driver.flush());
     this.#pending.add(ended.promise);
@@ -195,10 +319,10 @@ export class LiveCollection<T> implements Collection<T, Fields> {
       this.#subscribers.announceSoon();
       ended.resolve();
     };
-    const ticket: Ticket = {
-      succeed: (receipt) => {
+    const call: Call<Result> = {
+      succeed: (result) => {
         end();
-        outcome.resolve(receipt);
+        outcome.resolve(result);
       },
       fail: (error) => {
         end();
@@ -207,7 +331,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
         outcome.promise.catch(() => this.#report(error, id));
       },
     };
-    return { ticket, receipt: outcome.promise };
+    return { call, result: outcome.promise };
   }
 
   /** Makes later edits of the item wait for this one. */
@@ -218,49 +342,34 @@ export class LiveCollection<T> implements Collection<T, Fields> {
     this.#waiting.set(id, waiting);
   }
 
-  #admit(id: string, edit: Edit, ticket: Ticket): Eventually<void> {
-    const isMissing = needsItem(edit) && !this.#driver.model.items.has(id);
-    const found = isMissing ? this.#driver.find(id) : undefined;
-    return andThen(found, () => this.#check(id, this.#withInitial(id, edit), ticket));
-  }
-
-  /** A field that only the schema's default gives is incremented from that default. */
-  #withInitial(id: string, edit: Edit): Edit {
-    const item = this.#list.get(id);
-    if (edit.kind !== 'increment' || !isRecord(item)) return edit;
-    const isStored = Object.hasOwn(this.#driver.model.items.get(id) ?? {}, edit.field);
-    const shown = fieldOf(item, edit.field);
-    return !isStored && typeof shown === 'number' && Number.isFinite(shown) ? { ...edit, initial: shown } : edit;
-  }
-
-  #check(id: string, edit: Edit, ticket: Ticket): Eventually<void> {
-    const fields = frozen(this.#driver.model.preview(id, edit));
-    if (fields === undefined) return this.#apply(id, edit, ticket);
-    return andThen(this.#schema.check(id, fields), (checked) => {
-      if (checked.error) throw checked.error;
-      const { item } = checked;
-      if (edit.kind !== 'set') return this.#apply(id, edit, ticket, { fields, item });
-      return andThen(this.#schema.withDefaults(id, edit.fields, item), (filled) =>
-        this.#apply(id, { kind: 'set', fields: filled }, ticket, { fields: filled, item }),
-      );
+  #write(id: string, given: Edit, ticket: Ticket, record?: Recorder): Eventually<void> {
+    const item = given.kind === 'set' && given.isBlind ? undefined : this.#list.get(id);
+    return andThen(this.#lens.plan(id, given, item), ({ edit, valid }) => {
+      const fail = (error: unknown): void => {
+        forget?.();
+        ticket.fail(error);
+      };
+      const change = this.#driver.edit(id, edit, { succeed: ticket.succeed, fail });
+      // While an asynchronous schema was at work, another tab may have changed the item.
+      const shown = this.#driver.model.items.get(id);
+      if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });
+      this.#driver.publish();
+      const forget = record?.(change);
     });
-  }
-
-  /** `valid`: fields that the schema has accepted, and its output for them. */
-  #apply(id: string, edit: Edit, ticket: Ticket, valid?: { fields: Fields; item: T }): void {
-    this.#driver.edit(id, edit, ticket);
-    // While an asynchronous schema was at work, another tab may have changed the item.
-    const shown = this.#driver.model.items.get(id);
-    if (valid && isSameJson(shown, valid.fields)) this.#list.update(id, shown, { item: valid.item });
-    this.#driver.publish();
   }
 
   #changed(ids: Iterable<string>): void {
     const { model, status } = this.#driver;
+    const wasOutdated = this.#markers.outdated !== undefined;
     for (const id of ids) {
       this.#list.update(id, model.unreadable.has(id) ? 'unreadable' : model.items.get(id));
       this.#followConflicts(id);
+      this.#markers.changed(id);
+      this.#latestId = laterId(this.#latestId, id);
     }
+    const { outdated } = this.#markers;
+    if (outdated && !wasOutdated) queueMicrotask(() => this.#report(outdated, undefined));
+    if (status !== 'loading') this.#markers.loaded();
     // The list is complete only when the schema has checked all of it.
     if (status !== 'live' || this.#list.checks.size === 0) this.#status = status;
     this.#subscribers.announceSoon();
@@ -276,7 +385,7 @@ export class LiveCollection<T> implements Collection<T, Fields> {
 
   #report(error: unknown, id: string | undefined): void {
     const onError = this.#onError;
-    if (onError === undefined) console.warn(`Tabring, collection ${JSON.stringify(this.#prefix)}:`, error);
+    if (onError === undefined) this.#log(error, id);
     else callListener(() => onError(error, id), undefined);
   }
 }

@@ -10,7 +10,7 @@ import type { CollectionSnapshot } from './api.ts';
 import type { CollectionCopy } from './copy.ts';
 import type { Edit } from './edit.ts';
 import { collectionLimits as limits } from './limits.ts';
-import { CollectionModel, type ItemPut } from './model.ts';
+import { type Change, CollectionModel, type ItemPut } from './model.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {
@@ -66,10 +66,11 @@ export class CollectionDriver {
   }
 
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
-  edit(id: string, edit: Edit, ticket: Ticket): void {
+  edit(id: string, edit: Edit, ticket: Ticket): Change {
     this.#stopper.signal.throwIfAborted();
-    this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt);
+    const change = this.model.edit(id, edit, ticket, !this.#pacer.isAfterReceipt);
     this.#sendSoon();
+    return change;
   }
 
   /** Looks for an item that the tab does not have. If its owners do not answer, it waits while the collection is loading. */

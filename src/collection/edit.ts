@@ -1,13 +1,14 @@
 /**
  * The edits of an item. Each applies in two ways: to plain fields, for what the tab shows at once, and to the item, for the put.
- * The invariant: both ways give the same fields.
+ * The invariant: both ways give the same fields, unless the item has a write that the edit's author could not see.
  */
 import { MissingItemError } from './errors.ts';
-import { type Item, incrementField, valuesOf, writeField } from './item.ts';
-import { differingFields, type Fields, fieldOf } from './json.ts';
-import type { Stamp } from './stamp.ts';
+import { type Author, addElement, removeElement, writeField } from './field-writes.ts';
+import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf } from './item.ts';
+import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from './json.ts';
+import { impliedStamp, type Stamp, seededStamp, seedStamp, undoStamp } from './stamp.ts';
 
-export type Edit =
+type FieldsEdit =
   | {
       readonly kind: 'set';
       readonly fields: Fields;
@@ -15,18 +16,45 @@ export type Edit =
       readonly before?: Fields | undefined;
       /** Fields that `before` has from an edit which has failed since. The set writes them in any case. */
       readonly takenBack?: readonly string[];
+      /** Whether the application could not see the item. The values that the set replaces then stay as conflicts. */
+      readonly isBlind?: boolean;
     }
+  /** An undefined value removes the field. */
   | { readonly kind: 'patch'; readonly fields: Fields }
-  | { readonly kind: 'unset'; readonly field: string }
-  /** `initial`: the value of a field that the item does not have; default 0. */
-  | { readonly kind: 'increment'; readonly field: string; readonly by: number; readonly initial?: number }
-  | { readonly kind: 'delete' };
+  | { readonly kind: 'unset'; readonly field: string };
+
+/** `at`: the index for a new element; default: the end. */
+export type ElementEdit =
+  | { readonly kind: 'add'; readonly field: string; readonly value: unknown; readonly at?: number }
+  | { readonly kind: 'remove'; readonly field: string; readonly value: unknown };
+
+export type Edit = (
+  | FieldsEdit
+  | ElementEdit
+  | { readonly kind: 'seed'; readonly fields: Fields }
+  | { readonly kind: 'increment'; readonly field: string; readonly by: number }
+  | { readonly kind: 'delete' }
+) & {
+  /** Values that the item shows without storing them, by a default or by `migrate`. They are stored first, as weak writes. */
+  readonly implied?: Fields;
+  /** The siblings that the tab had when the edit was made. Default: those that it has when the model takes the edit. */
+  readonly saw?: readonly string[];
+  /** Whether the edit is an undo or a redo, whose writes are weak. */
+  readonly isUndo?: boolean;
+};
 
 /** Whether the edit fails if there is no item. */
-export const needsItem = ({ kind }: Edit): boolean => kind !== 'set' && kind !== 'delete';
+export const needsItem = ({ kind }: Edit): boolean => kind !== 'set' && kind !== 'seed' && kind !== 'delete';
+
+/** The names of the fields that the edit writes. */
+export function writtenBy(edit: Edit): string[] {
+  if (edit.kind === 'set') return differingFields(edit.fields, edit.before ?? {});
+  if ('fields' in edit) return Object.keys(edit.fields);
+  return 'field' in edit ? [edit.field] : [];
+}
 
 /** The new value of each field that the edit writes; undefined removes a field. `names`: the fields that the item has. */
-function changesOf(edit: Exclude<Edit, { kind: 'increment' | 'delete' }>, names: string[] | undefined) {
+function changesOf(edit: FieldsEdit, names: string[] | undefined) {
   if (edit.kind === 'patch') return Object.entries(edit.fields);
   if (edit.kind === 'unset') return [[edit.field, undefined] as const];
   const { fields, before, takenBack = [] } = edit;
@@ -34,51 +62,106 @@ function changesOf(edit: Exclude<Edit, { kind: 'increment' | 'delete' }>, names:
   return [...new Set([...written, ...takenBack])].map((name) => [name, fieldOf(fields, name)] as const);
 }
 
-function checkNumber(id: string, field: string, value: unknown): asserts value is number {
-  if (typeof value === 'number') return;
-  const where = `the field ${JSON.stringify(field)} of the item ${JSON.stringify(id)}`;
-  throw new TypeError(`${where} is no number, so it cannot be incremented: patch it with a number first`);
+const describeField = (id: string, field: string): string =>
+  `the field ${JSON.stringify(field)} of the item ${JSON.stringify(id)}`;
+
+function numberIn(id: string, field: string, value: unknown = 0): number {
+  if (typeof value === 'number') return value;
+  throw new TypeError(
+    `${describeField(id, field)} is no number, so it cannot be incremented: patch it with a number first`,
+  );
 }
 
-/** Undefined stands for no item. Throws a MissingItemError, or a TypeError for an increment of what is no number. */
-export function editedFields(id: string, fields: Fields | undefined, edit: Edit): Fields | undefined {
-  if (edit.kind === 'delete') return undefined;
-  if (fields === undefined && needsItem(edit)) throw new MissingItemError(id);
-  const edited = new Map(Object.entries(fields ?? {}));
-  if (edit.kind === 'increment') {
-    const value = edited.has(edit.field) ? edited.get(edit.field) : (edit.initial ?? 0);
-    checkNumber(id, edit.field, value);
-    edited.set(edit.field, value + edit.by);
-    return Object.fromEntries(edited);
+function arrayIn(id: string, field: string, value: unknown = []): unknown[] {
+  if (Array.isArray(value)) return value;
+  throw new TypeError(`${describeField(id, field)} is no array, so it has no elements: patch it with an array first`);
+}
+
+function editedArray(array: readonly unknown[], edit: ElementEdit): unknown[] {
+  const distinct = [...new Map(array.map((element) => [canonicalOf(element), element])).values()];
+  const others = distinct.filter((element) => !isSameJson(element, edit.value));
+  if (edit.kind === 'remove') return others;
+  return others.length < distinct.length ? distinct : distinct.toSpliced(edit.at ?? distinct.length, 0, edit.value);
+}
+
+/** Undefined stands for no item. Throws a MissingItemError, or a TypeError if the field's type does not fit the edit. */
+export function editedFields(id: string, stored: Fields | undefined, edit: Edit): Fields | undefined {
+  if (stored === undefined && needsItem(edit)) throw new MissingItemError(id);
+  const fields = stored && edit.implied ? patched(stored, edit.implied) : (stored ?? {});
+  switch (edit.kind) {
+    case 'delete':
+      return undefined;
+    case 'seed':
+      return stored ?? edit.fields;
+    case 'increment':
+      return { ...fields, [edit.field]: numberIn(id, edit.field, fieldOf(fields, edit.field)) + edit.by };
+    case 'add':
+    case 'remove':
+      if (edit.kind === 'remove' && !Object.hasOwn(fields, edit.field)) return fields;
+      return { ...fields, [edit.field]: editedArray(arrayIn(id, edit.field, fieldOf(fields, edit.field)), edit) };
+    default:
+      return patched(fields, Object.fromEntries(changesOf(edit, stored && Object.keys(fields))));
   }
-  for (const [name, value] of changesOf(edit, fields && Object.keys(fields))) {
-    if (value === undefined) edited.delete(name);
-    else edited.set(name, value);
-  }
-  return Object.fromEntries(edited);
 }
 
 /** An item while edits are applied to it. A deleted one has no fields, and still knows the writes that a new item replaces. */
 export interface Draft {
   readonly item: Item;
+  /** The stamp of increments, which is later than all writes of the item. */
+  readonly lastStamp: Stamp;
   exists: boolean;
 }
 
-/** Changes the draft. Throws like `editedFields`, and then has changed nothing. */
-export function applyEdit(id: string, draft: Draft, edit: Edit, stamp: Stamp): void {
+/** Changes the draft. Throws like `editedFields`, and then has changed nothing that shows. */
+export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author): void {
   const { item, exists } = draft;
   if (!exists && needsItem(edit)) throw new MissingItemError(id);
-  if (edit.kind === 'delete') {
-    item.fields.clear();
-  } else if (edit.kind === 'increment') {
-    if (!item.fields.has(edit.field)) writeField(item, edit.field, edit.initial ?? 0, stamp);
-    checkNumber(id, edit.field, valuesOf(item, edit.field)[0]);
-    incrementField(item, edit.field, edit.by, stamp);
-  } else {
-    for (const [name, value] of changesOf(edit, exists ? [...item.fields.keys()] : undefined)) {
-      if (value === undefined) item.fields.delete(name);
-      else writeField(item, name, value, stamp);
+  if (exists && edit.implied) writeImplied(item, edit.implied, author);
+  switch (edit.kind) {
+    case 'delete':
+      // An edit that has come meanwhile keeps the item ([COLL-8]). A tab that had no item deletes whatever there is ([DEL-4]).
+      if (edit.saw?.length && !seenStampsOf(item).every(author.saw)) return;
+      item.fields.clear();
+      item.tags.clear();
+      break;
+    case 'seed':
+      if (!exists) writeSeed(item, edit.fields);
+      break;
+    case 'increment':
+      if (!item.fields.has(edit.field)) writeField(item, edit.field, 0, author);
+      numberIn(id, edit.field, valuesOf(item, edit.field)[0]);
+      incrementField(item, edit.field, edit.by, draft.lastStamp);
+      break;
+    case 'add':
+    case 'remove': {
+      const array = arrayIn(id, edit.field, valuesOf(item, edit.field)[0]);
+      if (edit.kind === 'add') addElement(item, edit.field, editedArray(array, edit), edit.value, author);
+      else if (item.fields.has(edit.field)) removeElement(item, edit.field, array, edit.value, author);
+      break;
     }
+    default:
+      writeChanges(draft, edit, edit.isUndo ? { ...author, stamp: undoStamp(author.stamp, item.seen) } : author);
   }
   draft.exists = edit.kind !== 'delete';
+}
+
+function writeChanges({ item, exists }: Draft, edit: FieldsEdit, author: Author): void {
+  const ofValues = edit.kind === 'set' && edit.isBlind ? { ...author, saw: () => false } : author;
+  for (const [name, value] of changesOf(edit, exists ? [...item.fields.keys()] : undefined))
+    writeField(item, name, value, value === undefined ? author : ofValues);
+}
+
+export function writeSeed(item: Item, fields: Fields): void {
+  noteSeen(item, seededStamp);
+  for (const [name, value] of Object.entries(fields))
+    writeField(item, name, value, { stamp: seedStamp(name), saw: () => true });
+}
+
+function writeImplied(item: Item, fields: Fields, author: Author): void {
+  const shared = impliedStamp(fields);
+  // In a merge, a stamp that was seen before would count as replaced.
+  const stamp = hasSeen(item, shared) ? undoStamp(author.stamp, item.seen) : shared;
+  for (const [name, value] of Object.entries(fields))
+    if ((item.fields.get(name) ?? []).every((write) => author.saw(write.stamp)))
+      writeField(item, name, value, { ...author, stamp });
 }

@@ -11,6 +11,15 @@ export class MissingItemError extends Error {
   }
 }
 
+/** A newer page has declared this version of the application outdated ([COLL-18]). Nothing was written. */
+export class OutdatedError extends Error {
+  override readonly name = 'OutdatedError';
+  readonly code = 'outdated';
+  constructor(version: number, minVersion: number) {
+    super(`this page is outdated: it has version ${version}, and edits need version ${minVersion}; reload the page`);
+  }
+}
+
 /** One reason why an item is invalid. `path` leads to the field, and is empty for the whole item. */
 export interface ItemIssue {
   readonly message: string;

@@ -3,6 +3,7 @@ import { checkedCopyOf } from '../api/codec.ts';
 import { describeValue } from '../store/validation.ts';
 import type { Edit } from './edit.ts';
 import { type Fields, isRecord } from './json.ts';
+import { checkDepth } from './model.ts';
 
 function givenFields(method: string, given: unknown): Fields {
   if (!isRecord(given))
@@ -14,7 +15,9 @@ function givenFields(method: string, given: unknown): Fields {
     throw new TypeError(
       `${method}: JSON cannot represent undefined (at ${JSON.stringify(missing)}): leave the field out, or remove it with unset()`,
     );
-  return checkedCopyOf(given);
+  const fields = checkedCopyOf(given);
+  checkDepth(fields);
+  return fields;
 }
 
 function givenName(method: string, field: unknown): string {
@@ -23,6 +26,13 @@ function givenName(method: string, field: unknown): string {
 }
 
 export const setOf = (item: unknown): Edit => ({ kind: 'set', fields: givenFields('set', item) });
+
+export const seedOf = (item: unknown): Edit => ({ kind: 'seed', fields: givenFields('seed', item) });
+
+export function elementEditOf(kind: 'add' | 'remove', field: unknown, value: unknown): Edit {
+  if (value === undefined) throw new TypeError(`${kind}: the element is missing: call ${kind}(id, field, element)`);
+  return { kind, field: givenName(kind, field), value: givenFields(kind, { value }).value };
+}
 
 export const patchOf = (fields: unknown): Edit => ({ kind: 'patch', fields: givenFields('patch', fields) });
 

@@ -5,6 +5,7 @@
  *       "v": 1,
  *       "seen": [stamp, …],
  *       "fields": [[name, checksum of the value above, stamp]  or  [name, checksum, [[stamp, counted, value], …]], …],
+ *       "sets": [[name, [the tags of each element above, …]], …],
  *       "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …] } }
  *
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
@@ -13,9 +14,12 @@
 import * as v from '../schema/valibot.ts';
 import { type Counter, mergeCounters, totalOf } from './counter.ts';
 import { emptyItem, fieldsOf, hasSeen, type Item, mergeItems, noteSeen, timeAfter, type Write } from './item.ts';
-import { canonicalOf, checksumOf, type Fields, fieldOf, isDeeperThan, isRecord } from './json.ts';
+import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from './json.ts';
 import { collectionLimits } from './limits.ts';
-import { type Stamp, stampIn, stampPattern, stampText } from './stamp.ts';
+import { tombstone } from './markers.ts';
+import { isSeedEditor, type Stamp, seededStamp, stampIn, stampPattern, stampText } from './stamp.ts';
+import { stampsIn, stampTextOf } from './tagged-set.ts';
+import { keepIncrementsApart } from './unrelated-items.ts';
 
 const metadataName = '$tabring';
 const formatVersion = 1;
@@ -38,36 +42,47 @@ const sumSchema = v.pipe(
   v.number(),
   v.check((sum) => Math.abs(sum) < 1e100),
 );
+const tagSchema = v.pipe(
+  v.string(),
+  v.check((tag) => stampPattern.test(stampTextOf(tag))),
+);
 const writeSchema = v.strictTuple([stampSchema, sumSchema, v.unknown()]);
 const shareSchema = v.strictTuple([stampSchema, timeSchema, sumSchema]);
 const metadataSchema = v.object({
   v: v.literal(formatVersion),
   seen: v.array(stampSchema),
   fields: v.array(v.strictTuple([v.string(), v.string(), v.union([stampSchema, v.array(writeSchema)])])),
+  sets: v.optional(v.array(v.strictTuple([v.string(), v.array(v.array(tagSchema))]))),
   counters: v.optional(v.array(v.strictTuple([v.string(), timeSchema, sumSchema, v.array(shareSchema)]))),
 });
 type Metadata = v.InferOutput<typeof metadataSchema>;
-
-const checksumText = (value: unknown): string => checksumOf(canonicalOf(value)).toString(36);
 
 export function textOf(item: Item): string {
   const fields = Object.entries(fieldsOf(item));
   const metadata: Metadata = {
     v: formatVersion,
     seen: [...item.seen].map(([editor, time]) => stampText({ editor, time })),
-    fields: fields.map(([name, value]) => [name, checksumText(value), storedWrites(item, name)]),
+    fields: fields.map(([name, value]) => [name, checksumText(value), storedWrites(item, name, value)]),
   };
+  if (item.tags.size > 0) metadata.sets = fields.flatMap(([name, value]) => storedTags(item, name, value));
   if (item.counters.size > 0) metadata.counters = [...item.counters].map(storedCounter);
   const members = fields.map(([name, value]) => [escaped(name), value]);
   return JSON.stringify(Object.fromEntries([...members, [metadataName, metadata]]));
 }
 
 /** Most fields have one write, whose value is the one at the top level. */
-function storedWrites({ fields, counters }: Item, name: string): Metadata['fields'][number][2] {
+function storedWrites({ fields, counters }: Item, name: string, topValue: unknown): Metadata['fields'][number][2] {
   const writes = fields.get(name) ?? [];
   const [only] = writes;
-  if (only && writes.length === 1 && !counters.has(name)) return stampText(only.stamp);
+  if (only && writes.length === 1 && !counters.has(name) && isSameJson(only.value, topValue))
+    return stampText(only.stamp);
   return writes.map(({ stamp, counted, value }) => [stampText(stamp), counted, value]);
+}
+
+function storedTags(item: Item, name: string, value: unknown): NonNullable<Metadata['sets']> {
+  const tags = item.tags.get(name);
+  if (tags === undefined || !Array.isArray(value)) return [];
+  return [[name, value.map((element) => [...(tags.get(canonicalOf(element)) ?? [])])]];
 }
 
 function storedCounter([name, counter]: [string, Counter]): NonNullable<Metadata['counters']>[number] {
@@ -92,16 +107,21 @@ function siblingIn(text: string): Sibling | undefined {
   if (!isRecord(data)) return undefined;
   if (text.length > shortTextLength && isDeeperThan(data, collectionLimits.depth + metadataDepth)) return undefined;
   const metadata = fieldOf(data, metadataName);
-  // In a plain object, a member with that name is a field like any other.
-  if (!isRecord(metadata) || typeof metadata.v !== 'number' || !Array.isArray(metadata.seen))
-    return { fields: data, metadata: undefined };
+  if (metadata === undefined) return { fields: data, metadata };
   const { [metadataName]: _, ...stored } = data;
   if (!Object.keys(stored).some((name) => name.startsWith('$$'))) return { fields: stored, metadata };
   const members = Object.entries(stored).map(([name, value]) => [unescaped(name), value]);
   return { fields: Object.fromEntries(members), metadata };
 }
 
-const siblingsIn = (texts: readonly string[]): Sibling[] => texts.flatMap((text) => siblingIn(text) ?? []);
+/** None if a tombstone stands beside nothing but seeds ([COLL-14]). */
+function siblingsIn(texts: readonly string[]): Sibling[] {
+  const siblings = texts.flatMap((text) => siblingIn(text) ?? []);
+  return texts.includes(tombstone) && siblings.map(describedPartOf).every(isSeed) ? [] : siblings;
+}
+
+/** Whether the text is a seed that was never edited. */
+export const isSeedText = (text: string): boolean => siblingsIn([text]).map(describedPartOf).some(isSeed);
 
 /** The merged fields of a key's siblings; undefined if none is a JSON object. A single sibling needs no look at its metadata. */
 export function readFields(texts: readonly string[]): Fields | undefined {
@@ -121,9 +141,22 @@ interface Described {
   readonly foreign: readonly (readonly [name: string, value: unknown])[];
 }
 
+const isSeed = ({ item, foreign }: Described): boolean =>
+  foreign.length === 0 && item.seen.size > 0 && [...item.seen.keys()].every(isSeedEditor);
+
+/** Beside any other item, seeds only say that the id was seeded. */
+function withoutSeeds(all: readonly Described[]): readonly Described[] {
+  const others = all.filter((each) => !isSeed(each));
+  if (others.length === 0 || others.length === all.length) return all;
+  const item = emptyItem();
+  noteSeen(item, seededStamp);
+  return [...others, { item, foreign: [] }];
+}
+
 function mergeSiblings(siblings: readonly Sibling[]): Item {
-  const described = siblings.map(describedPartOf);
+  const described = withoutSeeds(siblings.map(describedPartOf));
   const items = described.map(({ item }) => item);
+  keepIncrementsApart(items);
   // All stamps are made before the first is added, so that the order of the siblings does not matter.
   const foreignWrites = described.flatMap(({ item, foreign }) => {
     const time = timeAfter(item);
@@ -155,7 +188,12 @@ function foreignStamp(items: readonly Item[], name: string, value: unknown, time
 /** Metadata that is damaged, or of a later format, is ignored: the sibling then counts as a plain object. */
 function describedPartOf({ fields, metadata }: Sibling): Described {
   const parsed = v.safeParse(metadataSchema, metadata);
-  const { seen = [], fields: stored = [], counters = [] }: Partial<Metadata> = parsed.success ? parsed.output : {};
+  const {
+    seen = [],
+    fields: stored = [],
+    counters = [],
+    sets = [],
+  }: Partial<Metadata> = parsed.success ? parsed.output : {};
   const item = emptyItem();
   for (const text of seen) noteSeen(item, stampIn(text));
   for (const [name, foldedUntil, folded, storedShares] of counters) {
@@ -171,7 +209,15 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
     for (const { stamp } of writes) noteSeen(item, stamp);
     if (writes.length === 0) foreign.push([name, value]);
   }
+  for (const [name, tags] of sets) readTags(item, name, fieldOf(fields, name), tags);
   return { item, foreign };
+}
+
+/** Tags that do not fit the array are ignored. */
+function readTags(item: Item, name: string, array: unknown, tags: readonly string[][]): void {
+  if (!item.fields.get(name)?.length || !Array.isArray(array) || !array.every((_, at) => tags[at]?.length)) return;
+  item.tags.set(name, new Map(array.map((element, at) => [canonicalOf(element), tags[at] ?? []])));
+  for (const stamp of stampsIn(tags)) noteSeen(item, stamp);
 }
 
 function writesIn(stored: Metadata['fields'][number][2], topValue: unknown): Write[] {

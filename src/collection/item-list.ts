@@ -10,7 +10,7 @@ export interface ItemListEvents {
 }
 
 export class ItemList<T> {
-  readonly #schema: ItemSchema<T>;
+  readonly #schema: Pick<ItemSchema<T>, 'check'>;
   readonly #events: ItemListEvents;
   /** The latest content of each key. Its check may be under way: the item shows as it was until then. */
   readonly #given = new Map<string, Fields | 'unreadable'>();
@@ -22,7 +22,7 @@ export class ItemList<T> {
   #itemsView: ReadonlyMap<string, T> | undefined;
   #invalidView: ReadonlyMap<string, InvalidItemError> | undefined;
 
-  constructor(schema: ItemSchema<T>, events: ItemListEvents) {
+  constructor(schema: Pick<ItemSchema<T>, 'check'>, events: ItemListEvents) {
     this.#schema = schema;
     this.#events = events;
   }

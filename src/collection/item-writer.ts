@@ -5,18 +5,24 @@
 
 import { limits } from '../core/limits.ts';
 import { utf8Of } from '../core/utf8.ts';
-import { applyEdit, type Edit } from './edit.ts';
-import { emptyItem, forgetOldEditors, type Item, noteSeen, timeAfter, trim } from './item.ts';
+import { applyEdit, type Edit, writeSeed } from './edit.ts';
+import { joinSets } from './field-writes.ts';
+import { emptyItem, forgetOldEditors, hasSeen, type Item, noteSeen, seenStampsOf, timeAfter, trim } from './item.ts';
 import { readItem, textOf } from './item-format.ts';
+import type { Fields } from './json.ts';
 import { collectionLimits } from './limits.ts';
-import type { Stamp } from './stamp.ts';
+import { tombstone } from './markers.ts';
+import { isAutomatic, plainEditorOf, type Stamp, seededStamp } from './stamp.ts';
 
 export interface Written {
-  /** Undefined if the item is deleted after the edits. */
+  /** Undefined if the item is deleted after the edits, and needs no tombstone. */
   readonly text: string | undefined;
   /** The error of each edit that could not be applied, by its index. */
   readonly errors: ReadonlyMap<number, unknown>;
 }
+
+/** A put of nothing but seeds replaces no version. */
+export const areSeeds = (edits: readonly Edit[]): boolean => edits.every(({ kind }) => kind === 'seed');
 
 export class ItemWriter {
   readonly #id: string;
@@ -31,19 +37,44 @@ export class ItemWriter {
     this.#editor = editor;
   }
 
+  /** A writer in the same state. */
+  copy(): ItemWriter {
+    const copy = new ItemWriter(this.#id, this.#editor);
+    [copy.#renamings, copy.#last, copy.#deleted] = [this.#renamings, this.#last, this.#deleted];
+    return copy;
+  }
+
+  /** Says of a write whether an edit could see it, if the tab had these siblings then. No write of its own or of no user is news. */
+  sightOf(siblings: readonly string[]): (stamp: Stamp) => boolean {
+    let item: Item | undefined;
+    return (stamp) => {
+      if (isAutomatic(stamp) || `${plainEditorOf(stamp)}-`.startsWith(`${this.#editor}-`)) return true;
+      item ??= readItem(siblings) ?? emptyItem();
+      return hasSeen(item, stamp);
+    };
+  }
+
   /** `siblings`: the values that the put replaces. `now`: wall time in ms. */
   write(siblings: readonly string[], edits: readonly Edit[], now: number): Written {
+    const [first] = edits;
+    if (first?.kind === 'seed' && areSeeds(edits)) return { text: seedTextOf(first.fields), errors: new Map() };
     const found = readItem(siblings);
     const item = found ?? readItem([this.#deleted ?? '']) ?? emptyItem();
-    const stamp = this.#nextStamp(item, now);
+    const isCurrent = ({ saw = siblings }: Edit): boolean =>
+      saw.length === siblings.length && saw.every((text, at) => text === siblings[at]);
+    // A write that stands beside an unseen one must be the later, because the tab shows it already.
+    const mayStandBeside = edits.some((edit) => !isCurrent(edit) || (edit.kind === 'set' && edit.isBlind));
+    const stamp = this.#nextStamp(item, now, mayStandBeside);
+    const lastStamp = { ...stamp, time: Math.max(stamp.time, timeAfter(item)) };
+    if (siblings.includes(tombstone)) noteSeen(item, seededStamp);
     if (!item.seen.has(stamp.editor)) forgetOldEditors(item);
     noteSeen(item, stamp);
 
-    const draft = { item, exists: found !== undefined };
+    const draft = { item, lastStamp, exists: found !== undefined };
     const errors = new Map<number, unknown>();
     for (const [at, edit] of edits.entries()) {
       try {
-        applyEdit(this.#id, draft, edit, stamp);
+        applyEdit(this.#id, draft, edit, { stamp, saw: isCurrent(edit) ? () => true : this.sightOf(edit.saw ?? []) });
       } catch (error) {
         errors.set(at, error);
       }
@@ -51,27 +82,52 @@ export class ItemWriter {
     if (errors.size === edits.length) return { text: undefined, errors };
 
     this.#last = stamp;
+    joinSets(item, stamp);
     const text = boundedTextOf(item);
     this.#deleted = draft.exists ? undefined : text;
-    return { text: draft.exists ? text : undefined, errors };
+    if (draft.exists) return { text, errors };
+    return { text: hasSeen(item, seededStamp) ? tombstone : undefined, errors };
   }
 
   /** If the item lacks this writer's last put, which has failed or was deleted, that put may still arrive. So the writer takes a new name. */
-  #nextStamp(item: Item, now: number): Stamp {
+  #nextStamp(item: Item, now: number, mustBeLatest: boolean): Stamp {
     const last = this.#last;
     if (last !== undefined && item.seen.get(last.editor) !== last.time) this.#renamings += 1;
     return {
       editor: this.#renamings === 0 ? this.#editor : `${this.#editor}-${this.#renamings}`,
-      time: Math.max(Math.floor(now), timeAfter(item), (last?.time ?? 0) + 1),
+      time: Math.max(
+        Math.floor(now),
+        mustBeLatest ? timeAfter(item) : this.#timeAfterCredible(item, now),
+        (last?.time ?? 0) + 1,
+      ),
     };
+  }
+
+  /** Ignores the writes of other devices that lie in the future. Else all later writes would have their time, and no order ([COLL-22]). */
+  #timeAfterCredible(item: Item, now: number): number {
+    const deviceOf = (editor: string) => editor.split('_')[0];
+    const isCredible = ({ editor, time }: Stamp): boolean =>
+      time <= now + collectionLimits.clockSkewMs || deviceOf(editor) === deviceOf(this.#editor);
+    return (
+      seenStampsOf(item)
+        .filter(isCredible)
+        .reduce((latest, { time }) => Math.max(latest, time), 0) + 1
+    );
   }
 }
 
-/** If the item does not fit into a value with its conflicts, it drops them. */
+function seedTextOf(fields: Fields): string {
+  const item = emptyItem();
+  writeSeed(item, fields);
+  return textOf(item);
+}
+
+/** If the item does not fit into a value with its conflicts and tags, it drops them. */
 function boundedTextOf(item: Item): string {
   trim(item, collectionLimits.valuesOfField);
   const text = textOf(item);
   if (utf8Of(text).length <= limits.valueBytes) return text;
   trim(item, 1);
+  item.tags.clear();
   return textOf(item);
 }

@@ -1,5 +1,5 @@
 /**
- * An item as a CRDT ([COLL-5]): a multi-value register for each field, and a counter for each field that was incremented.
+ * An item as a CRDT ([COLL-5]): a multi-value register for each field, a counter for each field that was incremented, and tags for each set.
  *
  * The rule is that of a key's state, one level down: a write that an item has seen and no longer has was replaced or removed.
  * The invariant: `seen` never claims a write that the item has not merged. If it forgets an editor, old values of that editor may show
@@ -8,7 +8,8 @@
 import { type Counter, incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
 import { canonicalOf, compareTexts, type Fields, isSameJson } from './json.ts';
 import { collectionLimits as limits } from './limits.ts';
-import { compareStamps, type Stamp, stampText } from './stamp.ts';
+import { compareStamps, isOfSet, isSeedEditor, isWeak, type Stamp, stampText } from './stamp.ts';
+import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf } from './tagged-set.ts';
 
 export interface Write {
   readonly stamp: Stamp;
@@ -23,15 +24,28 @@ export interface Item {
   /** The concurrent writes of each field, at least one. The first is the latest, which all tabs choose. */
   readonly fields: Map<string, readonly Write[]>;
   readonly counters: Map<string, Counter>;
+  /** Only of sets, and not of each: see `tagsOf`. */
+  readonly tags: Map<string, Tags>;
 }
 
-export const emptyItem = (): Item => ({ seen: new Map(), fields: new Map(), counters: new Map() });
+export const emptyItem = (): Item => ({ seen: new Map(), fields: new Map(), counters: new Map(), tags: new Map() });
 
 export const hasSeen = ({ seen }: Item, { editor, time }: Stamp): boolean => (seen.get(editor) ?? 0) >= time;
 
 export function noteSeen(item: Item, stamp: Stamp): void {
   if (!hasSeen(item, stamp)) item.seen.set(stamp.editor, stamp.time);
 }
+
+export const seenStampsOf = ({ seen }: Item): Stamp[] => Array.from(seen, ([editor, time]) => ({ editor, time }));
+
+export const latestFirst = (writes: readonly Write[]): Write[] =>
+  writes.toSorted((one, other) => compareStamps(other.stamp, one.stamp));
+
+/** Whether the arrays among these writes of a field merge. */
+export const isSet = (writes: readonly Write[]): boolean => writes.some(({ stamp }) => isOfSet(stamp));
+
+export const tagsOf = ({ tags, fields }: Item, name: string): Tags =>
+  tags.get(name) ?? wildcardsOf(fields.get(name) ?? []);
 
 /** Later than all writes of the item. */
 export function timeAfter({ seen, counters }: Item): number {
@@ -49,6 +63,9 @@ export function mergeItems(items: readonly Item[]): Item {
   for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
     const writes = mergeWrites(items, name);
     if (writes.length > 0) merged.fields.set(name, writes);
+    if (!isSet(writes)) continue;
+    const sides = items.map((item) => ({ tags: tagsOf(item, name), hasSeen: (stamp: Stamp) => hasSeen(item, stamp) }));
+    merged.tags.set(name, mergeTags(sides));
   }
   for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
     merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
@@ -64,23 +81,24 @@ function mergeWrites(items: readonly Item[], name: string): Write[] {
   }
   const isReplacedIn = (item: Item, { stamp }: Write): boolean =>
     hasSeen(item, stamp) && !writesOf(item).some((held) => compareStamps(held.stamp, stamp) === 0);
-  return [...distinct.values()]
-    .filter((write) => !items.some((item) => isReplacedIn(item, write)))
-    .sort((one, other) => compareStamps(other.stamp, one.stamp));
+  return latestFirst([...distinct.values()].filter((write) => !items.some((item) => isReplacedIn(item, write))));
 }
 
-/** If edited metadata gives two writes one stamp, all tabs keep the same one. */
+/** If two writes have one stamp, as seeds do, all tabs keep the same one. */
 function isPreferred(write: Write, known: Write): boolean {
   if (isSameJson(write.value, known.value)) return write.counted > known.counted;
   return compareTexts(canonicalOf(write.value), canonicalOf(known.value)) > 0;
 }
 
 /** The values of a field, with the increments that each write has not replaced. The chosen one is first. */
-export function valuesOf({ fields, counters }: Item, name: string): unknown[] {
-  const total = totalOf(counters.get(name));
-  return (fields.get(name) ?? []).map(({ value, counted }) =>
-    typeof value === 'number' ? value + (total - counted) : value,
-  );
+export function valuesOf(item: Item, name: string): unknown[] {
+  const total = totalOf(item.counters.get(name));
+  const writes = item.fields.get(name) ?? [];
+  const elements = isSet(writes) ? elementsOf(writes, tagsOf(item, name)) : undefined;
+  return writes.map(({ value, counted }) => {
+    if (typeof value === 'number') return value + (total - counted);
+    return elements && Array.isArray(value) ? elements : value;
+  });
 }
 
 export const fieldsOf = (item: Item): Fields =>
@@ -89,18 +107,13 @@ export const fieldsOf = (item: Item): Fields =>
 /** For each field with concurrent values that differ from the chosen one: these values, latest first. */
 export function conflictsOf(item: Item): Map<string, unknown[]> {
   const conflicts = new Map<string, unknown[]>();
-  for (const name of item.fields.keys()) {
-    const [, ...others] = new Map(valuesOf(item, name).map((value) => [canonicalOf(value), value])).values();
+  for (const [name, writes] of item.fields) {
+    const counts = writes.map(({ stamp }, at) => at === 0 || !isWeak(stamp));
+    const values = valuesOf(item, name).filter((_, at) => counts[at]);
+    const [, ...others] = new Map(values.map((value) => [canonicalOf(value), value])).values();
     if (others.length > 0) conflicts.set(name, others);
   }
   return conflicts;
-}
-
-/** Replaces all values of the field. If the field has this value and no other, nothing changes, so a concurrent change of it stays. */
-export function writeField(item: Item, name: string, value: unknown, stamp: Stamp): void {
-  const values = valuesOf(item, name);
-  if (values.length > 0 && values.every((known) => isSameJson(known, value))) return;
-  item.fields.set(name, [{ stamp, value, counted: totalOf(item.counters.get(name)) }]);
 }
 
 export function incrementField(item: Item, name: string, by: number, stamp: Stamp): void {
@@ -111,9 +124,12 @@ export function incrementField(item: Item, name: string, by: number, stamp: Stam
  * Makes room for a new editor ([COLL-9]). Call it before that editor's first write: the item then still remembers the editors whose
  * values the write replaces.
  */
-export function forgetOldEditors({ seen, fields }: Item): void {
+export function forgetOldEditors({ seen, fields, tags }: Item): void {
   const holders = new Set([...fields.values()].flat().map(({ stamp }) => stamp.editor));
-  const others = [...seen].filter(([editor]) => !holders.has(editor)).sort(([, one], [, other]) => other - one);
+  for (const ofSet of tags.values()) for (const { editor } of stampsIn(ofSet.values())) holders.add(editor);
+  const others = [...seen]
+    .filter(([editor]) => !holders.has(editor) && !isSeedEditor(editor))
+    .sort(([, one], [, other]) => other - one);
   for (const [editor] of others.slice(limits.editors)) seen.delete(editor);
 }
 

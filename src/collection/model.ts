@@ -16,9 +16,11 @@ import { type Edit, editedFields } from './edit.ts';
 import { conflictsOf } from './item.ts';
 import { readFields, readItem } from './item-format.ts';
 import { bytesOf, ItemSizes } from './item-sizes.ts';
-import { ItemWriter } from './item-writer.ts';
-import { differingFields, type Fields, frozen, isDeeperThan } from './json.ts';
+import { areSeeds, ItemWriter } from './item-writer.ts';
+import { differingFields, type Fields, frozen, isDeeperThan, patched } from './json.ts';
 import { collectionLimits as limits } from './limits.ts';
+import { isMarker } from './markers.ts';
+import type { Stamp } from './stamp.ts';
 import {
   emptyContext,
   isForgotten,
@@ -45,6 +47,16 @@ export interface CollectionReady<Ticket> {
   readonly refused: readonly { readonly ticket: Ticket; readonly error: unknown }[];
   /** When to call `ready` again, or infinity. */
   readonly wakeAt: number;
+}
+
+/** An edit that the model has taken, with what an undo needs. */
+export interface Change {
+  readonly id: string;
+  readonly edit: Edit;
+  readonly saw: readonly string[];
+  /** The fields before and after the edit; undefined if there is no item. */
+  readonly before: Fields | undefined;
+  readonly after: Fields | undefined;
 }
 
 interface Flight<Ticket> {
@@ -125,7 +137,7 @@ export class CollectionModel<Ticket> {
 
   /** The values that have lost against a concurrent write, by field ([COLL-6]). A queued write of a field ends its conflict. */
   conflicts(id: string): Map<string, unknown[]> {
-    const item = this.#items.has(id) ? readItem(this.#siblingsOf(id)) : undefined;
+    const item = this.#items.has(id) ? readItem(this.siblingsOf(id)) : undefined;
     const conflicts = item ? conflictsOf(item) : new Map<string, unknown[]>();
     for (const { edit } of this.#editing.get(id)?.queue ?? []) {
       if (edit.kind === 'patch') for (const name of Object.keys(edit.fields)) conflicts.delete(name);
@@ -186,14 +198,31 @@ export class CollectionModel<Ticket> {
    * Shows the edit, and queues it. The model keeps the edit's fields, and freezes them. With `isPaced` false, the put does not wait for
    * `paceMs`. Throws a MissingItemError, TypeError, ValueTooLargeError or OverloadedError, and then has changed nothing.
    */
-  edit(id: string, given: Edit, ticket: Ticket, isPaced = true): void {
-    const edit = given.kind === 'set' ? { ...given, before: this.#items.get(id) } : given;
-    this.#setShown(id, frozen(this.preview(id, edit)), false);
+  edit(id: string, given: Edit, ticket: Ticket, isPaced = true): Change {
+    const before = this.#items.get(id);
+    const saw = given.saw ?? this.siblingsOf(id);
+    const edit = given.kind === 'set' ? { before: before ?? {}, ...given, saw } : { ...given, saw };
+    const after = frozen(this.preview(id, edit));
+    this.#setShown(id, after, false);
     const editing = this.#editingOf(id);
     editing.queue.push({ edit, ticket });
     if (!isPaced) editing.pause.skip();
     this.#queued.add(id);
     this.#pending += 1;
+    return { id, edit, saw, before: before && edit.implied ? patched(before, edit.implied) : before, after };
+  }
+
+  /** The fields that the put of the edit would store. Undefined if too many edits wait before it. */
+  rehearse(id: string, edit: Edit, now: number): Fields | undefined {
+    const { writer, queue } = this.#editingOf(id);
+    if (queue.length > limits.rehearsedEdits) return undefined;
+    const { text = '' } = writer.copy().write(this.siblingsOf(id), [...queue.map((each) => each.edit), edit], now);
+    return readFields([text]);
+  }
+
+  /** As `ItemWriter.sightOf`. */
+  sightOf(id: string, siblings: readonly string[]): (stamp: Stamp) => boolean {
+    return this.#editingOf(id).writer.sightOf(siblings);
   }
 
   /** Call it after each input. `now`: wall time in ms. A flush sends all that can be sent, because the tab is about to close. */
@@ -244,7 +273,7 @@ export class CollectionModel<Ticket> {
     const queue = editing.queue.splice(0);
     this.#queued.delete(id);
     const edits = queue.map(({ edit }) => edit);
-    const { text, errors } = editing.writer.write(this.#siblingsOf(id), edits, now);
+    const { text, errors } = editing.writer.write(this.siblingsOf(id), edits, now);
     const tickets: Ticket[] = [];
     for (const [at, { ticket }] of queue.entries()) {
       if (errors.has(at)) refused.push({ ticket, error: errors.get(at) });
@@ -254,8 +283,8 @@ export class CollectionModel<Ticket> {
     if (tickets.length === 0) return [];
 
     const key = this.#prefix + id;
-    const stored = this.#stored.get(id);
-    const isBlindDelete = edits.every(({ kind }) => kind === 'delete');
+    const stored = areSeeds(edits) ? undefined : this.#stored.get(id);
+    const isBlindDelete = text === undefined && edits.every(({ kind }) => kind === 'delete');
     const put: ItemPut = {
       id,
       key,
@@ -279,9 +308,9 @@ export class CollectionModel<Ticket> {
   /** A queued set has counted on the fields of the failed put, and would leave them out of its own. */
   #takeBack(flight: Flight<Ticket>): readonly Ticket[] {
     const { id } = flight.put;
-    const withPut = readFields(this.#siblingsOf(id)) ?? {};
+    const withPut = readFields(this.siblingsOf(id)) ?? {};
     const tickets = this.#end(flight);
-    const names = differingFields(withPut, readFields(this.#siblingsOf(id)) ?? {});
+    const names = differingFields(withPut, readFields(this.siblingsOf(id)) ?? {});
     const editing = this.#editingOf(id);
     editing.queue = editing.queue.map(({ edit, ticket }) => ({
       edit: edit.kind === 'set' ? { ...edit, takenBack: [...(edit.takenBack ?? []), ...names] } : edit,
@@ -304,7 +333,7 @@ export class CollectionModel<Ticket> {
   }
 
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
-  #siblingsOf(id: string): readonly string[] {
+  siblingsOf(id: string): readonly string[] {
     const { texts = [], dots = [] } = this.#stored.get(id) ?? {};
     const flight = this.#editing.get(id)?.flights.at(-1);
     if (flight === undefined) return texts;
@@ -315,7 +344,7 @@ export class CollectionModel<Ticket> {
   }
 
   #show(id: string): void {
-    const siblings = this.#siblingsOf(id);
+    const siblings = this.siblingsOf(id);
     const queue = this.#editing.get(id)?.queue ?? [];
     let fields = readFields(siblings);
     for (const { edit } of queue) {
@@ -325,7 +354,11 @@ export class CollectionModel<Ticket> {
         // The edit is refused when its turn comes.
       }
     }
-    this.#setShown(id, frozen(fields), fields === undefined && siblings.length > 0 && queue.length === 0);
+    this.#setShown(
+      id,
+      frozen(fields),
+      fields === undefined && siblings.length > 0 && !siblings.some(isMarker) && queue.length === 0,
+    );
   }
 
   #setShown(id: string, fields: Fields | undefined, isUnreadable: boolean): void {
@@ -371,13 +404,17 @@ export function checkPending(pending: number): void {
     throw new OverloadedError(`${limits.pendingEdits} edits of this collection have no receipt yet: await some`);
 }
 
+export function checkDepth(fields: Fields): void {
+  if (isDeeperThan(fields, limits.depth))
+    throw new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
+}
+
 /** Returns the bytes of the item. Throws a ValueTooLargeError above a limit. */
 function checkedSizeOf(fields: Fields): number {
   const count = Object.keys(fields).length;
   if (count > limits.fields)
     throw new ValueTooLargeError(`an item has at most ${limits.fields} fields, not ${count}: make items of them`);
-  if (isDeeperThan(fields, limits.depth))
-    throw new ValueTooLargeError(`an item has at most ${limits.depth} levels of objects and arrays: flatten it`);
+  checkDepth(fields);
   const bytes = bytesOf(fields);
   if (bytes > limits.itemBytes)
     throw new ValueTooLargeError(`an item has at most ${limits.itemBytes} bytes of JSON, not ${bytes}: split it`);

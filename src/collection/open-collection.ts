@@ -4,8 +4,9 @@ import { OverloadedError } from '../api/errors.ts';
 import { limits } from '../core/limits.ts';
 import { attachmentsOf } from '../store/attachments.ts';
 import { checkKey, checkNames, describeValue, optionOf } from '../store/validation.ts';
-import type { Collection, CollectionOptions } from './api.ts';
+import type { CollectionOptions, FullCollection } from './api.ts';
 import { LiveCollection } from './collection.ts';
+import { warnOfOverlap } from './overlaps.ts';
 import type { CollectionStore } from './surroundings.ts';
 
 /**
@@ -19,12 +20,12 @@ export function openCollection<Schema extends StandardSchemaV1>(
   store: CollectionStore,
   prefix: string,
   options: CollectionOptions<unknown> & { schema: Schema },
-): Promise<Collection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>>;
+): Promise<FullCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>>;
 export function openCollection<T = Record<string, unknown>, Input = T>(
   store: CollectionStore,
   prefix: string,
   options?: CollectionOptions<T>,
-): Promise<Collection<T, Input>>;
+): Promise<FullCollection<T, Input>>;
 export async function openCollection(
   store: CollectionStore,
   prefix: string,
@@ -40,6 +41,7 @@ export async function openCollection(
   // Each collection has a prefix watch ([PREFIX-9]), whose refusal would come only after the opening.
   if ((attachmentsOf(store)?.collections() ?? 0) >= limits.prefixWatches)
     throw new OverloadedError(`${limits.prefixWatches} collections of this store are open: close some, or share them`);
+  warnOfOverlap(store, prefix);
   return LiveCollection.open(store, prefix, checked);
 }
 
@@ -48,14 +50,24 @@ const isSchema = (given: unknown): boolean => typeof Object(given)['~standard']?
 
 function checkedOptions(options: CollectionOptions<unknown>): CollectionOptions<unknown> {
   if (isSchema(options)) throw new TypeError('openCollection: pass the schema as an option: { schema }');
-  checkNames('openCollection: options', options, ['schema', 'onError']);
+  checkNames('openCollection: options', options, ['schema', 'onError', 'migrate', 'version', 'minVersion']);
   const schema = optionOf(options, 'schema');
   const onError = optionOf(options, 'onError');
   if (schema !== undefined && !isSchema(schema))
     throw new TypeError(
       `openCollection: schema must be a Standard Schema, as of Zod, Valibot or ArkType, not ${describeValue(schema)}`,
     );
-  if (onError !== undefined && typeof onError !== 'function')
-    throw new TypeError(`openCollection: onError must be a function, not ${describeValue(onError)}`);
-  return { schema, onError };
+  const migrate = optionOf(options, 'migrate');
+  for (const [name, given] of Object.entries({ onError, migrate }))
+    if (given !== undefined && typeof given !== 'function')
+      throw new TypeError(`openCollection: ${name} must be a function, not ${describeValue(given)}`);
+  const [version = 1, minVersion = 1] = [optionOf(options, 'version'), optionOf(options, 'minVersion')];
+  for (const [name, given] of Object.entries({ version, minVersion }))
+    if (!Number.isSafeInteger(given) || given < 1)
+      throw new TypeError(`openCollection: ${name} must be a whole number from 1, not ${describeValue(given)}`);
+  if (minVersion > version)
+    throw new TypeError(
+      `openCollection: minVersion ${minVersion} would outdate this page: pass a version of at least ${minVersion}`,
+    );
+  return { schema, onError, migrate, version, minVersion };
 }

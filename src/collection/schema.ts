@@ -1,8 +1,8 @@
 /** Checks items against a Standard Schema ([COLL-11]). A synchronous schema gives each result at once, an asynchronous one a promise. */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { checkedCopyOf } from '../api/codec.ts';
 import { InvalidItemError, type ItemIssue } from './errors.ts';
-import { type Fields, frozen, isRecord, isSameJson } from './json.ts';
+import { type Fields, frozen } from './json.ts';
+import { isSameOutput } from './same-output.ts';
 
 export type Checked<T> = { readonly item: T; readonly error?: undefined } | { readonly error: InvalidItemError };
 
@@ -11,6 +11,21 @@ export type Eventually<T> = T | Promise<T>;
 /** Like `then`, but at once if the value is there. */
 export const andThen = <A, B>(value: Eventually<A>, next: (value: A) => Eventually<B>): Eventually<B> =>
   value instanceof Promise ? value.then(next) : next(value);
+
+/** A computation that needs the schema: it yields fields, and gets their check. So one code serves both kinds of schemas. */
+export type Checking<Result> = Generator<Fields, Result, Checked<unknown>>;
+
+/** Throws the InvalidItemError of invalid fields. */
+export function* validOutputOf(fields: Fields): Checking<unknown> {
+  const checked = yield fields;
+  if (checked.error) throw checked.error;
+  return checked.item;
+}
+
+export function* readsAs(fields: Fields, item: unknown): Checking<boolean> {
+  const checked = yield fields;
+  return !checked.error && isSameOutput(checked.item, item);
+}
 
 export class ItemSchema<T> {
   readonly #schema: StandardSchemaV1<unknown, T> | undefined;
@@ -21,7 +36,7 @@ export class ItemSchema<T> {
 
   /** Never throws or rejects: if the schema does, the item is invalid. */
   check(id: string, fields: Fields): Eventually<Checked<T>> {
-    if (this.#schema === undefined) return { item: fields as T };
+    if (this.#schema === undefined) return { item: frozen(fields) as T };
     const checked = (result: StandardSchemaV1.Result<T>): Checked<T> =>
       result.issues
         ? { error: new InvalidItemError(id, Array.from(result.issues, issueOf), fields) }
@@ -36,33 +51,17 @@ export class ItemSchema<T> {
     }
   }
 
-  /**
-   * The fields with the schema's defaults, so that all tabs see the same default also if it is a time or random. `item` is the schema's
-   * output for the fields. If the schema would read the defaults as something else, as after a transform, they are not added.
-   */
-  withDefaults(id: string, fields: Fields, item: T): Eventually<Fields> {
-    const added = Object.entries(isRecord(item) ? item : {}).filter(
-      ([name, value]) => !Object.hasOwn(fields, name) && isJson(value),
-    );
-    if (added.length === 0) return fields;
-    const filled = checkedCopyOf({ ...fields, ...Object.fromEntries(added) });
-    return andThen(this.check(id, filled), (again) => {
-      const read = new Map(again.error === undefined && isRecord(again.item) ? Object.entries(again.item) : []);
-      const isKept = added.every(([name, value]) => isJson(read.get(name)) && isSameJson(read.get(name), value));
-      return isKept ? filled : fields;
-    });
+  run<Result>(id: string, checking: Checking<Result>, from = checking.next()): Eventually<Result> {
+    let step = from;
+    while (!step.done) {
+      const checked = this.check(id, frozen(step.value));
+      if (checked instanceof Promise) return checked.then((result) => this.run(id, checking, checking.next(result)));
+      step = checking.next(checked);
+    }
+    return step.value;
   }
 }
 
 function issueOf({ message, path = [] }: StandardSchemaV1.Issue): ItemIssue {
   return { message, path: Array.from(path, (step) => (typeof step === 'object' ? step.key : step)) };
-}
-
-function isJson(value: unknown): boolean {
-  try {
-    checkedCopyOf(value);
-    return true;
-  } catch {
-    return false;
-  }
 }

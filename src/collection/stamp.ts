@@ -1,5 +1,5 @@
-/** Names and orders the writes of one item. The invariant: a write has a later time than all writes that its editor had seen. */
-import { compareTexts } from './json.ts';
+/** Names and orders the writes of one item. Times choose among concurrent writes; `seen` says which writes were replaced. */
+import { checksumText, compareTexts, type Fields } from './json.ts';
 
 export interface Stamp {
   /** A hybrid logical clock in ms: the editor's wall time, or more. */
@@ -21,3 +21,31 @@ export function stampIn(text: string): Stamp {
   const dot = text.indexOf('.');
   return { time: Number.parseInt(text.slice(0, dot), 36), editor: text.slice(dot + 1) };
 }
+
+// The kind of a write is part of its editor's name, because tabs of 1.0.0 keep stamps, and drop metadata that they do not know.
+
+/** A write by `add` or `remove`. */
+export const setStamp = ({ time, editor }: Stamp): Stamp => ({ time, editor: `${editor}+` });
+export const isOfSet = ({ editor }: Stamp): boolean => editor.endsWith('+');
+
+/** An item has seen this stamp if its id was ever seeded. */
+export const seededStamp: Stamp = { time: 1, editor: '!' };
+/** All seeds of a field are the same write, so an edit that has replaced one has replaced all ([COLL-14]). */
+export const seedStamp = (field: string): Stamp => ({ time: 1, editor: `!${checksumText(field)}` });
+export const isSeedEditor = (editor: string): boolean => editor.startsWith('!');
+
+/** A write of values that the item showed already, by a default or by `migrate`. All tabs give the same values the same stamp. */
+export const impliedStamp = (fields: Fields): Stamp => ({ time: 2, editor: `==${checksumText(fields)}` });
+/** Whether no user has chosen the value of the write. */
+export const isAutomatic = ({ editor }: Stamp): boolean => isSeedEditor(editor) || editor.startsWith('==');
+
+/** A write by undo or redo. Its time only counts the editor's writes of this kind. `seen`: that of the item. */
+export function undoStamp({ editor }: Stamp, seen: ReadonlyMap<string, number>): Stamp {
+  return { time: (seen.get(`=${editor}`) ?? 2) + 1, editor: `=${editor}` };
+}
+
+/** A *weak* write has so early a time that it loses against each concurrent edit. It is no conflict then. */
+export const isWeak = ({ editor }: Stamp): boolean => isSeedEditor(editor) || editor.startsWith('=');
+
+/** The editor's name without the kind of the write. */
+export const plainEditorOf = ({ editor }: Stamp): string => editor.replace(/^=|\+$/g, '');

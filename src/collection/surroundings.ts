@@ -50,6 +50,14 @@ export function followSurroundings(store: CollectionStore, signal: AbortSignal, 
 export const beforeUnload = (listener: () => void): (() => void) | undefined =>
   hasPage() ? listen(globalThis, 'beforeunload', listener) : undefined;
 
+/** Calls the listener before those of the page's elements, until `signal` aborts. */
+export function listenToPage(type: string, signal: AbortSignal, listener: (event: Event) => unknown): void {
+  if (!hasPage()) return;
+  const page = document;
+  page.addEventListener(type, listener, true);
+  onAbort([signal], () => page.removeEventListener(type, listener, true));
+}
+
 type Target = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
 
 function listen(target: Target, type: string, listener: () => unknown): () => void {

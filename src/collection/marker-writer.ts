@@ -1,0 +1,72 @@
+/** Reads and puts the markers of a collection: the tombstones of seeds ([COLL-14]), and the oldest version that may edit ([COLL-18]). */
+import type { ByteStore } from '../api/api.ts';
+import { utf8Of } from '../core/utf8.ts';
+import { OutdatedError } from './errors.ts';
+import { minVersionId, minVersionIn, minVersionText, tombstone } from './markers.ts';
+import { Seeds } from './seeds.ts';
+import { emptyContext, type StoredItem } from './stored-item.ts';
+
+interface Versions {
+  readonly version?: number | undefined;
+  readonly minVersion?: number | undefined;
+}
+
+export class MarkerWriter {
+  readonly #bytes: ByteStore;
+  readonly #prefix: string;
+  readonly #stored: ReadonlyMap<string, StoredItem>;
+  readonly #failed: (error: unknown, id: string) => void;
+  readonly #seeds = new Seeds();
+  readonly #version: number;
+  /** The `minVersion` that this page has yet to declare. */
+  #undeclared: number | undefined;
+  /** Why this page may not edit. */
+  outdated: OutdatedError | undefined;
+
+  constructor(
+    bytes: ByteStore,
+    prefix: string,
+    stored: ReadonlyMap<string, StoredItem>,
+    { version = 1, minVersion }: Versions,
+    failed: (error: unknown, id: string) => void,
+  ) {
+    this.#bytes = bytes;
+    this.#prefix = prefix;
+    this.#stored = stored;
+    this.#failed = failed;
+    this.#version = version;
+    this.#undeclared = minVersion;
+  }
+
+  seeded(id: string): void {
+    this.#seeds.add(this.#prefix + id);
+    this.changed(id);
+  }
+
+  changed(id: string): void {
+    const stored = this.#stored.get(id);
+    if (stored && this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone);
+    if (id !== minVersionId) return;
+    const minVersion = this.#minVersion();
+    if (minVersion <= this.#version) this.outdated = undefined;
+    else this.outdated ??= new OutdatedError(this.#version, minVersion);
+  }
+
+  /** Call it when the collection has loaded what is within reach. */
+  loaded(): void {
+    const minVersion = this.#undeclared;
+    this.#undeclared = undefined;
+    if (minVersion && minVersion > this.#minVersion()) this.#put(minVersionId, minVersionText(minVersion));
+  }
+
+  #minVersion(): number {
+    return Math.max(1, ...(this.#stored.get(minVersionId)?.texts.map(minVersionIn) ?? []));
+  }
+
+  /** If the put fails, the next opening makes it again. */
+  #put(id: string, text: string): void {
+    const key = this.#prefix + id;
+    const context = this.#stored.get(id)?.context ?? emptyContext(key);
+    this.#bytes.put(key, utf8Of(text), { context }).catch((error: unknown) => this.#failed(error, id));
+  }
+}

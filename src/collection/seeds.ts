@@ -1,0 +1,34 @@
+/**
+ * Finds the keys of this tab's seeds that need a tombstone ([COLL-14]). A delete of a seeded item leaves one by itself. A delete by a tab
+ * of 1.0.0, by the store, or of an item that `set` has made does not. A tombstone never hides an edit, so a needless one does no harm.
+ */
+import { isSeedText } from './item-format.ts';
+import { tombstone } from './markers.ts';
+import { hasObsoleteWrites, type StoredItem } from './stored-item.ts';
+
+export class Seeds {
+  /** For each seeded key, the dots of its seeds while nothing else was known to have happened to it. */
+  readonly #untouched = new Map<string, readonly string[]>();
+
+  add(key: string): void {
+    if (!this.#untouched.has(key)) this.#untouched.set(key, []);
+  }
+
+  /** Call it with each state of a key. True at most once for each `add`, so a program that deletes tombstones starts no loop. */
+  needsTombstone(key: string, stored: StoredItem): boolean {
+    const untouched = this.#untouched.get(key);
+    if (untouched === undefined) return false;
+    const { texts, dots } = stored;
+    const values = texts.filter((text) => text !== tombstone);
+    if (!values.every(isSeedText)) return false;
+    // A tab of 1.0.0 would show a seed that stands beside a tombstone.
+    if (values.length < texts.length) return values.length > 0 && this.#untouched.delete(key);
+    if (!hasObsoleteWrites(key, stored)) {
+      this.#untouched.set(key, dots);
+      return false;
+    }
+    // A seed replaces nothing, so the obsolete writes were deleted. But a seed with a new dot may come from a restored backup.
+    const isDeleted = dots.length === 0 || dots.some((dot) => untouched.includes(dot));
+    return isDeleted && this.#untouched.delete(key);
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * The edit that takes back an earlier edit of this tab ([COLL-16]). The invariant: it changes nothing that another tab has written since.
+ * It leaves out the writes that this tab has, and its own writes are weak, so they lose against those that come later.
+ */
+import { totalOf } from './counter.ts';
+import type { Edit, ElementEdit } from './edit.ts';
+import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from './item.ts';
+import { readItem } from './item-format.ts';
+import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson } from './json.ts';
+import type { Change, CollectionModel } from './model.ts';
+import { isOfSet, type Stamp } from './stamp.ts';
+import { stampsIn } from './tagged-set.ts';
+
+/** The item at the time of the undo. */
+interface Present {
+  readonly fields: Fields;
+  readonly item: Item;
+  /** Whether the write is another tab's, and has come since the change. */
+  isNews(stamp: Stamp): boolean;
+}
+
+/** Undefined if nothing of the change is left to take back. */
+export function inverseOf<Ticket>(change: Change, model: CollectionModel<Ticket>): Edit | undefined {
+  const { id, before, after, saw } = change;
+  const fields = model.items.get(id);
+  if (after === undefined) return before && !fields ? { kind: 'set', fields: before, isUndo: true } : undefined;
+  if (fields === undefined) return undefined;
+  const hadSeen = model.sightOf(id, saw);
+  const isNews = (stamp: Stamp): boolean => !hadSeen(stamp);
+  const inverse = inverseIn({ fields, item: readItem(model.siblingsOf(id)) ?? emptyItem(), isNews }, change);
+  return inverse && { ...inverse, saw, isUndo: true };
+}
+
+function inverseIn(present: Present, change: Change): Edit | undefined {
+  const { fields, item, isNews } = present;
+  const { edit, before, saw } = change;
+  if (before === undefined && !seenStampsOf(item).some(isNews)) return { kind: 'delete' };
+  if (edit.kind === 'add' || edit.kind === 'remove')
+    return inverseOfElement(present, edit, fieldOf(before ?? {}, edit.field));
+  if (edit.kind !== 'increment') return inverseOfFields(present, change);
+  const { field, by } = edit;
+  const totalBefore = totalOf(readItem(saw)?.counters.get(field));
+  const [write] = item.fields.get(field) ?? [];
+  const isReplaced = write && isNews(write.stamp) && write.counted !== totalBefore;
+  return isReplaced || typeof fieldOf(fields, field) !== 'number' ? undefined : { kind: 'increment', field, by: -by };
+}
+
+function inverseOfFields({ fields, item, isNews }: Present, { before, after = {} }: Change): Edit | undefined {
+  const restored = differingFields(before ?? {}, after).flatMap((name) => {
+    const shown = fieldOf(fields, name);
+    // A concurrent value that has lost against the change takes its place. A new item that another tab has edited keeps its fields.
+    const other = (item.fields.get(name) ?? []).findIndex(({ stamp }) => isNews(stamp));
+    const value = other >= 0 ? valuesOf(item, name)[other] : fieldOf(before ?? after, name);
+    return isSameJson(shown, fieldOf(after, name)) && !isSameJson(shown, value) ? [[name, value] as const] : [];
+  });
+  return restored.length > 0 ? { kind: 'patch', fields: Object.fromEntries(restored) } : undefined;
+}
+
+function inverseOfElement(
+  { fields, item, isNews }: Present,
+  { kind, field, value }: ElementEdit,
+  before: unknown,
+): Edit | undefined {
+  const indexIn = (array: unknown): number =>
+    Array.isArray(array) ? array.findIndex((each) => isSameJson(each, value)) : -1;
+  const array = fieldOf(fields, field);
+  const news = (item.fields.get(field) ?? []).map(({ stamp }) => stamp).filter(isNews);
+  if (!Array.isArray(array) || !news.every(isOfSet)) return undefined;
+  const [at, isThere] = [indexIn(before), indexIn(array) >= 0];
+  if (kind === 'remove') return at >= 0 && !isThere ? { kind: 'add', field, value, at } : undefined;
+  const isAddedAgain = stampsIn([tagsOf(item, field).get(canonicalOf(value)) ?? []]).some(isNews);
+  if (at >= 0 || !isThere || isAddedAgain) return undefined;
+  const hasMadeField = before === undefined && array.length === 1 && news.length === 0;
+  return hasMadeField ? { kind: 'unset', field } : { kind: 'remove', field, value };
+}

@@ -1,0 +1,164 @@
+/**
+ * Reads items through the application's `migrate`, while older pages go on editing them ([COLL-17]).
+ *
+ * An edit of a field that `migrate` has made stores the upgraded fields beside the old ones, with a hidden record of the old values. If an
+ * old field later differs from the record, an older page has changed it. The reader then upgrades both old states, and applies their
+ * difference: a three-way merge. The invariant: reading depends only on the stored item, and old fields are never removed.
+ */
+import * as v from '../schema/valibot.ts';
+import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from './json.ts';
+
+/** The field that has the records, oldest first. Unlike metadata, a field survives the patches of 1.0.0. */
+const recordsName = '$tabring.upgrades';
+
+/** An item as it was before one upgrade. */
+interface UpgradeRecord {
+  /** The fields that only older pages use, with their values. */
+  readonly retired: Fields;
+  /** The old values of the fields that the upgrade has changed under the same name. */
+  readonly replaced: Fields;
+  /** The names of the fields that both versions use. */
+  readonly shared: readonly string[];
+  readonly added: readonly string[];
+}
+
+const fieldsSchema = v.pipe(v.unknown(), v.check(isRecord));
+const names = v.array(v.string());
+const recordsSchema = v.array(v.object({ retired: fieldsSchema, replaced: fieldsSchema, shared: names, added: names }));
+const areRecords = (value: unknown): value is UpgradeRecord[] =>
+  value !== undefined && v.safeParse(recordsSchema, value).success;
+
+export type Migrate = (item: Record<string, unknown>) => unknown;
+
+export const withoutRecords = (stored: Fields): Fields =>
+  Object.hasOwn(stored, recordsName) ? omitted(stored, [recordsName]) : stored;
+
+const namesOnlyIn = (one: Fields, other: Fields): string[] =>
+  Object.keys(one).filter((name) => !Object.hasOwn(other, name));
+
+/** One stored item as this version of the application reads it. */
+export class Upgrade {
+  readonly fields: Fields;
+  readonly #migrate: Migrate;
+  readonly #stored: Fields;
+  /** The stored fields without those that are retired, and the result of `migrate` for them. */
+  #input: Fields;
+  readonly #output: Fields;
+  /** The records, with the present values of the retired fields. */
+  readonly #records: UpgradeRecord[] = [];
+  readonly #overruled = new Map<string, unknown>();
+
+  /** `merges`: whether a field is a counter or a set. Throws what `migrate` throws. */
+  constructor(stored: Fields, migrate: Migrate, merges: (name: string) => boolean) {
+    this.#migrate = migrate;
+    this.#stored = stored;
+    this.#input = withoutRecords(stored);
+    const found = fieldOf(stored, recordsName);
+    const records = areRecords(found) ? found : [];
+    const changes = records.flatMap((record, at) => this.#retire(record, records.slice(at + 1)));
+    this.#output = this.#run(this.#input);
+    this.fields = this.#output;
+    for (const { name, from, to } of changes) {
+      const own = fieldOf(this.fields, name);
+      const isEdited = !isSameJson(own, from);
+      const merged = isEdited && merges(name) ? withChange(own, from, to) : undefined;
+      if (isEdited && merged === undefined) this.#overruled.set(name, own);
+      this.fields = patched(this.fields, { [name]: merged ?? to });
+    }
+  }
+
+  /** For each field that was written under its old and its new name: the value that does not show. */
+  conflicts(): [name: string, value: unknown][] {
+    const rivals = this.#rivals().flatMap(([old, name]) =>
+      [old, name].map((each): [string, unknown] => [name, this.#input[each]]),
+    );
+    return [...this.#overruled, ...rivals].filter(
+      ([name, value]) => value !== undefined && !isSameJson(value, fieldOf(this.fields, name)),
+    );
+  }
+
+  /** Whether a stored upgrade has taken the old field with its present value. Its conflicts are then those of older pages. */
+  hasSettled(name: string): boolean {
+    return !Object.hasOwn(this.#input, name) && this.fields === this.#output;
+  }
+
+  /** The changes that store the upgrade. `shown`: the schema's output, whose missing fields are retired, too. */
+  implied(shown: unknown): Fields {
+    const [input, output] = [this.#input, this.#output];
+    const earlier = this.#records.flatMap(({ retired }) => Object.keys(retired));
+    const unused = [...namesOnlyIn(input, output), ...(isRecord(shown) ? namesOnlyIn(input, shown) : [])];
+    const retired = omitted(picked(input, unused), earlier);
+    const added = [...namesOnlyIn(output, input), ...this.#rivals().map(([, name]) => name)];
+    const shared = omitted(input, [...unused, ...added]);
+    const record = {
+      retired,
+      replaced: picked(shared, differingFields(input, output)),
+      shared: Object.keys(shared),
+      added,
+    };
+    const records = Object.keys(retired).length > 0 ? [...this.#records, record] : this.#records;
+    const wanted = {
+      ...omitted(this.#stored, namesOnlyIn(output, this.fields)),
+      ...this.fields,
+      ...(records.length > 0 && { [recordsName]: records }),
+    };
+    return Object.fromEntries(differingFields(wanted, this.#stored).map((name) => [name, fieldOf(wanted, name)]));
+  }
+
+  /** A field for which `migrate` gives undefined stays as it is, so `{ title: item.name }` does not harm a new item. */
+  #run(fields: Fields): Fields {
+    const result = this.#migrate(JSON.parse(JSON.stringify(fields)));
+    if (!isRecord(result) || result instanceof Promise)
+      throw new TypeError('migrate must return the item, and no promise');
+    const members = Object.entries(result).map(([name, value]) => [
+      name,
+      value === undefined ? fieldOf(fields, name) : value,
+    ]);
+    return JSON.parse(JSON.stringify(Object.fromEntries(members)));
+  }
+
+  /** Takes the record's retired fields out of the input. Returns what older pages have changed since, in upgraded form. */
+  #retire(record: UpgradeRecord, later: readonly UpgradeRecord[]) {
+    const old = [record, ...later].reduceRight(
+      (fields, { added, replaced }) => ({ ...omitted(fields, added), ...replaced }),
+      this.#input,
+    );
+    const inUse = [...record.shared, ...later.flatMap(({ retired }) => Object.keys(retired))];
+    const consumed = namesOnlyIn(omitted(old, inUse), this.#run(old));
+    const retired = picked(old, [...Object.keys(record.retired), ...consumed]);
+    this.#input = omitted(this.#input, consumed);
+    this.#records.push({ ...record, retired });
+    if (isSameJson(retired, record.retired)) return [];
+    const shared = picked(old, record.shared);
+    const [before, now] = [this.#run({ ...shared, ...record.retired }), this.#run({ ...shared, ...retired })];
+    return differingFields(before, now)
+      .filter((name) => !Object.hasOwn(retired, name))
+      .map((name) => ({ name, from: fieldOf(before, name), to: fieldOf(now, name) }));
+  }
+
+  /** The fields that are stored under their old and their new name without a record, as when an older page has edited a new item. */
+  #rivals(): [old: string, name: string][] {
+    const kept = Object.keys(picked(this.#input, Object.keys(this.#output)));
+    return namesOnlyIn(this.#input, this.#output).flatMap((old) =>
+      kept.filter((name) => this.#renames(old, name)).map((name): [string, string] => [old, name]),
+    );
+  }
+
+  #renames(old: string, name: string): boolean {
+    const probe = recordsName;
+    try {
+      return fieldOf(this.#run(patched(this.#input, { [old]: probe, [name]: undefined })), name) === probe;
+    } catch {
+      return false;
+    }
+  }
+}
+
+/** A counter or a set with the change that an older page has made. Undefined if the values are neither. */
+function withChange(own: unknown, from: unknown, to: unknown): unknown {
+  if (typeof own === 'number' && typeof from === 'number' && typeof to === 'number') return own + (to - from);
+  if (!Array.isArray(own) || !Array.isArray(from) || !Array.isArray(to)) return undefined;
+  const without = (all: unknown[], some: unknown[]) =>
+    all.filter((one) => !some.some((other) => isSameJson(one, other)));
+  return [...without(own, without(from, to)), ...without(to, [...from, ...own])];
+}
