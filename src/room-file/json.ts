@@ -1,9 +1,9 @@
 /** JSON as people write it. The invariant: a number that JavaScript would change is refused, and never rounded. */
 
 /** Each pattern below matches texts first, so that nothing within them is taken for a comma or a number. */
-const text = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
-const spareComma = new RegExp(String.raw`(${text})|,(?=\s*(?:[}\]]|$))`, 'g');
-const textOrNumber = new RegExp(String.raw`${text}|(-?\d[\d.eE+-]*)`, 'g');
+export const jsonString = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`;
+const spareComma = new RegExp(String.raw`(${jsonString})|,(?=\s*(?:[}\]]|$))`, 'g');
+const textOrNumber = new RegExp(String.raw`${jsonString}|(-?\d[\d.eE+-]*)`, 'g');
 
 /** Allows commas with nothing behind them. Throws a SyntaxError or a RangeError that says what is wrong. */
 export function parseJson(json: string): unknown {

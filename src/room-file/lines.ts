@@ -12,7 +12,7 @@ export type FileSource =
   | AsyncIterable<string | Uint8Array>;
 
 /** Characters: more than a key with all of its siblings can take. */
-const lineMax = 134_217_728;
+export const lineMax = 134_217_728;
 
 async function* streamed(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   // Not all browsers can iterate a stream.

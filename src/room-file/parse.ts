@@ -4,9 +4,10 @@
  */
 import { isPlausible, ungarbled } from './code-pages.ts';
 import { parseJson } from './json.ts';
-import { type FileSource, linesOf } from './lines.ts';
+import type { FileSource } from './lines.ts';
 import { otherFileError } from './other-file.ts';
 import { hasGainedQuestionMarks, isRecord, type KeyLine, keyLineOf } from './record.ts';
+import { type RecordText, recordTextsOf } from './record-texts.ts';
 
 /** The content of a record, or the reason why it cannot be used. */
 export type ParsedLine = {
@@ -14,12 +15,6 @@ export type ParsedLine = {
   readonly line: number;
   readonly key: string | undefined;
 } & ({ readonly content: KeyLine } | { readonly problem: unknown });
-
-interface RecordText {
-  readonly line: number;
-  /** Undefined if it is longer than any key can be. */
-  readonly text: string | undefined;
-}
 
 /** If this many records come before the first one with a key, the file is something else, and the rest is not read. */
 const foreignMax = 1000;
@@ -49,41 +44,6 @@ export async function* parseFile(source: FileSource): AsyncGenerator<ParsedLine>
 
 /** A record of a room, though it may be damaged, or in the quotes of a shell. */
 const beginsWithKey = /^[\s'"[]*\{\s*\\?["'“”„«»]?key\b/;
-
-/** Lines that people put around records: the brackets of an array, comments, the fence of a code block, and cmd's Ctrl+Z. */
-const around = /^\s*([[\]],?|#.*|\/\/.*|```.*|\cZ)\s*$/;
-
-/** Also as code pages show it. Files that were joined have one before each part. Within a text, U+FEFF is data. */
-const byteOrderMark = /^(\uFEFF|ï»¿|п»ї|∩╗┐|´╗┐|\?{1,3}(?=[[{]))+/;
-
-const indentOf = (line: string): number => line.search(/\S/);
-
-async function* recordTextsOf(source: FileSource): AsyncGenerator<RecordText> {
-  let line = 0;
-  /** A record that is printed over several lines, and has not ended yet. */
-  let open: { readonly line: number; readonly indent: number; readonly texts: string[] } | undefined;
-  for await (const marked of linesOf(source)) {
-    line += 1;
-    const text = marked?.replace(byteOrderMark, '');
-    if (text === undefined) {
-      yield { line, text };
-      continue;
-    }
-    if (text.trim() === '') continue;
-    if (open !== undefined) {
-      const isInside = indentOf(text) > open.indent;
-      const isEnd = !isInside && /^\s*\},?\s*$/.test(text);
-      if (isInside || isEnd) open.texts.push(text);
-      if (isInside) continue;
-      yield { line: open.line, text: open.texts.join('\n') };
-      open = undefined;
-      if (isEnd) continue;
-    }
-    if (/^\s*\{\s*$/.test(text)) open = { line, indent: indentOf(text), texts: [text] };
-    else if (!around.test(text)) yield { line, text };
-  }
-  if (open !== undefined) yield { line: open.line, text: open.texts.join('\n') };
-}
 
 const isUntouched = (parsed: ParsedLine): boolean => 'content' in parsed && parsed.content.isUntouched;
 

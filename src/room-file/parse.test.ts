@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseFile } from './parse.ts';
+
+/** The key of each record, or the line of a damaged one. */
+async function read(file: string): Promise<(string | number)[]> {
+  const found = [];
+  for await (const parsed of parseFile(file)) found.push('content' in parsed ? parsed.content.key : parsed.line);
+  return found;
+}
+
+async function contentsOf(file: string): Promise<unknown[]> {
+  const found = [];
+  for await (const parsed of parseFile(file)) found.push('content' in parsed ? parsed.content.values : parsed.problem);
+  return found;
+}
+
+test('[FILE-4] an array is read with any white space between its tokens', async () => {
+  const value = fc.oneof(fc.jsonValue({ maxDepth: 3 }), fc.constantFrom('"}],{\\', [{ key: 'inner', value: 1 }]));
+  const spaces = fc.infiniteStream(fc.constantFrom('', '', ' ', '\n', '\r\n\t', '\n\n  '));
+  const property = fc.asyncProperty(fc.array(value, { maxLength: 4 }), spaces, async (values, space) => {
+    const records = values.map((value, at) => ({ key: `k${at}`, value }));
+    const file = JSON.stringify(records).replace(
+      /"(?:[^"\\]|\\.)*"|[[\]{},:]/gs,
+      (token) => space.next().value + token + space.next().value,
+    );
+    expect(await read(file)).toEqual(records.map(({ key }) => key));
+    expect(await contentsOf(file)).toEqual(await contentsOf(records.map((each) => JSON.stringify(each)).join('\n')));
+  });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
+});
+
+const layouts: [name: string, file: string, lineOfB: number][] = [
+  ['a record a line', '[{"key":"a","value":1},\n {"key":"b","value":B},\n {"key":"c","value":1}]', 2],
+  ['commas first', '[{"key":"a","value":1}\n,{"key":"b","value":B}\n,{"key":"c","value":1}\n]', 2],
+  ['aligned members', '[{"key":"a",\n  "value":1},\n {"key":"b",\n  "value":B},\n {"key":"c",\n  "value":1}]', 3],
+  ['shared lines', '[{\n  "key":"a","value":1\n}, {\n  "key":"b","value":B\n}, {\n  "key":"c","value":1\n}]', 3],
+];
+
+test.for(layouts)('[FILE-3] a damaged record in an array with %s stops no other', async ([, file, line]) => {
+  for (const damage of ['"cut', '[1', '{"x":1', '1]', 'tea', '', '1},"more":2', '[{"key":"inner","value":1}'])
+    expect(await read(file.replace('B', damage)), damage).toEqual(['a', line, 'c']);
+});
+
+test('[FILE-3] a line that is cut anywhere takes no later line with it', async () => {
+  const whole = '{"key":"a","value":[{"key":"inner","value":[1]},2]}';
+  for (const end of ['\n', ',\n', '\n  '])
+    for (let length = 1; length < whole.length; length++) {
+      const file = [whole.slice(0, length), '{"key":"b","value":1}', '{"key":"c","value":1}'].join(end);
+      expect(await read(file), file).toEqual([1, 'b', 'c']);
+    }
+});
+
+test('[FILE-3] an element that is no record stops no other', async () => {
+  expect(await read('[{"key":"a","value":1},null,"b",{"key":"c","value":1}]')).toEqual(['a', 1, 1, 'c']);
+});
