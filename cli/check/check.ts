@@ -1,7 +1,8 @@
 /** `tabring check`: tests a deployment from outside, step by step as a tab would use it ([SIG-16]). */
 import { isIP } from 'node:net';
+import { findServer } from '../../src/node/server-search.ts';
 import { readArguments, UsageError } from '../arguments.ts';
-import { type Finding, lineOf } from './finding.ts';
+import { answerTimeoutMs, type Finding, lineOf } from './finding.ts';
 import { checkIce } from './ice.ts';
 import { checkPage } from './page.ts';
 import { checkSignaling } from './signaling.ts';
@@ -33,7 +34,8 @@ export async function run(args: readonly string[]): Promise<void> {
 export async function* check(address: URL, signaling?: URL): AsyncGenerator<Finding> {
   const { finding, page } = await checkPage(address);
   yield finding;
-  const server = new URL(signaling ?? new URL('.', page));
+  const found = signaling ?? (await findServer(page, { origin: page.origin, timeoutMs: answerTimeoutMs }));
+  const server = new URL(found ?? new URL('.', page));
   server.protocol = server.protocol.replace('http', 'ws');
   const { findings, iceServers } = await checkSignaling(server, page);
   yield* findings;

@@ -24,7 +24,12 @@ function warnOnce(url: string, reason: string): void {
   console.warn(`tabring: the ICE server ${JSON.stringify(url)} is left out: ${reason}.`);
 }
 
-export async function nativesOf(page: URL, udpPorts?: PortRange): Promise<Natives> {
+/** `redirect` may change the address of each socket. */
+export async function nativesOf(
+  page: URL,
+  udpPorts?: PortRange,
+  redirect = (address: URL) => address,
+): Promise<Natives> {
   const { RTCPeerConnection, RTCSessionDescription, RTCIceCandidate } = await import('node-datachannel/polyfill').catch(
     (error: unknown) => {
       const { code, message }: { code?: unknown; message?: unknown } = Object(error);
@@ -62,7 +67,7 @@ export async function nativesOf(page: URL, udpPorts?: PortRange): Promise<Native
   /** If the server is away, that is no exception: the socket is closed, and another one tries again. */
   class Socket extends WebSocket {
     constructor(url: URL) {
-      super(url, { origin: originOf(page) });
+      super(redirect(url), { origin: originOf(page) });
       this.on('error', () => undefined);
     }
 
@@ -86,4 +91,4 @@ const described = ({ candidate, sdpMid }: RTCIceCandidate): RTCIceCandidateInit 
 });
 
 /** For pages of apps, `URL.origin` is 'null'. */
-const originOf = ({ protocol, host }: URL): string => `${protocol}//${host}`;
+export const originOf = ({ protocol, host }: URL): string => `${protocol}//${host}`;

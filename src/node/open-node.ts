@@ -13,8 +13,9 @@ import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import type { PortRange } from './ice-config.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
-import { nativesOf } from './natives.ts';
-import { readServer, serverOf } from './server-address.ts';
+import { nativesOf, originOf } from './natives.ts';
+import { readServer } from './server-address.ts';
+import { followServer } from './server-search.ts';
 
 /** Room, secret and signaling server are those of the link, unless they are given. */
 export interface OpenNodeOptions<T> extends Partial<Omit<StoreOptions<T>, 'room' | 'ports' | 'signaling'>> {
@@ -38,7 +39,29 @@ export async function openNode<T = Uint8Array>(
   link: string | Invitation,
   options: OpenNodeOptions<T> = {},
 ): Promise<Store<T>> {
-  const { page, ...invited } = readInvitation(link);
+  const invitation = readInvitation(link);
+  const ending = new AbortController();
+  const stopFollowing = onAbort([options.signal], (reason) => ending.abort(reason));
+  const end = (reason: unknown): void => {
+    stopFollowing();
+    ending.abort(reason);
+  };
+  try {
+    const store = await open(invitation, options, ending);
+    onAbort([store.closed], end);
+    return store;
+  } catch (error) {
+    end(error);
+    throw error;
+  }
+}
+
+/** `ending` ends the opening, and the search for the server. */
+async function open<T>(
+  { page, ...invited }: Invitation,
+  options: OpenNodeOptions<T>,
+  ending: AbortController,
+): Promise<Store<T>> {
   const {
     storage = new MemoryStorage(),
     token = madeUp(),
@@ -48,15 +71,16 @@ export async function openNode<T = Uint8Array>(
     udpPorts,
     ...rest
   } = options;
-  const signaling = rest.signaling === undefined ? serverOf(page) : readServer(rest.signaling);
-  const natives = await nativesOf(origin === undefined ? page : new URL(origin), udpPorts);
+  const from = origin === undefined ? page : new URL(origin);
+  const search = { origin: originOf(from), timeoutMs: Math.min(searchMs, signalingTimeoutMs), signal: ending.signal };
+  const followed = rest.signaling === undefined ? await followServer(page, search) : undefined;
+  const signaling = followed?.server ?? readServer(rest.signaling);
+  const natives = await nativesOf(from, udpPorts, followed?.redirect);
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // The store takes no secret beside a transport, which has it.
   const linked = { ...room, ...(secret !== undefined && { secret }), natives };
   const transport = roomsOf(linked).transportOf(linked, token);
-  const ending = new AbortController();
-  const stopFollowing = onAbort([rest.signal], (reason) => ending.abort(reason));
   let timer: NodeJS.Timeout | undefined;
   const giveUp = (): void => {
     if (transport.signaling() !== 'open') ending.abort(unanswered(transport, signaling, signalingTimeoutMs));
@@ -67,11 +91,8 @@ export async function openNode<T = Uint8Array>(
     rest.onWaiting?.(what);
   };
   try {
-    const store = await openStore<T>({ ...room, signal: ending.signal, onWaiting, ports: { transport, storage } });
-    onAbort([store.closed], stopFollowing);
-    return store;
+    return await openStore<T>({ ...room, signal: ending.signal, onWaiting, ports: { transport, storage } });
   } catch (error) {
-    stopFollowing();
     transport.stop();
     throw error;
   } finally {
@@ -79,6 +100,8 @@ export async function openNode<T = Uint8Array>(
   }
 }
 
+/** In ms. A node whose server does not answer opens this much later, unless its page is in the root. */
+const searchMs = 5000;
 const longestTimerMs = 2 ** 31 - 1;
 
 function unanswered(transport: TransportPort, server: URL, ms: number): SignalingError {

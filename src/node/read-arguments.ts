@@ -62,7 +62,7 @@ function read<T>(invited: Invitation | undefined, given: Options<T>): Opening<T>
     whenAlone,
     options: {
       ...shared,
-      signaling,
+      ...(shared.signaling !== undefined && { signaling }),
       signalingTimeoutMs,
       ...(origin !== undefined && { origin }),
       ...(udpPorts !== undefined && { udpPorts }),

@@ -7,7 +7,7 @@ const socketProtocols: Readonly<Record<string, string>> = {
   'wss:': 'wss:',
 };
 
-/** Finds the server as the page itself does. */
+/** The server in the page's own folder. server-search.ts also looks above it. */
 export function serverOf(page: URL): URL {
   if (!/^https?:$/.test(page.protocol))
     throw new TypeError(`a page at ${page.protocol}// has no signaling server of its own: say which one it uses`);
