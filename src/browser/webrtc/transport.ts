@@ -1,160 +1,110 @@
 /**
  * The browser's TransportPort: WebRTC links to the peers of a room. docs/ARCHITECTURE.md follows a link through this folder.
+ * This file wires the parts together, and passes the events of each on to the others.
  *
- *   introducer (SignalingClient) ──┐ who is present, signals
- *   this browser (TabChannel) ─────┼────────────────────────► WebRtcTransport ──► a PeerLink per peer ──► Connection
- *   linked peers (SignalRouter) ───┘                                ▲
- *                                                    the core ──────┘ `dial`: the members that it needs
- *
- * The transport decides which links are wanted: those to peers that the core dials, and those to peers that are present
- * (roster.ts). Each PeerLink then makes its link by itself.
+ *   Rendezvous ── who is present ──► Roster ──► LinkTable ◄── `dial`: the members that the core needs
+ *       ▲                                           │
+ *       └───── signals ──► SignalExchange ◄──► a PeerLink per peer ──► Connection
  *
  * A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
  */
-import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { createSecret } from '../../secret/keys.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
 import { newSecretPayload } from '../../secret/rotation.ts';
-import type { KeepRequest, PeerName, Signal } from '../../signaling/protocol.ts';
-import { addressOf, type Namespace, serverNameOf } from '../identity/namespace.ts';
-import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
-import { SignalRouter } from '../signaling/signal-router.ts';
-import { TabChannel } from '../signaling/tab-channel.ts';
+import type { PeerName } from '../../signaling/protocol.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './channel-connection.ts';
-import { type Natives, webRtcConnections } from './connection.ts';
+import { webRtcConnections } from './connection.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
 import { mayStart, resumeQueued } from './dial-queue.ts';
-import { goodbye, hangingUp, healing } from './link-payloads.ts';
-import type { DirectPath, LinkHost, Path } from './link-state.ts';
-import { PeerLink } from './peer-link.ts';
+import { LinkCuts } from './link-cuts.ts';
+import type { DirectPath, LinkHost } from './link-state.ts';
+import { LinkTable } from './link-table.ts';
+import { followPage } from './page-events.ts';
+import { Rendezvous, type RendezvousOptions } from './rendezvous.ts';
 import { Roster } from './roster.ts';
 import type { SecretTransport } from './rotating-transport.ts';
+import { SignalExchange } from './signal-exchange.ts';
 
-export interface WebRtcOptions extends IceOptions, Pick<Namespace, 'room'> {
+export interface WebRtcOptions extends IceOptions, RendezvousOptions {
   /** Given in a room with a secret. */
   readonly gateOf?: (self: NodeId) => Gate;
-  /** ws:// or wss://, or false for a room without a server. */
-  readonly signaling?: string | URL | false;
-  /** The node's own token, which it shows the introducer again after a reload ([SIG-4]); made up if there is none. */
-  readonly token?: (() => string | undefined) | undefined;
   /** Called with a secret that replaces this room's ([SEC-3]). */
   readonly replaced?: (successor: string) => void;
-  /** The room as the application has named it, for a keeper ([KEEP-4]). */
-  readonly named?: Omit<KeepRequest, 'token'>;
-  /** WebRTC and WebSocket of a host that is no browser. */
-  readonly natives?: Natives | undefined;
 }
-
-/** From this number of links on, closed ones that are not wanted are forgotten. */
-const linksMax = 256;
-
-/**
- * How often a node in a crowd that has no link asks the introducer for other peers, in ms. A newcomer waits longer:
- * while hundreds arrive, links are slow, and a new list ends the attempts that are under way.
- */
-const askAgainMs = { known: 8000, newcomer: 20_000 };
 
 interface Running {
   readonly gate: Gate;
   readonly handlers: TransportHandlers;
-  readonly linkHost: LinkHost;
+  readonly signals: SignalExchange;
 }
 
 export class WebRtcTransport implements SecretTransport {
   readonly #options: WebRtcOptions;
-  readonly #links = new Map<NodeId, PeerLink>();
   readonly #roster = new Roster();
+  readonly #links = new LinkTable(this.#roster);
+  readonly #cuts = new LinkCuts(this.#links);
+  readonly #rendezvous: Rendezvous;
   readonly #bootstrap = new Bootstrap(() => this.#contacts());
   readonly #connectivity: Connectivity;
   /** How often malformed input was dropped, by reason. */
   readonly #rejected = new Map<string, number>();
   readonly #stopped = new AbortController();
-  readonly #madeUpToken = createSecret();
-  /** Peers whose cut was healed while there was no link over which to tell them. */
-  readonly #pendingHeals = new Set<NodeId>();
-  /** The peers to which the core wants links. */
-  #dialled: ReadonlySet<NodeId> = new Set();
-  #isMember = false;
-  #askAgainTimer: ReturnType<typeof setInterval> | undefined;
   /** Undefined before `start`. */
   #running: Running | undefined;
-  /** False after `stop`, and after `pagehide` until the page is shown again. */
-  #isInRoom = true;
-  /** Undefined in a room without a server. Both are undefined while this tab is not in the room. */
-  #signaling: SignalingClient | undefined;
-  #tabs: TabChannel | undefined;
 
   // 1. The tab joins the room.
 
   constructor(options: WebRtcOptions) {
     this.#options = options;
     this.#connectivity = new Connectivity(options, () => this.#running?.handlers.changed());
+    this.#rendezvous = new Rendezvous(options, this.#roster, {
+      welcome: (peers, iceServers, isSample) => this.#welcomed(peers, iceServers, isSample),
+      joined: (peer, path) => this.#peerJoined(peer, path),
+      left: (peer, path) => this.#peerLeft(peer, path),
+      signal: (from, signal, path) =>
+        this.#running ? this.#running.signals.receive(from, signal, path) : this.#reject('signal'),
+      introducerChanged: () => this.#signalingChanged(),
+      tabsAnswered: () => this.#bootstrap.changed(),
+      rejected: (reason) => this.#reject(reason),
+    });
     // The socket opens while the store finds its node.
-    this.#signaling = this.#connectToIntroducer();
+    this.#rendezvous.connect();
   }
 
   start(self: NodeId, handlers: TransportHandlers): void {
     if (this.#running !== undefined) throw new Error('a transport is started once');
     if (this.#stopped.signal.aborted) return;
     const gate = (this.#options.gateOf ?? openGate)(self);
-    this.#running = { gate, handlers, linkHost: this.#linkHostOf(gate, handlers) };
-    this.#followPage(gate.self);
+    const signals = new SignalExchange({
+      gate,
+      links: this.#links,
+      roster: this.#roster,
+      rendezvous: this.#rendezvous,
+      connectivity: this.#connectivity,
+      replaced: (successor) => this.#options.replaced?.(successor),
+      other: (from, payload) => handlers.payload?.(from, payload) !== false,
+      rejected: (reason) => this.#reject(reason),
+    });
+    this.#running = { gate, handlers, signals };
+    this.#links.start(this.#linkHostOf(this.#running));
+    followPage(this.#stopped.signal, {
+      left: () => {
+        handlers.ending?.();
+        this.#leaveRoom();
+      },
+      restored: () => this.#joinRoom(gate.self),
+      online: () => this.#rendezvous.introducer?.redial(),
+      woke: () => this.#rendezvous.introducer?.check(),
+    });
     this.#joinRoom(gate.self);
   }
 
-  #followPage(self: PeerName): void {
-    // `capture` also catches the events of the document. A host without a page has no events.
-    const on = (type: string, listener: (event: Partial<PageTransitionEvent>) => void): void =>
-      globalThis.addEventListener?.(type, listener, { signal: this.#stopped.signal, capture: true });
-    on('pagehide', () => {
-      this.#running?.handlers.ending?.();
-      this.#leaveRoom();
-    });
-    on('pageshow', ({ persisted }) => {
-      if (persisted) this.#joinRoom(self);
-    });
-    on('online', () => this.#signaling?.redial());
-    // The page may have been frozen until now.
-    on('visibilitychange', () => this.#signaling?.check());
-    on('resume', () => this.#signaling?.check());
-  }
-
   #joinRoom(self: PeerName): void {
-    const { room, token, signaling = '', natives } = this.#options;
-    this.#isInRoom = true;
-    this.#signaling ??= this.#connectToIntroducer();
-    this.#signaling?.setMember(this.#isMember);
-    this.#signaling?.join({ room, ...self, token: token?.() ?? this.#madeUpToken, ...(natives && { isKept: true }) });
+    this.#rendezvous.joinRoom(self, this.#links.isMember);
     this.#chooseLinks();
-    // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the introducer.
-    if (natives !== undefined) return;
-    this.#tabs ??= new TabChannel(JSON.stringify(['tabring', serverNameOf(signaling), room]), self, {
-      joined: (peer) => {
-        if (this.#roster.browser.get(peer.id) !== peer.instance) this.#peerJoined(peer, 'browser');
-      },
-      signal: (from, signal) => this.#receiveSignal(from, signal, 'browser'),
-      answered: () => this.#bootstrap.changed(),
-      rejected: (reason) => this.#reject(reason),
-    });
-  }
-
-  #connectToIntroducer(): SignalingClient | undefined {
-    const { signaling = '', room, natives } = this.#options;
-    if (signaling === false) return undefined;
-    const events: SignalingEvents = {
-      welcome: (peers, iceServers, isSample) => this.#welcomed(peers, iceServers, isSample),
-      joined: (peer) => this.#peerJoined(peer, 'room'),
-      left: ({ id, instance }) => {
-        if (this.#roster.room.get(id) === instance) this.#peerLeft(id, 'room');
-      },
-      signal: (from, signal) => this.#receiveSignal(from, signal, 'room'),
-      changed: () => this.#signalingChanged(),
-      rejected: (reason) => this.#reject(reason),
-    };
-    return new SignalingClient(addressOf({ signaling, room }), events, natives);
+    this.#rendezvous.joinTabs(self);
   }
 
   // 2. The introducer and the tabs of this browser say who is present.
@@ -173,7 +123,7 @@ export class WebRtcTransport implements SecretTransport {
 
   #peerJoined(peer: PeerName, path: DirectPath): void {
     if (!this.#running?.gate.mayBeIn(peer)) return this.#reject('presence');
-    const link = this.#linkTo(peer.id);
+    const link = this.#links.linkTo(peer.id);
     if (link === undefined) return;
     this.#roster[path].set(peer.id, peer.instance);
     link.introduced(peer.instance, path === 'browser');
@@ -193,7 +143,7 @@ export class WebRtcTransport implements SecretTransport {
     // The loss of the introducer harms no link. Only the list of peers in the room is unknown after it.
     this.#roster.room.clear();
     this.#chooseLinks();
-    const { trouble, refused = false, isAway = false } = this.#signaling ?? {};
+    const { trouble, refused = false, isAway = false } = this.#rendezvous.introducer ?? {};
     if (refused && trouble !== undefined) this.#bootstrap.refuse(trouble);
     if (isAway) this.#bootstrap.changed();
     this.#reportChange();
@@ -202,149 +152,60 @@ export class WebRtcTransport implements SecretTransport {
   // 3. The transport chooses the links that it wants.
 
   dial(...[peers, about]: Parameters<TransportPort['dial']>): void {
-    const running = this.#running;
-    if (running === undefined || this.#stopped.signal.aborted) return;
-    const { isMember, hangUp } = about ?? { isMember: this.#isMember, hangUp: [] };
-    this.#dialled = new Set(peers.filter((peer) => peer !== running.gate.self.id));
-    for (const peer of this.#dialled) this.#linkTo(peer);
-    // A new member links all present peers again: some may be members of another ring.
-    const isNewMember = isMember && !this.#isMember;
-    for (const link of this.#links.values()) {
-      if (isNewMember || this.#dialled.has(link.peer)) link.isHungUp = false;
-    }
-    this.#isMember = isMember;
-    this.#signaling?.setMember(isMember);
-    for (const peer of hangUp) {
-      if (!this.#dialled.has(peer)) this.#hangUp(peer);
-    }
+    if (this.#running === undefined || this.#stopped.signal.aborted) return;
+    const { isMember, hangUp } = about ?? { isMember: this.#links.isMember, hangUp: [] };
+    this.#links.dial(peers, isMember);
+    this.#rendezvous.introducer?.setMember(isMember);
+    for (const peer of hangUp) this.#links.hangUp(peer);
     this.#chooseLinks();
     this.#bootstrap.changed();
   }
 
-  #hangUp(peer: NodeId): void {
-    const link = this.#linkTo(peer);
-    // If the link was hung up before, an attempt under way is the peer's own wish, and goes on.
-    if (link === undefined || (link.isHungUp && !link.isOpen)) return;
-    link.sendPayload(hangingUp);
-    link.hangUp();
-  }
-
   #chooseLinks(): void {
-    if (!this.#isInRoom) return;
-    const present = this.#roster.toLink({
-      self: this.#running?.gate.self.id ?? '',
-      isMember: this.#isMember,
-      isAlone: this.#neighbours().length === 0,
-      knowsMembers: this.#knowsMembers,
-      link: (peer) => this.#links.get(peer),
-    });
-    for (const link of this.#links.values()) link.want(this.#dialled.has(link.peer) || present.has(link.peer));
+    if (this.#rendezvous.isInRoom) this.#links.choose();
   }
 
-  /** Whether a linked peer has told this node who the members are. */
-  get #knowsMembers(): boolean {
-    return this.#dialled.size > 0 && this.#neighbours().length > 0;
-  }
+  // 4. Links open and close.
 
-  /** The link to this peer, which is created at its first mention. Undefined for this node itself, and before `start`. */
-  #linkTo(peer: NodeId): PeerLink | undefined {
-    const known = this.#links.get(peer);
-    if (known !== undefined) return known;
-    const running = this.#running;
-    if (running === undefined || peer === running.gate.self.id) return undefined;
-    for (const [id, old] of this.#links) {
-      if (this.#links.size >= linksMax && !old.isWanted && old.status === 'closed') this.#links.delete(id);
-    }
-    const link = new PeerLink(peer, running.linkHost);
-    this.#links.set(peer, link);
-    return link;
-  }
-
-  // 4. The two ends of a link exchange signals.
-
-  #linkHostOf(gate: Gate, handlers: TransportHandlers): LinkHost {
-    const router = new SignalRouter({
-      neighbours: () => this.#neighbours(),
-      relays: () => this.#relays(),
-      direct: (peer) => this.#directPaths(peer),
-      send: (path, to, signal) => (path === 'room' ? this.#signaling : this.#tabs)?.send(to, signal),
-      receive: (from, signal, path) => this.#receiveSignal(from, signal, path),
-      replaced: (successor) => this.#options.replaced?.(successor),
-      other: (from, payload) => handlers.payload?.(from, payload) !== false,
-    });
+  #linkHostOf({ gate, handlers, signals }: Running): LinkHost {
     return {
       self: gate.self,
-      makeConnection: this.#hasServer
+      makeConnection: this.#rendezvous.hasServer
         ? webRtcConnections(() => this.#connectivity.ice(), gate, this.#options.natives)
         : channelConnections,
-      paths: (to, failures) => router.paths(to, failures),
-      post: (to, signal, paths) => {
-        this.#connectivity.sent(signal.data);
-        router.post(to, gate.seal(to, signal), paths);
-      },
-      mayStart: (link) => mayStart([...this.#links.values()], link),
-      isMember: (peer) => this.#dialled.has(peer),
+      paths: (to, failures) => signals.router.paths(to, failures),
+      post: (to, signal, paths) => signals.post(to, signal, paths),
+      mayStart: (link) => mayStart(this.#links.all, link),
+      isMember: (peer) => this.#links.dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
       down: (peer, saidGoodbye) => this.#linkDown(peer, saidGoodbye, handlers),
       interrupted: () => this.#linkInterrupted(),
       // No server reports a tab of this browser that has crashed: its silence is the only sign.
       unanswered: (peer) => this.#peerLeft(peer, 'browser'),
       message: (peer, bytes) => handlers.message(peer, bytes),
-      payload: (from, bytes) => router.payload(from, bytes),
+      payload: (from, bytes) => signals.router.payload(from, bytes),
       rejected: (reason) => this.#reject(reason),
       changed: () => this.#linkChanged(),
     };
   }
 
-  /** The quickest first. In a crowd, the introducer also passes signals to peers that it has not listed. */
-  #directPaths(peer: NodeId): readonly DirectPath[] {
-    const paths = this.#roster.pathsTo(peer);
-    const mayBeUnlisted = this.#roster.isSample && this.#dialled.has(peer) && this.signaling() === 'open';
-    if (mayBeUnlisted && !paths.includes('room')) paths.push('room');
-    return paths;
-  }
-
-  /** The links that are open, and not cut. */
-  #neighbours(): readonly PeerLink[] {
-    return [...this.#links.values()].filter((link) => link.status === 'open');
-  }
-
-  /** The neighbours that can best relay a signal. In a crowd, these are the members: visitors have few links. */
-  #relays(): readonly PeerLink[] {
-    const neighbours = this.#neighbours();
-    const dialled = neighbours.filter(({ peer }) => this.#dialled.has(peer));
-    return this.#roster.isCrowd && dialled.length > 0 ? dialled : neighbours;
-  }
-
-  #receiveSignal(from: PeerName, sealed: Signal, path: Path): void {
-    if (!this.#isInRoom) return;
-    const signals = this.#running?.gate.open(from, sealed);
-    if (signals === undefined) return this.#reject('signal');
-    for (const signal of signals) {
-      this.#connectivity.heard(signal.data);
-      this.#linkTo(from.id)?.receive(from, signal, path);
-    }
-  }
-
-  // 5. Links open and close.
-
   #linkUp(peer: NodeId, afterFailures: boolean, handlers: TransportHandlers): void {
-    if (this.#pendingHeals.delete(peer)) this.sendPayload(peer, healing);
+    this.#cuts.linkUp(peer);
     handlers.up(peer);
     this.#bootstrap.changed();
-    const isFirstLink = this.#neighbours().length === 1;
-    for (const link of this.#links.values()) {
+    const isFirstLink = this.#links.neighbours().length === 1;
+    for (const link of this.#links.all) {
       // A success after failures suggests that a network partition is over, for other failing links as well.
       const mayBeHealed = afterFailures && link.failures > 0;
       // The first link can relay signals to peers that have no direct path.
-      const hasNewPath = isFirstLink && this.#directPaths(link.peer).length === 0;
+      const hasNewPath = isFirstLink && this.#running?.signals.directPaths(link.peer).length === 0;
       if (mayBeHealed || hasNewPath) link.retryNow();
     }
   }
 
   #linkDown(peer: NodeId, saidGoodbye: boolean, handlers: TransportHandlers): void {
     if (saidGoodbye) this.#peerLeft(peer, 'browser');
-    else if (!this.#links.get(peer)?.isHungUp) this.#signaling?.hurry();
+    else if (!this.#links.get(peer)?.isHungUp) this.#rendezvous.introducer?.hurry();
     if (!this.#stopped.signal.aborted) handlers.down(peer, saidGoodbye);
   }
 
@@ -353,8 +214,8 @@ export class WebRtcTransport implements SecretTransport {
    * find that out. A new socket costs little, and its welcome makes the interrupted links ask again ([NET-13]).
    */
   #linkInterrupted(): void {
-    this.#signaling?.hurry();
-    this.#signaling?.renew();
+    this.#rendezvous.introducer?.hurry();
+    this.#rendezvous.introducer?.renew();
   }
 
   #linkChanged(): void {
@@ -363,7 +224,7 @@ export class WebRtcTransport implements SecretTransport {
     queueMicrotask(() => {
       // A newcomer in a crowd tries other peers if some do not answer, until it has enough links.
       if (this.#roster.isCrowd) this.#chooseLinks();
-      resumeQueued([...this.#links.values()]);
+      resumeQueued(this.#links.all);
     });
     this.#reportChange();
   }
@@ -373,21 +234,17 @@ export class WebRtcTransport implements SecretTransport {
     if (this.#stopped.signal.aborted) return;
     // A peer that was cut off on purpose says nothing about the network.
     const expected = this.#roster.all.filter((peer) => this.#links.get(peer)?.status !== 'cut');
-    this.#connectivity.update(expected.length, this.#neighbours().length);
+    this.#connectivity.update(expected.length, this.#links.neighbours().length);
     this.#askAgainIfAlone();
     this.#running?.handlers.changed();
   }
 
   /** All members that this node knows may be gone ([CROWD-8]), or out of its reach ([CROWD-12]). */
   #askAgainIfAlone(): void {
-    const isAlone = this.#roster.isSample && this.#neighbours().length === 0;
-    if (isAlone && !this.#stopped.signal.aborted) {
-      const ms = this.#dialled.size > 0 ? askAgainMs.known : askAgainMs.newcomer;
-      this.#askAgainTimer ??= setInterval(() => this.#signaling?.renew(), ms);
-    } else {
-      clearInterval(this.#askAgainTimer);
-      this.#askAgainTimer = undefined;
-    }
+    const isAlone = this.#roster.isSample && this.#links.neighbours().length === 0;
+    if (isAlone && !this.#stopped.signal.aborted)
+      this.#rendezvous.keepAsking(this.#links.dialled.size > 0 ? 'known' : 'newcomer');
+    else this.#rendezvous.stopAsking();
   }
 
   introduced(): Promise<readonly NodeId[]> {
@@ -399,16 +256,13 @@ export class WebRtcTransport implements SecretTransport {
    * those links. Until it has been told who the members are, every present peer may be one, whatever its disk says.
    */
   #contacts(): Contacts {
-    const knowsMembers = this.#knowsMembers;
-    const missing = this.unlinked().filter((peer) => !knowsMembers || this.#dialled.has(peer));
-    // While the introducer is away, only the tabs of this browser can be met.
-    const isOnItsOwn = !this.#hasServer || this.#signaling?.isAway;
-    const isKnown = this.signaling() === 'open' || Boolean(isOnItsOwn && this.#tabs?.isAnswered);
-    const linked = [...this.#links.values()].filter((link) => link.isOpen).map((link) => link.peer);
+    const knowsMembers = this.#links.knowsMembers;
+    const missing = this.unlinked().filter((peer) => !knowsMembers || this.#links.dialled.has(peer));
+    const linked = this.#links.all.filter((link) => link.isOpen).map((link) => link.peer);
     return {
-      isKnown,
+      isKnown: this.#rendezvous.isRosterKnown,
       missing: missing.length,
-      links: this.#neighbours().length,
+      links: this.#links.neighbours().length,
       peers: [...new Set([...this.#roster.all, ...linked])],
     };
   }
@@ -422,85 +276,52 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   announceSecret(secret: string): void {
-    for (const link of this.#links.values()) link.sendPayload(newSecretPayload(secret));
+    for (const link of this.#links.all) link.sendPayload(newSecretPayload(secret));
   }
 
   keeper(): KeeperLink | undefined {
-    const { named } = this.#options;
-    const client = this.#signaling;
-    if (named === undefined || !this.#hasServer || client?.trouble instanceof NoSignalingServer) return undefined;
-    return {
-      state: client?.keeper.state ?? 'unknown',
-      ask: async (token) => client?.keeper.ask({ ...named, token }),
-    };
+    return this.#rendezvous.keeper();
   }
 
-  // 6. The tab leaves the room.
+  // 5. The tab leaves the room.
 
   stop(isDeath = false): void {
     if (this.#stopped.signal.aborted) return;
     this.#stopped.abort();
     this.#bootstrap.stop();
     this.#connectivity.stop();
-    clearInterval(this.#askAgainTimer);
+    this.#rendezvous.stopAsking();
     this.#leaveRoom(isDeath);
   }
 
-  /** Says goodbye, so that no peer has to wait for a timeout ([NET-2]). `isDeath`: an injected crash, which says nothing. */
   #leaveRoom(isDeath = false): void {
-    this.#tabs?.stop();
-    this.#tabs = undefined;
-    this.#roster.browser.clear();
-    for (const link of this.#links.values()) {
-      link.want(false);
-      if (!isDeath) link.sendPayload(goodbye);
-      link.end();
-    }
-    const signaling = this.#signaling;
-    this.#signaling = undefined;
-    this.#isInRoom = false;
-    signaling?.stop();
+    this.#rendezvous.leaveTabs();
+    this.#links.endAll(isDeath);
+    this.#rendezvous.leaveRoom();
   }
 
   // Injected faults.
 
   cut(peers: readonly NodeId[], direction: 'both' | 'send' | 'receive'): void {
-    if (this.#stopped.signal.aborted) return;
-    for (const peer of peers) {
-      this.#pendingHeals.delete(peer);
-      this.#linkTo(peer)?.cut(direction);
-    }
+    if (!this.#stopped.signal.aborted) this.#cuts.cut(peers, direction);
   }
 
-  heal(peers: readonly NodeId[] = [...this.#links.keys()]): void {
-    for (const peer of peers) {
-      const link = this.#links.get(peer);
-      link?.cut(undefined);
-      if (link?.isOpen) link.sendPayload(healing);
-      else this.#pendingHeals.add(peer);
-    }
+  heal(peers?: readonly NodeId[]): void {
+    this.#cuts.heal(peers);
   }
 
   // Getters for the driver and the view.
 
   links(): readonly KnownLink[] {
-    return [...this.#links.values()].map((link) => ({ peer: link.peer, state: link.status, cut: link.cutDirection }));
-  }
-
-  get #hasServer(): boolean {
-    return this.#options.signaling !== false;
+    return this.#links.all.map((link) => ({ peer: link.peer, state: link.status, cut: link.cutDirection }));
   }
 
   signaling(): ReturnType<TransportPort['signaling']> {
-    if (!this.#hasServer && this.#isInRoom) return 'off';
-    return this.#signaling?.state ?? 'closed';
+    return this.#rendezvous.state;
   }
 
   unlinked(): readonly NodeId[] {
-    return this.#roster.all.filter((peer) => {
-      const link = this.#links.get(peer);
-      return link?.isWanted && !link.isOpen;
-    });
+    return this.#links.unlinked();
   }
 
   isCrowd(): boolean {
@@ -508,7 +329,7 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   troubles(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined } {
-    return { signaling: this.#signaling?.trouble?.message, 'no-links': this.#connectivity.alarm };
+    return { signaling: this.#rendezvous.introducer?.trouble?.message, 'no-links': this.#connectivity.alarm };
   }
 
   rejected(): Readonly<Record<string, number>> {

@@ -1,0 +1,25 @@
+/** The events of the page that concern its links. A host without a page has none. */
+
+interface PageEvents {
+  /** The page closes, or enters the back/forward cache. */
+  left(): void;
+  /** The page is back from that cache. */
+  restored(): void;
+  online(): void;
+  /** The page may have been frozen until now. */
+  woke(): void;
+}
+
+/** Calls the events until `signal` aborts. */
+export function followPage(signal: AbortSignal, events: PageEvents): void {
+  // `capture` also catches the events of the document.
+  const on = (type: string, listener: (event: Partial<PageTransitionEvent>) => void): void =>
+    globalThis.addEventListener?.(type, listener, { signal, capture: true });
+  on('pagehide', events.left);
+  on('pageshow', ({ persisted }) => {
+    if (persisted) events.restored();
+  });
+  on('online', events.online);
+  on('visibilitychange', events.woke);
+  on('resume', events.woke);
+}

@@ -1,0 +1,161 @@
+/**
+ * Where a node meets peers to which it has no link: the room at the introducer, and the channel between the tabs of this browser.
+ * Both say who is present, and carry signals.
+ */
+import { NoSignalingServer } from '../../api/no-signaling-server.ts';
+import type { KeeperLink, TransportPort } from '../../api/ports.ts';
+import type { NodeId } from '../../core/ids.ts';
+import { createSecret } from '../../secret/keys.ts';
+import type { KeepRequest, PeerName, Signal } from '../../signaling/protocol.ts';
+import { addressOf, type Namespace, serverNameOf } from '../identity/namespace.ts';
+import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
+import { TabChannel } from '../signaling/tab-channel.ts';
+import type { Natives } from './connection.ts';
+import type { DirectPath } from './link-state.ts';
+import type { Roster } from './roster.ts';
+
+export interface RendezvousOptions extends Pick<Namespace, 'room'> {
+  /** ws:// or wss://, or false for a room without a server. */
+  readonly signaling?: string | URL | false;
+  /** The node's own token, which it shows the introducer again after a reload ([SIG-4]); made up if there is none. */
+  readonly token?: (() => string | undefined) | undefined;
+  /** The room as the application has named it, for a keeper ([KEEP-4]). */
+  readonly named?: Omit<KeepRequest, 'token'>;
+  /** WebRTC and WebSocket of a host that is no browser. */
+  readonly natives?: Natives | undefined;
+}
+
+interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected'> {
+  joined(peer: PeerName, path: DirectPath): void;
+  left(peer: NodeId, path: DirectPath): void;
+  signal(from: PeerName, signal: Signal, path: DirectPath): void;
+  /** The socket to the introducer has another state. */
+  introducerChanged(): void;
+  /** The other tabs of this browser have had their time to answer. */
+  tabsAnswered(): void;
+}
+
+/**
+ * How often a node in a crowd that has no link asks the introducer for other peers, in ms. A newcomer waits longer:
+ * while hundreds arrive, links are slow, and a new list ends the attempts that are under way.
+ */
+const askAgainMs = { known: 8000, newcomer: 20_000 };
+
+export class Rendezvous {
+  readonly #options: RendezvousOptions;
+  readonly #roster: Roster;
+  readonly #events: RendezvousEvents;
+  readonly #madeUpToken = createSecret();
+  #askAgainTimer: ReturnType<typeof setInterval> | undefined;
+  #isInRoom = true;
+  #introducer: SignalingClient | undefined;
+  #tabs: TabChannel | undefined;
+
+  constructor(options: RendezvousOptions, roster: Roster, events: RendezvousEvents) {
+    this.#options = options;
+    this.#roster = roster;
+    this.#events = events;
+  }
+
+  /** Undefined in a room without a server, and while this tab is not in the room. */
+  get introducer(): SignalingClient | undefined {
+    return this.#introducer;
+  }
+
+  /** False from `leaveRoom` until the next `joinRoom`. */
+  get isInRoom(): boolean {
+    return this.#isInRoom;
+  }
+
+  get hasServer(): boolean {
+    return this.#options.signaling !== false;
+  }
+
+  get state(): ReturnType<TransportPort['signaling']> {
+    if (!this.hasServer && this.#isInRoom) return 'off';
+    return this.#introducer?.state ?? 'closed';
+  }
+
+  /** Whether the roster has all peers that can be met. While the introducer is away, those are the tabs of this browser. */
+  get isRosterKnown(): boolean {
+    const isOnItsOwn = !this.hasServer || this.#introducer?.isAway;
+    return this.state === 'open' || Boolean(isOnItsOwn && this.#tabs?.isAnswered);
+  }
+
+  /** Opens the socket to the introducer, unless there is one. */
+  connect(): void {
+    const { signaling = '', room, natives } = this.#options;
+    if (signaling === false) return;
+    const { welcome, joined, left, signal, introducerChanged, rejected } = this.#events;
+    const events: SignalingEvents = {
+      welcome,
+      joined: (peer) => joined(peer, 'room'),
+      left: ({ id, instance }) => {
+        if (this.#roster.room.get(id) === instance) left(id, 'room');
+      },
+      signal: (from, sealed) => signal(from, sealed, 'room'),
+      changed: introducerChanged,
+      rejected,
+    };
+    this.#introducer ??= new SignalingClient(addressOf({ signaling, room }), events, natives);
+  }
+
+  joinRoom(self: PeerName, isMember: boolean): void {
+    const { room, token, natives } = this.#options;
+    this.#isInRoom = true;
+    this.connect();
+    this.#introducer?.setMember(isMember);
+    this.#introducer?.join({ room, ...self, token: token?.() ?? this.#madeUpToken, ...(natives && { isKept: true }) });
+  }
+
+  joinTabs(self: PeerName): void {
+    const { room, signaling = '', natives } = this.#options;
+    // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the introducer.
+    if (natives !== undefined) return;
+    this.#tabs ??= new TabChannel(JSON.stringify(['tabring', serverNameOf(signaling), room]), self, {
+      joined: (peer) => {
+        if (this.#roster.browser.get(peer.id) !== peer.instance) this.#events.joined(peer, 'browser');
+      },
+      signal: (from, signal) => this.#events.signal(from, signal, 'browser'),
+      answered: this.#events.tabsAnswered,
+      rejected: this.#events.rejected,
+    });
+  }
+
+  send(path: DirectPath, to: NodeId, signal: Signal): void {
+    (path === 'room' ? this.#introducer : this.#tabs)?.send(to, signal);
+  }
+
+  /** Asks the introducer for other peers at intervals, until `stopAsking`. */
+  keepAsking(node: keyof typeof askAgainMs): void {
+    this.#askAgainTimer ??= setInterval(() => this.#introducer?.renew(), askAgainMs[node]);
+  }
+
+  stopAsking(): void {
+    clearInterval(this.#askAgainTimer);
+    this.#askAgainTimer = undefined;
+  }
+
+  keeper(): KeeperLink | undefined {
+    const { named } = this.#options;
+    const client = this.#introducer;
+    if (named === undefined || !this.hasServer || client?.trouble instanceof NoSignalingServer) return undefined;
+    return {
+      state: client?.keeper.state ?? 'unknown',
+      ask: async (token) => client?.keeper.ask({ ...named, token }),
+    };
+  }
+
+  leaveTabs(): void {
+    this.#tabs?.stop();
+    this.#tabs = undefined;
+    this.#roster.browser.clear();
+  }
+
+  leaveRoom(): void {
+    const introducer = this.#introducer;
+    this.#introducer = undefined;
+    this.#isInRoom = false;
+    introducer?.stop();
+  }
+}
