@@ -78,4 +78,5 @@ export { OtherFileError } from './room-file/other-file.ts';
 export { timerClock } from './runtime/timer-clock.ts';
 export { createSecret } from './secret/keys.ts';
 export { createEditor } from './store/editor.ts';
+export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';

@@ -35,7 +35,7 @@ export class DropsChecker implements Observer {
 
   stepped(host: Host, input: Input, ready: Ready): void {
     if (input.type === 'opened') {
-      this.#held.set(host, new Map(host.disk.entriesAfter('')));
+      this.#held.set(host, new Map(host.disk.entriesAfter('').filter(([, entry]) => !entry.heldOnly)));
       this.#histories.set(host, input.opened.history);
       this.#writes.set(host, new Map());
     }
@@ -45,8 +45,10 @@ export class DropsChecker implements Observer {
       this.#ended(host, input.id, input.type === 'written');
     const keys = ready.writes?.writes.flatMap((write) => (write.kind === 'key' ? [write.key] : [])) ?? [];
     if (ready.writes) this.#writes.get(host)?.set(ready.writes.id, keys);
-    for (const write of ready.writes?.writes ?? []) {
-      if (write.kind !== 'key') continue;
+    for (const stored of ready.writes?.writes ?? []) {
+      if (stored.kind !== 'key') continue;
+      // A key that the node only holds from now on is given up as well.
+      const write = stored.entry?.heldOnly ? { ...stored, entry: undefined } : stored;
       const before = held.get(write.key);
       if (write.entry !== undefined) held.set(write.key, write.entry);
       else held.delete(write.key);
@@ -87,7 +89,7 @@ export class DropsChecker implements Observer {
       // one more owner.
       const state = host.core?.state(key);
       const isKnown = entry && state && entry.hintFor.length < 2 && !lacks(entry, state) && !lacks(state, entry);
-      if (isKnown) this.#held.get(host)?.set(key, entry);
+      if (isKnown && !entry.heldOnly) this.#held.get(host)?.set(key, entry);
       else this.#held.get(host)?.delete(key);
     }
   }

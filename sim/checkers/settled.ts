@@ -1,7 +1,7 @@
 /**
  * The conditions that must hold some time after the faults end: [L1] the replicas of a partition are equal, [L3] no
  * hints are left, [L5] all nodes have the links that they need, all nodes agree on the ring ([S9]), each key is on exactly its N
- * primaries, and every request has an answer.
+ * primaries beside the holders of its prefix, and every request has an answer.
  */
 
 import { foldHistory } from '../../src/core/ring/fold.ts';
@@ -107,7 +107,8 @@ function placement(world: World): Unsettled[] {
   const found: Unsettled[] = [];
   const holders = new Map<string, Set<Host>>();
   for (const host of world.live()) {
-    for (const { key, role } of host.core?.held() ?? []) {
+    for (const { key, role, heldOnly } of host.core?.held() ?? []) {
+      if (heldOnly && role === 'extra' && host.core?.env.holds(key)) continue;
       const hosts = holders.get(key) ?? new Set<Host>();
       holders.set(key, hosts.add(host));
       if (role !== 'primary')

@@ -1,8 +1,7 @@
 /** Plays the occasions of a calendar in a world. No node runs between two occasions, so that time costs nothing. */
-import type { StoredItem } from '../../src/collection/stored-item.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Clients } from '../load/clients.ts';
-import { CollectionTab, type Copy } from '../load/collection-tab.ts';
+import { CollectionTab } from '../load/collection-tab.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
@@ -31,7 +30,6 @@ export class Room {
   readonly #keeper: Device;
   readonly #devices = new Map<number, Device>();
   readonly #pages = new Map<Host, OpenPage>();
-  readonly #copies = new Map<Host, Map<string, StoredItem>>();
   #itemsToAdd: number;
   #isOffline = false;
 
@@ -109,17 +107,18 @@ export class Room {
     const world = this.#world;
     const session = this.#clients.session(host);
     if (!host.joined || !session) return this.#whileOpen(host, pace.opening, () => this.#openList(device, host));
-    const tab = new CollectionTab(world, session, world.random.name(), this.#copyOf(host), this.#editors);
+    const tab = new CollectionTab(world, session, world.random.name(), this.#editors);
+    this.#show(device, tab);
+  }
+
+  #show(device: Device, tab: CollectionTab): void {
+    const world = this.#world;
+    const { host } = tab;
+    if (!tab.hasOpened) return this.#whileOpen(host, pace.opening, () => this.#show(device, tab));
     const page = { name: `${device.name} (node ${shortName(host.id)})`, tab, device, openedAt: world.now };
     this.#pages.set(host, page);
     this.#lists.changed();
     for (; this.#itemsToAdd > 0; this.#itemsToAdd--) this.#editors.add(page);
-  }
-
-  #copyOf(host: Host): Copy {
-    const items = this.#copies.get(host) ?? new Map<string, StoredItem>();
-    this.#copies.set(host, items);
-    return { items, update: (id, stored) => void (stored ? items.set(id, stored) : items.delete(id)) };
   }
 
   #edit(host: Host, of: 'counter' | 'note'): void {

@@ -4,13 +4,12 @@
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
 import type { Edit } from '../../src/collection/edit.ts';
-import { collectionLimits } from '../../src/collection/limits.ts';
 import { CollectionModel, type ItemPut } from '../../src/collection/model.ts';
-import type { KeyVersions, StoredItem } from '../../src/collection/stored-item.ts';
+import type { KeyVersions } from '../../src/collection/stored-item.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/prefix-messages.ts';
-import { type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
+import { contextOf, type KeyContext, type KeyState, nothing, type Version } from '../../src/core/version/state.ts';
 import { decodeToken, encodeToken } from '../../src/wire/token.ts';
 import type { Host } from '../world/host.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
@@ -38,11 +37,8 @@ export interface TabListener {
   put?(tab: CollectionTab, write: WriteOperation, edits: readonly ItemEdit[]): void;
 }
 
-/** The tab's copy, which outlasts the tab. */
-export interface Copy {
-  readonly items: ReadonlyMap<string, StoredItem>;
-  update(id: string, stored: StoredItem | undefined): void;
-}
+/** By key, states that an earlier watch has yielded. */
+export type Copy = ReadonlyMap<string, KeyState<Version>>;
 
 const versionsOf = (key: string, versions: readonly Version[], context: KeyContext): KeyVersions => ({
   values: versions.map(({ value }) => value),
@@ -52,17 +48,15 @@ const versionsOf = (key: string, versions: readonly Version[], context: KeyConte
 
 export class CollectionTab {
   readonly host: Host;
-  /** When the present watch began. */
-  openedAt = 0;
+  readonly openedAt: number;
+  /** Whether the tab has the items on its node's disk. `openCollection` resolves then. */
+  hasOpened = false;
   status: PrefixStatus = 'loading';
   readonly #world: World;
   readonly #session: ClientSession;
-  readonly #copy: Copy;
   readonly #listener: TabListener;
   readonly #model: CollectionModel<ItemEdit>;
-  #watch = 0;
-  /** Since when the model has had a version that the watch does not know. */
-  #unwatchedSince: number | undefined;
+  readonly #watch: number;
   /** The edits that have not ended, and those of them that have no put yet. */
   readonly #pending = new Set<ItemEdit>();
   readonly #queued = new Set<ItemEdit>();
@@ -70,15 +64,20 @@ export class CollectionTab {
   #isOpen = true;
   #hasTimer = false;
 
-  constructor(world: World, session: ClientSession, editor: string, copy: Copy, listener: TabListener) {
+  /** With `copy`, the tab is an application that holds nothing: it keeps the items by itself, and passes them as `known`. */
+  constructor(world: World, session: ClientSession, editor: string, listener: TabListener, copy?: Copy) {
     this.#world = world;
     this.#session = session;
-    this.#copy = copy;
     this.#listener = listener;
     this.host = session.host;
     this.#model = new CollectionModel(prefix, editor);
-    for (const [id, stored] of copy.items) this.#model.restore(id, stored);
-    this.#beginWatch();
+    this.openedAt = world.now;
+    this.hasOpened = copy !== undefined;
+    for (const [key, state] of copy ?? []) this.#model.watched(key, versionsOf(key, state.live, state));
+    const known = Array.from(copy ?? [], ([key, state]): KnownKey => [key, contextOf(state)]);
+    listener.opened?.(this, known);
+    const request = { kind: 'watch-prefix', prefix, known, hold: copy === undefined } as const;
+    this.#watch = world.ask(this.host, request, (reply) => this.#watched(reply));
   }
 
   get items(): ReadonlyMap<string, Readonly<Record<string, unknown>>> {
@@ -110,50 +109,10 @@ export class CollectionTab {
     this.#send();
   }
 
-  /** The get before an edit of an item that the tab does not have. No put follows, as when the schema then refuses the edit. */
-  read(id: string): void {
-    const key = prefix + id;
-    this.#world.ask(this.host, { kind: 'get', key, r: 0, session: nothing }, (reply) => {
-      if (!this.#isOpen || reply.kind !== 'get' || reply.outcome.lacksSiblings) return;
-      this.#model.read(id, versionsOf(key, reply.outcome.siblings, reply.outcome.context));
-      this.#save();
-    });
-  }
-
   /** Edits that have no put yet are lost, as in a tab that crashes. */
   close(): void {
     this.#isOpen = false;
-    this.#endWatch();
-  }
-
-  #beginWatch(): void {
-    const known = this.#model.beginWatch().map(([key, token]): KnownKey => [key, decodeToken(token, key) ?? nothing]);
-    const now = this.#world.now;
-    this.openedAt = now;
-    this.status = 'loading';
-    this.#listener.opened?.(this, known);
-    this.#watch = this.#world.ask(this.host, { kind: 'watch-prefix', prefix, known }, (reply) => {
-      if (this.openedAt === now) this.#watched(reply);
-    });
-  }
-
-  #endWatch(): void {
     if (this.host.lives) this.#world.ask(this.host, { kind: 'unwatch', watch: this.#watch }, () => undefined);
-  }
-
-  #timeUnwatched(): void {
-    const isDue = this.#model.hasUnwatched && this.status !== 'loading';
-    if (!isDue) this.#unwatchedSince = undefined;
-    if (!isDue || this.#unwatchedSince !== undefined) return;
-    const since = this.#world.now;
-    this.#unwatchedSince = since;
-    this.#world.after(collectionLimits.unwatchedMs, () => {
-      if (!this.#isOpen || this.#unwatchedSince !== since) return;
-      this.#unwatchedSince = undefined;
-      this.#world.mark('collection watched again');
-      this.#endWatch();
-      this.#beginWatch();
-    });
   }
 
   #watched(reply: ClientReply): void {
@@ -162,13 +121,8 @@ export class CollectionTab {
     for (const [key, state] of reply.changes) this.#model.watched(key, versionsOf(key, state.live, state));
     const was = this.status;
     this.status = reply.status;
-    this.#save();
+    this.hasOpened ||= !reply.isReading;
     this.#listener.watched?.(this, reply.changes, was);
-  }
-
-  #save(): void {
-    for (const id of this.#model.takeChanged()) this.#copy.update(id, this.#model.storedItems.get(id));
-    this.#timeUnwatched();
   }
 
   #send(): void {
@@ -226,7 +180,6 @@ export class CollectionTab {
       edit.isAcknowledged = outcome?.ok === true;
       this.#pending.delete(edit);
     }
-    this.#save();
     this.#send();
   }
 }

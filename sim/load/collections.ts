@@ -1,15 +1,16 @@
 /**
- * Each tab has a collection open. Tabs set, patch, increment and delete a few items, also offline, and open the collection again
- * from their copies. Invariant: each value that an edit writes is unique, so a checker can tell which edit a tab shows.
+ * Each tab has a collection open. Tabs set, patch, increment and delete a few items, also offline, and open the collection again.
+ * Some only watch, with a copy of their own, and release the prefix.
+ * Invariant: each value that an edit writes is unique, so a checker can tell which edit a tab shows.
  */
 import type { Edit } from '../../src/collection/edit.ts';
-import type { StoredItem } from '../../src/collection/stored-item.ts';
+import type { KeyState, Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { World } from '../world/world.ts';
 import type { Clients } from './clients.ts';
-import { CollectionTab, type Copy, type ItemEdit, prefix, type TabListener } from './collection-tab.ts';
+import { CollectionTab, type ItemEdit, prefix, type TabListener } from './collection-tab.ts';
 import type { ClientSession } from './session.ts';
 import { keysOf, paced, type Workload } from './workload.ts';
 
@@ -28,7 +29,9 @@ export class Collections implements Workload, Observer {
   readonly #world: World;
   readonly #clients: Clients;
   readonly #listeners: TabListener[] = [];
-  readonly #copies = new Map<Host, Map<string, StoredItem>>();
+  readonly #copies = new Map<Host, Map<string, KeyState<Version>>>();
+  /** The tabs that hold nothing, and edit nothing. */
+  readonly #watchers = new WeakSet<CollectionTab>();
   readonly #random: SeededRandom;
   #openings = 0;
   #values = 0;
@@ -65,32 +68,33 @@ export class Collections implements Workload, Observer {
   }
 
   /** Opens the tab's collection, in place of an open one. */
-  open(host: Host, hasCopy: boolean): void {
+  open(host: Host, holds: boolean): void {
     const session = this.#clients.session(host);
     if (session === undefined) return;
     this.tabs.get(host)?.close();
-    if (!hasCopy) this.#copies.delete(host);
-    const copy = this.#copyOf(host);
-    if (copy.items.size > 0) this.#world.mark('collection opened from a copy');
+    if (!holds) this.#world.ask(host, { kind: 'release', prefix }, () => undefined);
+    const copy = this.#copies.get(host) ?? new Map<string, KeyState<Version>>();
+    this.#copies.set(host, copy);
+    if (!holds && copy.size > 0) this.#world.mark('collection opened from a copy');
     const tell = (what: (listener: TabListener) => void): void => this.#listeners.forEach(what);
-    const tab = new CollectionTab(this.#world, session, `editor${++this.#openings}`, copy, {
+    const toAll: TabListener = {
       opened: (...told) => tell((listener) => listener.opened?.(...told)),
-      watched: (...told) => tell((listener) => listener.watched?.(...told)),
+      watched: (tab, changes, was) => {
+        for (const [key, state] of changes) this.#update(copy, key, state);
+        tell((listener) => listener.watched?.(tab, changes, was));
+      },
       put: (...told) => tell((listener) => listener.put?.(...told)),
-    });
+    };
+    const tab = new CollectionTab(this.#world, session, `editor${++this.#openings}`, toAll, holds ? undefined : copy);
+    if (!holds) this.#watchers.add(tab);
     this.tabs.set(host, tab);
   }
 
   /** A copy misses some changes, as when its tab closes before it is saved. It also drops some deleted items. */
-  #copyOf(host: Host): Copy {
-    const items = this.#copies.get(host) ?? new Map<string, StoredItem>();
-    this.#copies.set(host, items);
-    const update: Copy['update'] = (id, stored) => {
-      if (this.#random.chance(0.2)) return;
-      if (stored === undefined || (stored.texts.length === 0 && this.#random.chance(0.5))) items.delete(id);
-      else items.set(id, stored);
-    };
-    return { items, update };
+  #update(copy: Map<string, KeyState<Version>>, key: string, state: KeyState<Version>): void {
+    if (this.#random.chance(0.2)) return;
+    if (state.live.length === 0 && this.#random.chance(0.5)) copy.delete(key);
+    else copy.set(key, state);
   }
 
   #operate({ host }: ClientSession): void {
@@ -99,9 +103,10 @@ export class Collections implements Workload, Observer {
     const id = random.pick(this.ids);
     if (tab === undefined || id === undefined) return;
     if (random.chance(0.03)) return this.open(host, random.chance(0.8));
+    if (!tab.hasOpened || this.#watchers.has(tab)) return;
     const fields = tab.items.get(id);
     if (fields !== undefined && random.chance(0.92)) return tab.edit(this.#change(id), true);
-    if (fields === undefined && random.chance(0.4)) return tab.read(id);
+    if (fields === undefined && random.chance(0.4)) return;
     // A set is put at once, so that it applies to the item that the tab shows. It leaves the counter as it is.
     if (tab.isEditing(id)) return;
     const texts = textFields.slice(0, 2).map((field) => [field, this.#newValue()]);

@@ -18,14 +18,14 @@ const ofWatches: readonly Change[] = [
   },
   {
     name: 'prefix: the last source to speak is right',
-    file: 'prefix/watched-keys.ts',
-    find: 'merge<Heard>(this.#withoutOutnumbered(before, told), told)',
+    file: 'prefix/shown-keys.ts',
+    find: 'merge(this.#withoutOutnumbered(own, told.seen), told)',
     replace: 'told',
   },
   {
     name: 'prefix: a state is shown before its values have come',
-    file: 'prefix/watched-keys.ts',
-    find: '!isSameAsShown && !live.every(hasValue)',
+    file: 'prefix/shown-keys.ts',
+    find: '!live.every(hasValue)',
     replace: 'false',
   },
   {
@@ -37,8 +37,8 @@ const ofWatches: readonly Change[] = [
   {
     name: 'prefix: a checksum ignores which versions a key has',
     file: 'prefix/buckets.ts',
-    find: 'live.map(({ dot }) => dotName(dot))',
-    replace: 'live.length',
+    find: 'hashesOf(key, state)',
+    replace: 'hashesOf(key, { seen: [], live: state.live.map(() => ({ dot: [key, 1] })) })',
   },
 ];
 
@@ -47,7 +47,7 @@ const ofSources: readonly Change[] = [
   {
     name: 'prefix: hints from before the watch are not listed',
     file: 'prefix/source.ts',
-    find: 'outside(this.owned)',
+    find: 'outside(this.covered)',
     replace: '[]',
   },
   {
@@ -58,21 +58,66 @@ const ofSources: readonly Change[] = [
   },
   {
     name: 'prefix: a forgotten delete does not reach an old copy',
-    file: 'prefix/comparison.ts',
-    find: 'unseen.push(key);',
-    replace: 'continue;',
+    file: 'prefix/prefix-watch.ts',
+    find: '!covers(theirs.seen, dot)',
+    replace: 'false',
   },
   {
     name: 'prefix: a source whose answer was overtaken is not asked again',
-    file: 'prefix/prefix-watch.ts',
-    find: 'withNews.has(key) || isOvertaken',
-    replace: 'withNews.has(key)',
+    file: 'prefix/key-questions.ts',
+    find: 'wanted.length === 0 || hasProgress',
+    replace: 'wanted.length === 0',
   },
   {
     name: 'prefix: a delete that no disk has hides a value for ever',
     file: 'prefix/prefix-watch.ts',
     find: 'source.examined?.isLasting',
     replace: 'false',
+  },
+];
+
+const ofHolds: readonly Change[] = [
+  {
+    name: 'hold: a held key counts for R',
+    file: 'replica/replica-answers.ts',
+    find: 'isIncomplete || heldOnly',
+    replace: 'isIncomplete',
+  },
+  {
+    name: 'hold: a delivered hint leaves its holder',
+    file: 'repair/hints.ts',
+    find: 'this.#env.holds(key)',
+    replace: 'false',
+  },
+  {
+    name: 'hold: owners are not refilled',
+    file: 'prefix/prefix-watch.ts',
+    find: 'if (isLacking)',
+    replace: 'if (false)',
+  },
+  {
+    name: 'hold: holders pass no deletion on',
+    file: 'prefix/prefix-watch.ts',
+    find: "this.#sink.kind === 'replica' && hasExact",
+    replace: 'false',
+  },
+  {
+    name: 'hold: a restart ends it',
+    file: 'hold/holds.ts',
+    find: 'note?.holds ?? []',
+    replace: '[]',
+  },
+  {
+    name: 'hold: a refused state is not shown',
+    file: 'hold/hold.ts',
+    find: 'write === undefined || !this.isViewed',
+    replace: 'true',
+  },
+  {
+    name: 'hold: each holder pushes each write',
+    file: 'prefix/subscriptions.ts',
+    find: 'isOwn || holds === undefined',
+    replace: 'true',
   },
 ];
 
@@ -101,5 +146,6 @@ const ofItems: readonly Change[] = [
 export const collections: readonly Mutant[] = [
   ...ofWatches.map((change) => ({ ...change, needs })),
   ...ofSources.map((change) => ({ ...change, test: 'sim/scenarios/prefix-watch.test.ts' })),
+  ...ofHolds.map((change) => ({ ...change, test: 'sim/scenarios/holds.test.ts' })),
   ...ofItems.map((change) => ({ ...change, test: 'sim/run/collections.test.ts' })),
 ];

@@ -11,7 +11,7 @@ import type { World } from '../world/world.ts';
 export interface CollectionsRun {
   readonly workload: Workload;
   unsettled(): Unsettled[];
-  /** At rest, each tab opens its collection again, every second one without its copy. `rest` waits until they are live. */
+  /** At rest, each tab opens its collection again, and every second one releases the prefix. `rest` waits until they are live. */
   openAgain(rest: () => void): void;
 }
 

@@ -145,12 +145,7 @@ describe('the watcher of a prefix', () => {
     cluster.until(isNamed, 'the name of the long value');
     cluster.isolate(first);
     cluster.put(second, key, 'tea');
-    cluster.wait(200);
-    expect(watcher.log).toEqual([]);
-    cluster.world.stop(first, 'crash');
-    cluster.heal();
-    cluster.world.network.sever(first.id, outsider.id);
-    watcher.shows(['todo/a=tea'], 30_000);
+    watcher.shows(['todo/a=tea'], 200);
   });
 
   test('[PREFIX-1] asks for the rest of the siblings if a change has brought the value that the answer brings', () => {

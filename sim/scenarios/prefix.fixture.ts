@@ -19,10 +19,10 @@ export class PrefixWatcher {
   readonly #cluster: Cluster;
   readonly #host: Host;
 
-  constructor(cluster: Cluster, host: Host, prefix = 'todo/', known: readonly KnownKey[] = []) {
+  constructor(cluster: Cluster, host: Host, prefix = 'todo/', known: readonly KnownKey[] = [], hold = false) {
     this.#cluster = cluster;
     this.#host = host;
-    this.id = cluster.world.ask(host, { kind: 'watch-prefix', prefix, known }, (reply) => {
+    this.id = cluster.world.ask(host, { kind: 'watch-prefix', prefix, known, hold }, (reply) => {
       if (reply.kind === 'prefix-refused') this.refusal = reply.why;
       if (reply.kind !== 'prefix') return;
       for (const [key, state] of reply.changes) {
@@ -68,6 +68,10 @@ export class PrefixWatcher {
     );
   }
 }
+
+/** A watcher whose node holds the prefix. */
+export const holder = (cluster: Cluster, host: Host): PrefixWatcher =>
+  new PrefixWatcher(cluster, host, 'todo/', [], true);
 
 /** Puts `todo/0` and so on, a hundred at a time. */
 export function fill(cluster: Cluster, count: number, value = 'tea'): void {

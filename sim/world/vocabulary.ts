@@ -102,6 +102,9 @@ export class Vocabulary {
         return `keys from ${request.prefix}, after ${request.after}`;
       case 'watch-prefix':
         return `watch ${request.prefix}…, knowing ${many(request.known.length, 'key')}`;
+      case 'hold':
+      case 'release':
+        return `${request.kind} ${request.prefix}…`;
       case 'unwatch':
         return 'end the watch';
       case 'join':

@@ -9,6 +9,11 @@ export interface WatchPrefixOptions extends RequestOptions {
    * were deleted meanwhile ([PREFIX-5]). No node stores them, so they bring nothing back.
    */
   known?: Iterable<readonly [key: string, context: Context]>;
+  /**
+   * Holds the prefix, as `holdPrefix` does, and follows this node's replica of it. The first result has all keys that the node has on
+   * disk, without waiting for other tabs ([HOLD-2]). It takes the place of `known`.
+   */
+  hold?: boolean;
 }
 
 /** The latest state of one key. A key without `values` and without an `error` is deleted. */

@@ -69,9 +69,8 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     closedHere.add(node);
     claimed.release();
   };
-  const copies = copiesOf(() => room.namespace.prefixes);
-  const hasCopies = copies.databases().some((name) => databaseNames.includes(name));
-  const ports = { clock, random, transport, storage: new IdbStorage(database, holdAgain, hasCopies) };
+  const copies = copiesOf(room.namespace.prefixes, databaseNames);
+  const ports = { clock, random, transport, storage: new IdbStorage(database, holdAgain) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined

@@ -4,7 +4,6 @@ import { ClosedError, KeyError, StorageError, UnknownOutcomeError, UnreachableEr
 import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
-import type { Collection } from './api.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
 import { CollectionModel } from './model.ts';
@@ -172,7 +171,12 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   const first = await todosOf(a);
   await within(Promise.all(['1', '2', '3'].map((id) => first.set(id, { ...tea, tags: [] }))));
   await within(first.increment('2', 'likes', 5));
-  vi.spyOn(b.bytes, 'watchPrefix').mockReturnValue(silent);
+  const { watchPrefix } = b.bytes;
+  vi.spyOn(b.bytes, 'watchPrefix').mockImplementationOnce(async function* (...request) {
+    yield { changes: new Map(), status: 'loading' };
+    await new Promise((resolve) => setTimeout(resolve, 10_000));
+    yield* watchPrefix(...request);
+  });
   const todos = await within(openCollection<Todo>(b, 'todo/'));
   const edits = [
     todos.increment('1', 'likes'),
@@ -190,45 +194,15 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   ]);
 });
 
-test.each([
-  [
-    'a get',
-    (todos: Collection<Todo>) => expect(todos.increment('old', 'title' as 'likes')).rejects.toThrow('no number'),
-  ],
-  ['a receipt', (todos: Collection<Todo>) => todos.set('new', tea)],
-])('[COLL-2] an item that is known only from %s goes when it is deleted', async (_, learn) => {
+test('[COLL-2] items that a tab edits while it loads go when they are deleted', async () => {
   const { a, b } = await ring(3);
   const other = await todosOf(a);
   await within(other.set('old', tea));
-  // The watch begins only after the delete. It has never yielded the item, so it does not yield the deletion.
-  const { watchPrefix } = b.bytes;
-  let begin = (): void => undefined;
-  const begun = new Promise<void>((resolve) => {
-    begin = resolve;
-  });
-  vi.spyOn(b.bytes, 'watchPrefix').mockImplementationOnce(async function* (...request) {
-    await begun;
-    yield* watchPrefix(...request);
-  });
   const todos = await within(openCollection<Todo>(b, 'todo/'));
-  await within<unknown>(learn(todos));
-  const [id = ''] = todos.snapshot().items.keys();
-  await until(() => other.get(id) !== undefined);
-  await within(other.delete(id));
-  await until(async () => (await within(b.get(`todo/${id}`, { r: 3 }))).values.length === 0);
-  begin();
-  await until(() => isLive(todos) && todos.get(id) === undefined);
-});
-
-test('[COLL-2] a watch that yields what the tab has read and put is not begun again', async () => {
-  const { a, b } = await ring(3);
-  await within((await todosOf(a)).set('old', tea));
-  const watchPrefix = vi.spyOn(b.bytes, 'watchPrefix');
-  const todos = await within(openCollection<Todo>(b, 'todo/'));
-  await within(Promise.all([todos.increment('old', 'likes'), todos.set('new', tea), todos.set('brief', tea)]));
-  await within(todos.delete('brief'));
-  await vi.advanceTimersByTimeAsync(10_000);
-  expect(watchPrefix).toHaveBeenCalledOnce();
+  await within(Promise.all([todos.increment('old', 'likes'), todos.set('new', tea)]));
+  await until(() => other.get('new') !== undefined && other.get('old')?.likes === 1);
+  await within(Promise.all([other.delete('old'), other.delete('new')]));
+  await until(() => isLive(todos) && todos.snapshot().items.size === 0);
 });
 
 test('[COLL-8] a visitor deletes offline what it has seen, and nothing else', async () => {

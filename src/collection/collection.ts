@@ -26,7 +26,7 @@ import { type Change, checkPending } from './model.ts';
 import { laterId, newIdAfter } from './new-id.ts';
 import { andThen, type Eventually } from './schema.ts';
 import { Subscribers } from './subscribers.ts';
-import { beforeUnload, type CollectionStore, copyOf, followSurroundings } from './surroundings.ts';
+import { beforeUnload, type CollectionStore, followSurroundings } from './surroundings.ts';
 import { TypedField } from './typed-field.ts';
 import { inverseOf } from './undo.ts';
 
@@ -70,7 +70,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   #closedBy: unknown;
   #closing: Promise<void> | undefined;
 
-  /** Resolves when the collection shows its copy. */
+  /** Resolves when the collection shows the items on its node's disk. */
   static async open<T>(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     const collection = new LiveCollection(store, prefix, options);
     try {
@@ -78,7 +78,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       await Promise.all(collection.#list.checks);
       return collection;
     } catch (error) {
-      await collection.#stop(error);
+      collection.#stop(error);
       throw error;
     }
   }
@@ -87,7 +87,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#prefix = prefix;
     this.#onError = options.onError;
     this.#log = consoleReport(prefix, () => this.invalid());
-    this.#driver = new CollectionDriver(store.bytes, prefix, copyOf(store, prefix), {
+    this.#driver = new CollectionDriver(store.bytes, prefix, {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
     });
@@ -112,7 +112,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       pageLeft: (isLeft) => {
         this.#driver.isUrgent = isLeft || this.#closing !== undefined;
       },
-      storeClosed: (reason) => void this.#stop(reason),
+      storeClosed: (reason) => this.#stop(reason),
     });
     bindMethods(this);
   }
@@ -226,13 +226,13 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#closedBy ??= new ClosedError('the collection was closed: open it again');
     this.#driver.isUrgent = true;
     await this.#flush();
-    await this.#stop(this.#closedBy);
+    this.#stop(this.#closedBy);
   }
 
-  #stop(reason: unknown): Promise<void> {
+  #stop(reason: unknown): void {
     this.#closedBy ??= reason;
     this.#ender.abort();
-    return this.#driver.stop(reason);
+    this.#driver.stop(reason);
   }
 
   /** Sends what waits. Resolves when the edits made so far have ended; undefined if there are none. */

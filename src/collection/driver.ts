@@ -1,13 +1,12 @@
 /**
- * Drives the model of a collection with a store: it feeds in the watch, sends the puts, and keeps the timer and the copy.
+ * Drives the model of a collection with a store: it feeds in the watch, sends the puts, and keeps the timer.
  * The invariant: each ticket that the model has taken is settled exactly once.
  */
 import type { ByteStore, Receipt } from '../api/api.ts';
-import { nextTask } from '../async/next-task.ts';
 import { Pacer } from '../async/pacing.ts';
+import { withTimeout } from '../async/timeout.ts';
 import { randomId } from '../runtime/random-id.ts';
 import type { CollectionSnapshot } from './api.ts';
-import type { CollectionCopy } from './copy.ts';
 import type { Edit } from './edit.ts';
 import { collectionLimits as limits } from './limits.ts';
 import { type Change, CollectionModel, type ItemPut } from './model.ts';
@@ -28,13 +27,8 @@ export class CollectionDriver {
   readonly model: CollectionModel<Ticket>;
   readonly #bytes: ByteStore;
   readonly #prefix: string;
-  readonly #copy: CollectionCopy | undefined;
   readonly #events: DriverEvents;
   readonly #stopper = new AbortController();
-  /** Ends the present watch. */
-  #watch = new AbortController();
-  /** Runs while the model has a version that the watch does not know. */
-  #unwatchedTimer: ReturnType<typeof setTimeout> | undefined;
   /** Called after the next news from the watch. */
   #waiters: (() => void)[] = [];
   #status: CollectionSnapshot<unknown>['status'] = 'loading';
@@ -43,11 +37,10 @@ export class CollectionDriver {
   /** While it is set, edits are sent without delay, since the page or the collection is closing. */
   isUrgent = false;
 
-  constructor(bytes: ByteStore, prefix: string, copy: CollectionCopy | undefined, events: DriverEvents) {
+  constructor(bytes: ByteStore, prefix: string, events: DriverEvents) {
     this.model = new CollectionModel(prefix, randomId());
     this.#bytes = bytes;
     this.#prefix = prefix;
-    this.#copy = copy;
     this.#events = events;
   }
 
@@ -55,14 +48,14 @@ export class CollectionDriver {
     return this.#status;
   }
 
-  /** Loads the copy, and begins to watch. */
+  /** Holds and watches the prefix. Resolves when the model has the items that are on this node's disk. */
   async start(): Promise<void> {
-    const copied = (await this.#copy?.load()) ?? [];
     const { signal } = this.#stopper;
     signal.throwIfAborted();
-    for (const [id, stored] of copied) this.model.restore(id, stored);
-    this.#events.changed(this.model.takeChanged());
-    void this.#follow(this.#watch.signal);
+    const firstResult = this.#news();
+    void this.#follow(signal);
+    await withTimeout(limits.diskMs, firstResult, () => undefined);
+    signal.throwIfAborted();
   }
 
   /** Gives the edit to the model, and throws what the model throws. The caller then publishes. */
@@ -73,87 +66,63 @@ export class CollectionDriver {
     return change;
   }
 
-  /** Looks for an item that the tab does not have. If its owners do not answer, it waits while the collection is loading. */
+  /** Waits for an item that the tab does not have, unless its owners lack it too. */
   async find(id: string): Promise<void> {
-    const isSure = await this.#read(id);
-    while (!isSure && this.#status === 'loading' && !this.model.items.has(id))
-      await new Promise<void>((resolve) => this.#waiters.push(resolve));
+    const { signal } = this.#stopper;
+    const { values, quorum } = await this.#bytes.get(this.#prefix + id, { signal });
+    if (values.length === 0 && quorum === 'met') return;
+    const isMissing = (): boolean => !this.model.items.has(id) && !this.model.unreadable.has(id) && !signal.aborted;
+    while (isMissing() && this.#status === 'loading') await this.#news();
+    // The item is on its way through the replica, or has just been deleted.
+    let isExpected = values.length > 0;
+    const arrival = async (): Promise<void> => {
+      while (isExpected && isMissing()) await this.#news();
+    };
+    await withTimeout(limits.diskMs, arrival(), () => undefined);
+    isExpected = false;
   }
 
-  /** Passes the model's changes on to the copy and the application. */
+  #news(): Promise<void> {
+    return new Promise((resolve) => this.#waiters.push(resolve));
+  }
+
+  /** Passes the model's changes on to the application. */
   publish(): void {
-    const ids = this.model.takeChanged();
-    for (const id of ids) this.#copy?.update(id, this.model.storedItems.get(id));
-    this.#timeUnwatched();
-    this.#events.changed(ids);
+    this.#events.changed(this.model.takeChanged());
   }
 
-  /** Sends all edits that can be sent, and saves the copy. */
+  /** Sends all edits that can be sent. */
   flush(): void {
     this.#send(true);
-    this.#copy?.save();
   }
 
-  /** Ends the watch, and fails the edits that were not sent. Resolves when the copy is saved. */
-  async stop(reason: unknown): Promise<void> {
+  /** Ends the watch, and fails the edits that were not sent. */
+  stop(reason: unknown): void {
     this.#stopper.abort(reason);
-    this.#watch.abort(reason);
     this.#pacer.cancel();
     const dropped = this.model.dropQueued();
     this.#setStatus('offline');
     for (const ticket of dropped) ticket.fail(reason);
-    await this.#copy?.close();
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
     try {
-      // The application shows the copy before the watch takes time to read its contexts.
-      if (this.model.storedItems.size > 0) await nextTask();
-      signal.throwIfAborted();
-      const known = this.model.beginWatch();
-      for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, known })) {
+      for await (const { changes, status } of this.#bytes.watchPrefix(this.#prefix, { signal, hold: true })) {
         if (signal.aborted) return;
         for (const [key, versions] of changes) this.model.watched(key, versions);
         this.#setStatus(status);
       }
     } catch (error) {
       if (signal.aborted) return;
-      this.#watch.abort(error);
       this.#setStatus('offline');
       this.#events.watchFailed(error);
     }
-  }
-
-  /** A watch nearly always yields what a get or a receipt has brought. If it does not, the version may be deleted already. */
-  #timeUnwatched(): void {
-    if (this.model.hasUnwatched && this.#status !== 'loading' && !this.#watch.signal.aborted) {
-      this.#unwatchedTimer ??= setTimeout(() => this.#watchAgain(), limits.unwatchedMs);
-    } else {
-      clearTimeout(this.#unwatchedTimer);
-      this.#unwatchedTimer = undefined;
-    }
-  }
-
-  /** The new watch is given all that the tab has, so it yields whatever has become of it ([PREFIX-5]). */
-  #watchAgain(): void {
-    this.#watch.abort();
-    this.#watch = new AbortController();
-    this.#setStatus('loading');
-    void this.#follow(this.#watch.signal);
   }
 
   #setStatus(status: CollectionSnapshot<unknown>['status']): void {
     this.#status = status;
     for (const resolve of this.#waiters.splice(0)) resolve();
     this.publish();
-  }
-
-  /** Resolves with whether enough owners have answered. */
-  async #read(id: string): Promise<boolean> {
-    const versions = await this.#bytes.get(this.#prefix + id, { signal: this.#stopper.signal });
-    this.model.read(id, versions);
-    this.publish();
-    return versions.quorum === 'met';
   }
 
   /** Edits that one piece of code makes in a row share their puts. */

@@ -1,4 +1,5 @@
 /** JSON values as a collection keeps them. A field may have any name, so objects are read by `Object.entries` and built by `fromEntries`. */
+import { checksumOf } from '../core/utf8.ts';
 
 /** The fields of an item, without metadata. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -40,13 +41,6 @@ export const differingFields = (one: Fields, other: Fields): string[] =>
   [...new Set([...Object.keys(one), ...Object.keys(other)])].filter(
     (name) => !isSameJson(fieldOf(one, name), fieldOf(other, name)),
   );
-
-/** FNV-1a over UTF-16 code units, 32 bits. It notices changes, and is no protection against forgery. */
-export function checksumOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return hash >>> 0;
-}
 
 export const checksumText = (value: unknown): string => checksumOf(canonicalOf(value)).toString(36);
 

@@ -14,8 +14,8 @@ export const collectionLimits = {
   pendingEdits: 50_000,
   /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
   paceMs: 150,
-  /** [COLL-2] If the watch has not yielded a version that a get or a receipt has brought after this time, it begins again. */
-  unwatchedMs: 2000,
+  /** [COLL-2] If the disk has not answered by then, a collection opens without its items, and an edit stops waiting for one. */
+  diskMs: 5000,
   /** [COLL-16] The steps that undo can take back. */
   undoSteps: 200,
   /** [COLL-19] An increment by a fraction is checked with its exact rounding if at most so many edits of its item wait for their put. */

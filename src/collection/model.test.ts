@@ -79,7 +79,6 @@ test('[COLL-4] a set stores all its fields, also those that it has in common wit
 
 test('[COLL-3] an edit shows once, in whatever order receipt and watch come', () => {
   const [a] = tabsWith(tea);
-  const before = a.state;
   const first = a.begin(increment('likes'));
   const shown = a.item;
   const receipt = a.store(first);
@@ -87,13 +86,11 @@ test('[COLL-3] an edit shows once, in whatever order receipt and watch come', ()
   a.model.stored(first, receipt);
   expect([a.item === shown, shown?.likes]).toEqual([true, 1]);
 
-  const between = a.state;
   const second = a.begin(deletion);
   a.model.stored(second, a.store(second));
-  for (const state of [before, between, a.state]) {
-    a.watch(state);
-    expect(a.item).toBeUndefined();
-  }
+  expect(a.item).toBeUndefined();
+  a.watch();
+  expect(a.item).toBeUndefined();
 });
 
 test('[COLL-3] the first edit goes at once, and the edits of the next 150 ms share one put', () => {
@@ -257,12 +254,12 @@ test('[COLL-13] an edit above a limit is refused at once', () => {
 test('[COLL-13] a collection that is full refuses to grow, whoever has filled it, and takes other edits', () => {
   const [a] = tabsWith(tea);
   const large = { text: 'x'.repeat(limits.itemBytes - '{"text":""}'.length) };
-  const stored = { texts: [JSON.stringify(large)], dots: [], context: '' };
-  for (let at = 1; at < limits.bytes / limits.itemBytes; at++) a.model.restore(`large ${at}`, stored);
+  const stored = { values: [new TextEncoder().encode(JSON.stringify(large))], dots: [], context: '' };
+  for (let at = 1; at < limits.bytes / limits.itemBytes; at++) a.model.watched(`todo/large ${at}`, stored);
   expect(() => a.model.edit('last', set(large), '')).toThrow('at most 100000000 bytes');
   a.edit(patch({ title: 'black tea' }));
 
-  a.model.restore('last', stored);
+  a.model.watched('todo/last', stored);
   expect(() => a.begin(patch({ title: 'black tea with milk' }))).toThrow(OverloadedError);
   a.edit(patch({ title: 'rum' }));
   a.model.edit('last', deletion, '');

@@ -83,10 +83,6 @@ export class CollectionModel<Ticket> {
   readonly #prefix: string;
   readonly #editor: string;
   readonly #stored = new Map<string, StoredItem>();
-  /** Items of which a receipt or a get has told more than the watch so far. */
-  readonly #aheadOfWatch = new Set<string>();
-  /** Those of them with a version that the watch does not know. It would not yield the deletion of that version. */
-  readonly #unwatched = new Set<string>();
   readonly #editing = new Map<string, Editing<Ticket>>();
   /** Items with queued edits. */
   readonly #queued = new Set<string>();
@@ -113,7 +109,7 @@ export class CollectionModel<Ticket> {
     return this.#unreadable;
   }
 
-  /** The state of each key without pending edits, also of deleted ones: the content of the tab's copy. */
+  /** The state of each key without pending edits, also of deleted ones. */
   get storedItems(): ReadonlyMap<string, StoredItem> {
     return this.#stored;
   }
@@ -121,11 +117,6 @@ export class CollectionModel<Ticket> {
   /** The number of edits that have not ended. */
   get pending(): number {
     return this.#pending;
-  }
-
-  /** Whether a version is shown that the watch does not know. If that lasts, the driver begins a new watch ([COLL-2]). */
-  get hasUnwatched(): boolean {
-    return this.#unwatched.size > 0;
   }
 
   /** The ids whose stored state, shown fields or conflicts may have changed since the last call. */
@@ -146,35 +137,12 @@ export class CollectionModel<Ticket> {
     return conflicts;
   }
 
-  /** An item of the tab's copy. Call it before the watch begins. */
-  restore(id: string, stored: StoredItem): void {
-    this.#stored.set(id, stored);
-    this.#show(id);
-  }
-
-  /** Returns the `known` of a new watch, which replaces the last one. */
-  beginWatch(): [key: string, context: Context][] {
-    this.#aheadOfWatch.clear();
-    this.#unwatched.clear();
-    return Array.from(this.#stored, ([id, { context }]) => [this.#prefix + id, context]);
-  }
-
-  /** The latest state of a key, from the watch of the prefix. It replaces the state from the copy. */
+  /** The latest state of a key, from the watch of the prefix. It has all puts of this tab that have a receipt ([PREFIX-8]). */
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
-    const watched = storedItemOf(versions);
-    const ahead = this.#aheadOfWatch.has(id) ? this.#stored.get(id) : undefined;
-    const stored = ahead ? joinStored(key, watched, ahead) : watched;
-    if (stored === watched) this.#aheadOfWatch.delete(id);
-    if (stored === watched || !hasOtherVersion(stored, watched)) this.#unwatched.delete(id);
+    const stored = storedItemOf(versions);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
-    this.#show(id);
-  }
-
-  /** The result of a get of the item's key. */
-  read(id: string, versions: KeyVersions): void {
-    this.#learn(id, storedItemOf(versions));
     this.#show(id);
   }
 
@@ -243,7 +211,10 @@ export class CollectionModel<Ticket> {
   /** The put has a receipt with this context. Returns the edits that have succeeded. */
   stored(put: ItemPut, context: Context): readonly Ticket[] {
     const flight = this.#flightOf(put);
-    this.#learn(put.id, storedByReceipt(put.key, flight.text, context));
+    // The driver may take the receipt before the watch's result of the same moment.
+    const written = storedByReceipt(put.key, flight.text, context);
+    const known = this.#stored.get(put.id);
+    this.#stored.set(put.id, known ? joinStored(put.key, known, written) : written);
     return this.#end(flight);
   }
 
@@ -320,18 +291,6 @@ export class CollectionModel<Ticket> {
     return tickets;
   }
 
-  /** Merges a state that the watch may not have brought yet. Until it has, older states from the watch do not replace this one. */
-  #learn(id: string, news: StoredItem): void {
-    const key = this.#prefix + id;
-    const known = this.#stored.get(id);
-    const stored = known ? joinStored(key, known, news) : news;
-    if (stored === known || isForgotten(key, stored)) return;
-    this.#stored.set(id, stored);
-    this.#aheadOfWatch.add(id);
-    if (hasOtherVersion(stored, known)) this.#unwatched.add(id);
-    else if (stored.dots.length === 0) this.#unwatched.delete(id);
-  }
-
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
   siblingsOf(id: string): readonly string[] {
     const { texts = [], dots = [] } = this.#stored.get(id) ?? {};
@@ -388,9 +347,6 @@ export class CollectionModel<Ticket> {
     return flight;
   }
 }
-
-const hasOtherVersion = ({ dots }: StoredItem, than: StoredItem | undefined): boolean =>
-  dots.some((dot) => !than?.dots.includes(dot));
 
 /** Two puts of an item may be under way at once, since they merge. A delete needs the receipt of the put before it, and the reverse. */
 function canOvertake({ flights, queue }: Editing<unknown>): boolean {

@@ -1,8 +1,7 @@
-/** What a collection needs of its store and its page beside requests: a place for its copy, and a warning before they close ([COLL-12]). */
+/** What a collection needs of its store and its page beside requests: a warning before they close ([COLL-12]). */
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { attachmentsOf } from '../store/attachments.ts';
-import { CollectionCopy } from './copy.ts';
 
 /** The codec of the store does not matter. */
 export type CollectionStore = Pick<Store<unknown>, 'bytes' | 'closed'>;
@@ -15,12 +14,6 @@ export interface SurroundingEvents {
   /** The page is being left, or is back from the back/forward cache. */
   pageLeft(isLeft: boolean): void;
   storeClosed(reason: unknown): void;
-}
-
-/** Undefined if the store's data are not in IndexedDB, as in Node. */
-export function copyOf(store: CollectionStore, prefix: string): CollectionCopy | undefined {
-  const names = attachmentsOf(store)?.copyDatabases;
-  return names && new CollectionCopy(prefix, names);
 }
 
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';

@@ -1,7 +1,7 @@
 /** The requests of a node's clients, and the replies. All plain data. */
 import type { RingSettings } from './config.ts';
 import type { Dot, NodeId } from './ids.ts';
-import type { MessageOf, PutOutcome } from './message.ts';
+import type { MessageOf, PagedState, PutOutcome } from './message.ts';
 import type { PrefixStatus } from './prefix-messages.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
@@ -40,7 +40,16 @@ export type ClientRequest =
   | { readonly kind: 'keys'; readonly prefix: string; readonly after: string }
   /** Replies come until `unwatch` with the same id. */
   | { readonly kind: 'watch'; readonly key: string }
-  | { readonly kind: 'watch-prefix'; readonly prefix: string; readonly known: readonly KnownKey[] }
+  /** With `hold`, the node holds the prefix, and the watcher reads the node's replica ([HOLD-2]). */
+  | {
+      readonly kind: 'watch-prefix';
+      readonly prefix: string;
+      readonly known: readonly KnownKey[];
+      readonly hold?: boolean;
+    }
+  /** Holds a prefix ([HOLD-1]). `states`: keys of it from another storage of this device. */
+  | { readonly kind: 'hold'; readonly prefix: string; readonly states?: readonly PagedState[] }
+  | { readonly kind: 'release'; readonly prefix: string }
   | { readonly kind: 'unwatch'; readonly watch: number }
   /** Enters the ring: founds it if no history is known, else joins or resumes. */
   | {
@@ -53,6 +62,8 @@ export type ClientRequest =
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
+export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }>;
+export type HoldRequest = Extract<ClientRequest, { kind: 'hold' }>;
 export type PutRequest = Extract<ClientRequest, { kind: 'put' }>;
 
 /** The result of a get. */
@@ -92,6 +103,8 @@ export type ClientReply =
       readonly kind: 'prefix';
       readonly changes: readonly (readonly [key: string, state: KeyState<Version>])[];
       readonly status: PrefixStatus;
+      /** Set while further keys of a held prefix are being read from the node's disk. */
+      readonly isReading?: true;
     }
   /** The last reply of a prefix watch ([PREFIX-9]). */
   | { readonly kind: 'prefix-refused'; readonly why: PrefixRefusal }

@@ -19,13 +19,17 @@ import { Gateways } from './crowd/gateways.ts';
 import { Links } from './crowd/links.ts';
 import { Topics } from './crowd/topics.ts';
 import { Environment, type Sources } from './environment.ts';
+import { Holds } from './hold/holds.ts';
+import { Refills } from './hold/refills.ts';
 import type { NodeId } from './ids.ts';
 import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
+import { PrefixClients } from './prefix/prefix-clients.ts';
 import { PrefixWatches } from './prefix/prefix-watches.ts';
 import { ReplicaFeeds } from './prefix/replica-feeds.ts';
+import { SharedFeeds } from './prefix/shared-feeds.ts';
 import { Subscriptions } from './prefix/subscriptions.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
 import { DirectLinks } from './relay/direct-links.ts';
@@ -59,7 +63,12 @@ export function compose(options: NodeOptions) {
   const env = new Environment(options, sources);
   const peers = composePeers(env);
   const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
-  Object.assign(sources, { ...peers, uptime, replica } satisfies Sources);
+  Object.assign(sources, {
+    ...peers,
+    uptime,
+    replica,
+    holds: { covers: (key) => holds.covers(key) },
+  } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing);
@@ -67,15 +76,42 @@ export function compose(options: NodeOptions) {
   const sender = new StateSender(env, replica, values);
   const answers = new ReplicaAnswers(env, replica, values, handOff);
 
-  const prefixWatches = new PrefixWatches(env, replica);
+  const prefixWatches = new PrefixWatches(env);
   const feeds = new ReplicaFeeds(env, replica, values, loader, (partition) => handOff.hasAllThatIsLeft(partition));
-  const subscriptions = new Subscriptions(env, replica, { own: feeds, shared: prefixWatches });
+  const shared = new SharedFeeds(env, replica.reaped, prefixWatches);
+  const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
   const writer = new Writer(env.limits, env.random);
+  const refills = new Refills(env, replica, sender);
+  const holds: Holds = new Holds({
+    env,
+    replica,
+    loader,
+    feeds,
+    watches: prefixWatches,
+    refills,
+    merge: (key, state) => {
+      writer.hears(key, state.seen);
+      return answers.hold(key, state);
+    },
+    note: () => noteAlive(),
+  });
+  const noteAlive = (): void => {
+    const alive = uptime.note(env.now);
+    if (!alive || !replica.isOpen) return;
+    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.toStore(), ...holds.toStore() } }, false);
+  };
+  const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
+
   const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget);
   const seenHere = (key: string) => replica.state(key).seen;
-  const puts = new Puts(env, writer, budget, seenHere, (key, write) => prefixWatches.wrote({ key, ...write }));
+  const puts = new Puts(env, writer, budget, seenHere, (key, write, reply) =>
+    holds.wrote(key, write, () => {
+      prefixClients.wrote(key, write);
+      reply();
+    }),
+  );
   const gets = new Gets(env, writer, loads, budget, replica);
   const takesPages = (node: NodeId) =>
     node === env.self || (peers.directLinks.knows(node, 'requestPages') && peers.detector.via(node) === undefined);
@@ -108,6 +144,7 @@ export function compose(options: NodeOptions) {
     inspect: inspections,
     list: listings,
     hint: hints,
+    refill: refills,
     sync,
   };
   return {
@@ -134,12 +171,16 @@ export function compose(options: NodeOptions) {
     listings,
     watches,
     prefixWatches,
+    prefixClients,
+    holds,
+    refills,
+    noteAlive,
     feeds,
     subscriptions,
     topics: new Topics(env, watches, replica),
     presence: new PresenceExchange(env, peers.detector, peers.directLinks),
     forgetting,
-    reapedSync: new ReapedSync(env, replica, forgetting),
+    reapedSync: new ReapedSync(env, replica, forgetting, (peer) => subscriptions.isHolder(peer)),
     hints,
     sync,
     syncAnswers,

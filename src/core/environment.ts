@@ -37,6 +37,7 @@ export interface Sources {
     readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
   };
+  readonly holds: { covers(key: string): boolean };
   readonly crowd: {
     readonly isOn: boolean;
     readonly isVisitor: boolean;
@@ -178,6 +179,11 @@ export class Environment {
   /** Whether this node is a primary of the partition. */
   owns(partition: Partition): boolean {
     return this.preference(partition).primaries.includes(this.self);
+  }
+
+  /** Whether this node holds a prefix of the key, whoever owns the key ([HOLD-1]). */
+  holds(key: string): boolean {
+    return this.#sources.holds.covers(key);
   }
 
   /** Whether the node owns every partition ([KEEP-1]). This node knows that of itself also while it is out. */

@@ -32,6 +32,8 @@ export const limits = {
   prefixWatches: 64,
   sharedPrefixes: 256,
   servedPrefixes: 1024,
+  /** [HOLD-7] Prefixes that a node holds. Above it, the node releases the one that was not used for longest. */
+  heldPrefixes: 256,
   /** [PREFIX-9] Keys and bytes of values in all prefix watches of a store. A gateway has as much again for its visitors. */
   prefixKeys: 250_000,
   prefixBytes: 134_217_728,

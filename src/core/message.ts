@@ -178,7 +178,7 @@ export type Relayed =
       readonly live: readonly Told[];
       /** False while this node may lack what other holders have ([XFER-1]). */
       readonly settled: boolean;
-      /** Set if the sender has lost some of the key: other nodes may have it. */
+      /** Set if the answer does not count towards R: the sender has lost some of the key, or only holds it ([HOLD-4]). */
       readonly lost?: true;
       readonly hintFor?: readonly NodeId[];
       /** In a crowd, if not `settled`: the old owners, of which a visitor knows nothing ([GET-9]). */
@@ -221,6 +221,7 @@ export type Relayed =
       readonly live: readonly Told[];
       /** As in `fetched`. */
       readonly settled: boolean;
+      readonly lost?: true;
       /** From a gateway: the number of this state. */
       readonly shared?: number;
     }

@@ -120,9 +120,13 @@ export class RingNode {
       case 'watch':
         return watches.watch(id, request.key);
       case 'watch-prefix':
-        return this.#parts.prefixWatches.watch(id, request);
+        return this.#parts.prefixClients.watch(id, request);
+      case 'hold':
+        return this.#parts.holds.hold(id, request);
+      case 'release':
+        return this.#parts.holds.release(id, request.prefix);
       case 'unwatch':
-        this.#parts.prefixWatches.unwatch(request.watch);
+        this.#parts.prefixClients.unwatch(request.watch);
         return watches.unwatch(request.watch);
       case 'join':
         return this.#reactions.join(id, request.time);
@@ -309,7 +313,7 @@ export class RingNode {
   // For observers
 
   /** The ring and its times, as this node knows them. */
-  get env(): Pick<Environment, 'ring' | 'times'> {
+  get env(): Pick<Environment, 'ring' | 'times' | 'holds'> {
     return this.#parts.env;
   }
 

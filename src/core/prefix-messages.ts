@@ -23,6 +23,10 @@ export type Completeness =
 export interface SourceSummary {
   /** The checksum of the keys in the partitions that the source owns. A gateway sums up all partitions. */
   readonly checksum: number;
+  /** Set if the source holds the prefix: the checksum of all its keys ([HOLD-3]). */
+  readonly held?: number;
+  /** The exact checksum of the keys that the source holds, or else owns. Gateways and earlier builds leave it out. */
+  readonly exact?: number;
   readonly completeness: Completeness;
 }
 
@@ -30,7 +34,7 @@ export interface SourceSummary {
 export type KeyQuestion = readonly [key: string, dots: readonly Dot[], wanted: readonly Dot[]];
 
 export type PrefixQuery =
-  | { readonly kind: 'checksums'; readonly ranges: readonly BucketRange[] }
+  | { readonly kind: 'checksums'; readonly ranges: readonly BucketRange[]; readonly exact?: true }
   /** The states of all keys in the ranges, also of deleted ones. `brief`: without values. */
   | { readonly kind: 'list'; readonly ranges: readonly BucketRange[]; readonly brief: boolean }
   | { readonly kind: 'keys'; readonly keys: readonly KeyQuestion[] };
@@ -44,6 +48,8 @@ export type PrefixMessage =
       readonly prefix: string;
       readonly lease: number;
       readonly shared: boolean;
+      /** Whether the sender holds the prefix. An earlier build leaves it out, and compares only the keys that its source owns. */
+      readonly holds?: boolean;
     }
   /** The keys that have changed, or the answer to a `prefix-watch`. The next one comes only when this one is confirmed. */
   | {

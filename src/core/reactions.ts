@@ -74,8 +74,10 @@ export class Reactions {
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
-    env.slices.begin('load', this.#load());
     this.#parts.feeds.reopened();
+    if (isFirst) this.#parts.holds.opened(opened.alive);
+    else this.#parts.holds.reopened();
+    env.slices.begin('load', this.#load());
     puts.diskOpened();
     this.ringMayHaveChanged();
   }
@@ -100,6 +102,7 @@ export class Reactions {
   #isKnown(): void {
     const { env, membership, hints } = this.#parts;
     hints.reassign();
+    this.#parts.holds.reassign();
     membership.announce();
     for (const peer of env.linked()) membership.greet(peer);
     this.compareAll();
@@ -114,6 +117,7 @@ export class Reactions {
     const changes = complete ? replica.changesOf(write) : [];
     replica.ended(write, complete, env.now);
     this.#parts.feeds.stored(changes);
+    this.#parts.holds.writeEnded(write, complete);
     // After the replica: the comparison that follows a pull needs the trees with this write.
     this.#parts.pulls.writeEnded(write, complete);
   }
@@ -205,6 +209,7 @@ export class Reactions {
     else for (const part of [hints, sync]) part.forget(peer);
     for (const part of [handOff, gets]) part.forget(peer);
     this.#parts.pulls.forget(peer);
+    this.#parts.refills.forget(peer);
   }
 
   /** Gives up the hints and repairs that are under way, unless the suspect is back. */
@@ -279,6 +284,7 @@ export class Reactions {
     this.#parts.pulls.ringChanged(membership.withManyKeys());
     this.#linksMayHaveChanged();
     hints.reassign();
+    this.#parts.holds.reassign();
     // Peers are told what this node holds by the new ring, and nothing by the old one.
     const toTell = new Set(membership.announce() ? [] : membership.toTell());
     const partners = handOff.partners();
@@ -313,6 +319,8 @@ export class Reactions {
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
     watches.remind();
+    this.#parts.holds.tick();
+    this.#parts.refills.tick();
     this.#parts.subscriptions.tick();
     this.#parts.feeds.update();
     this.#parts.prefixWatches.update();
@@ -367,10 +375,7 @@ export class Reactions {
   }
 
   noteAlive(): void {
-    const { env, uptime, replica, handOff } = this.#parts;
-    const alive = uptime.note(env.now);
-    if (!alive || !replica.isOpen) return;
-    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.toStore() } }, false);
+    this.#parts.noteAlive();
   }
 
   /** A new node notes the room's time as soon as it can: its tab may be closed before it has joined. */
@@ -400,6 +405,8 @@ export class Reactions {
   leave(request: number): void {
     this.#leaving.push(request);
     this.#parts.lifecycle.leave();
+    this.#parts.prefixWatches.update();
+    this.#parts.holds.reassign();
     this.ringMayHaveChanged();
     this.#tryLeave();
   }
@@ -432,7 +439,7 @@ export class Reactions {
     // soon, even if it was removed or had left ([ID-2]). So can a node that is out, when it comes back.
     if (this.#meetsStayingNode) this.#metAt = env.now;
     const isAlone = this.#metAt === undefined || env.now - this.#metAt > env.times.heirAfter;
-    const isAwaited = out.size > 0 && replica.size > 0;
+    const isAwaited = out.size > 0 && replica.size + replica.heldOnly.size > 0;
     const isLast = members.size === 0 && !isAwaited && isAlone && membership.agreesWithAll;
     // If this node was a visitor, peers need not know that it has left.
     const isTold = !known.has(env.self) || membership.isTold;

@@ -10,6 +10,7 @@ import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { PutPages } from './coordinator/put-pages.ts';
 import { Watches } from './coordinator/watch.ts';
+import { Refills } from './hold/refills.ts';
 import { Detector } from './membership/detector.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
@@ -97,6 +98,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   inspect: Inspections,
   list: Listings,
   hint: Hints,
+  refill: Refills,
   sync: Sync,
 };
 const messageParts = [

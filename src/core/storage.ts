@@ -14,6 +14,8 @@ import type { KeyState } from './version/state.ts';
 export interface Entry extends KeyState {
   /** The absent owners; empty for a plain copy. */
   readonly hintFor: readonly NodeId[];
+  /** Set if the node keeps the key only because it holds its prefix ([HOLD-4]). Without it, the node hands the key over first. */
+  readonly heldOnly?: true;
 }
 
 /** One change of the database. */
@@ -82,6 +84,8 @@ export interface Alive {
   readonly partial?: readonly Partition[];
   /** The hash of the ring for which `partial` holds. Earlier builds leave it out. */
   readonly ring?: string;
+  /** The prefixes that the node holds, in the order of their last use ([HOLD-1]); left out if there are none. */
+  readonly holds?: readonly string[];
 }
 
 /** The stored entries of some keys. */

@@ -28,3 +28,10 @@ export function md5Of(text: string): Uint8Array {
 
 /** 16 hex digits. */
 export const digest = (text: string): string => bytesToHex(md5Of(text).subarray(0, 8));
+
+/** FNV-1a over UTF-16 code units, 32 bits. It notices changes, and is no protection against forgery. */
+export function checksumOf(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash >>> 0;
+}

@@ -68,6 +68,8 @@ export type HeldRole = 'primary' | 'hint' | 'extra';
 export interface Held {
   readonly key: string;
   readonly role: HeldRole;
+  /** Set for an `extra` that the node keeps because it holds the key's prefix, and does not hand over. */
+  readonly heldOnly?: true;
 }
 
 /** Where a key is stored, and why there. */
@@ -157,6 +159,7 @@ export function explanationOf({ env, replica }: Pick<Subsystems, 'env' | 'replic
 export function* heldBy({ env, replica }: Pick<Subsystems, 'env' | 'replica'>): Generator<Held> {
   for (const [key, { entry, partition }] of replica.keys()) {
     if (entry.live.length === 0) continue;
-    yield { key, role: entry.hintFor.length > 0 ? 'hint' : env.owns(partition) ? 'primary' : 'extra' };
+    const role = entry.hintFor.length > 0 ? 'hint' : env.owns(partition) ? 'primary' : 'extra';
+    yield entry.heldOnly ? { key, role, heldOnly: true } : { key, role };
   }
 }

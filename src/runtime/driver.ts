@@ -10,7 +10,7 @@ import { nextTask } from '../async/next-task.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import { Batcher, type Released } from '../core/batching/batcher.ts';
 import { ClientLoad, isBatchable } from '../core/batching/client-load.ts';
-import type { ClientReply, ClientRequest, KnownKey } from '../core/client-requests.ts';
+import type { ClientReply, ClientRequest, WatchPrefixRequest } from '../core/client-requests.ts';
 import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
@@ -256,8 +256,8 @@ export class Driver {
   }
 
   /** The same for the changes of all keys of a prefix. */
-  watchPrefix(prefix: string, known: readonly KnownKey[], reply: (reply: ClientReply) => void): () => void {
-    return this.#subscribe({ kind: 'watch-prefix', prefix, known }, reply);
+  watchPrefix(watch: Omit<WatchPrefixRequest, 'kind'>, reply: (reply: ClientReply) => void): () => void {
+    return this.#subscribe({ kind: 'watch-prefix', ...watch }, reply);
   }
 
   #subscribe(request: ClientRequest, reply: (reply: ClientReply) => void): () => void {

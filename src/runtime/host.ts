@@ -3,6 +3,7 @@
 import type { Ports } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
+import type { PagedState } from '../core/message.ts';
 import type { Bucket } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
 
@@ -23,10 +24,10 @@ export interface NodeClaim {
   readonly lost: Promise<void>;
 }
 
-/** Where a browser keeps the copies of the room's collections ([COLL-2]). */
+/** The copies of the room's collections that 1.0.0 has left in a browser ([HOLD-9]). */
 export interface Copies {
-  /** The name of their database, then the names that it had under earlier secrets. */
-  readonly databases: () => readonly string[];
+  /** Passes all their keys to `hold`, and then deletes them. If that fails, they stay for the next opening. Never rejects. */
+  moveTo(hold: (prefix: string, states: readonly PagedState[]) => Promise<void>): Promise<void>;
   /** Deletes them all. Never rejects. */
   remove(): Promise<void>;
 }

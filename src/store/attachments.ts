@@ -11,8 +11,6 @@ type Flush = () => Promise<unknown> | undefined;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
 export interface Attachments {
-  /** The names of the database for the copies of collections, newest first. Undefined if the host has no such database. */
-  readonly copyDatabases: (() => readonly string[]) | undefined;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
   /** The number of collections that are open: each has one flush. */
@@ -23,10 +21,9 @@ export interface Attachments {
 
 export const attachmentsOf = (store: object): Attachments | undefined => Reflect.get(store, attachments);
 
-export function createAttachments(copyDatabases: Attachments['copyDatabases'], closed: AbortSignal): Attachments {
+export function createAttachments(closed: AbortSignal): Attachments {
   const flushes = new Set<Flush>();
   return {
-    copyDatabases,
     beforeClose(flush) {
       flushes.add(flush);
       return () => void flushes.delete(flush);

@@ -49,6 +49,7 @@ import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-req
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
+import { type HoldPort, holdPort } from './hold-prefix.ts';
 import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
 import { KeyRequests } from './key-requests.ts';
 import { KeyedQueue } from './keyed-queue.ts';
@@ -69,7 +70,7 @@ import {
   givenOptions,
   isObject,
 } from './validation.ts';
-import { knownOf, type PrefixSource, watchPrefix } from './watch-prefix.ts';
+import { checkedWatch, type PrefixSource, watchPrefix } from './watch-prefix.ts';
 import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
@@ -95,6 +96,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly closed: AbortSignal;
   readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
   readonly [attachments]: Attachments;
+  readonly [holdPort]: HoldPort = async (request) => void expectReply(await this.#driver.request(request), 'done');
   readonly [presencePort] = new PresencePort((own) => this.#driver.presence(own));
   #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
@@ -116,7 +118,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
-    this[attachments] = createAttachments(host.copies?.databases, closed);
+    this[attachments] = createAttachments(closed);
     const commits = new RecentCommits(this.#driver.traces, deadlines);
     this.#digests = new DigestExchange(deadlines, host.ports.transport, () => {
       const now = () => ({ at: deadlines.now(), commits: commits.list() });
@@ -150,6 +152,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     // From here on, other nodes may know this one as a member.
     this.#shutdown.leavesNothing = false;
     await joinRing(this.#driver);
+    await this.#host.copies?.moveTo((prefix, states) => this[holdPort]({ kind: 'hold', prefix, states }));
     // A node that was alone needs no links, but its answers are `under` until the introducer has confirmed that ([PUT-16]).
     if (stored === 'history' && this.#requireNode().env.ring.members.size === 1)
       await this.#driver.introducedWithin(aloneWaitMs);
@@ -286,14 +289,14 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   watchPrefix(prefix: string, options: WatchPrefixOptions = {}, codec = this.#codec): AsyncIterable<PrefixChanges<T>> {
-    const { signal, known } = this.#checkOptions(options);
-    const entries = knownOf(prefix, known);
+    const given = this.#checkOptions(options);
+    const watch = checkedWatch(prefix, given);
     const source: PrefixSource<T> = {
       driver: this.#driver,
       codec,
       saw: (key, context) => this.#requests.session.saw(key, context),
     };
-    return { [Symbol.asyncIterator]: () => watchPrefix(source, prefix, entries, [this.closed, signal]) };
+    return { [Symbol.asyncIterator]: () => watchPrefix(source, watch, [this.closed, given.signal]) };
   }
 
   view(): NodeView {
@@ -324,7 +327,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   async *held(): AsyncIterable<{ key: string; role: HeldRole }> {
     this.closed.throwIfAborted();
     const node = this.#requireNode();
-    // A store opens before its node has read all its keys ([STO-7], [STO-20]).
+    // A store opens before its node has read all its keys ([STO-7]).
     if (node.isReading) await this.#driver.until(() => !node.isReading, node.env.times.requestTimeout);
     for (const { key, role } of node.held()) {
       yield { key, role };

@@ -14,7 +14,7 @@ import type { Driver } from '../runtime/driver.ts';
 import { encodeToken } from '../wire/token.ts';
 import { decodedValue, decodeErrorOf, expectReply, seenIn } from './answers.ts';
 import { Latest, type Signals } from './latest.ts';
-import { checkKey, describeValue, isObject } from './validation.ts';
+import { checkKey, describeValue, type Given, isObject } from './validation.ts';
 
 type KnownEntry = readonly [key: string, context: Context];
 
@@ -37,9 +37,22 @@ const refusals: Readonly<Record<PrefixRefusal, string>> = {
   peer: 'another tab of the room serves too many prefixes, keys or bytes to its watchers: watch fewer prefixes in this room, or prefixes with less data',
 };
 
-/** Checks the prefix, and copies `known`: the caller may change it while the watch begins. */
-export function knownOf(prefix: string, known: WatchPrefixOptions['known'] = []): KnownEntry[] {
+interface CheckedWatch {
+  readonly prefix: string;
+  readonly entries: readonly KnownEntry[];
+  readonly hold: boolean;
+}
+
+export function checkedWatch(prefix: string, { known, hold = false }: Given<WatchPrefixOptions>): CheckedWatch {
   if (prefix !== '') checkKey(prefix);
+  if (typeof hold !== 'boolean') throw new TypeError(`hold must be true or false, not ${describeValue(hold)}`);
+  if (hold && known !== undefined)
+    throw new TypeError('known cannot be combined with hold, since the node has the keys itself: leave known out');
+  return { prefix, entries: knownOf(prefix, known), hold };
+}
+
+/** Copies `known`: the caller may change it while the watch begins. */
+function knownOf(prefix: string, known: WatchPrefixOptions['known'] = []): KnownEntry[] {
   if (!isObject(known) || !(Symbol.iterator in known))
     throw new TypeError(`known must be a list or a Map of keys and contexts, not ${describeValue(known)}`);
   const entries: KnownEntry[] = [];
@@ -59,8 +72,7 @@ export function knownOf(prefix: string, known: WatchPrefixOptions['known'] = [])
 
 export function watchPrefix<T>(
   source: PrefixSource<T>,
-  prefix: string,
-  entries: readonly KnownEntry[],
+  { prefix, entries, hold }: CheckedWatch,
   signals: Signals,
 ): AsyncIterator<PrefixChanges<T>> {
   const { driver } = source;
@@ -68,16 +80,19 @@ export function watchPrefix<T>(
   let unwatch = (): void => driver.deadlines.clear(deadline);
   const latest = new Latest<PrefixChanges<T>>(() => unwatch());
   let last: PrefixChanges<T> | undefined;
+  let hasYielded = false;
 
   const show = (reply: ClientReply): void => {
     if (reply.kind === 'prefix-refused') throw new OverloadedError(refusals[reply.why]);
-    const { changes, status } = expectReply(reply, 'prefix');
-    const waiting = latest.waiting > 0 ? last : undefined;
+    const { changes, status, isReading } = expectReply(reply, 'prefix');
+    const waiting = latest.waiting > 0 || !hasYielded ? last : undefined;
     last = { changes: waiting?.changes ?? new Map(), status };
     for (const [key, state] of changes) {
       source.saw(key, contextOf(state));
       last.changes.set(key, changeOf(key, state, source.codec));
     }
+    if (isReading) return;
+    hasYielded = true;
     latest.push(last);
   };
   const orEnd = (work: () => void): void => {
@@ -92,7 +107,7 @@ export function watchPrefix<T>(
     const next = entries.slice(known.length, known.length + contextsAtOnce);
     for (const [key, context] of next) known.push([key, seenIn(context, key)]);
     if (known.length < entries.length) driver.deadlines.set(deadline, driver.deadlines.now(), () => orEnd(begin));
-    else unwatch = driver.watchPrefix(prefix, known.splice(0), (reply) => orEnd(() => show(reply)));
+    else unwatch = driver.watchPrefix({ prefix, known: known.splice(0), hold }, (reply) => orEnd(() => show(reply)));
   };
   orEnd(begin);
   latest.endWith(signals);

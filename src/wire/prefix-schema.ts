@@ -24,6 +24,8 @@ export const keyedStates = listOf(
 
 export const sourceSummary = v.object({
   checksum: counter,
+  held: v.exactOptional(counter),
+  exact: v.exactOptional(counter),
   completeness: v.variant('kind', [
     v.object({ kind: v.literal('replica'), ring: hash, partial: partitions }),
     v.object({ kind: v.literal('gateway'), status: v.picklist(['loading', 'live', 'offline']) }),
@@ -31,7 +33,7 @@ export const sourceSummary = v.object({
 });
 
 export const prefixQuery = v.variant('kind', [
-  v.object({ kind: v.literal('checksums'), ranges }),
+  v.object({ kind: v.literal('checksums'), ranges, exact: v.exactOptional(v.literal(true)) }),
   v.object({ kind: v.literal('list'), ranges, brief: v.boolean() }),
   v.object({ kind: v.literal('keys'), keys: listOf(v.strictTuple([key, dots, dots]), limits.listKeys) }),
 ]);

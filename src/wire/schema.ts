@@ -117,6 +117,7 @@ const direct = {
       all: v.exactOptional(digest),
       live: told,
       settled: v.boolean(),
+      lost: v.exactOptional(v.literal(true)),
       shared: v.exactOptional(counter),
     }),
     v.check((told) => told.all !== undefined || isSound(told)),
@@ -132,7 +133,13 @@ const direct = {
       }),
     ),
   }),
-  'prefix-watch': message('prefix-watch', { id, prefix: keyOrNone, lease, shared: v.boolean() }),
+  'prefix-watch': message('prefix-watch', {
+    id,
+    prefix: keyOrNone,
+    lease,
+    shared: v.boolean(),
+    holds: v.exactOptional(v.boolean()),
+  }),
   'prefix-changed': message('prefix-changed', {
     id,
     seq: counter,

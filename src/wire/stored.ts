@@ -35,6 +35,7 @@ export const storedSchemas = {
       missed: v.exactOptional(uptime),
       partial: v.exactOptional(v.array(partition)),
       ring: v.exactOptional(v.string()),
+      holds: v.exactOptional(v.array(v.union([v.literal(''), key]))),
     }),
     reaped: v.pipe(
       v.object({ shard, records: reapedRecords }),
@@ -42,7 +43,7 @@ export const storedSchemas = {
     ),
   },
   entry: v.pipe(
-    v.object({ seen, live: versions, hintFor: nodeIds }),
+    v.object({ seen, live: versions, hintFor: nodeIds, heldOnly: v.exactOptional(v.literal(true)) }),
     v.check((state) => isSound(state)),
   ),
   value: v.instance(Uint8Array),

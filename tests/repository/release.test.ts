@@ -15,5 +15,6 @@ test('the lock file, the changelog and the names of the packed file have the ver
 });
 
 test('COMPATIBILITY has the protocol and the database of this version', () => {
-  expect(read('docs/COMPATIBILITY.md')).toContain(`| ${version} | | ${protocols.protocol} | ${databaseVersion} |`);
+  const build = read('CHANGELOG.md').includes('## [Unreleased]') ? 'unreleased' : version;
+  expect(read('docs/COMPATIBILITY.md')).toContain(`| ${build} | | ${protocols.protocol} | ${databaseVersion} |`);
 });

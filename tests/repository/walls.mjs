@@ -150,6 +150,10 @@ export const walls = {
     imports: [...ofTheCore, 'src/core/membership', 'src/core/crowd'],
   },
   'src/core/prefix': { is: 'watches of all keys of a prefix, and their sources', imports: ofTheCore, tests: [core] },
+  'src/core/hold': {
+    is: 'prefixes that a node stores, whoever owns their keys',
+    imports: [...ofTheCore, 'src/core/prefix', 'src/core/repair'],
+  },
   'src/core/presence': {
     is: 'a small state of each node, carried to all others and never stored',
     imports: ['src/core', 'src/core/membership', 'src/core/relay'],
@@ -236,7 +240,7 @@ export const walls = {
   },
   'src/browser/indexeddb': {
     is: 'the disk, by IndexedDB',
-    imports: ['src/api', 'src/async', core, 'src/runtime', 'src/wire/stored.ts', 'idb'],
+    imports: ['src/api', 'src/async', core, 'src/runtime', 'src/wire/stored.ts', 'src/wire/token.ts', 'idb'],
     tests: [...browserTests, 'e2e/builds/databases.ts', 'e2e/builds/recording.ts'],
   },
   'src/browser/identity': {

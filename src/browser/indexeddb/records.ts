@@ -32,11 +32,6 @@ const smallMax = 512;
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
 
-/** If a copy comes first, an opening still waits for this many keys: they take less time than the opening itself ([STO-20]). */
-const fewKeys = 200;
-/** In ms. So long the page and its IndexedDB are left to the copy, before the keys are read. */
-const headStartMs = 100;
-
 /** Entries that one request to IndexedDB reads. */
 const pageLength = 500;
 
@@ -69,27 +64,20 @@ export async function commit(transaction: IDBTransaction, batches: readonly Writ
   await ended;
 }
 
-/** Reads all but the values, and takes the next epoch. `isCopyFirst`: the page will show a collection from its copy, and needs no key for that. */
-export async function readAll(database: Database, isCopyFirst: boolean): Promise<Stored> {
+/** Reads all but the values, and takes the next epoch. */
+export async function readAll(database: Database): Promise<Stored> {
   const identity = takeEpoch(database);
   // It is awaited when there is something to read, which may fail sooner.
   identity.catch(() => undefined);
   const reaped = readShards(database);
   const pages = readPages(database);
   const entries: Entries = [];
-  if (isCopyFirst && (await database.getAllKeys('entries', undefined, fewKeys + 1)).length > fewKeys)
-    return { ...(await identity), ...(await reaped), entries, rest: afterHeadStart(pages) };
   while (entries.length < keysAtOnce) {
     const { value, done } = await pages.next();
     if (done) return { ...(await identity), ...(await reaped), entries };
     entries.push(...value);
   }
   return { ...(await identity), ...(await reaped), entries, rest: pages };
-}
-
-async function* afterHeadStart(pages: AsyncIterable<Entries>): AsyncGenerator<Entries, void> {
-  await new Promise((resolve) => setTimeout(resolve, headStartMs));
-  yield* pages;
 }
 
 /** Shards that cannot be read do not keep the database from opening: every member has a copy. */

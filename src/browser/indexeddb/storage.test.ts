@@ -61,28 +61,6 @@ test('[STO-7] of many keys, some come with the opening, and the rest in parts, e
   expect(found).toEqual(keys);
 });
 
-test.each([
-  [200, 200],
-  [201, 0],
-])(
-  '[STO-20] if a copy comes first, %i keys are read as %i with the opening and the rest later',
-  async (count, first) => {
-    const name = `copy first ${count}`;
-    const keys = Array.from({ length: count }, (_, i) => `key ${i + 10_000}`);
-    const writer = new IdbStorage(name);
-    await writer.open(() => undefined);
-    await writer.write({ id: 1, writes: keys.map((key) => put(key, 1)), strict: true });
-    await writer.close();
-    const storage = new IdbStorage(name, undefined, true);
-    const { entries, rest } = await storage.open(() => undefined);
-    expect(entries).toHaveLength(first);
-    const found = entries.map(([key]) => key);
-    for await (const part of rest ?? []) found.push(...part.map(([key]) => key));
-    expect(found).toEqual(keys);
-    await storage.close();
-  },
-);
-
 test('[STO-7] an opening waits for no strict commit, and still counts', async () => {
   const storage = await openStorage();
   const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');

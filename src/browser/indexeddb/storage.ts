@@ -41,7 +41,6 @@ type BeforeReopen = (name: string, wasAway: boolean) => Promise<void>;
 export class IdbStorage implements StoragePort {
   readonly #name: string;
   readonly #beforeReopen: BeforeReopen;
-  readonly #isCopyFirst: boolean;
   readonly #reads = new SharedReads();
   #database: Database | undefined;
   #hasOpened = false;
@@ -56,9 +55,7 @@ export class IdbStorage implements StoragePort {
   /** Resolves, never rejects, when all batches so far have ended. */
   #settled: Promise<unknown> = Promise.resolve();
 
-  /** `isCopyFirst`: the first opening does not wait for the keys, if they are many ([STO-20]). */
-  constructor(name: string, beforeReopen: BeforeReopen = async () => undefined, isCopyFirst = false) {
-    this.#isCopyFirst = isCopyFirst;
+  constructor(name: string, beforeReopen: BeforeReopen = async () => undefined) {
     this.#name = name;
     this.#beforeReopen = beforeReopen;
   }
@@ -82,7 +79,7 @@ export class IdbStorage implements StoragePort {
       controller.signal.throwIfAborted();
       this.#database = database;
       this.#onLost = onLost;
-      const reading = readAll(database, this.#isCopyFirst && !this.#hasOpened);
+      const reading = readAll(database);
       // `close` waits for it, as for a write.
       this.#settled = reading.catch(() => undefined);
       const opened = await reading;

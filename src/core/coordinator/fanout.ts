@@ -182,7 +182,7 @@ export const fanoutOf = (env: Environment, key: string, refusers: readonly NodeI
 
 /**
  * The nodes that a reader asks, with the old owners beside them ([XFER-1]). If no other node is
- * within reach, this node asks itself: a visitor has the writes that it took alone ([PUT-4]).
+ * within reach, this node asks itself: a visitor has the writes that it took alone ([PUT-4]). So does a holder of the key.
  */
 export function readersOf(env: Environment, key: string): Fanout {
   const partition = env.partitionOf(key);
@@ -190,7 +190,7 @@ export function readersOf(env: Environment, key: string): Fanout {
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
   // A visitor is in no preference list, and may keep writes for absent owners.
   const isKeeper = !env.ring.members.has(env.self) && env.partitionsOutsideTrees().includes(partition);
-  const former = [...env.holders(partition), ...(isKeeper ? [env.self] : [])];
+  const former = [...env.holders(partition), ...(isKeeper || env.holds(key) ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }

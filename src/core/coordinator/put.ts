@@ -62,6 +62,9 @@ export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isRepli
   readonly needed: number;
 }
 
+/** Takes each new write that a node has committed. It calls `reply` when the client may have its receipt. */
+type Acknowledged = (key: string, write: KeyState<Version>, reply: () => void) => void;
+
 /** A new put has met no fault yet. */
 const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
 
@@ -70,16 +73,15 @@ export class Puts implements CallOwner {
   readonly #writer: Writer;
   readonly #budget: HedgeBudget;
   readonly #seenHere: (key: string) => Seen;
-  readonly #acknowledged: (key: string, write: KeyState<Version>) => void;
+  readonly #acknowledged: Acknowledged;
   readonly #puts = new Map<number, Put>();
 
-  /** `acknowledged` is called with each new write that a node has committed, before its client gets the receipt. */
   constructor(
     env: Environment,
     writer: Writer,
     budget: HedgeBudget,
     seenHere: (key: string) => Seen,
-    acknowledged: (key: string, write: KeyState<Version>) => void,
+    acknowledged: Acknowledged,
   ) {
     this.#env = env;
     this.#writer = writer;
@@ -170,10 +172,9 @@ export class Puts implements CallOwner {
     if (put?.fanout.waiting.some(({ node }) => node === owner)) this.#ship(put, put.fanout.again(owner), true);
   }
 
-  /** A put of a page has met its quorum. */
-  succeed({ client, key, write }: SentPut, outcome: PutOutcome): void {
-    this.#acknowledged(key, write);
-    this.#reply(client, outcome);
+  /** A node has committed the put, and its receipt is due. */
+  succeed({ client, key, write }: Pick<Put, 'client' | 'key' | 'write'>, outcome: PutOutcome): void {
+    this.#acknowledged(key, write, () => this.#reply(client, outcome));
   }
 
   /** If no other node can take the write, this node keeps it for the owners, unless it is leaving ([PUT-4]). */
@@ -340,13 +341,14 @@ export class Puts implements CallOwner {
       this.#reply(client, { ok: false, error, acks, needed });
       return;
     }
-    // Owners may store a copied write under another name ([REAP-5]).
-    if (put.reason === 'put') this.#acknowledged(put.key, write);
     const hinted = this.#hinted(put);
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
     const kept = acks.some((node) => this.#env.isKept(node)) && { kept: true as const };
-    this.#reply(client, { ok: true, context: contextOf(write), acks, hinted, quorum, durable, needed, ...kept });
+    const outcome = { ok: true, context: contextOf(write), acks, hinted, quorum, durable, needed, ...kept } as const;
+    // Owners may store a copied write under another name ([REAP-5]).
+    if (put.reason === 'put') this.succeed(put, outcome);
+    else this.#reply(client, outcome);
   }
 
   #reply(client: number, outcome: PutOutcome): void {

@@ -163,7 +163,7 @@ export class Watches {
   }
 
   receive(from: NodeId, message: MessageOf<'changed'>): void {
-    const { key, settled, shared } = message;
+    const { key, settled, shared, lost } = message;
     const watch = this.#watches.get(key);
     const home = watch?.home?.node === from ? watch.home : undefined;
     if (shared !== undefined && home === undefined) return this.#end(key, from, true);
@@ -176,7 +176,7 @@ export class Watches {
       this.#askHome(key, home);
     } else if (!state) this.#env.out.send(from, { type: 'watch', key, lease: this.#env.times.watchLease });
     if (state === undefined) return;
-    watch.told.set(from, { ...state, settled });
+    watch.told.set(from, { ...state, settled, ...(lost && { lost }) });
     watch.isQuiet = false;
     this.#show(key, watch);
   }

@@ -1,9 +1,10 @@
 /**
- * The keys of one prefix by bucket, with a checksum for each bucket: the sum of the hashes of its keys. So a change of a key
- * costs one hash, and the checksum of a range costs the same however many keys it has.
+ * The keys of one prefix by bucket, with checksums for each bucket: the sums of the hashes of its keys. So a change of a key
+ * costs two hashes, and the checksum of a range costs the same however many keys it has.
  *
- * A key's hash covers only the names of its live versions. So a copy that has dropped a deleted key equals an owner that still
- * remembers it, and forgetting changes no checksum. The invariant: a range without a live version has the checksum 0.
+ * The plain checksum covers only the names of live versions. So a watcher that has dropped a deleted key equals an owner that still
+ * remembers it. The *exact* checksum also covers the writes that were seen, so that replicas pass their deletions on.
+ * The invariant: a range without a key has the checksums 0, and one without a live version has the plain checksum 0.
  */
 import { dotName } from '../ids.ts';
 import type { BucketRange } from '../prefix-messages.ts';
@@ -20,40 +21,86 @@ const add = (a: number, b: number): number => (a + b >= MODULUS ? a + b - MODULU
 /** 0 for equal checksums. It stays the same when both sides make the same change. */
 export const differenceOf = (a: number, b: number): number => (a >= b ? a - b : a - b + MODULUS);
 
-function hashOf(key: string, { live }: KeyContext): number {
-  if (live.length === 0) return 0;
-  const bytes = md5Of(`${live.map(({ dot }) => dotName(dot))} ${key}`);
-  return bytes.subarray(0, HASH_BYTES).reduce((hash, byte) => hash * 256 + byte, 0);
+interface Hashes {
+  readonly plain: number;
+  readonly exact: number;
+}
+
+const noHashes: Hashes = { plain: 0, exact: 0 };
+
+function hashOf(text: string): number {
+  const bytes = md5Of(text);
+  let hash = 0;
+  for (let at = 0; at < HASH_BYTES; at++) hash = hash * 256 + (bytes[at] ?? 0);
+  return hash;
+}
+
+function hashesOf(key: string, { seen, live }: KeyContext): Hashes {
+  const versions = `${live.map(({ dot }) => dotName(dot))} ${key}`;
+  return {
+    plain: live.length === 0 ? 0 : hashOf(versions),
+    exact: hashOf(`${seen.map(([writer, , spans]) => `${writer} ${spans}`)};${versions}`),
+  };
+}
+
+/** Buckets are also summed in groups of so many, since a source sums up its ranges for each page that it sends. */
+const GROUP = 16;
+
+class Sums {
+  readonly #ofBucket = new Float64Array(BUCKETS);
+  readonly #ofGroup = new Float64Array(BUCKETS / GROUP);
+
+  add(bucket: number, amount: number): void {
+    const group = Math.floor(bucket / GROUP);
+    this.#ofBucket[bucket] = add(this.#ofBucket[bucket] ?? 0, amount);
+    this.#ofGroup[group] = add(this.#ofGroup[group] ?? 0, amount);
+  }
+
+  of([from, to]: BucketRange): number {
+    let sum = 0;
+    for (let bucket = from; bucket < to; ) {
+      const isWholeGroup = bucket % GROUP === 0 && bucket + GROUP <= to;
+      sum = add(sum, (isWholeGroup ? this.#ofGroup[bucket / GROUP] : this.#ofBucket[bucket]) ?? 0);
+      bucket += isWholeGroup ? GROUP : 1;
+    }
+    return sum;
+  }
 }
 
 export class Buckets {
-  readonly #checksums = new Float64Array(BUCKETS);
-  /** By bucket, the hash of each key. */
-  readonly #hashes = new Map<number, Map<string, number>>();
+  readonly #plain = new Sums();
+  readonly #exact = new Sums();
+  /** By bucket, the hashes of each key. */
+  readonly #hashes = new Map<number, Map<string, Hashes>>();
 
   /** Without a state, the key is removed. */
   set(key: string, state: KeyContext | undefined): void {
     const bucket = bucketOf(key);
-    const hashes = this.#hashes.get(bucket) ?? new Map<string, number>();
-    const others = differenceOf(this.#checksums[bucket] ?? 0, hashes.get(key) ?? 0);
-    const hash = state ? hashOf(key, state) : 0;
-    this.#checksums[bucket] = add(others, hash);
-    if (state) hashes.set(key, hash);
+    const hashes = this.#hashes.get(bucket) ?? new Map<string, Hashes>();
+    const before = hashes.get(key) ?? noHashes;
+    const after = state ? hashesOf(key, state) : noHashes;
+    this.#plain.add(bucket, differenceOf(after.plain, before.plain));
+    this.#exact.add(bucket, differenceOf(after.exact, before.exact));
+    if (state) hashes.set(key, after);
     else hashes.delete(key);
     if (hashes.size > 0) this.#hashes.set(bucket, hashes);
     else this.#hashes.delete(bucket);
   }
 
-  checksum(ranges: readonly BucketRange[]): number {
-    let sum = 0;
-    for (const [from, to] of ranges) {
-      for (let bucket = from; bucket < to; bucket++) sum = add(sum, this.#checksums[bucket] ?? 0);
-    }
-    return sum;
+  checksum(ranges: readonly BucketRange[], isExact = false): number {
+    const sums = isExact ? this.#exact : this.#plain;
+    return ranges.reduce((sum, range) => add(sum, sums.of(range)), 0);
   }
 
   /** Deleted keys are among them. */
   keysIn(bucket: number): Iterable<string> {
     return this.#hashes.get(bucket)?.keys() ?? [];
+  }
+
+  /** The buckets in the ranges that have a key, in order. */
+  *usedIn(ranges: readonly BucketRange[]): Generator<number> {
+    for (const [from, to] of ranges) {
+      for (let bucket = from; bucket < to; bucket++) if (this.#hashes.has(bucket)) yield bucket;
+    }
   }
 }

@@ -3,7 +3,7 @@
  *
  *   checksums of ranges ─► equal: done
  *                          the watcher has nothing there: list the keys with their values
- *                          one bucket, or the source has nothing there: list the keys without values
+ *                          the watcher has few keys there, or the source has none: list the keys without values
  *                          else: split the range
  *
  * So the cost grows with the differences, and not with the keys.
@@ -11,39 +11,45 @@
 import type { Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { BucketRange, PrefixQuery } from '../prefix-messages.ts';
-import { covers } from '../version/seen.ts';
-import { bucketsIn, joined, rangeOf, rangesFrom, split } from './ranges.ts';
-import type { WatchedKeys } from './watched-keys.ts';
+import type { Feed } from './feed.ts';
+import { joined, rangeOf, rangesFrom, split } from './ranges.ts';
+
+/** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
+export type Method = 'plain' | 'exact' | 'listing';
+
+/** The states of so many keys take about as many bytes as the checksums of a split, and save a round trip. */
+const FEW_KEYS = 3;
 
 export class Comparison {
-  /** The partitions that it compares. The source owns them. Empty if it lists the source's hints and extras. */
+  /** The partitions that it compares. The source owns or holds them. Empty if it lists the source's hints and extras. */
   readonly partitions: readonly Partition[];
-  readonly #keys: WatchedKeys;
+  readonly #buckets: Feed['buckets'];
+  readonly #isExact: boolean;
   #toSum: readonly BucketRange[] = [];
   #toLoad: readonly BucketRange[] = [];
   #toList: readonly BucketRange[] = [];
 
-  private constructor(keys: WatchedKeys, partitions: readonly Partition[]) {
-    this.#keys = keys;
+  private constructor(buckets: Feed['buckets'], partitions: readonly Partition[], method: Method) {
+    this.#buckets = buckets;
     this.partitions = partitions;
+    this.#isExact = method === 'exact';
   }
 
-  /** `of`: the number of partitions of the ring. `listsAll`: also finds deleted keys, which no checksum covers. */
-  static ofOwned(keys: WatchedKeys, partitions: readonly Partition[], of: number, listsAll: boolean): Comparison {
-    const comparison = new Comparison(keys, partitions);
-    const ranges = partitions.map((partition) => rangeOf(partition, of));
-    const isEmpty = (range: BucketRange): boolean => keys.buckets.checksum([range]) === 0;
+  /** `of`: the number of partitions of the ring. */
+  static ofCovered(buckets: Feed['buckets'], partitions: readonly Partition[], of: number, method: Method): Comparison {
+    const comparison = new Comparison(buckets, partitions, method);
+    const ranges = joined(partitions.map((partition) => rangeOf(partition, of)));
     // Empty partitions between others would only make the query longer.
-    const isNew = ranges.every(isEmpty);
-    if (isNew) comparison.#toLoad = joined(ranges);
-    else if (listsAll) comparison.#toList = joined(ranges);
-    else comparison.#toSum = joined(ranges);
+    if (buckets.checksum(ranges, comparison.#isExact) === 0) comparison.#toLoad = ranges;
+    else if (method === 'listing') comparison.#toList = ranges;
+    // The source's summary has shown that the whole differs.
+    else comparison.#toSum = ranges.length === 1 ? ranges.flatMap(split) : ranges;
     return comparison;
   }
 
   /** Lists what the source has of the partitions of others. That is little, or the owners have it too. */
-  static ofForeign(keys: WatchedKeys, ranges: readonly BucketRange[]): Comparison {
-    const comparison = new Comparison(keys, []);
+  static ofForeign(buckets: Feed['buckets'], ranges: readonly BucketRange[]): Comparison {
+    const comparison = new Comparison(buckets, [], 'listing');
     comparison.#toList = ranges;
     return comparison;
   }
@@ -51,21 +57,24 @@ export class Comparison {
   /** Undefined when the comparison is over. */
   get query(): PrefixQuery | undefined {
     if (this.#toLoad.length > 0) return { kind: 'list', ranges: this.#toLoad, brief: false };
-    if (this.#toSum.length > 0) return { kind: 'checksums', ranges: this.#toSum };
+    if (this.#toSum.length > 0)
+      return { kind: 'checksums', ranges: this.#toSum, ...(this.#isExact && { exact: true }) };
     if (this.#toList.length > 0) return { kind: 'list', ranges: this.#toList, brief: true };
     return undefined;
   }
 
-  /** Takes the answer to `query`. Returns the keys of which the watcher has a version that this owner has not seen. */
-  answered(answer: MessageOf<'prefix-fetched'>): string[] {
-    if (this.#toLoad.length > 0) this.#toLoad = rangesFrom(this.#toLoad, answer.next);
-    else if (this.#toSum.length > 0) this.#summed(answer.checksums);
-    else {
-      const unseen = this.partitions.length > 0 ? this.#unseenBy(answer) : [];
-      this.#toList = rangesFrom(this.#toList, answer.next);
-      return unseen;
+  /** Takes the answer to `query`. Returns the watcher's keys that the source should have listed in it. */
+  answered({ checksums, next }: MessageOf<'prefix-fetched'>): string[] {
+    const { query } = this;
+    if (query?.kind !== 'list') {
+      this.#summed(checksums);
+      return [];
     }
-    return [];
+    if (query.brief) this.#toList = rangesFrom(query.ranges, next);
+    else this.#toLoad = rangesFrom(query.ranges, next);
+    if (this.partitions.length === 0) return [];
+    const listed = [...this.#buckets.usedIn(query.ranges)].filter((bucket) => bucket < next);
+    return listed.flatMap((bucket) => [...this.#buckets.keysIn(bucket)]);
   }
 
   #summed(checksums: readonly number[]): void {
@@ -73,11 +82,11 @@ export class Comparison {
     const toLoad: BucketRange[] = [];
     const toList = [...this.#toList];
     for (const [at, range] of this.#toSum.entries()) {
-      const own = this.#keys.buckets.checksum([range]);
+      const own = this.#buckets.checksum([range], this.#isExact);
       const theirs = checksums[at] ?? 0;
       if (own === theirs) continue;
       if (own === 0) toLoad.push(range);
-      else if (theirs === 0 || range[1] - range[0] === 1) toList.push(range);
+      else if (theirs === 0 || range[1] - range[0] === 1 || this.#hasFewKeys(range)) toList.push(range);
       else toSum.push(...split(range));
     }
     this.#toSum = toSum;
@@ -85,16 +94,8 @@ export class Comparison {
     this.#toList = joined(toList);
   }
 
-  #unseenBy({ states, next }: MessageOf<'prefix-fetched'>): string[] {
-    const seenThere = new Map(states.map(({ key, seen }) => [key, seen]));
-    const unseen: string[] = [];
-    for (const bucket of bucketsIn(this.#toList)) {
-      if (bucket >= next) break;
-      for (const key of this.#keys.buckets.keysIn(bucket)) {
-        const seen = seenThere.get(key) ?? [];
-        if (this.#keys.versions(key).some(({ dot }) => !covers(seen, dot))) unseen.push(key);
-      }
-    }
-    return unseen;
+  /** Beside few keys of a watcher without deletions, the source may have any number of deleted ones. */
+  #hasFewKeys(range: BucketRange): boolean {
+    return this.#isExact && [...this.#buckets.usedIn([range])].length <= FEW_KEYS;
   }
 }

@@ -1,11 +1,11 @@
-/** The keys of one prefix, as a source serves them: from its disk (replica-feeds.ts), or from a watch (prefix-watches.ts). */
+/** The keys of one prefix, as a source serves them: from its disk (replica-feeds.ts), or from a watch (shared-feeds.ts). */
 import type { Told } from '../message.ts';
 import type { SourceSummary } from '../prefix-messages.ts';
 import type { KeyState, Version } from '../version/state.ts';
 import type { Buckets } from './buckets.ts';
 
 export interface Feed {
-  readonly buckets: Pick<Buckets, 'checksum' | 'keysIn'>;
+  readonly buckets: Pick<Buckets, 'checksum' | 'keysIn' | 'usedIn'>;
   /** False until the feed has loaded its keys. */
   readonly isReady: boolean;
   state(key: string): KeyState<Told>;
@@ -17,8 +17,11 @@ export interface Feed {
 }
 
 export interface FeedListener {
-  /** These keys have changed. With none, only `isReady` or the completeness may have. */
-  changed(keys: readonly string[]): void;
+  /**
+   * These keys have changed. With none, only `isReady` or the summary may have. `held`: further keys that have changed, and that the
+   * node only holds. Their owners tell the watchers.
+   */
+  changed(keys: readonly string[], held?: readonly string[]): void;
   /** The feed has ended at a limit. */
   overflowed(): void;
 }

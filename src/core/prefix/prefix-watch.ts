@@ -1,91 +1,81 @@
 /**
- * One watch of a prefix ([PREFIX-1]). Its *sources* are its own node and all members within reach. A visitor in a crowd has only
- * its own node and its home.
+ * One watch of a prefix ([PREFIX-1]). Its *sources* are its own node and all peers within reach; in a crowd, only the members. A
+ * visitor in a crowd has only its own node and its home. Its *sink* is memory, or the replica of a node that holds the prefix.
  *
  *   subscribe ─► compare with the source, and fetch what differs ─► the source pushes each change
  *       └ each renewal brings the source's checksum; if that differs from the watcher's, they compare again
  *
- * The invariant: whatever was lost on the way, the watcher ends with the merge of what its sources have on disk.
+ * The invariant: whatever was lost on the way, the sink ends with the merge of what the sources have on disk. A holder also sends
+ * an owner what that owner lacks ([HOLD-3]). Another holder fetches that by its own watch.
  * Scenarios: sim/scenarios/prefix-watch.test.ts. docs/decisions/prefix-watch.md has the reasons.
  */
-import type { KnownKey } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
-import { type Dot, type NodeId, sameDot } from '../ids.ts';
-import type { MessageOf } from '../message.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf, Told } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
-import type { Replica } from '../replica/replica.ts';
 import { covers } from '../version/seen.ts';
-import { versionAt } from '../version/state.ts';
+import { type Dotted, type KeyState, lacks, merge, nothing } from '../version/state.ts';
 import { differenceOf } from './buckets.ts';
-import { Comparison } from './comparison.ts';
+import { Comparison, type Method } from './comparison.ts';
 import { isComplete, lacksOwners, mayBeApart, missesNodes, staysComplete } from './coverage.ts';
+import type { Sink } from './sink.ts';
 import { Source } from './source.ts';
-import { ValueSearches } from './value-searches.ts';
-import { WatchedKeys } from './watched-keys.ts';
 
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
 const EXAMINE_AGAIN_MS = 60_000;
 
-interface Options {
+/** The pages of one source that may be on their way to the disk. Otherwise a slow disk would let them pile up in memory. */
+const UNSAVED_PAGES = 4;
+
+export interface WatchOptions {
   readonly prefix: string;
-  readonly known: readonly KnownKey[];
-  /** Whether the watch serves visitors. It then needs the deleted keys too, which their copies may still have. */
+  readonly sink: Sink;
+  /** Whether the watch serves visitors. It then needs the deleted keys too, which they may still have. */
   readonly isShared: boolean;
-  /** Calls `resume` in a later step. */
-  readonly pause: () => void;
+  /** Whether anything waits for the watch. A hold that no client watches has no status, and rests in a crowd's visitor. */
+  readonly isWanted: () => boolean;
 }
 
 export class PrefixWatch {
   readonly prefix: string;
-  readonly keys: WatchedKeys;
   status: PrefixStatus = 'loading';
   /** Whether the watch has compared with all its sources once, or has found that it is offline. */
   hasLoaded = false;
   readonly #env: Environment;
-  readonly #replica: Pick<Replica, 'reaped'>;
-  readonly #options: Omit<Options, 'known'>;
+  readonly #sink: Sink;
+  readonly #options: WatchOptions;
+  readonly #pause: () => void;
   readonly #sources = new Map<NodeId, Source>();
-  readonly #searches = new ValueSearches(this.#sources);
-  /** The keys that have changed since `takeChanged`. */
-  readonly #changed = new Set<string>();
-  /** By key, the client's last put, until a state that is shown has seen it. */
-  readonly #ownPuts = new Map<string, Dot>();
-  /** The keys of the client's copy that are not in `keys` yet. The watch subscribes after the last one. */
-  readonly #toKnow: KnownKey[];
-  /** Its own node answers within the step. So the watch pauses after each answer, to keep steps short ([OVR-1]). */
+  /** Its own node answers within the step. So the watch pauses after each answer, to keep steps short ([OVR-5]). */
   #isPaused = false;
   /** The number of partitions by which the sources count. */
   #partitions: number;
   /** Since when the watch has been unable to become complete. */
   #shortSince: number | undefined;
 
-  constructor(env: Environment, replica: Pick<Replica, 'reaped'>, { known, ...options }: Options) {
+  /** `pause`: calls `resume` in a later step. */
+  constructor(env: Environment, options: WatchOptions, pause: () => void) {
     this.#env = env;
-    this.#replica = replica;
+    this.#sink = options.sink;
     this.#options = options;
+    this.#pause = pause;
     this.prefix = options.prefix;
-    this.keys = new WatchedKeys(env.limits.writersMax);
-    this.#toKnow = [...known];
     this.#partitions = env.ring.partitions;
   }
 
-  /** Begins the watch, or goes on after a pause. */
+  get isLoading(): boolean {
+    return !this.hasLoaded && this.#options.isWanted();
+  }
+
   resume(): void {
     this.#isPaused = false;
-    for (const [key, context] of this.#toKnow.splice(-this.#env.limits.prefixPageKeys)) this.keys.know(key, context);
-    if (this.#toKnow.length > 0) this.#options.pause();
-    else this.update();
+    this.update();
   }
 
   end(): void {
     for (const source of this.#sources.values()) source.end();
-  }
-
-  takeChanged(): string[] {
-    const changed = [...this.#changed];
-    this.#changed.clear();
-    if (!this.#options.isShared) for (const key of changed) this.keys.told(key);
-    return changed;
+    this.#sources.clear();
+    this.status = 'loading';
   }
 
   sourceOf(node: NodeId, id: number): Source | undefined {
@@ -95,10 +85,9 @@ export class PrefixWatch {
 
   /** Time has passed, nodes have come or gone, or the ring has changed. */
   update(): void {
-    if (this.#toKnow.length > 0) return;
+    if (!this.#sink.isReady || (this.#env.crowd.isVisitor && !this.#options.isWanted())) return this.end();
     this.#chooseSources();
     for (const source of this.#sources.values()) source.tick();
-    this.#searches.update();
     this.#askSources();
     this.#judge();
   }
@@ -107,15 +96,17 @@ export class PrefixWatch {
     const env = this.#env;
     const { self, ring } = env;
     const home = this.#options.isShared ? undefined : env.home;
-    const others = home === undefined ? [...ring.members.keys()].filter((node) => env.isUsable(node)) : [home];
-    const nodes = new Set([self, ...others]);
+    const peers = [...ring.members.keys(), ...(env.crowd.isOn ? [] : env.linked())];
+    const nodes = new Set([self, ...(home === undefined ? peers.filter((node) => env.isUsable(node)) : [home])]);
     for (const [node, source] of this.#sources) {
       if (nodes.has(node) && source.isHome === (node === home)) continue;
       source.end();
       this.#sources.delete(node);
+      // A holder does not push what it has fetched, and may have got more from that node than this watch has.
+      for (const other of this.#sources.values()) if (other.isHolder) other.renewSoon();
     }
     for (const node of nodes) {
-      if (!this.#sources.has(node)) this.#sources.set(node, new Source(env, this.prefix, node, node === home));
+      if (!this.#sources.has(node)) this.#sources.set(node, new Source(env, this.#options, node, node === home));
     }
     if (this.#partitions !== ring.partitions) for (const source of this.#sources.values()) source.restart();
     this.#partitions = ring.partitions;
@@ -125,71 +116,70 @@ export class PrefixWatch {
 
   changed(source: Source, message: MessageOf<'prefix-changed'>): void {
     source.changed(message);
-    for (const state of message.states) this.#hear(state, source);
+    this.#hear(source, message.states);
     this.#goOn();
   }
 
   fetched(source: Source, message: MessageOf<'prefix-fetched'>): void {
+    const sink = this.#sink;
     const query = source.answered(message);
     if (query === undefined) return;
-    if (query.kind === 'list' && source.examined?.isLasting)
-      for (const state of message.states) this.keys.doubt(state.key, state);
-    const withNews = new Set(message.states.flatMap((state) => (this.#hear(state, source) ? [state.key] : [])));
+    if (sink.kind === 'memory' && query.kind === 'list' && source.examined?.isLasting)
+      for (const state of message.states) sink.doubt(state.key, state);
+    this.#hear(source, message.states);
+    const theirs = new Map(message.states.map((state) => [state.key, state]));
     if (query.kind === 'keys') {
-      const named = new Map(message.states.map(({ key, live }) => [key, live]));
-      for (const [key, , wanted] of query.keys.slice(0, Math.max(1, message.next))) {
-        source.toAsk.delete(key);
-        const missing = this.keys.missing(key);
-        const namesMissing = missing.some(({ dot }) => versionAt(named.get(key) ?? [], dot));
-        // A page may have room for only some values. If these have come otherwise since the question, the source may have the rest.
-        const isOvertaken = wanted.some((asked) => !missing.some(({ dot }) => sameDot(dot, asked)));
-        this.#searches.answered(key, source, { hasNews: withNews.has(key) || isOvertaken, namesMissing });
-      }
+      for (const question of query.keys.slice(0, Math.max(1, message.next)))
+        this.#lookedUp(source, question, theirs.get(question[0]) ?? nothing);
     } else {
-      for (const key of source.comparison?.answered(message) ?? []) source.toAsk.add(key);
-      if (source.comparison?.query === undefined) source.comparison = undefined;
+      for (const key of source.comparison?.answered(message) ?? [])
+        this.#listed(source, key, theirs.get(key) ?? nothing);
     }
+    const write = sink.kind === 'replica' ? sink.uncommitted([...theirs.keys()]) : undefined;
+    if (write !== undefined) source.unsaved.add(write);
     if (source.node === this.#env.self) {
       this.#isPaused = true;
-      this.#options.pause();
+      this.#pause();
     }
     this.#goOn();
   }
 
-  /** A write of this node's client is on some node's disk. The watch shows it before the client gets its receipt ([PREFIX-8]). */
-  wrote(state: KeyedState): void {
-    for (const { dot } of state.live) this.#ownPuts.set(state.key, dot);
-    // Without the copy's versions of the key, the state would lack them. The sources bring the write later.
-    if (this.#toKnow.length > 0) return;
-    if (this.#hear(state, undefined) && this.keys.versions(state.key).length === 0) this.#changed.add(state.key);
-    if (this.keys.isIncomplete(state.key)) this.#goOn();
+  #hear({ questions }: Source, states: readonly KeyedState[]): void {
+    for (const { key, seen, live } of states) if (key.startsWith(this.prefix)) questions.hear(key, { seen, live });
   }
 
-  /** Returns whether the state had news. */
-  #hear({ key, ...state }: KeyedState, from: Source | undefined): boolean {
-    if (!key.startsWith(this.prefix)) return false;
-    // A source may have been away for weeks, and not have the reaped set yet ([REAP-2]).
-    const news = this.keys.hear(key, state, (merged) =>
-      this.#replica.reaped.applyTo(key, merged, merged.live, this.#env.second),
-    );
-    if (news === 'incomplete') this.#searches.begin(key, from);
-    else if (!this.keys.isIncomplete(key)) this.#searches.end(key);
-    else if (from) this.#searches.heardFrom(key, from);
-    // A visitor's copy may have a version that is deleted, and that this watch has never shown.
-    if (news === 'shown' || (news === 'seen' && this.#options.isShared)) this.#changed.add(key);
-    this.#followOwnPut(key);
-    return news !== 'same';
+  /** A source that has not seen a version may have it in its reaped set. So the watch asks before it refills. */
+  #listed(source: Source, key: string, theirs: KeyState<Told>): void {
+    if (this.#sink.context(key).live.some(({ dot }) => !covers(theirs.seen, dot))) source.questions.lookUp(key);
+    else this.#refill(source, key, theirs);
   }
 
-  /** The client knows its own version from the receipt. So it must hear that the version is gone, even if the watch has never shown it. */
-  #followOwnPut(key: string): void {
-    const dot = this.#ownPuts.get(key);
-    if (dot === undefined || this.keys.isIncomplete(key)) return;
-    const { seen, live } = this.keys.shown(key);
-    if (!covers(seen, dot)) return;
-    this.#ownPuts.delete(key);
-    const hasAllValues = live.length === this.keys.versions(key).length;
-    if (hasAllValues && versionAt(live, dot) === undefined) this.#changed.add(key);
+  #lookedUp(source: Source, question: KeyQuestion, theirs: KeyState<Told>): void {
+    // If the source has the values later, its next renewal finds them.
+    if (!source.questions.answered(question, theirs)) source.examined = undefined;
+    this.#refill(source, question[0], theirs);
+  }
+
+  #refill(source: Source, key: string, theirs: KeyState<Told>): void {
+    const sink = this.#sink;
+    if (sink.kind !== 'replica' || source.isHolder) return;
+    const own = sink.context(key);
+    // A home's watch keeps fewer deletions than a replica, so only its versions count.
+    const isLacking = source.isHome
+      ? merge<Dotted>(theirs, own).live !== theirs.live
+      : this.#env.preferenceOf(key).primaries.includes(source.node) && lacks<Dotted>(theirs, own);
+    if (isLacking) sink.refill(source.node, key, theirs);
+  }
+
+  /** A write of the sink is on disk, or the disk has refused it. */
+  writeEnded(write: number): void {
+    const waiting = [...this.#sources.values()].filter(({ unsaved }) => unsaved.delete(write));
+    if (waiting.length > 0) this.#goOn();
+  }
+
+  /** The sink has lost something that the sources have told it. */
+  compareAgain(): void {
+    for (const source of this.#sources.values()) source.compareAgain();
   }
 
   // What the watch asks
@@ -205,76 +195,77 @@ export class PrefixWatch {
   }
 
   #askSources(): void {
+    const sink = this.#sink;
+    const keys = sink.kind === 'memory' ? sink.takeQuestions() : [];
+    for (const source of this.#sources.values()) {
+      for (const key of keys) source.questions.lookUp(key);
+      // The checksums of a replica have a key only when it is on disk. Until then, another source would send it again.
+      if (source.comparison?.query === undefined && source.unsaved.size === 0) source.comparison = undefined;
+    }
     for (const source of this.#sources.values()) this.#ask(source);
-    if (this.#isIdle) this.#finishSearches();
-    if (!this.#isIdle) return;
+    if (!this.#isIdle || (sink.kind === 'replica' && sink.isRefusing)) return;
     for (const source of this.#sources.values()) {
       if (source.needsCheck && source.isSynced && source.isCurrent) this.#check(source);
     }
   }
 
-  /** Asks the sources that have come since a search has failed. If none has the values, the key gets the states that they do have. */
-  #finishSearches(): void {
-    this.#searches.update();
-    for (const key of this.#searches.failed().filter((each) => !this.keys.lacksOnlyKnown(each))) {
-      this.keys.giveUp(key);
-      this.#searches.giveUp(key);
-      // If a source has these values later, its next renewal finds them.
-      for (const source of this.#sources.values()) source.examined = undefined;
-    }
-    for (const source of this.#sources.values()) this.#ask(source);
-  }
-
   #ask(source: Source): void {
-    if (!source.isReady || source.query || (this.#isPaused && source.node === this.#env.self)) return;
+    if (!source.isReady || source.query || source.unsaved.size >= UNSAVED_PAGES) return;
+    if (this.#isPaused && source.node === this.#env.self) return;
     source.comparison ??= this.#nextComparison(source);
     const query = source.comparison?.query;
-    if (query) source.ask(query);
-    else if (source.toAsk.size > 0) this.#askForKeys(source);
-    else if (!source.hasWork && !source.isSynced) {
-      source.isSynced = true;
-      // The source may have brought versions that others have deleted. Their checksums then differ.
-      for (const other of this.#sources.values()) other.needsCheck = true;
-    }
+    if (query) return source.ask(query);
+    if (!source.questions.isEmpty) this.#askForKeys(source);
+    if (source.hasWork) return;
+    // The source may have brought versions that others have deleted, or lack. Their checksums then differ.
+    if (!source.isSynced) for (const other of this.#sources.values()) other.needsCheck = true;
+    source.isSynced = true;
   }
 
   /** A partition is compared with one source at a time. So only the first one sends its values, and the others are found equal. */
   #nextComparison(source: Source): Comparison | undefined {
+    const { buckets } = this.#sink;
     if (source.due.size > 0) {
-      const listsAll = this.#options.isShared && !source.isSynced;
-      if (!listsAll && this.#differenceTo(source) === 0) source.due.clear();
+      const method = this.#methodFor(source);
+      if (method !== 'listing' && this.#differenceTo(source) === 0) source.due.clear();
       const inTime = [...this.#sources.values()].filter(({ isLate }) => !isLate);
       const taken = new Set(inTime.flatMap(({ comparison }) => comparison?.partitions ?? []));
       const free = [...source.due].filter((partition) => !taken.has(partition));
       for (const partition of free) source.due.delete(partition);
-      if (free.length > 0) return Comparison.ofOwned(this.keys, free, this.#partitions, listsAll);
+      if (free.length > 0) return Comparison.ofCovered(buckets, free, this.#partitions, method);
     }
     const { foreign } = source;
     source.foreign = [];
-    return foreign.length > 0 ? Comparison.ofForeign(this.keys, foreign) : undefined;
+    return foreign.length > 0 ? Comparison.ofForeign(buckets, foreign) : undefined;
+  }
+
+  #methodFor({ summary, isSynced }: Source): Method {
+    const hasExact = summary?.exact !== undefined;
+    if (this.#options.isShared && !isSynced) return hasExact ? 'exact' : 'listing';
+    return this.#sink.kind === 'replica' && hasExact ? 'exact' : 'plain';
   }
 
   #askForKeys(source: Source): void {
     const { limits, self } = this.#env;
+    const inTime = [...this.#sources.values()].filter(({ isLate, isReady }) => isReady && !isLate);
     // Values that a former owner has named may be on their way from the new one.
-    const isLoading = ({ query, isLate }: Source): boolean => query?.kind === 'list' && !query.brief && !isLate;
-    if (source.node !== self && [...this.#sources.values()].some(isLoading)) return;
-    const keys: KeyQuestion[] = [];
-    let bytes = 0;
-    for (const key of source.toAsk) {
-      if (keys.length >= limits.prefixPageKeys || bytes >= limits.prefixPageBytes) break;
-      const missing = this.keys.missing(key);
-      keys.push([key, this.keys.versions(key).map(({ dot }) => dot), missing.map(({ dot }) => dot)]);
-      bytes += missing.reduce((sum, { size = 0 }) => sum + size, 0);
-    }
-    source.ask({ kind: 'keys', keys }, Math.min(bytes, limits.prefixPageBytes + limits.valueBytes));
+    if (source.node !== self && inTime.some(({ query }) => query?.kind === 'list' && !query.brief)) return;
+    const isFetched = (key: string): boolean => inTime.some(({ questions }) => questions.isFetching(key));
+    const { keys, bytes } = source.questions.next(limits, isFetched);
+    if (keys.length > 0)
+      source.ask({ kind: 'keys', keys }, Math.min(bytes, limits.prefixPageBytes + limits.valueBytes));
   }
 
   /** Undefined if the source has sent no checksum, or one of other partitions than this node expects. */
-  #differenceTo({ summary, owned }: Source): number | undefined {
-    const completeness = summary?.completeness;
-    if (!summary || (completeness?.kind === 'replica' && completeness.ring !== this.#env.ring.hash)) return undefined;
-    return differenceOf(summary.checksum, this.keys.buckets.checksum(owned));
+  #differenceTo(source: Source): number | undefined {
+    const { summary, covered, isHolder, node } = source;
+    if (this.#sink.kind === 'replica' && node === this.#env.self) return 0;
+    if (summary === undefined) return undefined;
+    const { completeness } = summary;
+    if (!isHolder && completeness.kind === 'replica' && completeness.ring !== this.#env.ring.hash) return undefined;
+    const isExact = this.#methodFor(source) === 'exact';
+    const theirs = (isExact ? summary.exact : summary.held) ?? summary.checksum;
+    return differenceOf(theirs, this.#sink.buckets.checksum(covered, isExact));
   }
 
   #check(source: Source): void {
@@ -294,6 +285,11 @@ export class PrefixWatch {
   // The status
 
   #judge(): void {
+    if (!this.#options.isWanted()) {
+      this.status = 'loading';
+      this.#shortSince = undefined;
+      return;
+    }
     const env = this.#env;
     const sources = this.#sources;
     const hasCompared = this.#isIdle && [...sources.values()].every(({ isSynced, isSilent }) => isSynced || isSilent);
@@ -305,18 +301,9 @@ export class PrefixWatch {
     this.#shortSince = isShort ? (this.#shortSince ?? env.now) : undefined;
     // A tab that has just opened gets a moment to make its links. A watch that loses owners is offline at once.
     const hasWaited = env.now - (this.#shortSince ?? env.now) >= env.times.suspectAfter;
-    if (isLive && this.#isIdle) this.#giveUpKnown();
+    if (isLive && this.#isIdle && this.#sink.kind === 'memory') this.#sink.completed();
     if (hasWaited || (isCut && this.status !== 'loading')) this.status = 'offline';
     else this.status = isLive || staysLive ? 'live' : 'loading';
     this.hasLoaded ||= this.status !== 'loading' || (hasCompared && !isShort);
-  }
-
-  /** A version of the client's copy that no source has holds up the key's changes only until the watch is live. */
-  #giveUpKnown(): void {
-    for (const key of this.#searches.failed().filter((each) => this.keys.lacksOnlyKnown(each))) {
-      this.#searches.end(key);
-      this.keys.showPart(key);
-      this.#changed.add(key);
-    }
   }
 }

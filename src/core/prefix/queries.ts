@@ -6,7 +6,7 @@ import type { BucketRange, KeyQuestion, PrefixQuery } from '../prefix-messages.t
 import type { Replica } from '../replica/replica.ts';
 import type { Feed } from './feed.ts';
 import { Page } from './page.ts';
-import { BUCKETS, bucketsIn } from './ranges.ts';
+import { BUCKETS } from './ranges.ts';
 
 type QueryAnswer = Pick<MessageOf<'prefix-fetched'>, 'checksums' | 'states' | 'next'>;
 
@@ -21,7 +21,8 @@ interface Source {
 export function answerQuery(source: Source, query: PrefixQuery, then: (answer: QueryAnswer) => void): void {
   const { feed, limits } = source;
   if (query.kind === 'checksums') {
-    return then({ checksums: query.ranges.map((range) => feed.buckets.checksum([range])), states: [], next: 0 });
+    const checksums = query.ranges.map((range) => feed.buckets.checksum([range], query.exact));
+    return then({ checksums, states: [], next: 0 });
   }
   const page = new Page(feed, limits);
   const next = query.kind === 'list' ? list(feed, page, query.ranges, query.brief) : lookUp(source, page, query.keys);
@@ -30,7 +31,7 @@ export function answerQuery(source: Source, query: PrefixQuery, then: (answer: Q
 
 /** Adds whole buckets until the page is full. Returns the first bucket that is left out. */
 function list(feed: Feed, page: Page, ranges: readonly BucketRange[], brief: boolean): number {
-  for (const bucket of bucketsIn(ranges)) {
+  for (const bucket of feed.buckets.usedIn(ranges)) {
     if (page.isFull) return bucket;
     for (const key of feed.buckets.keysIn(bucket)) {
       if (brief) page.add(key, feed.state(key), []);
@@ -44,7 +45,7 @@ function list(feed: Feed, page: Page, ranges: readonly BucketRange[], brief: boo
 function lookUp({ feed, replica, second }: Source, page: Page, questions: readonly KeyQuestion[]): number {
   for (const [at, [key, dots, wanted]] of questions.entries()) {
     if (page.isFull) return at;
-    // The watcher's copy may be so old that only the reaped set knows what has replaced its versions ([PREFIX-5]).
+    // The watcher's versions may be so old that only the reaped set knows what has replaced them ([PREFIX-5]).
     const suspects = dots.map((dot) => ({ dot }));
     const state = replica.reaped.applyTo(key, feed.state(key), suspects, second);
     page.add(key, state, versionsToSend(state.live, dots, wanted));

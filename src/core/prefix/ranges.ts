@@ -51,10 +51,6 @@ export function split([from, to]: BucketRange): BucketRange[] {
 export const rangesFrom = (ranges: readonly BucketRange[], bucket: number): BucketRange[] =>
   ranges.filter(([, to]) => to > bucket).map(([from, to]) => [Math.max(from, bucket), to]);
 
-export function* bucketsIn(ranges: readonly BucketRange[]): Generator<number> {
-  for (const [from, to] of ranges) for (let bucket = from; bucket < to; bucket++) yield bucket;
-}
-
 const ownedByRing = new WeakMap<Ring, Map<NodeId, readonly BucketRange[]>>();
 
 /** The buckets of the partitions that the node owns. */

@@ -1,11 +1,11 @@
 /**
- * For each watched prefix, an index of the keys that this node has on disk, in any role: owned keys, hints and extras.
+ * For each watched prefix, an index of the keys that this node has on disk, in any role: owned and held keys, hints and extras.
  * The invariant: a feed shows only what is on disk ([PREFIX-2]).
  */
 import type { Environment } from '../environment.ts';
 import type { Partition } from '../ids.ts';
 import type { Told } from '../message.ts';
-import type { Completeness } from '../prefix-messages.ts';
+import type { Completeness, SourceSummary } from '../prefix-messages.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { StoredChange } from '../replica/key-index.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -15,7 +15,7 @@ import type { SlicedWork } from '../slices.ts';
 import { lacks, nothing, type Version } from '../version/state.ts';
 import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';
-import { ownedRanges } from './ranges.ts';
+import { allBuckets, ownedRanges } from './ranges.ts';
 
 /** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
 const INDEXED_COST = 1 / 4;
@@ -23,9 +23,15 @@ const SKIPPED_COST = 1 / 64;
 
 interface Index {
   readonly prefix: string;
-  readonly listener: FeedListener;
+  readonly listeners: Set<FeedListener>;
+  /** Whether the node held the prefix when the listeners were last told. */
+  isHeld: boolean;
   buckets: Buckets;
   isReady: boolean;
+}
+
+function tell({ listeners }: Index, keys: readonly string[] = [], held: readonly string[] = []): void {
+  for (const listener of listeners) listener.changed(keys, held);
 }
 
 export class ReplicaFeeds implements Feeds {
@@ -34,7 +40,7 @@ export class ReplicaFeeds implements Feeds {
   readonly #values: ValueReader;
   readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly #isComplete: (partition: Partition) => boolean;
-  readonly #indexes = new Set<Index>();
+  readonly #indexes = new Map<string, Index>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
@@ -54,9 +60,8 @@ export class ReplicaFeeds implements Feeds {
   }
 
   open(prefix: string, listener: FeedListener): Feed {
-    const index: Index = { prefix, listener, buckets: new Buckets(), isReady: false };
-    this.#indexes.add(index);
-    this.#fill(index);
+    const index = this.#indexes.get(prefix) ?? this.#newIndex(prefix);
+    index.listeners.add(listener);
     return {
       get buckets() {
         return index.buckets;
@@ -66,32 +71,52 @@ export class ReplicaFeeds implements Feeds {
       },
       state: (key) => this.#replica.storedEntry(key) ?? nothing,
       read: (key, versions, then) => this.#read(key, versions, then),
-      summary: () => ({
-        checksum: index.buckets.checksum(ownedRanges(this.#env.ring, this.#env.self)),
-        completeness: this.#completeness,
-      }),
-      close: () => this.#indexes.delete(index),
+      summary: () => this.#summaryOf(index),
+      close: () => {
+        if (index.listeners.delete(listener) && index.listeners.size === 0) this.#indexes.delete(prefix);
+      },
+    };
+  }
+
+  #newIndex(prefix: string): Index {
+    const index: Index = { prefix, listeners: new Set(), isHeld: false, buckets: new Buckets(), isReady: false };
+    this.#indexes.set(prefix, index);
+    this.#fill(index);
+    return index;
+  }
+
+  #summaryOf({ prefix, buckets }: Index): SourceSummary {
+    const owned = ownedRanges(this.#env.ring, this.#env.self);
+    const isHeld = this.#env.holds(prefix);
+    return {
+      checksum: buckets.checksum(owned),
+      exact: buckets.checksum(isHeld ? allBuckets : owned, true),
+      completeness: this.#completeness,
+      ...(isHeld && { held: buckets.checksum(allBuckets) }),
     };
   }
 
   /** Storage was opened again, and may have other keys. */
   reopened(): void {
-    for (const index of this.#indexes) {
+    for (const index of this.#indexes.values()) {
       index.buckets = new Buckets();
       index.isReady = false;
-      index.listener.changed([]);
+      tell(index);
       this.#fill(index);
     }
   }
 
   #fill(index: Index): void {
-    this.#loader.whenAllKnown(() => this.#env.slices.begin(`index ${index.prefix}`, this.#indexAll(index)));
+    this.#loader.whenAllKnown(() => {
+      if (index === this.#indexes.get(index.prefix))
+        this.#env.slices.begin(`index ${index.prefix}`, this.#indexAll(index));
+    });
   }
 
   *#indexAll(index: Index): SlicedWork {
     let cost = 0;
     for (const key of this.#replica.names()) {
-      if (!this.#indexes.has(index)) return;
+      if (index !== this.#indexes.get(index.prefix)) return;
       const isOfPrefix = key.startsWith(index.prefix);
       if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key));
       cost += isOfPrefix ? INDEXED_COST : SKIPPED_COST;
@@ -101,27 +126,38 @@ export class ReplicaFeeds implements Feeds {
     }
     index.isReady = true;
     this.update();
-    index.listener.changed([]);
+    tell(index);
   }
 
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
   stored(changes: readonly StoredChange[]): void {
-    for (const { prefix, buckets, listener } of this.#indexes) {
-      const own = changes.filter(({ key }) => key.startsWith(prefix));
-      for (const { key, after } of own) buckets.set(key, after);
-      const news = own.filter(({ before = nothing, after = nothing }) => lacks(before, after));
-      if (news.length > 0) listener.changed(news.map(({ key }) => key));
+    for (const index of this.#indexes.values()) {
+      const keys: string[] = [];
+      const held: string[] = [];
+      for (const { key, before = nothing, after } of changes) {
+        if (!key.startsWith(index.prefix)) continue;
+        index.buckets.set(key, after);
+        const state = after ?? nothing;
+        // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
+        if (lacks(before, state)) (after?.heldOnly ? held : keys).push(key);
+        else if (state.live.length < before.live.length && this.#env.holds(key)) held.push(key);
+      }
+      if (keys.length + held.length > 0) tell(index, keys, held);
     }
   }
 
-  /** Tells the listeners if the ring, or what this node lacks of it, has changed. */
+  /** Tells the listeners if the ring, what this node lacks of it, or what it holds, has changed. */
   update(): void {
     if (this.#indexes.size === 0 || !this.#replica.isOpen) return;
     const ring = this.#env.ring.hash;
     const partial = partitionsOf(this.#env.ring, this.#env.self).filter((each) => !this.#isComplete(each));
-    if (ring === this.#completeness.ring && partial.join() === this.#completeness.partial.join()) return;
-    this.#completeness = { kind: 'replica', ring, partial };
-    for (const { listener } of this.#indexes) listener.changed([]);
+    const isSame = ring === this.#completeness.ring && partial.join() === this.#completeness.partial.join();
+    if (!isSame) this.#completeness = { kind: 'replica', ring, partial };
+    for (const index of this.#indexes.values()) {
+      const wasHeld = index.isHeld;
+      index.isHeld = this.#env.holds(index.prefix);
+      if (!isSame || index.isHeld !== wasHeld) tell(index);
+    }
   }
 
   #read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void {

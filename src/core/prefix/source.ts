@@ -11,7 +11,9 @@ import type { MessageOf } from '../message.ts';
 import type { BucketRange, PrefixQuery, SourceSummary } from '../prefix-messages.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { Comparison } from './comparison.ts';
+import { KeyQuestions } from './key-questions.ts';
 import { allBuckets, outside, ownedRanges } from './ranges.ts';
+import type { Sink } from './sink.ts';
 
 /** A lease outlasts one lost renewal. */
 const LEASE_IN_PAUSES = 2.5;
@@ -25,6 +27,9 @@ interface Call {
   isLate: boolean;
 }
 
+const ringOf = (summary: SourceSummary | undefined): string | undefined =>
+  summary?.completeness.kind === 'replica' ? summary.completeness.ring : undefined;
+
 export class Source {
   readonly node: NodeId;
   readonly id: number;
@@ -36,14 +41,15 @@ export class Source {
   needsCheck = false;
   /** The difference of the two checksums when it was last looked into. `isLasting`: the comparison before had not removed it. */
   examined: { readonly difference: number; readonly at: number; readonly isLasting: boolean } | undefined;
-  /** The partitions to compare, and the buckets to list that the source does not own. */
+  /** The partitions to compare, and the buckets to list that the source neither owns nor holds. */
   due = new Set<Partition>();
   foreign: readonly BucketRange[] = [];
   comparison: Comparison | undefined;
-  /** The keys to ask for: for their values, or since the source may know that their versions were deleted long ago. */
-  readonly toAsk = new Set<string>();
+  readonly questions: KeyQuestions;
+  /** The writes under way that store its answers. */
+  readonly unsaved = new Set<number>();
   readonly #env: Environment;
-  readonly #prefix: string;
+  readonly #subscription: Pick<MessageOf<'prefix-watch'>, 'prefix' | 'shared' | 'holds'>;
   /** As in `prefix-changed`. */
   #since: number | undefined;
   #seq = -1;
@@ -55,9 +61,10 @@ export class Source {
   #unansweredSince: number | undefined;
   #wasHeard = false;
 
-  constructor(env: Environment, prefix: string, node: NodeId, isHome: boolean) {
+  constructor(env: Environment, { prefix, sink }: { prefix: string; sink: Sink }, node: NodeId, isHome: boolean) {
     this.#env = env;
-    this.#prefix = prefix;
+    this.#subscription = { prefix, shared: isHome, holds: sink.kind === 'replica' };
+    this.questions = new KeyQuestions(sink);
     this.node = node;
     this.id = env.calls.nextId();
     this.isHome = isHome;
@@ -92,29 +99,45 @@ export class Source {
     return (
       this.#call !== undefined ||
       this.comparison !== undefined ||
-      this.due.size + this.foreign.length + this.toAsk.size > 0
+      !this.questions.isEmpty ||
+      this.due.size + this.foreign.length + this.unsaved.size > 0
     );
   }
 
-  /** The buckets that the source's checksum covers. */
-  get owned(): readonly BucketRange[] {
-    return this.isHome ? allBuckets : ownedRanges(this.#env.ring, this.node);
+  /** Whether the source holds the prefix, and so fetches by itself what it lacks. */
+  get isHolder(): boolean {
+    return this.summary?.held !== undefined;
   }
 
-  /** Makes all partitions due that the source owns. */
+  /** The buckets of which the source should have all keys. */
+  get covered(): readonly BucketRange[] {
+    return this.isHome || this.isHolder ? allBuckets : ownedRanges(this.#env.ring, this.node);
+  }
+
+  /** Makes the partitions of these buckets due. */
   compareAll(): void {
     const { ring } = this.#env;
-    this.due = new Set(this.isHome ? ring.owners.keys() : partitionsOf(ring, this.node));
+    this.due = new Set(this.isHome || this.isHolder ? ring.owners.keys() : partitionsOf(ring, this.node));
+  }
+
+  /** Makes all that the source has due, in whatever role. */
+  compareAgain(): void {
+    this.examined = undefined;
+    this.compareAll();
+    this.foreign = outside(this.covered);
   }
 
   /** Begins anew: changes may have been missed. */
   restart(): void {
     this.isSynced = false;
-    this.examined = undefined;
     this.comparison = undefined;
     this.#call = undefined;
-    this.compareAll();
-    this.foreign = outside(this.owned);
+    this.compareAgain();
+  }
+
+  /** The next tick asks for the source's checksum. */
+  renewSoon(): void {
+    this.#renewedAt = Math.min(this.#renewedAt, this.#env.now - this.#pause);
   }
 
   /** Renews the lease, and repeats a query that has no answer. */
@@ -142,7 +165,7 @@ export class Source {
     this.#renewedAt = now;
     this.#unansweredSince ??= now;
     this.needsCheck = true;
-    out.send(this.node, { type: 'prefix-watch', id: this.id, prefix: this.#prefix, lease, shared: this.isHome });
+    out.send(this.node, { type: 'prefix-watch', id: this.id, lease, ...this.#subscription });
   }
 
   end(): void {
@@ -156,7 +179,11 @@ export class Source {
     if (since !== this.#since) this.#resubscribed(since);
     else if (seq <= this.#seq) return;
     this.#seq = seq;
+    const wasHolder = this.isHolder;
+    // A source that has just become an owner may lack what a holder has.
+    if (summary && ringOf(summary) !== ringOf(this.summary)) this.needsCheck = true;
     this.summary = summary ?? this.summary;
+    if (this.isHolder !== wasHolder) this.compareAgain();
   }
 
   #resubscribed(since: number | undefined): void {

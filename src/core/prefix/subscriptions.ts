@@ -9,7 +9,7 @@ import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import type { Completeness } from '../prefix-messages.ts';
+import type { SourceSummary } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed, Feeds } from './feed.ts';
 import { Page } from './page.ts';
@@ -32,6 +32,8 @@ interface Subscriber {
   readonly node: NodeId;
   readonly id: number;
   readonly topic: Topic;
+  /** As in `prefix-watch`. */
+  readonly holds: boolean | undefined;
   /** The end of its lease. */
   until: number;
   /** The `seq` from which on every change is noted. Undefined while the feed is not ready. */
@@ -40,8 +42,8 @@ interface Subscriber {
   readonly changed: Set<string>;
   /** Whether a renewal waits for its answer. */
   isAsking: boolean;
-  /** The completeness that was sent last. */
-  told: Completeness | undefined;
+  /** The summary that was sent last. */
+  told: SourceSummary | undefined;
   /** The page that is not confirmed yet. */
   unconfirmed: Unconfirmed | 'reading' | undefined;
 }
@@ -51,6 +53,10 @@ interface Unconfirmed {
   readonly bytes: number;
   sentAt: number;
 }
+
+/** Whether a subscriber has to hear of the summary at once. Its checksums can wait for the next renewal. */
+const differs = (summary: SourceSummary, told: SourceSummary | undefined): boolean =>
+  summary.completeness !== told?.completeness || (summary.held === undefined) !== (told.held === undefined);
 
 export class Subscriptions {
   readonly #env: Environment;
@@ -92,7 +98,7 @@ export class Subscriptions {
   }
 
   /** Undefined at a limit. */
-  #begin(node: NodeId, { id, prefix, shared }: MessageOf<'prefix-watch'>): Subscriber | undefined {
+  #begin(node: NodeId, { id, prefix, shared, holds }: MessageOf<'prefix-watch'>): Subscriber | undefined {
     const ofNode = this.#subscribers.get(node) ?? new Map<number, Subscriber>();
     const topic = ofNode.size < this.#env.limits.watches ? this.#topicOf(prefix, shared) : undefined;
     if (topic === undefined) return undefined;
@@ -100,6 +106,7 @@ export class Subscriptions {
       node,
       id,
       topic,
+      holds,
       until: 0,
       since: undefined,
       changed: new Set(),
@@ -124,8 +131,8 @@ export class Subscriptions {
     }
     const subscribers = new Set<Subscriber>();
     const feed = (isShared ? this.#feeds.shared : this.#feeds.own).open(prefix, {
-      changed: (keys) => {
-        for (const subscriber of subscribers) this.#changed(subscriber, keys);
+      changed: (keys, held = []) => {
+        for (const subscriber of subscribers) this.#changed(subscriber, this.#toPush(subscriber, keys, held));
       },
       overflowed: () => {
         for (const { node, id } of subscribers) this.#env.out.send(node, { type: 'prefix-refused', id });
@@ -157,6 +164,21 @@ export class Subscriptions {
     for (const subscriber of this.#subscribers.get(node)?.values() ?? []) this.#end(subscriber);
   }
 
+  /** Whether the peer holds a prefix that it watches here. */
+  isHolder(node: NodeId): boolean {
+    return [...(this.#subscribers.get(node)?.values() ?? [])].some(({ holds }) => holds);
+  }
+
+  /**
+   * If each holder pushed each write, a write would cost a message for each pair of tabs ([HOLD-8]). A watcher that has missed the
+   * owners' messages finds the key by the checksum, unless it is of an earlier build. This node's own hold needs no key.
+   */
+  #toPush({ node, holds }: Subscriber, keys: readonly string[], held: readonly string[]): readonly string[] {
+    const isOwn = node === this.#env.self;
+    if (isOwn && holds) return [];
+    return isOwn || holds === undefined ? [...keys, ...held] : keys;
+  }
+
   #changed(subscriber: Subscriber, keys: readonly string[]): void {
     if (!subscriber.topic.feed.isReady && subscriber.since !== undefined) {
       // The feed loads its keys again. The subscriber has to compare all of them afterwards.
@@ -180,8 +202,7 @@ export class Subscriptions {
     const { id, topic, changed } = subscriber;
     const { feed } = topic;
     const summary = feed.isReady ? feed.summary() : undefined;
-    const isNews =
-      summary !== undefined && (subscriber.since === undefined || summary.completeness !== subscriber.told);
+    const isNews = summary !== undefined && (subscriber.since === undefined || differs(summary, subscriber.told));
     if (changed.size === 0 && !subscriber.isAsking && !isNews) return;
     const seq = this.#env.calls.nextId();
     if (summary) subscriber.since ??= seq;
@@ -194,7 +215,7 @@ export class Subscriptions {
     // The summary holds for the subscriber only when it has all changes so far.
     const last = changed.size === 0 && summary && { summary };
     const since = subscriber.since !== undefined && { since: subscriber.since };
-    if (last) subscriber.told = summary.completeness;
+    if (last) subscriber.told = summary;
     subscriber.isAsking = false;
     subscriber.unconfirmed = 'reading';
     page.read((states) => {

@@ -336,7 +336,7 @@ export class HandOff {
       for (const [key, entry] of entries) {
         // If this node has learnt something meanwhile, the partition or the key may have changed: the rest is compared again.
         if (this.#dropping !== partition) break;
-        if (this.#replica.held(key)?.entry === entry) this.#replica.drop(key);
+        if (this.#replica.held(key)?.entry === entry) this.#replica.drop(key, this.#env.holds(key));
         yield;
       }
       if (this.#dropping === partition) this.#env.out.mark('transfer-done');
@@ -347,6 +347,7 @@ export class HandOff {
   /** Whether other nodes have all that is here, even if this node's disk refuses to delete it. */
   get hasHandedOverAll(): boolean {
     return (
+      this.#replica.heldOnly.size === 0 &&
       this.#env.partitionsOutsideTrees().length === 0 &&
       this.#env.extras().every((partition) => this.#isHandedOver(partition))
     );

@@ -109,7 +109,7 @@ export class Hints implements CallOwner {
     this.#since.delete(owner);
     const rest = hintFor.filter((other) => other !== owner);
     if (rest.length > 0) this.#replica.setHintFor(key, rest);
-    else this.#replica.drop(key);
+    else this.#replica.drop(key, this.#env.holds(key));
   }
 
   /** The owner's disk refuses the hint: the rest waits, and delivery begins with the first hint again. */

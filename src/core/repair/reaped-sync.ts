@@ -1,5 +1,5 @@
 /**
- * Anti-entropy for the reaped set ([REAP-3]). Each node offers its set to the members that it is linked with:
+ * Anti-entropy for the reaped set ([REAP-3]). Each node offers its set to the members and holders that it is linked with:
  *
  *   digests of all shards ─► the peer names the shards that differ ─► records of some of them, with the digests again ─► …
  *
@@ -32,13 +32,15 @@ export class ReapedSync {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
+  readonly #isHolder: (peer: NodeId) => boolean;
   readonly #offers = new Map<NodeId, Offer>();
   /** By peer and shard, the digest of the records that the peer has confirmed. */
   readonly #told = new Map<NodeId, Map<number, string>>();
   /** Linked peers of an earlier build, which would never answer. */
   readonly #older = new Set<NodeId>();
 
-  constructor(env: Environment, replica: Replica, forgetting: Forgetting) {
+  constructor(env: Environment, replica: Replica, forgetting: Forgetting, isHolder: (peer: NodeId) => boolean) {
+    this.#isHolder = isHolder;
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;
@@ -59,7 +61,8 @@ export class ReapedSync {
   /** Offers the set to each receiver that may lack some of it, and has no offer to answer. */
   offer(): void {
     if (this.#replica.reaped.isEmpty) return;
-    for (const peer of this.#receivers()) {
+    const holders = this.#env.peers().filter((peer) => this.#isHolder(peer) && this.#env.isUsable(peer));
+    for (const peer of new Set([...this.#receivers(), ...holders])) {
       const isWaiting = this.#env.now < (this.#offers.get(peer)?.expiresAt ?? Number.NEGATIVE_INFINITY);
       if (!isWaiting && this.#untold(peer).length > 0) this.#send(peer, []);
     }

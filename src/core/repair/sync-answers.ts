@@ -100,7 +100,11 @@ export class SyncAnswers {
   #list(from: NodeId, { id, partition, leaves, after, strict, prefix }: MessageOf<'list'>): void {
     const fresh = [...this.#replica.underWay()].filter((key) => {
       const held = this.#replica.held(key);
-      return held?.partition === partition && leaves.includes(held.leaf) && held.entry.hintFor.length === 0;
+      return (
+        held?.partition === partition &&
+        leaves.includes(held.leaf) &&
+        this.#replica.ringEntry(key)?.hintFor.length === 0
+      );
     });
     const planted = leaves.flatMap((leaf) => this.#replica.forest.keys(partition, leaf));
     const isDurable = this.#replica.isDurable(partition);

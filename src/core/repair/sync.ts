@@ -286,7 +286,7 @@ export class Sync implements CallOwner {
     });
     // A key on its way to the peer's disk is mostly on its way here, too.
     const want = (shares ? [...theirs.values()] : [])
-      .filter((listed) => listed.stored && this.#needs(this.#replica.state(listed.key), listed))
+      .filter((listed) => listed.stored && this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed))
       .map((listed) => {
         const { key, live } = listed;
         return { key, known: this.#knownTo(this.#replica.state(key), listed), bytes: sizeOf(live) };

@@ -4,7 +4,7 @@
  * write depends on an earlier one. If the disk refuses the last write, the key goes back to what is on disk ([STO-2]).
  *
  *   apply ──► index (states) ──► one write per change ──► failed: what the disk has
- *                                       └──► written: Merkle forest (keys that are no hints)
+ *                                       └──► written: Merkle forest (keys that are no hints, and not only held)
  *
  * Reads see the index. The Merkle forest sees only what is on disk and stays there, because other nodes drop their copies if it
  * matches. So a key enters the forest when its write is complete, and leaves it when its removal begins ([XFER-9]).
@@ -55,14 +55,16 @@ export class KeyIndex {
   readonly forest = new MerkleForest();
   /** Keys held only for absent owners ([HINT-1]). */
   readonly hints = new HintIndex();
+  /** The keys whose entries are `heldOnly` ([HOLD-4]). */
+  readonly heldOnly = new Set<string>();
   /** Keys that raise an alarm ([VER-5], [VER-6]). */
   readonly oversized: OversizedKeys = { siblings: new Map(), writers: new Map() };
   protected readonly out: Outbox;
   protected readonly limits: Limits;
   readonly #values: ValueCache;
   readonly #index = new Map<string, IndexedKey>();
-  /** How many keys are deleted, and only remembered. */
-  #deleted = 0;
+  /** How many keys `size` leaves out. */
+  #uncounted = 0;
   /** For each key with writes under way: what is surely on disk, then the result of each write. */
   readonly #pending = new Map<string, readonly State[]>();
   /** The keys of each write under way. */
@@ -86,8 +88,9 @@ export class KeyIndex {
   protected empty(partitions: number): void {
     for (const all of [this.#index, this.#pending, this.#writes, this.#values, this.#relaxed, this.#strict])
       all.clear();
-    for (const all of [this.hints, this.forest, this.oversized.siblings, this.oversized.writers]) all.clear();
-    this.#deleted = 0;
+    for (const all of [this.hints, this.heldOnly, this.forest, this.oversized.siblings, this.oversized.writers])
+      all.clear();
+    this.#uncounted = 0;
     this.#partitions = partitions;
   }
 
@@ -109,7 +112,7 @@ export class KeyIndex {
     for (let partition = 0; partition < partitions; partition++) this.#relaxed.set(partition, relaxed);
     const all = [...this.#index];
     this.#index.clear();
-    this.#deleted = 0;
+    this.#uncounted = 0;
     this.hints.clear();
     for (const [key, { entry }] of all) {
       this.#set(key, entry);
@@ -119,9 +122,9 @@ export class KeyIndex {
     return true;
   }
 
-  /** How many keys have a value. Deleted keys do not count. */
+  /** How many keys have a value. Deleted keys do not count, nor do those that the node only holds. */
   get size(): number {
-    return this.#index.size - this.#deleted;
+    return this.#index.size - this.#uncounted;
   }
 
   /** Whether nothing is remembered of any key. */
@@ -242,7 +245,7 @@ export class KeyIndex {
     this.#pending.set(key, [...states, { write, entry: after, changed, replaced }]);
     this.#set(key, after);
     this.#writes.set(write, (this.#writes.get(write) ?? new Set<string>()).add(key));
-    if (after === undefined) this.#updateForest(key, undefined);
+    if (isGivenUp(after)) this.#updateForest(key, undefined);
     if (after !== before) this.out.notice({ kind: 'changed', key });
     return write;
   }
@@ -295,7 +298,8 @@ export class KeyIndex {
       for (const { dot } of entry?.live ?? []) this.#values.refused(key, dot);
       // If only dates differ, memory keeps the later ones. No answer relies on them, and with the earlier ones the key would be
       // forgotten too soon ([DEL-2]).
-      const isSame = entry && onDisk?.live === entry.live && onDisk.hintFor === entry.hintFor;
+      const isSame =
+        entry && onDisk?.live === entry.live && onDisk.hintFor === entry.hintFor && onDisk.heldOnly === entry.heldOnly;
       this.#set(key, isSame && textOf(entry) === textOf(onDisk) ? entry : onDisk);
     }
     this.#writes.delete(write);
@@ -305,9 +309,11 @@ export class KeyIndex {
   #set(key: string, entry: Entry | undefined): void {
     const before = this.entryOf(key);
     const { partition, leaf } = this.place(key);
-    this.#deleted += Number(entry?.live.length === 0) - Number(before?.live.length === 0);
+    this.#uncounted += Number(isUncounted(entry)) - Number(isUncounted(before));
     if (entry) this.#index.set(key, { entry, partition, leaf });
     else this.#index.delete(key);
+    if (entry?.heldOnly) this.heldOnly.add(key);
+    else this.heldOnly.delete(key);
     if (before?.hintFor.length || entry?.hintFor.length) this.hints.change(key, partition, before, entry);
     const [siblings, writers] = [entry?.live.length ?? 0, entry?.seen.length ?? 0];
     count(this.oversized.siblings, key, siblings, siblings >= this.limits.siblingsAlarm);
@@ -317,17 +323,23 @@ export class KeyIndex {
   /** The disk has a new entry of the key. */
   #plant(key: string, entry: Entry | undefined): void {
     const underWay = this.#pending.get(key)?.slice(1);
-    const isBeingRemoved = underWay?.some((state) => state.entry === undefined);
+    const isBeingRemoved = underWay?.some((state) => isGivenUp(state.entry));
     this.#updateForest(key, isBeingRemoved ? undefined : entry);
+    if (entry?.heldOnly) return;
     const { partition } = this.place(key);
     this.#revisions.set(partition, this.revision(partition) + 1);
   }
 
   #updateForest(key: string, entry: Entry | undefined): void {
     const { partition, leaf } = this.place(key);
-    this.forest.set(partition, leaf, key, entry?.hintFor.length === 0 ? textOf(entry) : undefined);
+    this.forest.set(partition, leaf, key, entry?.hintFor.length === 0 && !entry.heldOnly ? textOf(entry) : undefined);
   }
 }
+
+const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length === 0 || entry?.heldOnly === true;
+
+/** For the ring, a key that the node only holds is not there. */
+const isGivenUp = (entry: Entry | undefined): boolean => entry === undefined || entry.heldOnly === true;
 
 /** Whether both are the same write. A faulty member can give one dot to two writes ([VER-8]). */
 const isCopy = (a: VersionMetadata | undefined, b: VersionMetadata): boolean =>

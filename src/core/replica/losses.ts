@@ -19,6 +19,11 @@ export class Losses {
     this.#counts.set(partition, ++this.#count);
   }
 
+  /** The losses of all partitions together. */
+  get count(): number {
+    return this.#count;
+  }
+
   has(key: string, partition: Partition): boolean {
     return this.#keys.get(partition)?.has(key) ?? false;
   }

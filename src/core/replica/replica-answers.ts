@@ -110,6 +110,15 @@ export class ReplicaAnswers {
     return write;
   }
 
+  /** As `merge`, for a key of a held prefix. If this node does not own it, it owes it to no other node. */
+  hold(key: string, state: KeyState<Version>): number | undefined {
+    if (this.#env.owns(this.#env.partitionOf(key))) return this.merge(key, state);
+    const before = this.#replica.entryOf(key);
+    const write = this.#replica.hold(key, state, mustBeStrict(this.#env.options));
+    if (this.#replica.entryOf(key) !== before) this.notify(key);
+    return write;
+  }
+
   #refusesForSiblings(from: NodeId, { id, key }: MessageOf<'store'>, put: KeyState): boolean {
     if (this.#refusedForSiblings.length > 0 && this.#refusedForSiblings.includes(`${from} ${id}`)) return true;
     if (!hasTooManySiblings(this.#replica.state(key), put, this.#env.limits)) return false;
@@ -158,14 +167,14 @@ export class ReplicaAnswers {
         return this.#env.out.send(from, { type: 'refused', id });
       // An incomplete answer does not count towards R. But if no other owner can bring lost values back, what is left is complete.
       const isIncomplete = isBehind || (isLost && this.#isOneOfSeveral(partition));
-      const { hintFor = [] } = this.#replica.entryOf(key) ?? {};
+      const { hintFor = [], heldOnly } = this.#replica.entryOf(key) ?? {};
       this.#env.out.send(from, {
         type: 'fetched',
         id,
         ...told,
         ...(knows && knows === digestOf(told.seen) && { seen: [], all: knows }),
         settled,
-        ...(isIncomplete && { lost: true }),
+        ...((isIncomplete || heldOnly) && { lost: true }),
         ...(hintFor.length > 0 && { hintFor }),
         ...(!settled && this.#env.crowd.isGuest(from) && { holders: this.#env.holders(partition) }),
       });
@@ -244,7 +253,8 @@ export class ReplicaAnswers {
     if (watchers.length === 0) return;
     this.#tell(key, false, (told) => {
       const news = tellsAll ? told : { ...told, ...newsOf(told.seen, this.#env.limits.writersTold) };
-      const message = { type: 'changed', key, ...news, settled: this.#lacksNothing(key) } as const;
+      const held = this.#replica.heldOnly.has(key) && { lost: true as const };
+      const message = { type: 'changed', key, ...news, ...held, settled: this.#lacksNothing(key) } as const;
       for (const to of watchers) this.#env.out.send(to, message, this.#replica.uncommitted(key));
     });
   }

@@ -16,6 +16,14 @@ import { ReapedSet } from './reaped-set.ts';
 /** In ms. Longer than a holder pauses before it sends a refused state again. */
 const refusalMs = 60_000;
 
+/** Why a node has a key. */
+type Role = Pick<Entry, 'hintFor' | 'heldOnly'>;
+
+const onlyHeld: Role = { hintFor: [], heldOnly: true };
+
+const hasRole = (entry: Entry, { hintFor, heldOnly }: Role): boolean =>
+  entry.heldOnly ? heldOnly === true : entry.hintFor === hintFor;
+
 export class Replica extends KeyIndex {
   readonly losses = new Losses();
   readonly reaped: ReapedSet;
@@ -59,7 +67,8 @@ export class Replica extends KeyIndex {
 
   /** The partitions of keys that the forest does not have: hints, and keys on their way to the disk. */
   partitionsOutsideTrees(): ReadonlySet<Partition> {
-    return new Set([...this.hints.partitions(), ...[...this.underWay()].map((key) => this.place(key).partition)]);
+    const underWay = [...this.underWay()].filter((key) => !this.heldOnly.has(key));
+    return new Set([...this.hints.partitions(), ...underWay.map((key) => this.place(key).partition)]);
   }
 
   repartition(partitions: number): void {
@@ -70,6 +79,11 @@ export class Replica extends KeyIndex {
     return this.entryOf(key) ?? nothing;
   }
 
+  /** The entry, if this node has it as an owner or owes it to one ([HOLD-4]). */
+  ringEntry(key: string): Entry | undefined {
+    return this.heldOnly.has(key) ? undefined : this.entryOf(key);
+  }
+
   /**
    * Merges a state, or a part of one, into the entry. Returns the number of the write that `stored` must wait for, if any.
    * `hintFor`: empty for a plain copy, which ends a hint. `strict`: the state must survive a power cut, even if a relaxed write
@@ -77,10 +91,26 @@ export class Replica extends KeyIndex {
    */
   store(
     key: string,
-    { seen, live }: KeyState<Version>,
+    state: KeyState<Version>,
     hintFor: readonly NodeId[],
     strict: boolean,
     confirm = false,
+  ): number | undefined {
+    return this.#merge(key, state, { hintFor: hintForAfter(this.ringEntry(key), hintFor) }, strict, confirm);
+  }
+
+  /** As `store`, for a key that this node holds and does not own. A hint or a plain copy stays one, until it is handed over. */
+  hold(key: string, state: KeyState<Version>, strict: boolean): number | undefined {
+    const owed = this.ringEntry(key);
+    return this.#merge(key, state, owed ? { hintFor: owed.hintFor } : onlyHeld, strict, false);
+  }
+
+  #merge(
+    key: string,
+    { seen, live }: KeyState<Version>,
+    role: Role,
+    strict: boolean,
+    confirm: boolean,
   ): number | undefined {
     const before = this.entryOf(key);
     const united = mergeDated<VersionMetadata>(this.state(key), { seen, live }, this.limits.writersMax);
@@ -88,15 +118,14 @@ export class Replica extends KeyIndex {
     const merged = this.#bounded(before, whole);
     // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
     const reaping = this.#reap(key, whole, strict);
-    const kept = hintForAfter(before, hintFor);
     if (merged.seen.length === 0) return before ? this.apply(key, undefined, [], strict) : reaping;
-    if (before && merged === before && kept === before.hintFor) {
+    if (before && merged === before && hasRole(before, role)) {
       const write = reaping ?? this.committing(key, strict);
       return confirm && write === undefined ? this.apply(key, before, [], strict) : write;
     }
     const isSame = before?.live === merged.live;
     const own = isSame ? before.live : merged.live.map((version) => ownOf(before, version));
-    return this.apply(key, { seen: merged.seen, live: own, hintFor: kept }, live, strict);
+    return this.apply(key, { seen: merged.seen, live: own, ...role }, live, strict);
   }
 
   /** Removes the `suspects` that were replaced or deleted so long ago that only the reaped set knows it ([REAP-2]). */
@@ -160,14 +189,16 @@ export class Replica extends KeyIndex {
     return this.strictly(this.out.write({ kind: 'epoch', epoch: this.epoch }, true));
   }
 
-  drop(key: string): void {
-    if (this.entryOf(key)) this.apply(key, undefined, [], false);
+  /** Other nodes have taken the key over. If this node holds its prefix, the key stays on its disk ([HOLD-5]). */
+  drop(key: string, isHeld = false): void {
+    const before = this.entryOf(key);
+    if (before) this.apply(key, isHeld ? { ...before, ...onlyHeld } : undefined, [], false);
   }
 
-  /** A hint becomes a plain copy, or loses some of its owners. */
+  /** A hint or a held key becomes a plain copy, or a hint loses some of its owners. */
   setHintFor(key: string, hintFor: readonly NodeId[]): void {
     const before = this.entryOf(key);
-    if (before) this.apply(key, { ...before, hintFor }, [], true);
+    if (before) this.apply(key, { seen: before.seen, live: before.live, hintFor }, [], true);
   }
 
   /** Removes the versions of the key that are in the reaped set ([REAP-2]). Returns whether there were any. */
@@ -208,7 +239,7 @@ export class Replica extends KeyIndex {
   }
 
   /** The versions of the key whose values are in memory. */
-  #atHand(key: string): Version[] {
+  atHand(key: string): Version[] {
     return this.state(key).live.flatMap((version) => {
       const value = this.value(key, version);
       return value ? [{ ...version, value }] : [];
@@ -219,7 +250,7 @@ export class Replica extends KeyIndex {
   lost(key: string, dots: readonly Dot[]): void {
     const before = this.entryOf(key);
     if (before === undefined || this.uncommitted(key) !== undefined) return;
-    const siblings = this.#atHand(key);
+    const siblings = this.atHand(key);
     const live = before.live.filter(({ dot }) => !dots.some((lost) => sameDot(lost, dot)));
     const seen = without(before.seen, dots);
     this.rewrite(key, seen.length > 0 ? { ...before, seen, live } : undefined, siblings);
@@ -231,7 +262,7 @@ export class Replica extends KeyIndex {
 
   /** Storage has lost some of this key, and memory has all of it: writes it again, whole. */
   restore(key: string): void {
-    this.rewrite(key, this.entryOf(key), this.#atHand(key));
+    this.rewrite(key, this.entryOf(key), this.atHand(key));
   }
 
   /** A write is on disk, or the disk has refused it. */

@@ -1,0 +1,231 @@
+import { describe, expect, test } from 'vitest';
+import { keeperZone } from '../../src/core/ring/kept.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster, valuesOf } from './cluster.ts';
+import { SmallCrowd } from './crowd.fixture.ts';
+import { fill, holder, PrefixWatcher, replace, trafficOf, valuesIn } from './prefix.fixture.ts';
+
+const key = 'todo/a';
+const prefix = 'todo/';
+
+const storedBy = (host: Host): number => [...host.disk.keys()].filter((each) => host.disk.entry(each)?.live[0]).length;
+
+/** Closes all tabs, and opens these. */
+function meet(cluster: Cluster, ...hosts: Host[]): void {
+  for (const host of cluster.world.live()) cluster.world.stop(host, 'close');
+  for (const host of hosts) cluster.world.start(host);
+  cluster.until(() => hosts.every(({ joined }) => joined), 'the tabs to open');
+}
+
+/** A ring of five with one key, which the two nodes that do not own it hold. */
+function heldByOutsiders(options = {}) {
+  const cluster = new Cluster(5, options);
+  const roles = cluster.roles(key);
+  cluster.put(roles.first, key, 'tea', { w: 3 });
+  for (const host of [roles.spare, roles.outsider]) holder(cluster, host).until('live').close();
+  return { cluster, ...roles };
+}
+
+describe('a node that holds a prefix', () => {
+  test('[HOLD-1] [HOLD-2] stores all its keys and no others, and shows them alone after a restart', () => {
+    const cluster = new Cluster(5);
+    fill(cluster, 30);
+    const { first, outsider } = cluster.roles('other');
+    holder(cluster, outsider).until('live');
+    cluster.put(first, 'other', 'tea');
+    cluster.wait(6000);
+    expect(storedBy(outsider)).toBe(30);
+    meet(cluster, outsider);
+    expect(holder(cluster, outsider).until('offline').items).toHaveLength(30);
+  });
+
+  test('[HOLD-1] follows the prefix after a restart, though no client watches', () => {
+    const { cluster, first, outsider } = heldByOutsiders();
+    meet(cluster, ...cluster.hosts);
+    replace(cluster, first, key, 'jam');
+    cluster.wait(3000);
+    meet(cluster, outsider);
+    expect(valuesOf(cluster.get(outsider, key).siblings)).toEqual(['jam']);
+  });
+
+  test('[HOLD-2] shows a write of another node only when its own disk has it', () => {
+    const { cluster, first, outsider } = heldByOutsiders();
+    const watcher = holder(cluster, outsider).until('live');
+    cluster.freeze(outsider);
+    replace(cluster, first, key, 'jam');
+    cluster.wait(1000);
+    expect(watcher.items).toEqual(['todo/a=tea']);
+  });
+
+  test('[HOLD-2] [HOLD-4] has its own write on disk at the receipt, which does not count that disk', () => {
+    const { cluster, outsider } = heldByOutsiders();
+    outsider.disk.latency = 200;
+    const { acks } = cluster.put(outsider, key, 'jam');
+    expect(outsider.disk.entry(key)?.live).toHaveLength(2);
+    expect(acks).not.toContain(outsider.id);
+  });
+
+  test('[HOLD-3] passes keys and deletions along a chain of meetings of two', () => {
+    const cluster = new Cluster(5);
+    fill(cluster, 20);
+    holder(cluster, cluster.host(0)).until('live');
+    holder(cluster, cluster.host(4)).until('live');
+    meet(cluster, cluster.host(0));
+    for (let at = 0; at < 20; at++) replace(cluster, cluster.host(0), `todo/${at}`, at < 10 ? 'jam' : undefined);
+    const expected = Array.from({ length: 10 }, (_, at) => `todo/${at}=jam`);
+    for (let at = 1; at < 5; at++) {
+      meet(cluster, cluster.host(at - 1), cluster.host(at));
+      holder(cluster, cluster.host(at)).shows(expected, 3000);
+      cluster.wait(1000);
+    }
+  });
+
+  test('[HOLD-3] serves a watcher that holds nothing, while all owners are away', () => {
+    const cluster = new Cluster(5);
+    const { first, spare, outsider } = cluster.roles(key);
+    cluster.put(first, key, 'tea');
+    holder(cluster, spare).until('live');
+    meet(cluster, spare, outsider);
+    new PrefixWatcher(cluster, outsider).shows(['todo/a=tea'], 3000);
+    expect(storedBy(outsider)).toBe(0);
+  });
+
+  test('[HOLD-3] refills a new keeper in one visit, with the deletions', () => {
+    const cluster = new Cluster(5);
+    fill(cluster, 40);
+    for (let at = 0; at < 10; at++) replace(cluster, cluster.host(0), `todo/${at}`, undefined);
+    holder(cluster, cluster.host(0)).until('live');
+    cluster.wait(500);
+    const kept = cluster.world.addKeptNode(keeperZone);
+    meet(cluster, cluster.host(0), kept);
+    cluster.wait(3000);
+    expect([storedBy(kept), [...kept.disk.keys()].length]).toEqual([30, 40]);
+  });
+
+  test('[HOLD-3] refills owners through its home, as a visitor in a crowd', () => {
+    const crowd = new SmallCrowd(4);
+    crowd.keepVisiting();
+    const { context } = crowd.put(crowd.host(0), 'other', 'tea');
+    const live = context.live.map(({ dot }) => ({ dot, size: 1, time: 0, value: Uint8Array.of(65) }));
+    crowd.answer(crowd.visitor, { kind: 'hold', prefix, states: [{ key, seen: context.seen, live }] });
+    holder(crowd, crowd.visitor);
+    crowd.until(() => crowd.owners(key).every(({ disk }) => disk.entry(key)), 'the owners to have the key', 15_000);
+  });
+
+  test('[HOLD-3] [REAP-2] drops a value whose delete was forgotten while it was away, and brings nothing back', () => {
+    const { cluster, first, outsider } = heldByOutsiders({ times: { day: 5000, reapMemory: 5000, alive: 1000 } });
+    cluster.crash(outsider);
+    replace(cluster, first, key, undefined);
+    cluster.until(() => cluster.except(outsider).every(({ disk }) => !disk.entry(key)), 'the forgetting', 120_000);
+    cluster.restart(outsider);
+    holder(cluster, outsider).until('live').shows([], 1000);
+    expect(cluster.hosts.map(storedBy)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  test('[HOLD-4] adds its value to a get, and nothing to the quorum', () => {
+    const { cluster, spare, outsider } = heldByOutsiders();
+    for (const owner of cluster.owners(key)) cluster.crash(owner);
+    const { siblings, quorum, replicas } = cluster.get(outsider, key);
+    expect(replicas).toContain(spare.id);
+    expect([valuesOf(siblings), quorum]).toEqual([['tea'], 'under']);
+  });
+
+  test('[HOLD-4] puts a held key into its Merkle tree when it becomes the owner', () => {
+    const { cluster, outsider } = heldByOutsiders();
+    const partition = outsider.core?.explain(key).partition ?? 0;
+    expect(outsider.core?.root(partition)).toBe('');
+    const others = cluster.except(outsider);
+    for (const host of others) cluster.crash(host);
+    for (const { id } of others) cluster.answer(outsider, { kind: 'remove', node: id });
+    cluster.wait(100);
+    expect(outsider.core?.root(partition)).not.toBe('');
+  });
+
+  test('[HOLD-5] keeps a key whose hint it has delivered', () => {
+    const { cluster, outsider } = heldByOutsiders();
+    meet(cluster, outsider);
+    replace(cluster, outsider, key, 'jam');
+    meet(cluster, ...cluster.hosts);
+    cluster.until(() => (outsider.disk.entry(key)?.hintFor.length ?? 0) === 0, 'the delivery');
+    expect(outsider.disk.entry(key)?.heldOnly).toBe(true);
+  });
+
+  test('[HOLD-5] drops a released key only when its owners have it', () => {
+    const { cluster, outsider } = heldByOutsiders();
+    meet(cluster, outsider);
+    cluster.answer(outsider, { kind: 'release', prefix });
+    cluster.wait(20_000);
+    expect(storedBy(outsider)).toBe(1);
+    meet(cluster, ...cluster.hosts);
+    cluster.until(() => storedBy(outsider) === 0, 'the key to go', 20_000);
+  });
+
+  test('[HOLD-5] hands over a key that only it has before it leaves', () => {
+    const { cluster, spare, outsider } = heldByOutsiders();
+    const owners = cluster.owners(key);
+    cluster.crash(spare);
+    cluster.isolate(outsider);
+    for (const owner of owners) cluster.world.damage(owner, 'wiped');
+    cluster.wait(3000);
+    cluster.heal();
+    cluster.answer(outsider, { kind: 'leave' });
+    expect(owners.filter((owner) => storedBy(owner) === 1).length).toBeGreaterThanOrEqual(2);
+  });
+
+  test('[HOLD-6] shows changes while its disk is full, and stores them later by itself', () => {
+    const { cluster, first, outsider } = heldByOutsiders();
+    const watcher = holder(cluster, outsider).until('live');
+    outsider.disk.full = true;
+    replace(cluster, first, key, 'jam');
+    watcher.shows(['todo/a=jam'], 500);
+    for (const host of cluster.except(outsider)) cluster.crash(host);
+    outsider.disk.full = false;
+    cluster.wait(12_000);
+    meet(cluster, outsider);
+    holder(cluster, outsider).shows(['todo/a=jam'], 500);
+  });
+
+  test('[HOLD-6] gets a receipt while its disk stalls', () => {
+    const { cluster, outsider } = heldByOutsiders();
+    cluster.freeze(outsider);
+    expect(cluster.put(outsider, key, 'jam').quorum).toBe('met');
+  });
+
+  test('[HOLD-7] releases the prefix that was not used for longest, above the limit', () => {
+    const cluster = new Cluster(1, { limits: { heldPrefixes: 2 } });
+    const host = cluster.host(0);
+    for (const each of ['a/', 'b/', 'a/', 'c/']) cluster.answer(host, { kind: 'hold', prefix: each });
+    meet(cluster, host);
+    expect(['a/', 'b/', 'c/'].filter((each) => host.core?.env.holds(each))).toEqual(['a/', 'c/']);
+  });
+
+  test('[HOLD-8] hears of a write from its owners, and not from the other holders', () => {
+    const cluster = new Cluster(8);
+    const watchers = cluster.hosts.map((host) => holder(cluster, host).until('live'));
+    const since = cluster.world.now;
+    cluster.put(cluster.host(0), key, 'tea');
+    cluster.wait(500);
+    expect(watchers.map(({ items }) => items.join())).toEqual(Array(8).fill('todo/a=tea'));
+    const pages = cluster.sends('prefix-changed', since).filter(({ message }) => message.states.length > 0);
+    expect(new Set(pages.map(({ from }) => from))).toEqual(new Set(cluster.owners(key).map(({ id }) => id)));
+  });
+});
+
+test('[HOLD-8] a new holder gets each value once, and catches up without the keys that were deleted earlier', () => {
+  const cluster = new Cluster(5);
+  const [writer, host] = [cluster.host(0), cluster.host(4)];
+  fill(cluster, 320);
+  for (let at = 20; at < 320; at++) replace(cluster, writer, `todo/${at}`, undefined);
+  cluster.wait(500);
+  const [began, owned] = [cluster.world.now, storedBy(host)];
+  holder(cluster, host).until('live');
+  expect(valuesIn(trafficOf(cluster, began))).toBe(20 - owned);
+  cluster.crash(host);
+  for (let at = 0; at < 5; at++) replace(cluster, writer, `todo/${at}`, 'jam');
+  const since = cluster.world.now;
+  cluster.restart(host);
+  const { items } = holder(cluster, host).until('live');
+  expect(items.filter((item) => item.endsWith('jam'))).toHaveLength(5);
+  const states = trafficOf(cluster, since).flatMap((message) => ('states' in message ? message.states : []));
+  expect(states.filter(({ live }) => live.length === 0).length).toBeLessThan(20);
+});

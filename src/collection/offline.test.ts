@@ -1,0 +1,83 @@
+/** Collections in a page with IndexedDB, whose node is alone. */
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Store, StoreOptions } from '../api/api.ts';
+import { signaling } from '../browser/page.fixture.ts';
+import { createSecret, openCollection, openStore } from '../index.ts';
+
+const stores: Store<Uint8Array>[] = [];
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await Promise.all(stores.splice(0).map((store) => store.close()));
+});
+
+async function open(options: StoreOptions<Uint8Array>): Promise<Store<Uint8Array>> {
+  const store = await openStore({ signaling, ...options });
+  stores.push(store);
+  return store;
+}
+
+async function fill(store: Store<Uint8Array>, count: number): Promise<void> {
+  const todos = await openCollection(store, 'todo/');
+  await Promise.all(Array.from({ length: count }, (_, at) => todos.set(`${at}`, { at })));
+  await todos.close();
+}
+
+/** The ids that a collection has when it opens. */
+async function idsAtOpening(store: Store<Uint8Array>, prefix = 'todo/'): Promise<string[]> {
+  const todos = await openCollection(store, prefix);
+  const ids = [...todos.snapshot().items.keys()];
+  await todos.close();
+  return ids;
+}
+
+test('[COLL-2] a collection opens with the stored items of its prefix, room, app, server and secret', async () => {
+  const first = await open({ room: 'one' });
+  const todos = await openCollection(first, 'todo/');
+  const edits = [todos.set('kept', {}), todos.set('deleted', {}).then(() => todos.delete('deleted'))];
+  await Promise.all([...edits, todos.set('also', {})]);
+  await first.close();
+  const again = await open({ room: 'one' });
+  expect([await idsAtOpening(again), await idsAtOpening(again, 'note/')]).toEqual([['also', 'kept'], []]);
+  const others = [{ room: 'two' }, { app: 'app' }, { signaling: `${signaling}other` }, { secret: createSecret() }];
+  for (const other of others) {
+    const store = await open({ room: 'one', ...other });
+    expect(await idsAtOpening(store)).toEqual([]);
+    await store.close();
+  }
+});
+
+test('[COLL-2] a collection opens with what has changed while it was closed, and puts nothing', async () => {
+  const store = await open({ room: 'corrected' });
+  await fill(store, 3);
+  await store.delete('todo/1');
+  const put = vi.spyOn(store.bytes, 'put');
+  expect([await idsAtOpening(store), put.mock.calls]).toEqual([['0', '2'], []]);
+});
+
+test('[COLL-2] a collection opens with all of many items, also under a new secret', async () => {
+  const first = await open({ room: 'secret', secret: createSecret() });
+  await fill(first, 600);
+  const secret = await first.rotate();
+  await first.close();
+  expect(await idsAtOpening(await open({ room: 'secret', secret }))).toHaveLength(600);
+});
+
+const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];
+
+test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (type) => {
+  const page = Object.assign(document, { hidden: true });
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
+  vi.stubGlobal('removeEventListener', page.removeEventListener.bind(page));
+  const store = await open({ room: type });
+  const todos = await openCollection(store, 'todo/');
+  await todos.set('1', { title: '' });
+  const put = vi.spyOn(store.bytes, 'put');
+  const edits = [];
+  for (const title of ['t', 'te']) {
+    edits.push(todos.patch('1', { title }));
+    page.dispatchEvent(new Event(type));
+    expect(put).toHaveBeenCalledTimes(edits.length);
+  }
+  await Promise.all(edits);
+  expect([todos.get('1'), todos.conflicts('1')]).toEqual([{ title: 'te' }, {}]);
+});

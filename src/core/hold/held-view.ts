@@ -1,0 +1,135 @@
+/**
+ * What one client sees of a held prefix: the keys on this node's disk, and the client's own writes ([HOLD-2]).
+ * The invariant: the view becomes live only when it has shown all that the hold has stored by then.
+ */
+import type { Environment } from '../environment.ts';
+import type { Told } from '../message.ts';
+import type { Feed } from '../prefix/feed.ts';
+import type { PrefixView, ViewListener, ViewStatus } from '../prefix/prefix-clients.ts';
+import { allBuckets } from '../prefix/ranges.ts';
+import { ShownKeys } from '../prefix/shown-keys.ts';
+import { withValuesOf } from '../prefix/sink.ts';
+import type { PrefixStatus } from '../prefix-messages.ts';
+import type { Replica } from '../replica/replica.ts';
+import { covers } from '../version/seen.ts';
+import { type KeyState, partOf, type Version } from '../version/state.ts';
+
+/** What a view needs of its hold. */
+export interface ViewedHold {
+  readonly feed: Feed;
+  status(): PrefixStatus;
+  later(work: () => void): void;
+  began(): void;
+  ended(): void;
+}
+
+export class HeldView implements PrefixView {
+  readonly shown: ShownKeys;
+  readonly listener: ViewListener;
+  readonly #env: Environment;
+  readonly #replica: Replica;
+  readonly #hold: ViewedHold;
+  /** The keys that have changed since `takeChanged`. */
+  readonly #changed = new Set<string>();
+  /** The keys that may have changed on disk. */
+  readonly #toRead = new Set<string>();
+  /** Whether all keys of the feed have been in `#toRead`. */
+  #hasListed = false;
+  /** The keys of the present page that the storage has yet to answer for. */
+  #reading = 0;
+  #isPaused = false;
+  #status: ViewStatus = 'reading';
+
+  constructor(env: Environment, replica: Replica, hold: ViewedHold, listener: ViewListener) {
+    this.#env = env;
+    this.#replica = replica;
+    this.#hold = hold;
+    this.listener = listener;
+    this.shown = new ShownKeys(env, replica.reaped, (key, news) => {
+      if (news === 'versions') this.#changed.add(key);
+    });
+  }
+
+  status(): ViewStatus {
+    return this.#status;
+  }
+
+  begin(): void {
+    this.#hold.began();
+  }
+
+  end(): void {
+    this.#toRead.clear();
+    this.#hold.ended();
+  }
+
+  takeChanged(): string[] {
+    const changed = [...this.#changed];
+    this.#changed.clear();
+    return changed;
+  }
+
+  wrote(key: string, write: KeyState<Version>): void {
+    if (this.shown.isNewsToWriter(key, write)) this.#changed.add(key);
+    this.shown.take(key, write);
+  }
+
+  /** These keys have changed on disk. With none, only the feed or the status may have. */
+  update(keys: readonly string[] = []): void {
+    const { buckets, isReady } = this.#hold.feed;
+    for (const key of keys) this.#toRead.add(key);
+    if (isReady && !this.#hasListed)
+      for (const bucket of buckets.usedIn(allBuckets)) for (const key of buckets.keysIn(bucket)) this.#toRead.add(key);
+    this.#hasListed = isReady;
+    if (isReady && this.#toRead.size > 0 && this.#reading === 0 && !this.#isPaused) this.#readPage();
+    else this.#report();
+  }
+
+  #readPage(): void {
+    const keys: string[] = [];
+    for (const key of this.#toRead) if (keys.push(key) === this.#env.limits.prefixPageKeys) break;
+    this.#reading = keys.length;
+    for (const key of keys) {
+      this.#toRead.delete(key);
+      this.#read(key, () => {
+        this.#reading -= 1;
+        if (this.#reading === 0) this.#pageRead();
+      });
+    }
+  }
+
+  #read(key: string, then: () => void): void {
+    const { feed } = this.#hold;
+    const stored = feed.state(key);
+    feed.read(key, this.shown.take(key, stored), (found) => {
+      // If a value is still missing, a write under way has replaced it, and that write brings the key again.
+      this.shown.take(key, this.#withoutLost(key, withValuesOf(stored, found)));
+      then();
+    });
+  }
+
+  /** A version whose value the disk has lost must not hide its siblings. */
+  #withoutLost(key: string, state: KeyState<Told>): KeyState<Told> {
+    const { seen } = this.#replica.state(key);
+    const left = state.live.filter(({ dot, value }) => value !== undefined || covers(seen, dot));
+    return left.length > 0 ? partOf(state, left) : state;
+  }
+
+  #pageRead(): void {
+    this.#report();
+    if (this.#toRead.size === 0) return;
+    this.#isPaused = true;
+    this.#hold.later(() => {
+      this.#isPaused = false;
+      this.update();
+    });
+  }
+
+  #report(): void {
+    const status = this.#hold.status();
+    const isBehind = !this.#hasListed || this.#toRead.size + this.#reading > 0;
+    const waits = isBehind && (this.#status === 'reading' || status === 'live');
+    if (!waits) this.#status = status;
+    this.listener.worked();
+  }
+}

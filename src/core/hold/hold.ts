@@ -1,0 +1,167 @@
+/**
+ * One held prefix ([HOLD-1]): a prefix watch whose sink is this node's replica, and the views that show the replica to clients.
+ *
+ *   sources ─► watch ─► replica ─► disk ─► views          owners that lack a key ◄─ refills ◄─ replica
+ *
+ * The invariant: the disk gets whatever a view has shown. If the disk refuses a state, the views show it all the same, and give it
+ * to the disk again when that takes writes ([HOLD-6]).
+ * Scenarios: sim/scenarios/holds.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Told } from '../message.ts';
+import type { Feed, Feeds } from '../prefix/feed.ts';
+import type { ViewListener } from '../prefix/prefix-clients.ts';
+import type { PrefixWatch } from '../prefix/prefix-watch.ts';
+import type { PrefixWatches } from '../prefix/prefix-watches.ts';
+import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { SlicedWork } from '../slices.ts';
+import { dotsInBoth, type KeyState, lacks, partOf, type Version } from '../version/state.ts';
+import { HeldView, type ViewedHold } from './held-view.ts';
+import type { Refills } from './refills.ts';
+
+export interface HoldParts {
+  readonly env: Environment;
+  readonly replica: Replica;
+  readonly feeds: Feeds;
+  readonly watches: PrefixWatches;
+  readonly refills: Refills;
+  /** Merges a state into the replica, which owes it to no other node. Returns the write that stores it, if any. */
+  merge(key: string, state: KeyState<Version>): number | undefined;
+}
+
+export class Hold implements ReplicaSink {
+  readonly kind = 'replica';
+  readonly #parts: HoldParts;
+  readonly #feed: Feed;
+  readonly #watch: PrefixWatch;
+  readonly #views = new Set<HeldView>();
+  /** By write, the states that the views get if the disk refuses it. */
+  readonly #unsaved = new Map<number, (readonly [key: string, state: KeyState<Told>])[]>();
+
+  constructor(parts: HoldParts, prefix: string) {
+    this.#parts = parts;
+    this.#watch = parts.watches.add(
+      { prefix, sink: this, isShared: false, isWanted: () => this.isViewed },
+      { worked: () => this.#show([]), refused: () => this.#refused() },
+    );
+    this.#feed = parts.feeds.open(prefix, {
+      changed: (keys, held = []) => {
+        if (keys.length + held.length > 0) this.#show([...keys, ...held]);
+        else this.update();
+      },
+      overflowed: () => this.#refused(),
+    });
+  }
+
+  get isViewed(): boolean {
+    return this.#views.size > 0;
+  }
+
+  /** `ended` is called when the client has ended its watch. */
+  view(listener: ViewListener, ended: () => void): HeldView {
+    const { env, replica, watches } = this.#parts;
+    const viewed: ViewedHold = {
+      feed: this.#feed,
+      status: () => this.#watch.status,
+      later: (work) => watches.later(work),
+      began: () => {
+        // A new watcher is live only with all that was written before it began. So the watch asks its sources anew.
+        if (!this.isViewed) this.#watch.end();
+        this.#views.add(view);
+        this.update();
+      },
+      ended: () => {
+        this.#views.delete(view);
+        ended();
+      },
+    };
+    const view = new HeldView(env, replica, viewed, listener);
+    return view;
+  }
+
+  update(): void {
+    this.#parts.watches.run(this.#watch, () => this.#watch.update());
+  }
+
+  end(): void {
+    this.#parts.watches.end(this.#watch);
+    this.#feed.close();
+  }
+
+  #show(keys: readonly string[]): void {
+    for (const view of this.#views) view.update(keys);
+  }
+
+  #refused(): void {
+    for (const { listener } of this.#views) listener.refused();
+  }
+
+  // The sink of the watch
+
+  get buckets(): Feed['buckets'] {
+    return this.#feed.buckets;
+  }
+
+  /** A node that leaves hands its keys over, and takes no further ones. */
+  get isReady(): boolean {
+    return this.#feed.isReady && !this.#parts.env.leaves;
+  }
+
+  get isRefusing(): boolean {
+    return this.#parts.replica.isRefusing;
+  }
+
+  context(key: string): KeyState {
+    return this.#parts.replica.state(key);
+  }
+
+  take(key: string, heard: KeyState<Told>): readonly Told[] {
+    const { replica, merge } = this.#parts;
+    const told = replica.withoutReaped(key, heard);
+    const missing = missingValues(replica.state(key), told);
+    if (missing.length > 0) return missing;
+    const write = merge(key, partOf(told, told.live.filter(hasValue)));
+    if (write === undefined || !this.isViewed) return [];
+    const states = this.#unsaved.get(write) ?? [];
+    states.push([key, withValuesOf(told, replica.atHand(key))]);
+    this.#unsaved.set(write, states);
+    return [];
+  }
+
+  uncommitted(keys: readonly string[]): number | undefined {
+    const last = keys.reduce((latest, key) => Math.max(latest, this.#parts.replica.uncommitted(key) ?? 0), 0);
+    return last > 0 ? last : undefined;
+  }
+
+  refill(node: NodeId, key: string, theirs: KeyState<Told>): void {
+    this.#parts.refills.add(node, key, dotsInBoth(this.context(key).live, theirs.live));
+  }
+
+  // The disk
+
+  writeEnded(write: number, complete: boolean): void {
+    const refused = complete ? [] : (this.#unsaved.get(write) ?? []);
+    this.#unsaved.delete(write);
+    for (const { shown } of this.#views) for (const [key, state] of refused) shown.take(key, state);
+    this.#parts.watches.run(this.#watch, () => this.#watch.writeEnded(write));
+  }
+
+  /** Storage was opened again: the writes under way are void. */
+  reopened(): void {
+    this.#unsaved.clear();
+    this.#watch.end();
+  }
+
+  /** The disk may have refused or lost something. The views and the sources bring it again. */
+  *restore(): SlicedWork {
+    for (const { shown } of this.#views) {
+      for (const [key, state] of shown.states()) {
+        if (!this.#parts.env.leaves && lacks(this.context(key), state)) this.#parts.merge(key, state);
+        yield;
+      }
+    }
+    this.#watch.compareAgain();
+  }
+}

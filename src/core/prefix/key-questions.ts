@@ -1,0 +1,85 @@
+/**
+ * The keys that a watch has to ask one source for: for values that the source has only named, or since it may lack something.
+ * The invariant: a state waits here until it has all its values, and holds up no state of another source.
+ */
+import { sameDot } from '../ids.ts';
+import type { Limits } from '../limits.ts';
+import type { Told } from '../message.ts';
+import type { KeyQuestion } from '../prefix-messages.ts';
+import { type KeyState, merge, sizeOf } from '../version/state.ts';
+import { type Sink, withValuesOf } from './sink.ts';
+
+export class KeyQuestions {
+  readonly #sink: Sink;
+  /** The keys to ask for once, whatever comes meanwhile. */
+  readonly #toLookUp = new Set<string>();
+  /** The source's states that wait for values. */
+  readonly #incomplete = new Map<string, KeyState<Told>>();
+  /** Those of them whose values this source was asked for. */
+  readonly #fetching = new Set<string>();
+
+  constructor(sink: Sink) {
+    this.#sink = sink;
+  }
+
+  get isEmpty(): boolean {
+    return this.#toLookUp.size + this.#incomplete.size === 0;
+  }
+
+  isFetching(key: string): boolean {
+    return this.#fetching.has(key);
+  }
+
+  lookUp(key: string): void {
+    this.#toLookUp.add(key);
+  }
+
+  /** Passes a state of the source to the sink, or keeps it. Returns the versions whose values it waits for. */
+  hear(key: string, told: KeyState<Told>): readonly Told[] {
+    const earlier = this.#incomplete.get(key);
+    const state = earlier ? withValuesOf(merge(earlier, told), told.live) : told;
+    const missing = this.#sink.take(key, state);
+    if (missing.length > 0) this.#incomplete.set(key, state);
+    else this.#drop(key);
+    return missing;
+  }
+
+  #drop(key: string): void {
+    this.#incomplete.delete(key);
+    this.#fetching.delete(key);
+  }
+
+  /** Another source may have brought the values since. */
+  #missing(key: string): readonly Told[] {
+    const state = this.#incomplete.get(key);
+    return state ? this.hear(key, state) : [];
+  }
+
+  /** The next page of questions, and the bytes of the values that they ask for. It leaves out what another source is fetching. */
+  next(limits: Limits, isFetchedElsewhere: (key: string) => boolean): { keys: KeyQuestion[]; bytes: number } {
+    const keys: KeyQuestion[] = [];
+    let bytes = 0;
+    for (const key of new Set([...this.#incomplete.keys(), ...this.#toLookUp])) {
+      if (keys.length >= limits.prefixPageKeys || bytes >= limits.prefixPageBytes) break;
+      if (!this.#fetching.has(key) && isFetchedElsewhere(key)) continue;
+      const missing = this.#missing(key);
+      if (missing.length > 0) this.#fetching.add(key);
+      else if (!this.#toLookUp.has(key)) continue;
+      keys.push([key, this.#sink.context(key).live.map(({ dot }) => dot), missing.map(({ dot }) => dot)]);
+      bytes += sizeOf(missing);
+    }
+    return { keys, bytes };
+  }
+
+  /** The answer to a question was heard. Returns false if it has none of the wanted values: the source has lost them. */
+  answered([key, , wanted]: KeyQuestion, told: KeyState<Told>): boolean {
+    this.#toLookUp.delete(key);
+    const missing = this.#missing(key);
+    const hasProgress = wanted.some((asked) => !missing.some(({ dot }) => sameDot(dot, asked)));
+    if (wanted.length === 0 || hasProgress) return true;
+    this.#drop(key);
+    // A source that still names such a value would be asked without end.
+    if (!told.live.some(({ dot }) => wanted.some((asked) => sameDot(dot, asked)))) this.hear(key, told);
+    return false;
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * The prefix watchers of this node's store, and their replies. A watcher of a held prefix reads the node's replica. Any other one
+ * has a watch of its own, since each has its own `known`. All share one budget ([PREFIX-9]).
+ * Scenarios: sim/scenarios/prefix-watch.test.ts.
+ */
+import type { KnownKey, PrefixRefusal, WatchPrefixRequest } from '../client-requests.ts';
+import type { Environment } from '../environment.ts';
+import type { PrefixStatus } from '../prefix-messages.ts';
+import type { ReapedSet } from '../replica/reaped-set.ts';
+import type { KeyState, Version } from '../version/state.ts';
+import type { PrefixWatches } from './prefix-watches.ts';
+import { areOverLimits, type ShownKeys } from './shown-keys.ts';
+import { WatchedKeys } from './watched-keys.ts';
+
+/** `reading`: the watcher does not yet have all that its node has on disk. */
+export type ViewStatus = PrefixStatus | 'reading';
+
+/** What one client sees of a prefix. */
+export interface PrefixView {
+  readonly shown: ShownKeys;
+  status(): ViewStatus;
+  begin(): void;
+  takeChanged(): readonly string[];
+  wrote(key: string, write: KeyState<Version>): void;
+  end(): void;
+}
+
+export interface ViewListener {
+  /** The keys or the status may have changed. */
+  worked(): void;
+  refused(): void;
+}
+
+interface Client {
+  readonly prefix: string;
+  readonly view: PrefixView;
+  /** The status of the last reply. */
+  told: ViewStatus;
+}
+
+export class PrefixClients {
+  readonly #env: Environment;
+  readonly #reaped: ReapedSet;
+  readonly #watches: PrefixWatches;
+  readonly #heldView: (prefix: string, listener: ViewListener) => PrefixView;
+  readonly #clients = new Map<number, Client>();
+
+  constructor(
+    env: Environment,
+    reaped: ReapedSet,
+    watches: PrefixWatches,
+    heldView: (prefix: string, listener: ViewListener) => PrefixView,
+  ) {
+    this.#env = env;
+    this.#reaped = reaped;
+    this.#watches = watches;
+    this.#heldView = heldView;
+  }
+
+  watch(id: number, { prefix, known, hold }: WatchPrefixRequest): void {
+    if (this.#clients.size >= this.#env.limits.prefixWatches) return this.#refuse(id, 'watches');
+    const listener = { worked: () => this.#reply(id), refused: () => this.#refuse(id, 'peer') };
+    const view = hold ? this.#heldView(prefix, listener) : this.#memoryView(prefix, known, listener);
+    this.#clients.set(id, { prefix, view, told: view.status() });
+    view.begin();
+  }
+
+  #memoryView(prefix: string, known: readonly KnownKey[], listener: ViewListener): PrefixView {
+    const watches = this.#watches;
+    const sink = new WatchedKeys(this.#env, this.#reaped, known, false);
+    const watch = watches.add({ prefix, sink, isShared: false, isWanted: () => true }, listener);
+    const begin = (): void =>
+      watches.run(watch, () => {
+        sink.know(this.#env.limits.prefixPageKeys);
+        if (sink.isReady) watch.update();
+        else watches.later(begin);
+      });
+    return {
+      shown: sink.shown,
+      status: () => watch.status,
+      begin,
+      takeChanged: () => sink.takeChanged(),
+      wrote: (key, write) => sink.wrote(key, write),
+      end: () => watches.end(watch),
+    };
+  }
+
+  unwatch(id: number): void {
+    const client = this.#clients.get(id);
+    this.#clients.delete(id);
+    client?.view.end();
+  }
+
+  /** A write of this node's client is on some node's disk. Watchers get it before the client gets its receipt ([PREFIX-8]). */
+  wrote(key: string, write: KeyState<Version>): void {
+    for (const [id, { prefix, view }] of this.#clients) {
+      if (!key.startsWith(prefix)) continue;
+      view.wrote(key, write);
+      this.#reply(id);
+    }
+  }
+
+  #reply(id: number): void {
+    const client = this.#clients.get(id);
+    if (client === undefined) return;
+    const { view } = client;
+    const changes = view.takeChanged().map((key) => [key, view.shown.state(key)] as const);
+    if (changes.length > 0 && this.#isOverLimits) return this.#refuse(id, 'size');
+    const status = view.status();
+    if (changes.length === 0 && status === client.told) return;
+    client.told = status;
+    if (status === 'reading') this.#env.out.reply(id, { kind: 'prefix', changes, status: 'loading', isReading: true });
+    else this.#env.out.reply(id, { kind: 'prefix', changes, status });
+  }
+
+  get #isOverLimits(): boolean {
+    const shown = [...this.#clients.values()].map(({ view }) => view.shown);
+    return areOverLimits(this.#env, shown);
+  }
+
+  #refuse(id: number, why: PrefixRefusal): void {
+    this.unwatch(id);
+    this.#env.out.reply(id, { kind: 'prefix-refused', why });
+  }
+}

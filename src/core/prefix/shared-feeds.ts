@@ -1,0 +1,58 @@
+/**
+ * The watches that a gateway keeps for its visitors, one for each prefix, as feeds ([PREFIX-7]). They share one budget ([PREFIX-9]).
+ * Scenarios: sim/scenarios/prefix-watch.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { Completeness } from '../prefix-messages.ts';
+import type { ReapedSet } from '../replica/reaped-set.ts';
+import { versionAt } from '../version/state.ts';
+import type { Feed, FeedListener, Feeds } from './feed.ts';
+import type { PrefixWatches } from './prefix-watches.ts';
+import { allBuckets } from './ranges.ts';
+import { areOverLimits, type ShownKeys } from './shown-keys.ts';
+import { WatchedKeys } from './watched-keys.ts';
+
+export class SharedFeeds implements Feeds {
+  readonly #env: Environment;
+  readonly #reaped: ReapedSet;
+  readonly #watches: PrefixWatches;
+  readonly #shown = new Set<ShownKeys>();
+
+  constructor(env: Environment, reaped: ReapedSet, watches: PrefixWatches) {
+    this.#env = env;
+    this.#reaped = reaped;
+    this.#watches = watches;
+  }
+
+  open(prefix: string, listener: FeedListener): Feed {
+    const sink = new WatchedKeys(this.#env, this.#reaped, [], true);
+    const { shown, buckets } = sink;
+    let completeness: Extract<Completeness, { kind: 'gateway' }> = { kind: 'gateway', status: 'loading' };
+    let isReady = false;
+    const worked = (): void => {
+      const changed = sink.takeChanged();
+      if (changed.length > 0 && areOverLimits(this.#env, [...this.#shown])) return listener.overflowed();
+      const isNews = watch.status !== completeness.status || watch.hasLoaded !== isReady;
+      if (isNews) completeness = { kind: 'gateway', status: watch.status };
+      isReady = watch.hasLoaded;
+      if (changed.length > 0 || isNews) listener.changed(changed);
+    };
+    const options = { prefix, sink, isShared: true, isWanted: () => true };
+    const watch = this.#watches.add(options, { worked, refused: () => listener.overflowed() });
+    this.#shown.add(shown);
+    watch.update();
+    return {
+      buckets,
+      get isReady() {
+        return isReady;
+      },
+      state: (key) => shown.state(key),
+      read: (key, versions, then) => then(shown.state(key).live.filter(({ dot }) => versionAt(versions, dot))),
+      summary: () => ({ checksum: buckets.checksum(allBuckets), completeness }),
+      close: () => {
+        this.#shown.delete(shown);
+        this.#watches.end(watch);
+      },
+    };
+  }
+}

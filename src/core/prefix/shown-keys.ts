@@ -1,0 +1,135 @@
+/**
+ * The keys that one client of a prefix watch has been shown: the merge of all states that were given to it ([VER-2]).
+ *
+ * The invariants: a state is shown only with all its values. A version goes only when a state has seen and replaced it, never
+ * because a source lacks it ([PREFIX-3]).
+ */
+import type { Environment } from '../environment.ts';
+import { sameDot } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { Told } from '../message.ts';
+import type { ReapedSet } from '../replica/reaped-set.ts';
+import { covers, dateOf, includes, type Seen } from '../version/seen.ts';
+import {
+  type Dotted,
+  dotsInBoth,
+  type KeyState,
+  merge,
+  nothing,
+  partOf,
+  sizeOf,
+  type Version,
+} from '../version/state.ts';
+import { isOutnumbered, remembered } from '../version/writer-limit.ts';
+import { hasValue } from './sink.ts';
+
+/**
+ * A watch remembers so many times as many writers of a key as a replica ([VER-5]). It merges all sources, which may know different
+ * writers. With their limit, it would forget a delete that each owner still remembers.
+ */
+const WRITERS_FACTOR = 2;
+
+/** `versions`: the key has other live versions. `seen`: only further writes are obsolete. `none`: no more than dates, or less. */
+export type News = 'versions' | 'seen' | 'none';
+
+export class ShownKeys {
+  readonly #env: Environment;
+  readonly #reaped: ReapedSet;
+  readonly #changed: (key: string, news: News) => void;
+  readonly #states = new Map<string, KeyState<Version>>();
+  /** The keys without a live version, the oldest first. They stop a source that is behind from bringing a value back. */
+  readonly #deleted = new Set<string>();
+  /** Bytes of the values. */
+  bytes = 0;
+
+  constructor(env: Environment, reaped: ReapedSet, changed: (key: string, news: News) => void) {
+    this.#env = env;
+    this.#reaped = reaped;
+    this.#changed = changed;
+  }
+
+  /** The number of keys with a value. */
+  get size(): number {
+    return this.#states.size - this.#deleted.size;
+  }
+
+  state(key: string): KeyState<Version> {
+    return this.#states.get(key) ?? nothing;
+  }
+
+  states(): Iterable<readonly [string, KeyState<Version>]> {
+    return this.#states;
+  }
+
+  /** As `take` of a sink. */
+  take(key: string, told: KeyState<Told>): readonly Told[] {
+    const before = this.state(key);
+    const merged = this.merged<Told>(key, before, told);
+    if (merged === before) return [];
+    const { live } = merged;
+    if (!live.every(hasValue)) return live.filter((version) => !hasValue(version));
+    const seen = remembered(merged.seen, live, Number.NEGATIVE_INFINITY, WRITERS_FACTOR * this.#env.limits.writersMax);
+    const otherNews = includes(before.seen, seen) ? 'none' : 'seen';
+    this.#set(key, { seen, live }, haveSameDots(live, before.live) ? otherNews : 'versions');
+    return [];
+  }
+
+  /** The merge of two states as a watcher makes it. A source may have been away for weeks, and lack the reaped set ([REAP-2]). */
+  merged<T extends Dotted>(key: string, own: KeyState<T>, told: KeyState<T>): KeyState<T> {
+    const merged = merge(this.#withoutOutnumbered(own, told.seen), told);
+    return this.#reaped.applyTo(key, merged, merged.live, this.#env.second);
+  }
+
+  /**
+   * A key with very many writers forgets the oldest ones without a trace ([VER-5]). Their versions count as not seen here, and
+   * not as replaced: if one of them is still live somewhere, it comes again.
+   */
+  #withoutOutnumbered<T extends Dotted>(state: KeyState<T>, seen: Seen): KeyState<T> {
+    const { writersMax } = this.#env.limits;
+    if (seen.length < writersMax) return state;
+    const kept = state.live.filter(
+      ({ dot }) => covers(seen, dot) || !isOutnumbered(dateOf(state.seen, dot[0]) ?? 0, seen, writersMax),
+    );
+    return kept.length < state.live.length ? partOf(state, kept) : state;
+  }
+
+  /** The client knows its own write from the receipt. So it must also hear that this write is gone already ([PREFIX-8]). */
+  isNewsToWriter(key: string, write: KeyState): boolean {
+    const { seen, live } = this.state(key);
+    return write.live.length > 0 ? dotsInBoth(write.live, live).length === 0 : !includes(seen, write.seen);
+  }
+
+  /** Goes back to an earlier `seen` of the present versions. */
+  forgetBeyond(key: string, seen: Seen): void {
+    this.#set(key, { seen, live: this.state(key).live }, 'none');
+  }
+
+  #set(key: string, state: KeyState<Version>, news: News): void {
+    this.bytes += sizeOf(state.live) - sizeOf(this.state(key).live);
+    this.#states.set(key, state);
+    if (state.live.length > 0) this.#deleted.delete(key);
+    else this.#deleted.add(key);
+    this.#changed(key, news);
+    if (this.#deleted.size > limits.prefixKeys) this.#forgetOldestDeleted();
+  }
+
+  /** Forgets half of them at once: each search for the first key of a set passes over all that were removed before. */
+  #forgetOldestDeleted(): void {
+    for (const key of this.#deleted) {
+      if (this.#deleted.size <= limits.prefixKeys / 2) return;
+      this.#deleted.delete(key);
+      this.#states.delete(key);
+      this.#changed(key, 'none');
+    }
+  }
+}
+
+export const haveSameDots = (a: readonly Dotted[], b: readonly Dotted[]): boolean =>
+  a.length === b.length && a.every(({ dot }, at) => sameDot(dot, b[at]?.dot ?? dot));
+
+/** Whether these watches together have too many keys or bytes ([PREFIX-9]). */
+export function areOverLimits({ limits }: Environment, all: readonly ShownKeys[]): boolean {
+  const keys = all.reduce((sum, { size }) => sum + size, 0);
+  const values = all.reduce((sum, { bytes }) => sum + bytes, 0);
+  return keys > limits.prefixKeys || values > limits.prefixBytes;
+}

@@ -1,0 +1,51 @@
+/** Where a watch puts the states that it hears: into memory (watched-keys.ts), or into the node's replica (hold/hold.ts). */
+import type { NodeId } from '../ids.ts';
+import type { Told } from '../message.ts';
+import { type KeyContext, type KeyState, merge, type Version, versionAt } from '../version/state.ts';
+import type { Feed } from './feed.ts';
+
+interface AnySink {
+  readonly buckets: Feed['buckets'];
+  /** False while the sink loads what it has. The watch has no sources meanwhile. */
+  readonly isReady: boolean;
+  context(key: string): KeyContext;
+  /** Merges a state if it has the values of all new versions. Otherwise it changes nothing, and returns the versions without one. */
+  take(key: string, told: KeyState<Told>): readonly Told[];
+}
+
+export interface MemorySink extends AnySink {
+  readonly kind: 'memory';
+  /** A source keeps naming this state, though the watch has compared with it. */
+  doubt(key: string, named: KeyState<Told>): void;
+  /** The keys to ask all sources for. */
+  takeQuestions(): readonly string[];
+  /** The watch is live, and has the answers to all its questions. */
+  completed(): void;
+}
+
+export interface ReplicaSink extends AnySink {
+  readonly kind: 'replica';
+  /** Whether the disk has refused its last write. */
+  readonly isRefusing: boolean;
+  /** The write after which the disk has these keys; undefined if it has them. */
+  uncommitted(keys: readonly string[]): number | undefined;
+  /** Sends the key to a node that has only `theirs`. */
+  refill(node: NodeId, key: string, theirs: KeyState<Told>): void;
+}
+
+export type Sink = MemorySink | ReplicaSink;
+
+export const hasValue = (version: Told): version is Version => version.value !== undefined;
+
+/** The versions that `told` would add to `own`, and whose values it lacks. */
+export const missingValues = (own: KeyState, told: KeyState<Told>): Told[] =>
+  merge<Told>(own, told).live.filter((version) => !hasValue(version) && versionAt(own.live, version.dot) !== version);
+
+/** The state with the values that `others` have. A faulty member may have given one name to two writes ([VER-8]). */
+export function withValuesOf({ seen, live }: KeyState<Told>, others: readonly Told[]): KeyState<Told> {
+  const filled = (version: Told): Told => {
+    const other = hasValue(version) ? undefined : versionAt(others, version.dot);
+    return other?.size === version.size && other.time === version.time ? other : version;
+  };
+  return { seen, live: live.map(filled) };
+}
