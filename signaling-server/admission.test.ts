@@ -1,4 +1,4 @@
-/** [SIG-5] over real connections: which clients get a socket. */
+/** [SIG-5], [SIG-10], [SIG-12] over real connections: which clients get a socket. */
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';

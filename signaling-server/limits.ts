@@ -1,5 +1,5 @@
 /**
- * All bounds of the signaling server ([SIG-2]). Each has an environment variable: `peersPerRoom` is
+ * All bounds of the signaling server ([SIG-2], [SIG-5], [SIG-12]). Each has an environment variable: `peersPerRoom` is
  * `TABRING_PEERS_PER_ROOM`. If a value is out of range, the server does not start.
  */
 import * as v from '../src/schema/valibot.ts';

@@ -328,7 +328,7 @@ for (const build of ['tabring-0.1.0', 'tabring-12d161e'] as const)
   }) => {
     const { at, zone, away, got, inspected, nodes } = recordingOf(build);
     const context = await cluster.newContext();
-    // A tab that comes a week later has missed the writes that were reaped ([DEL-3]).
+    // A tab that comes a week later has missed the writes that were reaped ([DEL-2]).
     await context.clock.setSystemTime(at + 60_000);
     const page = await context.newPage();
     await page.goto(addressOf(server, 'this'));
@@ -350,7 +350,7 @@ for (const build of ['tabring-0.1.0', 'tabring-12d161e'] as const)
         const was = got[key];
         const is = now[at];
         expect({ key, values: is?.values, found: is?.found }).toEqual({ key, values: was?.values, found: was?.found });
-        // A miss may be under quorum while an owner is away ([GET-1]).
+        // A miss may be under quorum while an owner is away ([GET-6]).
         if (is?.values.length) expect(is.quorum).toBe('met');
         if (was?.dots) expect(is?.dots).toEqual(was.dots);
       }

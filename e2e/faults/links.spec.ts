@@ -69,7 +69,7 @@ test('[MEM-3] one way: a tab that is heard, but hears no other, does not count a
   }));
 
 // All of five questions in a row, or their answers, may be lost. Then the store does not know the outcome, and says so
-// ([PUT-1]).
+// ([PUT-6]).
 test('[AE-1] [GET-2] loss: every fifth frame does not arrive', ({ cluster }) =>
   survive(cluster, { refusal: /UnknownOutcomeError/ }, async ({ tabs, carts }) => {
     await faultBetween(everyLink(tabs), { lost: 0.2 });

@@ -1,5 +1,5 @@
 /**
- * The power of all replicas fails at once ([STO-1]): strictly acknowledged writes are there when it is back. Each of
+ * The power of all replicas fails at once ([STO-9]): strictly acknowledged writes are there when it is back. Each of
  * three browsers has its profile on a disk image. The test stops them, copies the images as they are, without the
  * memory of the file system, and starts the browsers again on the copies.
  *

@@ -1,4 +1,4 @@
-/** The signaling server goes away and comes back ([SIG-1]). Only first contact between browsers needs it. */
+/** The signaling server goes away and comes back ([SIG-8]). Only first contact between browsers needs it. */
 import { expect } from '@playwright/test';
 import { startServer } from '../../signaling-server/server.ts';
 import { nth } from '../support/cluster.ts';

@@ -1,4 +1,4 @@
-/** The page without its server, and a newer build of it ([HOST-2]). */
+/** The page without its server, and a newer build of it ([HOST-2], [HOST-5]). */
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

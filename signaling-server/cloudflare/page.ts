@@ -26,7 +26,7 @@ function withHeaders(request: Request, original: Response): Response {
   // The headers of a fetched response cannot be changed.
   const response = new Response(original.body, original);
   response.headers.set('X-Content-Type-Options', 'nosniff');
-  // A page that was refused a socket asks for this ([SIG-3]).
+  // A page that was refused a socket asks for this ([SIG-9]).
   if (request.method === 'HEAD') response.headers.set('Cross-Origin-Resource-Policy', 'cross-origin');
   return response;
 }

@@ -1,5 +1,5 @@
 /**
- * [VER-8] Liars cannot take the dots of other nodes: a node never gives a write a dot that it has heard of. So the
+ * [VER-20] Liars cannot take the dots of other nodes: a node never gives a write a dot that it has heard of. So the
  * writes that it acknowledges from then on stand.
  */
 import { dotName } from '../../src/core/ids.ts';
@@ -22,7 +22,7 @@ export class LiesChecker implements Observer {
     for (const notice of ready.notices) {
       if (notice.kind !== 'named' || !covers(host.disk.entry(notice.key)?.seen ?? [], notice.dot)) continue;
       this.#world.report(
-        'VER-8',
+        'VER-20',
         `${shortName(host.id)} names ${dotName(notice.dot)} of ${notice.key}, of which it had heard`,
       );
     }

@@ -51,8 +51,8 @@ test('[MEM-6] a node goes out only if all present members agree', () => {
       step(cluster.host(0), wake, says(cluster));
     });
   expect(outAfter(1, 2)).toEqual([]);
-  expect(outAfter(1)).toEqual(['MEM-6']);
-  expect(told((cluster, step) => step(cluster.host(0), wake, says(cluster)))).toEqual(['MEM-6']);
+  expect(outAfter(1)).toEqual(['MEM-19']);
+  expect(told((cluster, step) => step(cluster.host(0), wake, says(cluster)))).toEqual(['MEM-19']);
 });
 
 test('[MEM-6] a member that is alone cannot declare a node out', () => {
@@ -61,7 +61,7 @@ test('[MEM-6] a member that is alone cannot declare a node out', () => {
     step(cluster.host(0), wake, asks(cluster));
     step(cluster.host(0), wake, says(cluster));
   });
-  expect(violations).toEqual(['MEM-6']);
+  expect(violations).toEqual(['MEM-19']);
 });
 
 test('[MEM-6] a member that agrees to an absence has not heard of the absent node', () => {
@@ -73,5 +73,5 @@ test('[MEM-6] a member that agrees to an absence has not heard of the absent nod
       step(cluster.host(1), asked, { sends: [{ to: cluster.host(0).id, message }] });
     });
   expect(agrees(3)).toEqual([]);
-  expect(agrees(2)).toEqual(['MEM-6']);
+  expect(agrees(2)).toEqual(['MEM-19']);
 });

@@ -1,5 +1,5 @@
 /**
- * [MEM-6] A member goes out, or is removed for its silence, only by agreement. The node that says so has asked all
+ * [MEM-19] A member goes out, or is removed for its silence, only by agreement. The node that says so has asked all
  * members within its reach. There was at least one, and each answered that it had not heard of the absent member for as
  * long. Such an answer must be true.
  */
@@ -83,6 +83,6 @@ export class OutVotingChecker implements Observer {
   }
 
   #say(text: string): void {
-    this.#world.report('MEM-6', text);
+    this.#world.report('MEM-19', text);
   }
 }

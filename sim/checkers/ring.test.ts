@@ -32,7 +32,7 @@ test('[S9] one history that gives two rings is found', () => {
   expect(found(cluster.world)).toEqual(['S9']);
 });
 
-test('[S9] [RING-4] a preference list that repeats a node, or names too few, is found', () => {
+test('[S9] [RING-3] a preference list that repeats a node, or names too few, is found', () => {
   const cluster = new Cluster(3);
   const checker = new RingsChecker(cluster.world);
   const twice = lying(cluster, (core) => ({

@@ -16,5 +16,5 @@ function committed(withValue: boolean) {
 
 test('[STO-1] an entry that is committed without its values is found', () => {
   expect(committed(true)).toEqual([]);
-  expect(committed(false)).toEqual(['STO-1']);
+  expect(committed(false)).toEqual(['STO-8']);
 });

@@ -1,4 +1,4 @@
-/** [STO-1] A batch is whole: when an entry is on disk, so are the values of all its versions. */
+/** [STO-8] A batch is whole: when an entry is on disk, so are the values of all its versions. */
 import { dotName } from '../../src/core/ids.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
 import type { Host } from '../world/host.ts';
@@ -19,7 +19,7 @@ export class ValuesChecker implements Observer {
       if (write.kind !== 'key' || host.disk.entry(write.key) !== write.entry) continue;
       const lacking = host.disk.unwritten(write.key).map(({ dot }) => dotName(dot));
       if (lacking.length === 0) continue;
-      this.#world.report('STO-1', `${shortName(host.id)} has ${lacking} of ${write.key} without their values`);
+      this.#world.report('STO-8', `${shortName(host.id)} has ${lacking} of ${write.key} without their values`);
     }
   }
 }

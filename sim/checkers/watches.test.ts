@@ -23,5 +23,5 @@ test('[WATCH-1] a watcher that hears of a write on no disk is found', () => {
   watches.started(cluster.host(1));
   cluster.put(cluster.host(0), 'k', 'apple');
   // No checker has noted the commits here.
-  expect(() => cluster.wait(30_000)).toThrow(/WATCH-1.*which is on no disk/);
+  expect(() => cluster.wait(30_000)).toThrow(/WATCH-2.*which is on no disk/);
 });

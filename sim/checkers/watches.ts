@@ -1,5 +1,5 @@
 /**
- * [WATCH-1] A watcher hears of the final state of its key in the end, and never of a write that no disk has committed.
+ * [WATCH-1] [WATCH-2] A watcher hears of the final state of its key in the end, and never of a write that no disk has committed.
  * [WATCH-7] It is never shown a state without all its values, which would end its loop.
  */
 
@@ -66,7 +66,7 @@ export class WatchesChecker implements Observer {
         const isTold = write.dot !== undefined && has(reply.outcome.siblings, write.dot);
         // A liar may have used the dot of this write for another value.
         if (!isTold || write.committedBy.size > 0 || this.#world.lies.hasTouched(write)) continue;
-        this.#world.report('WATCH-1', `${shortName(host.id)} is told of write ${write.index}, which is on no disk`);
+        this.#world.report('WATCH-2', `${shortName(host.id)} is told of write ${write.index}, which is on no disk`);
       }
       this.#world.mark('watcher told');
     });

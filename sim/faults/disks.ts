@@ -1,4 +1,4 @@
-/** Faults of the storage of a node ([STO-2], [AE-1]). */
+/** Faults of the storage of a node ([STO-2], [AE-6]). */
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
 import { anyUp, type Fault, frail, type Kind, nothingToUndo } from './kind.ts';

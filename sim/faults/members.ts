@@ -138,7 +138,7 @@ function changeWithin(world: World, hosts: readonly Host[], side: ReadonlySet<st
   world.mark('half a ring changed');
 }
 
-/** A host is away for so long that others may have forgotten what it knows ([DEL-3]). */
+/** A host is away for so long that others may have forgotten what it knows ([DEL-7]). */
 const absence: Fault = (world) => {
   const host = victim(world);
   if (host === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** Faults of tabs and machines: they end, stand still, or are slow ([VER-3], [MEM-3], [MEM-4]). */
+/** Faults of tabs and machines: they end, stand still, or are slow ([VER-1], [MEM-3], [MEM-4]). */
 import type { World } from '../world/world.ts';
 import { anyUp, type EndFault, type Fault, type Kind, nothingToUndo, victim } from './kind.ts';
 
@@ -64,7 +64,7 @@ const pause: Fault = (world) => {
   return host && (() => host.resume());
 };
 
-/** Long enough for the node to know afterwards that its verdicts are void ([MEM-3]). */
+/** Long enough for the node to know afterwards that its verdicts are void ([MEM-16]). */
 const stall: Fault = (world) => {
   const end = pause(world);
   return (

@@ -8,7 +8,7 @@ export const siblings: Lesson = {
   about: 'Both versions stay, until a tab has read and merged them.',
   rules: [
     { id: 'VER-2', test: 'src/core/version/state.test.ts' },
-    { id: 'VER-4', test: 'sim/scenarios/siblings.test.ts' },
+    { id: 'PUT-2', test: 'sim/scenarios/siblings.test.ts' },
   ],
   question: {
     text: 'Elk and Dog read the cart: “pear, plum”. Elk puts an apple. Then Dog puts honey, with the note of what it read. What is there now?',

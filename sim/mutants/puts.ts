@@ -1,4 +1,4 @@
-/** Bugs of puts ([PUT-1] to [PUT-4], [VER-6], [OVR-1]). */
+/** Bugs of puts ([PUT-1] to [PUT-4], [VER-6], [OVR-4]). */
 import type { Mutant } from './mutant.ts';
 
 export const puts: readonly Mutant[] = [

@@ -1,4 +1,4 @@
-/** Bugs of gets and watches ([GET-1] to [GET-4], [VER-4], [WATCH-1]). */
+/** Bugs of gets and watches ([GET-1] to [GET-4], [VER-14], [WATCH-1]). */
 import type { Mutant } from './mutant.ts';
 
 export const reads: readonly Mutant[] = [

@@ -142,7 +142,7 @@ export function simulate(plan: Plan, create: CreateCore, trace?: (line: string) 
   const settledMs = settled ? world.now - healedAt : undefined;
   if (!world.broken) {
     if (settled && restsAgain(world, reasons)) quiet(world);
-    // After a refused write, a node doubts its disk for a minute ([STO-2]).
+    // After a refused write, a node doubts its disk for a minute ([STO-12]).
     if (world.marks.has('write failed')) world.pass(Math.max(0, healedAt + bounds.doubted - world.now));
     lastReads(world, [...workloads.values()], lost, finalQuorum);
     world.tell((observer) => observer.atRest?.());
@@ -250,7 +250,7 @@ function quiet(world: World): void {
 }
 
 /**
- * [XFER-1] All tabs leave at once. A leaver waits for no other leaver. It keeps its data for members that are out, since
+ * [XFER-8] All tabs leave at once. A leaver waits for no other leaver. It keeps its data for members that are out, since
  * they may come back, and says so by an alarm ([XFER-5]).
  */
 function allLeave(world: World): void {

@@ -1,4 +1,4 @@
-/** Which commits must reach the disk itself ([STO-1]). */
+/** Which commits must reach the disk itself ([STO-9], [STO-10]). */
 import { describe, expect, test } from 'vitest';
 import type { MessageOf } from '../../src/core/message.ts';
 import { seenOf } from '../../src/core/version/seen.ts';

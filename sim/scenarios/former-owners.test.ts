@@ -1,6 +1,6 @@
 /**
  * Keys that only former owners have, which are away. No node may say with a quorum that there never was such a key
- * ([GET-1]).
+ * ([GET-7], [GET-13]).
  */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';

@@ -1,5 +1,5 @@
 /**
- * Long values: answers only name them, and the reader loads them from a node that has them ([VER-4]). Links and disks
+ * Long values: answers only name them, and the reader loads them from a node that has them ([VER-14]). Links and disks
  * are slow here.
  */
 import { describe, expect, test } from 'vitest';

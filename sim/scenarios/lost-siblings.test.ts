@@ -1,4 +1,4 @@
-/** A disk loses the value of one sibling, and keeps those of the others ([STO-4]). */
+/** A disk loses the value of one sibling, and keeps those of the others ([VER-13]). */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
 import type { Host } from '../world/host.ts';

@@ -1,5 +1,5 @@
 /**
- * Nodes get more requests than they can handle ([OVR-1]). Hedged requests have a budget, so they do not delay all
+ * Nodes get more requests than they can handle ([OVR-4]). Hedged requests have a budget, so they do not delay all
  * others.
  */
 import { expect, test } from 'vitest';

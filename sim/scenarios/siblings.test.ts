@@ -38,7 +38,7 @@ function expectCure(cluster: Cluster, host: Host, { context }: GetOutcome): void
   for (const each of cluster.hosts) expect(cluster.read(each, 'hot', 3)).toEqual(['one']);
 }
 
-test('[VER-2] a put replaces the versions that its writer has seen, and no others', () => {
+test('[VER-2] [PUT-2] a put replaces the versions that its writer has seen, and no others', () => {
   const cluster = new Cluster(5);
   const { first, second, outsider } = cluster.roles('cart');
   cluster.put(first, 'cart', 'apple', { w: 3 });

@@ -1,6 +1,6 @@
 /**
  * Wrong claims of a member about the ring. No history that peers accept may keep other members from changing it
- * ([MEM-2]).
+ * ([MEM-13]).
  */
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../src/core/limits.ts';

@@ -22,7 +22,7 @@ in for it, as for an absent owner, and delivers its copy when the disk has room 
   {
     name: 'old-hint',
     title: 'An old hint',
-    rules: '[HINT-1] [AE-1]',
+    rules: '[HINT-4] [AE-1]',
     about: `A node does not keep a hint for ever. When the hint is old (an hour; 5 s in this story), its holder makes sure that
 the present owners have the write. It drops the hint once W of them have the write on disk. When the absent owner is
 back, it gets the write from the other owners.`,
@@ -60,7 +60,7 @@ it lacks. Once these are on disk, the roots are equal, and no more keys are sent
   {
     name: 'rot',
     title: 'A disk that has lost a value',
-    rules: '[AE-1]',
+    rules: '[AE-6]',
     about: `Each node slowly reads its disk back, a few keys a second. If a value is lost on the disk of c and still in its
 memory (tea), c writes it again. If it is in neither (cart), c gives the key up, and gets it from the other owners.`,
     setup: { limits: { cacheBytes: 0 } },

@@ -79,7 +79,7 @@ it sends the merged state to the owner that was stale.`,
   {
     name: 'siblings',
     title: 'Two concurrent writes, and their merge',
-    rules: '[VER-2] [VER-4] [PUT-2]',
+    rules: '[VER-2] [PUT-2]',
     about: `Neither writer had seen the other's write, so neither write replaces the other: both stay, as siblings. A client
 that reads both, and writes with the context of that read, replaces both.`,
     tell({ cluster, cast: { a, b, d }, say }) {
@@ -119,7 +119,7 @@ still know that they have seen these writes, so an old copy cannot bring them ba
   {
     name: 'long-values',
     title: 'Values that are too long for an answer',
-    rules: '[VER-4]',
+    rules: '[VER-14]',
     about: `If a value is long (here: more than 4 bytes), owners answer a get only with its name. The coordinator then asks one
 of them for the value. So a long value is sent once, and not by each owner.`,
     setup: { ...noComparing, limits: { answerBytes: 4 } },

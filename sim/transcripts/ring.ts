@@ -27,7 +27,7 @@ Only then does c drop its copy.`,
   {
     name: 'leave',
     title: 'A node leaves',
-    rules: '[MEM-1] [XFER-1]',
+    rules: '[MEM-1] [XFER-3]',
     about: `leave() takes the node out of the ring, and hands its data over to the new owners. It resolves when nothing is left
 to hand over. By the new table, e is an owner in place of c.`,
     tell({ cluster, cast: { a, c }, say }) {
@@ -71,7 +71,7 @@ not choose between them.`,
   {
     name: 'restart',
     title: 'A node dies with a write that was not on its disk',
-    rules: '[VER-1] [PUT-2]',
+    rules: '[VER-1] [VER-11]',
     about: `a has sent a:1 to other nodes, and dies before the write is on its own disk. When it starts again, it cannot know
 which number it used last. So a node writes under a new name after each start. The next write is a2:1, and no two
 writes ever have the same name.`,
@@ -119,7 +119,7 @@ nodes to probe it. If one of them reaches the peer, only the link is broken. If 
   {
     name: 'removal',
     title: 'A node that died for good is removed',
-    rules: '[MEM-1] [XFER-1]',
+    rules: '[MEM-1] [MEM-9] [XFER-1]',
     about: `A death changes nothing in the ring: the dead node stays an owner, and other nodes keep hints for it. Only an event
 takes it out. By the new table, e is an owner in place of c. So e gets the data from another owner, and d drops the
 copy that it kept for c.`,

@@ -110,7 +110,7 @@ export class Host {
     return this.#options.zone;
   }
 
-  /** Whether the node is a member only if the ring has no other ([MEM-7]). */
+  /** Whether the node is a member only if the ring has no other ([MEM-26]). */
   get onlyVisits(): boolean {
     return this.#options.join === 'visit';
   }
@@ -299,7 +299,7 @@ export class Host {
     });
   }
 
-  /** A driver leaves out unsound records ([STO-4]). A core must not write any. */
+  /** A driver leaves out unsound records ([STO-14]). A core must not write any. */
   #open(): Opened {
     const opened = this.disk.open();
     const isSound = soundHistory(opened.history).unsound === 0;

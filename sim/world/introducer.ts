@@ -139,7 +139,7 @@ export class Introducer {
     const { network, now } = this.#room;
     const there = new Set(this.#room.live().map(({ id }) => id));
     const unlinked = present.filter((peer) => this.#isShown(peer, there) && !network.met(host.id, peer));
-    // After a link has told the newcomer who the members are, it waits for no other node ([MEM-8]).
+    // After a link has told the newcomer who the members are, it waits for no other node ([MEM-27]).
     const isTold = host.dial.size > 0 && present.some((peer) => network.met(host.id, peer));
     if (now >= until || !unlinked.some((peer) => !isTold || host.dial.has(peer))) {
       this.#shows(host, unlinked);

@@ -83,11 +83,11 @@ export interface StoreOptions<T> {
   /** How values become bytes; default: values are bytes. `json<T>()` is a codec for JSON. */
   codec?: Codec<T>;
   /**
-   * When a replica acknowledges this node's puts ([STO-1]). 'strict', the default: after it has committed the write to disk.
+   * When a replica acknowledges this node's puts ([STO-9]). 'strict', the default: after it has committed the write to disk.
    * 'one-strict': one replica does so, the others commit without waiting for the disk. 'relaxed': none waits for the disk.
    */
   durability?: 'strict' | 'one-strict' | 'relaxed';
-  /** Whether a put resolves ('accept', the default) or rejects if fewer than W nodes have stored it ([PUT-4]). */
+  /** Whether a put resolves ('accept', the default) or rejects if fewer than W nodes have stored it ([PUT-4], [PUT-11]). */
   underQuorum?: 'accept' | 'reject';
   /**
    * STUN and TURN servers; default: those that the signaling server names. A function is called for each connection attempt, since
@@ -125,7 +125,7 @@ export interface Versions<T> {
   found: 'value' | 'deleted' | 'never';
   /** The nodes that answered, fastest first. */
   replicas: NodeId[];
-  /** 'under' if fewer than R nodes answered, or if they lack something that this store has seen before ([GET-4]). */
+  /** 'under' if fewer than R nodes answered, or if they lack something that this store has seen before ([GET-12]). */
   quorum: 'met' | 'under';
 }
 
@@ -173,7 +173,7 @@ export interface StoreEvents {
  * have been applied. Methods also work apart from the store, as in `const { get } = store`.
  *
  * At most 1,000 requests with 16 MiB are under way; further ones wait in order. While 64 MiB wait, new requests reject with an
- * OverloadedError ([OVR-1]). A request counts 512 bytes, two bytes for each character of its key, and 256 bytes for each writer that its
+ * OverloadedError ([OVR-1], [OVR-3]). A request counts 512 bytes, two bytes for each character of its key, and 256 bytes for each writer that its
  * context names.
  */
 export interface Store<T> extends EventTarget, AsyncDisposable {
@@ -225,7 +225,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   putCopy(key: string, copy: KeyCopy, options?: RequestOptions & { w?: number }): Promise<Receipt>;
   /**
    * Deletes the versions that the `context` has seen. Without a context it reads the key first. Versions written at the same time
-   * elsewhere survive ([DEL-1]).
+   * elsewhere survive ([DEL-4], [DEL-5]).
    *
    * Rejects like `put`, and with an UnreachableError if that read finds nothing and is `under`, as when the tab is offline ([DEL-9]).
    */
@@ -280,7 +280,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * refusal raises the alarm `storage-evictable`. Resolves with false, without an alarm, if no browser can be asked, as over plain http.
    */
   persist(): Promise<boolean>;
-  /** Removes a member that will not come back ([MEM-1]). Rejects with a MemberError if the node is no member. */
+  /** Removes a member that will not come back ([MEM-9]). Rejects with a MemberError if the node is no member. */
   remove(node: NodeId): Promise<void>;
   /**
    * Changes settings of the whole ring ([CFG-1]). Settings that `change` does not name stay as this node has them. Of several changes at
@@ -309,7 +309,7 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
    * data belongs to owners out of reach, it waits for them, and the alarm `leave-waits` names them; `remove` or `close` ends the wait.
    */
   leave(): Promise<void>;
-  /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-3]). */
+  /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-6]). */
   readonly closed: AbortSignal;
   /**
    * Closes the store. The node stays in the ring, and the next `openStore` of this browser resumes it. If collections have edits without

@@ -59,7 +59,7 @@ export class SiblingsTooLargeError extends HalfReadError {
   readonly code = 'siblings-too-large';
 }
 
-/** Fewer than W nodes have committed the write. It stays where it is stored, and may still spread ([PUT-4]). */
+/** Fewer than W nodes have committed the write. It stays where it is stored, and may still spread ([PUT-11]). */
 export class QuorumError extends TabringError {
   override readonly name = 'QuorumError';
   readonly code = 'quorum';
@@ -77,7 +77,7 @@ export class QuorumError extends TabringError {
 
 /**
  * No node has confirmed the write, and at least one did not answer: the write may be stored, now or later. Read the key, or put
- * again with the same context ([PUT-1]).
+ * again with the same context ([PUT-6]).
  */
 export class UnknownOutcomeError extends TabringError {
   override readonly name = 'UnknownOutcomeError';
@@ -94,7 +94,7 @@ export class UnreachableError extends TabringError {
   readonly code = 'unreachable';
 }
 
-/** Too many requests wait ([OVR-1]), or the key has too many unmerged versions ([VER-6]). Nothing was written. */
+/** Too many requests wait ([OVR-3]), or the key has too many unmerged versions ([VER-6]). Nothing was written. */
 export class OverloadedError extends TabringError {
   override readonly name = 'OverloadedError';
   readonly code = 'overloaded';
@@ -109,11 +109,11 @@ export class StorageError extends TabringError {
   readonly code = 'storage';
 }
 
-/** The store was closed, has left the ring, or had to stop, for example because another tab has its node ([ID-3]). */
+/** The store was closed, has left the ring, or had to stop, for example because another tab has its node ([ID-6]). */
 export class ClosedError extends TabringError {
   override readonly name = 'ClosedError';
   readonly code = 'closed';
-  /** Set for a put that had begun: the write may be stored, now or later ([PUT-1]). */
+  /** Set for a put that had begun: the write may be stored, now or later ([PUT-6]). */
   declare readonly mayHaveApplied?: true;
 
   constructor(message: string, { mayHaveApplied, ...options }: ErrorOptions & { mayHaveApplied?: true } = {}) {
@@ -122,7 +122,7 @@ export class ClosedError extends TabringError {
   }
 }
 
-/** The signaling server does not admit this tab ([SIG-3]). The message says why, and what to do. Nothing was opened. */
+/** The signaling server does not admit this tab ([SIG-9]). The message says why, and what to do. Nothing was opened. */
 export class SignalingError extends TabringError {
   override readonly name = 'SignalingError';
   readonly code = 'signaling';

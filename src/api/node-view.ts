@@ -28,7 +28,7 @@ export interface RingConfig {
   hedgeAfterMs: number;
   /**
    * A request ends after this time with the answers that it has; 500 to 60,000, default 4,000. A get may wait longer for a long value
-   * ([REQ-1]).
+   * ([REQ-1], [REQ-2]).
    */
   requestTimeoutMs: number;
   /** @deprecated It is accepted, and has no effect: deletions leave no tombstones. `reapMemoryMs` says how long they are remembered. */
@@ -37,10 +37,10 @@ export interface RingConfig {
   reapMemoryMs: number;
   /**
    * A node that no other node has heard from for this time is out: others take over its data until it is back. Default 10 minutes; 0: never.
-   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6]).
+   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6], [MEM-20]).
    */
   outAfterMs: number;
-  /** A node that no other node has heard from for this time is removed for good; 0, the default: never ([MEM-1]). */
+  /** A node that no other node has heard from for this time is removed for good; 0, the default: never ([MEM-11]). */
   removeAfterMs: number;
   /** Another tab of the profile hands over the data of a tab that was closed for this time; default 30 s, 0: never ([ID-2]). */
   heirAfterMs: number;
@@ -52,7 +52,7 @@ export interface RingConfig {
 export interface NodeView {
   /**
    * This node. `actor` is its name in the dots of versions that it writes now. `epoch` grows with each opening. `visits`: whether it is
-   * a visitor, which owns nothing ([MEM-7]).
+   * a visitor, which owns nothing ([MEM-23]).
    */
   self: { id: NodeId; actor: string; epoch: number; zone: string; weight: number; visits: boolean };
   /** Linked nodes that own nothing: visitors, and nodes that are about to join. */
@@ -69,7 +69,7 @@ export interface NodeView {
     id: NodeId;
     /** 'out': no node has heard from it for `outAfterMs`; it owns nothing until it is back ([MEM-6]). */
     status: 'up' | 'suspect' | 'unreachable' | 'hidden' | 'out' | 'left';
-    /** Whether its page was closed and said goodbye. Otherwise an unreachable node has crashed or is cut off ([MEM-6]). */
+    /** Whether its page was closed and said goodbye. Otherwise an unreachable node has crashed or is cut off ([NET-2]). */
     closed: boolean;
     zone: string;
     weight: number;

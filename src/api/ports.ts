@@ -38,7 +38,7 @@ export interface TransportPort {
   /**
    * Resolves when it is known who else is in the room: the ids of present peers (empty: nobody). While the
    * introducer is away, these are the peers that can be met without it ([SIG-7]). Rejects with SignalingError if it is
-   * there, and goes on refusing this tab ([SIG-3]).
+   * there, and goes on refusing this tab ([SIG-9]).
    */
   introduced(): Promise<readonly NodeId[]>;
   /** Keeps links to these peers: missing ones are dialled with backoff, for ever. */
@@ -68,13 +68,13 @@ export interface TransportPort {
    * 'off' if the room has no introducer, and so no peers but those that the transport meets by itself ([SIG-30]).
    */
   signaling(): 'open' | 'connecting' | 'closed' | 'off';
-  /** Those of whom the introducer says that they are in the room, and to whom there is no link ([PUT-4]). */
+  /** Those of whom the introducer says that they are in the room, and to whom there is no link ([PUT-12]). */
   unlinked?(): readonly NodeId[];
   /** Whether the room has so many tabs that the introducer names only some ([SIG-13]). */
   isCrowd?(): boolean;
   /**
    * The transport's present problems, in words. Each is an alarm while it lasts: an introducer that can be reached refuses this
-   * tab ([SIG-3]), or no link opens though other tabs are there ([NET-6]).
+   * tab ([SIG-9]), or no link opens though other tabs are there ([NET-11]).
    */
   troubles?(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined };
   /** Drops frames from and/or to these peers until `heal`, here or at the other end ([faults]). */
@@ -177,7 +177,7 @@ export interface StoragePort {
   open(onLost: () => void): Promise<Stored>;
   /**
    * Resolves when the batch is complete (and synced, if strict); rejects with StorageFailure. All
-   * batches of one turn are committed as one transaction, strict if any of them is ([STO-1]).
+   * batches of one turn are committed as one transaction, strict if any of them is ([STO-8]).
    */
   write(batch: WriteBatch): Promise<void>;
   /** Reads the entry of a key, or values of it. */

@@ -45,7 +45,7 @@ class FakeWorker extends EventTarget {
   constructor() {
     super();
     edges.workers++;
-    // Without a worker, the page's own timers are the clock ([MEM-4]).
+    // Without a worker, the page's own timers are the clock ([MEM-18]).
     setTimeout(() => this.dispatchEvent(new Event('error')));
   }
   postMessage(): void {}

@@ -49,7 +49,7 @@ export type Input =
   /** `saidGoodbye`: the peer's page was closed, which ended the link. */
   | { readonly type: 'peer-down'; readonly peer: NodeId; readonly saidGoodbye?: boolean }
   /**
-   * The nodes that the introducer lists in the room, and that no link reaches ([PUT-4]).
+   * The nodes that the introducer lists in the room, and that no link reaches ([PUT-12]).
    * `isUnknown`: the introducer has not answered since this node's start, so there may be any ([PUT-15]).
    */
   | { readonly type: 'unlinked'; readonly peers: readonly NodeId[]; readonly isUnknown?: boolean }

@@ -1,6 +1,6 @@
 /**
  * Work over many keys, a bounded number of them in each step, so that no step holds up the page or the
- * requests ([OVR-1]). A job is a generator that yields once for each key. It begins at once, so that a
+ * requests ([OVR-5]). A job is a generator that yields once for each key. It begins at once, so that a
  * short job ends in the step that asks for it. A longer one goes on a moment later, and jobs take turns.
  *
  * The invariant: within a step, all jobs together look at no more than `sliceKeys` keys. Keys come, go and

@@ -1,6 +1,6 @@
 /**
  * The browser features that Node lacks: WebRTC, by the package node-datachannel, and sockets that name the page that they
- * come from. The signaling server lets clients in by that page ([SIG-5]), and a node comes from the page of its invitation.
+ * come from. The signaling server lets clients in by that page ([SIG-10]), and a node comes from the page of its invitation.
  */
 import { WebSocket } from 'ws';
 import { UnsupportedError } from '../api/errors.ts';

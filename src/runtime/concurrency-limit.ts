@@ -1,5 +1,5 @@
 /**
- * How many requests of this store may be under way ([OVR-1]): as many as the ring answers in
+ * How many requests of this store may be under way ([OVR-2]): as many as the ring answers in
  * time. More of them would wait in other tabs, where each delays all others, until they end
  * without an answer. The invariant: a new limit is judged only by requests that began under it.
  */

@@ -1,4 +1,4 @@
-/** The contents of a database without damaged records ([STO-4]). */
+/** The contents of a database without damaged records ([STO-14]). */
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
 import type { Entry, Found, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
@@ -25,7 +25,7 @@ export async function soundStored(
   return { stored, unsound };
 }
 
-/** One shard in a task ([OVR-1]). A damaged shard raises no alarm: it has no data of the user, and every member has a copy. */
+/** One shard in a task ([OVR-5]). A damaged shard raises no alarm: it has no data of the user, and every member has a copy. */
 async function soundShards(shards: readonly unknown[]): Promise<ReapedShard[]> {
   const sound: ReapedShard[] = [];
   for (const stored of shards) {
@@ -40,7 +40,7 @@ async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): Asy
   for await (const entries of parts) yield await soundEntries(entries, lost);
 }
 
-/** Checks so few in a task that a page with 100,000 keys does not stand still ([OVR-1]). */
+/** Checks so few in a task that a page with 100,000 keys does not stand still ([OVR-5]). */
 async function soundEntries(entries: StoredEntries, lost: Lost): Promise<StoredEntries> {
   const sound: [key: string, entry: Entry][] = [];
   for (let from = 0; from < entries.length; from += atOnce) {

@@ -1,7 +1,7 @@
 /**
  * The driver's side of StoragePort ([STO-2]): writes in flight, and opening again after a loss. The
  * invariants: each write ends exactly once, and as complete only if storage said so. Every write of a lost
- * database has ended before the next `opened`. Stored data that is not sound counts as lost ([STO-4]).
+ * database has ended before the next `opened`. Stored data that is not sound counts as lost ([STO-14]).
  */
 
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';

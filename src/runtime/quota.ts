@@ -25,7 +25,7 @@ export interface Space {
 const refreshEvery = 60_000;
 const leastGap = 10_000;
 
-/** With less than a tenth left, and less than twice the hints that one tab takes for others ([HINT-1]), it is nearly full. */
+/** With less than a tenth left, and less than twice the hints that one tab takes for others ([HINT-3]), it is nearly full. */
 const nearlyFullBytes = 128 * 1_048_576;
 
 export class Quota {

@@ -46,7 +46,7 @@ function diskOf(node: RecordedNode): MemoryDisk {
   return disk;
 }
 
-/** Leaves out which nodes have answered. A miss may be under quorum while an owner is away ([GET-1]). */
+/** Leaves out which nodes have answered. A miss may be under quorum while an owner is away ([GET-6]). */
 function answerOf({ values, dots, found, quorum }: Versions<unknown>, key: string) {
   return { key, values, dots, found, quorum: values.length > 0 ? quorum : undefined };
 }

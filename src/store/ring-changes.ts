@@ -1,4 +1,4 @@
-/** Changes that one member makes for all, with their arguments checked ([CFG-1], [MEM-1], [SEC-3]). */
+/** Changes that one member makes for all, with their arguments checked ([CFG-1], [MEM-9], [SEC-3]). */
 import type { NodeId, NodeView, RingConfig } from '../api/api.ts';
 import { MemberError, StorageError } from '../api/errors.ts';
 import type { TransportPort } from '../api/ports.ts';

@@ -1,5 +1,5 @@
 /**
- * The end of a store ([API-3]). The invariant: a store ends once, by whatever means, and nothing is pending
+ * The end of a store. The invariant: a store ends once, by whatever means, and nothing is pending
  * after it. If its node has left the ring, or never had data that could be missed, no database is left.
  */
 import { ClosedError, StorageError } from '../api/errors.ts';

@@ -23,7 +23,7 @@ const needsNoCheck = (message: Message): boolean =>
 export const isSendable = (message: Message, bytes: Uint8Array): boolean =>
   bytes.length <= limits.messageBytes && (needsNoCheck(message) || parsed(message.type, message) !== undefined);
 
-/** `unsound` is called with the number of invalid events in a history. They are left out, and the rest is taken ([RING-2]). */
+/** `unsound` is called with the number of invalid events in a history. They are left out, and the rest is taken ([RING-10]). */
 export function decode(bytes: Uint8Array, unsound: (events: number) => void = () => undefined): Message | Rejected {
   if (bytes.length > limits.messageBytes) return rejected('oversized');
   const raw = unpack(bytes);

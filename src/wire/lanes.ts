@@ -1,5 +1,5 @@
 /**
- * Chooses the lane of a message ([NET-1]). Control overtakes bulk, so large messages and
+ * Chooses the lane of a message ([NET-7]). Control overtakes bulk, so large messages and
  * background work go as bulk. The invariant: within a lane, messages arrive in the order sent.
  */
 import { limits } from '../core/limits.ts';

@@ -50,6 +50,6 @@ export function keepersAfter({ ring, members }: Pick<NodeView, 'ring' | 'members
   return primariesOf({ ...foldHistory([now, { ...planned, stamp: [1, planned.node] }]), n });
 }
 
-/** The nodes on probation ([MEM-7]): such a node is not the first primary of the partitions that it owns. */
+/** The nodes on probation ([MEM-24]): such a node is not the first primary of the partitions that it owns. */
 const onProbation = ({ owners, primaries }: NodeView['ring']): ReadonlySet<NodeId> =>
   new Set(owners.filter((owner, partition) => primaries[partition]?.[0] !== owner));

@@ -66,7 +66,7 @@ function nounOf(view: NodeView): Noun {
   return visitors.count > 0 || tabs.some(({ role }) => role === 'kept') ? 'node' : 'tab';
 }
 
-/** If there are fewer members than copies, each member has one ([PUT-4]). */
+/** If there are fewer members than copies, each member has one ([PUT-12]). */
 function moved(from: number, to: number, members: number, noun: Noun): string {
   const before = Math.min(from, members);
   const after = Math.min(to, members);

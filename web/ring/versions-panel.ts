@@ -1,6 +1,6 @@
 /**
  * The versions of a key that the replicas hold, with their values, and buttons that replace siblings by one put with the context of all
- * ([VER-2], [VER-6]).
+ * ([PUT-2], [VER-6]).
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';

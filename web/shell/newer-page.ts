@@ -1,5 +1,5 @@
 /**
- * Stores the page in the browser ([HOST-2]), and knows when there is a newer build. Invariant: a tab keeps the build that it began
+ * Stores the page in the browser ([HOST-2], [HOST-5]), and knows when there is a newer build. Invariant: a tab keeps the build that it began
  * with until it is reloaded.
  */
 import { msg } from '@lit/localize';

@@ -101,7 +101,7 @@ export function headline(saved: Saved, names?: Names): string {
   // A kept node is no tab.
   const noun = [...stored].some((node) => names?.(node).isKept) ? 'node' : 'tab';
   const tabs = count(stored.size, noun);
-  // An isolated node has no other owners, but still has too few copies ([PUT-4]). An owner that has left since is not missing.
+  // An isolated node has no other owners, but still has too few copies ([PUT-12]). An owner that has left since is not missing.
   const isEnough = receipt.quorum === 'met' || stored.size > receipt.acks.length || primaries.length < saved.owners;
   if (!isEnough)
     return stored.size === 1 && stored.has(self)

@@ -59,7 +59,7 @@ export const endsWrites = (alarm: Alarm, model: RoomModel): boolean =>
   stopped.has(alarm.code) || (storesNothing(alarm) && writable(model).takers === 0);
 
 /**
- * How many nodes can store a change now, and how many acks it waits for ([PUT-3], [PUT-4]). Any member within reach can stand in
+ * How many nodes can store a change now, and how many acks it waits for ([PUT-3], [PUT-12]). Any member within reach can stand in
  * for an absent owner; a visitor stores only if there is none. With fewer members than W, an ack of each is enough, unless other
  * tabs are in the room and no link to them opens.
  */

@@ -35,7 +35,7 @@ export interface ClaimedNode {
   readonly token: string;
   /** Lets other tabs have the node. The browser does so when the tab ends. */
   release(): void;
-  /** Resolves if another tab has taken the node ([ID-3]). */
+  /** Resolves if another tab has taken the node ([ID-6]). */
   readonly lost: Promise<void>;
 }
 

@@ -3,7 +3,7 @@
  * in application, introducer or name share no database that this build makes, and no lock. Two applications do not
  * meet at one introducer because their rooms have the same name. A room's name may come with a link from anywhere, so
  * no name, of this build or of 0.1.0, can be written in another's place. A room with a secret is named after its keys
- * ([SEC-1]), in a form that no other room has: with that name alone, it cannot be opened as a room without a secret.
+ * ([SEC-4]), in a form that no other room has: with that name alone, it cannot be opened as a room without a secret.
  *
  * The one exception is a node that began without a server. It belongs to none, so the same room at any server may open it ([SIG-31]).
  */

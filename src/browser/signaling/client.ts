@@ -1,6 +1,6 @@
 /**
  * The client of the introducer ([SIG-1]): one WebSocket, which reconnects until `stop`. A heartbeat finds a dead socket. If
- * connecting fails, the client finds out whether the server is away or refuses this tab ([SIG-3]).
+ * connecting fails, the client finds out whether the server is away or refuses this tab ([SIG-9]).
  *
  * The invariant: every period of being `open` begins with `welcome`, and no peer is reported outside of such a period.
  *

@@ -1,4 +1,4 @@
-/** [SIG-3] The message to a page whose browser opens no socket, although the server answers. */
+/** [SIG-9] The message to a page whose browser opens no socket, although the server answers. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { blockedByBrowser, refusalOf } from './refusal.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Explains why an introducer that can be reached refuses this tab ([SIG-3]). A page learns little of that:
+ * Explains why an introducer that can be reached refuses this tab ([SIG-9]). A page learns little of that:
  * the code with which a socket was closed, and, if none was opened, whether a server answers there at all.
  */
 import { SignalingError } from '../../api/errors.ts';
@@ -89,7 +89,7 @@ const untrusted =
   'answers, but this browser opens no socket to it. Most likely it does not trust the certificate of the server: iPhones show ' +
   'such a page, and never join. Set TABRING_CERT there to a certificate that this device trusts, such as one from mkcert';
 
-/** Names by which the server always knows its own pages ([SIG-5]). */
+/** Names by which the server always knows its own pages ([SIG-10]). */
 const alwaysKnown = /^(localhost|[\d.]+|\[.*\])$/;
 
 function notOpened({ protocol, host, hostname }: URL): string {

@@ -1,5 +1,5 @@
 /**
- * Decides when a tab that opens a room counts as introduced ([MEM-8], [SIG-7]): once it has links to all present peers, or has
+ * Decides when a tab that opens a room counts as introduced ([MEM-27], [MEM-28], [SIG-7]): once it has links to all present peers, or has
  * waited long enough for them. A tab that went on sooner could found a second ring beside the one that exists.
  *
  *   for `introductionMs`: all links are needed ──► until `aloneMs`: one link is enough ──► none is needed

@@ -1,6 +1,6 @@
 /**
  * Gives connections the ICE servers of the page, or else the introducer's. Raises the
- * alarm if the introducer lists other tabs, and no link to any of them opens ([NET-6]).
+ * alarm if the introducer lists other tabs, and no link to any of them opens ([NET-11]).
  */
 
 import type { StoreOptions } from '../../api/api.ts';

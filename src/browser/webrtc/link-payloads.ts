@@ -1,4 +1,4 @@
-/** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-5]). */
+/** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-10]). */
 import { utf8Of } from '../../core/utf8.ts';
 
 const payload = (type: string): Uint8Array => utf8Of(JSON.stringify({ type }));

@@ -66,7 +66,7 @@ export class GetPages implements CallOwner {
     if (page.size > 0) this.#send(page, asked.length);
   }
 
-  /** R owners, this node first ([GET-11]). Undefined if there are too few, or if other nodes may have the key as well ([XFER-1]). */
+  /** R owners, this node first ([GET-11]). Undefined if there are too few, or if other nodes may have the key as well ([GET-9]). */
   #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {
     const env = this.#env;
     const { self, ring } = env;

@@ -52,7 +52,7 @@ interface Get {
    * `replied`: it waits for late answers, so that read repair reaches their owners too.
    */
   stage: 'asking' | 'loading' | 'replied';
-  /** Whether an owner has answered that it may lack data, as a new owner does while a partition moves ([XFER-1]). */
+  /** Whether an owner has answered that it may lack data, as a new owner does while a partition moves ([GET-7]). */
   isUnsettled: boolean;
   /** Whether the whole preference list was asked. */
   isWidened: boolean;

@@ -1,5 +1,5 @@
 /**
- * When a request asks another node as well: which peers are late ([GET-3]), and how many such extra requests there may be ([OVR-1]).
+ * When a request asks another node as well: which peers are late ([GET-3]), and how many such extra requests there may be ([OVR-4]).
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,5 +1,5 @@
 /**
- * Names the writes of this node's clients ([VER-1]): the writer, and how many writes of that key it has made. The
+ * Names the writes of this node's clients ([VER-1], [VER-10]): the writer, and how many writes of that key it has made. The
  * invariant: no two writes have one name. The counts are only in memory. So the node takes a new name after each opening
  * of the storage, and when there are too many keys to count. Names need no disk, and a copied database cannot repeat them.
  */
@@ -39,7 +39,7 @@ export class Writer {
     this.#counts.clear();
   }
 
-  /** If `seen` has more writes of this writer than it has made, a peer made them up: the writer takes a new name ([VER-8]). */
+  /** If `seen` has more writes of this writer than it has made, a peer made them up: the writer takes a new name ([VER-20]). */
   hears(key: string, seen: Seen): void {
     const last = spansOf(seen, this.actor).at(-1);
     if (last !== undefined && last > (this.#counts.get(counterOf(key)) ?? 0)) this.#rename();

@@ -398,7 +398,7 @@ export class Detector {
     }
   }
 
-  /** This node itself was stalled: the silence of peers proves nothing ([MEM-3]). */
+  /** This node itself was stalled: the silence of peers proves nothing ([MEM-16]). */
   stalled(): void {
     for (const peer of this.#peers.values()) {
       peer.owesSince = undefined;

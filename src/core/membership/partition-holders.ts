@@ -1,5 +1,5 @@
 /**
- * Which peers hold data of partitions that they do not own ([XFER-1]). Each peer reports that in its `status`. After a
+ * Which peers hold data of partitions that they do not own ([GET-9]). Each peer reports that in its `status`. After a
  * change of the ring, a former owner is presumed to hold its old partitions until it reports again.
  *
  * A report leaves out what the peer owns by its own ring, so it counts only once both nodes have the same ring. The report

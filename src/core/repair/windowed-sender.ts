@@ -1,6 +1,6 @@
 /**
  * Copies that a background task sends to its peers, with a bounded number and bounded bytes
- * under way to each ([OVR-1]). Hints and anti-entropy use it. The invariant: a copy under way
+ * under way to each ([AE-3]). Hints and anti-entropy use it. The invariant: a copy under way
  * is a call of the task until it is answered, its peer is suspected, or the task gives it up.
  * Scenarios: sim/scenarios/hints.test.ts.
  */
@@ -121,7 +121,7 @@ export class WindowedSender {
 
   /**
    * Sends the state of the key, without the versions that the peer has (`known`).
-   * `strict`: this node may drop its own copy once the peer has it ([STO-1]).
+   * `strict`: this node may drop its own copy once the peer has it ([STO-10]).
    */
   send(key: string, to: NodeId, strict: boolean, known: readonly Dot[] = []): void {
     const { calls, now, times } = this.#env;

@@ -17,7 +17,7 @@ import { hasTooManySiblings } from './sibling-limit.ts';
 /** A message is repeated within seconds, if at all. */
 const refusalsKept = 256;
 
-/** This node's writer, which must hear what others have seen of its writes ([VER-8]). */
+/** This node's writer, which must hear what others have seen of its writes ([VER-20]). */
 interface Listener {
   hears(key: string, seen: Seen): void;
 }
@@ -90,7 +90,7 @@ export class PageAnswers {
     }
   }
 
-  /** The keys whose values are short ([VER-4]), as many as fit into a page. */
+  /** The keys whose values are short ([VER-14]), as many as fit into a page. */
   #fitting(keys: readonly string[]): string[] {
     const { pageBytes, answerBytes } = this.#env.limits;
     let left = pageBytes;

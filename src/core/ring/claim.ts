@@ -52,7 +52,7 @@ export class Claim {
       const owner = claim.#claimants.get(members[place]?.node ?? '');
       if (owner) claim.#give(partition, owner);
     });
-    // Every claim leads to fair shares, but a faulty member may have sent this one ([VER-8]).
+    // Every claim leads to fair shares, but a faulty member may have sent this one.
     if (claim.#claimants.size > 0) claim.#settle(isOff);
     return claim;
   }

@@ -1,6 +1,6 @@
 /**
  * The preference list of a partition ([RING-3]): its owner, then the other owners clockwise, each node
- * once. Members on probation come last ([MEM-7]). The first N, the primaries, are in distinct zones as
+ * once. Members on probation come last ([MEM-24]). The first N, the primaries, are in distinct zones as
  * far as there are zones. Kept nodes are primaries too, wherever they stand ([KEEP-1]).
  * The invariant: every member is exactly once a primary or a fallback.
  */

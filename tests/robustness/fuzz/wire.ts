@@ -1,6 +1,6 @@
 /**
  * Fuzzes the decoders of messages and stored data. They never throw. If a node accepts a message, it can send that
- * message on, and any peer accepts it unchanged ([NET-3], [RING-2], [STO-4]).
+ * message on, and any peer accepts it unchanged ([NET-3], [RING-10], [STO-14]).
  */
 import { isDeepStrictEqual } from 'node:util';
 import { encode as pack } from '@msgpack/msgpack';
