@@ -110,7 +110,7 @@ export class DropsChecker implements Observer {
       // If a disk was destroyed after its commit, no node knows so soon.
       const destroyed = lacking.filter((heir) => this.#had(heir, key, clock)).length;
       if (lacking.length <= spared + destroyed) {
-        // With W = 1, a leaver may leave the key to one disk. With N = 1, every node may ([XFER-1]).
+        // With W = 1, a leaver may leave the key to one disk. With N = 1, every node may ([XFER-3]).
         if (lacking.length - destroyed === heirs.length - 1) this.#leftToOne(key, clock);
         // An heir that has lost part of the key, and does not know yet, also gives up what it was just handed.
         const rotten = heirs.some((heir) => this.#world.host(heir)?.disk.hasLost(key));

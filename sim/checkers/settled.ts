@@ -58,7 +58,7 @@ function membership(world: World, partly: boolean): Unsettled[] {
     const own = host.core?.view().members.find(({ id }) => id === host.id);
     // Data move when the probation ends. In a full crowd, it lasts while the node fills in for a dead one.
     if (foldHistory(host.disk.history).members.get(host.id)?.onProbation && !(partly && mayVisit(world, host))) {
-      found.push({ checker: 'MEM-7', text: `${shortName(host.id)} is on probation still` });
+      found.push({ checker: 'MEM-24', text: `${shortName(host.id)} is on probation still` });
     }
     if (host.core?.view().self.visits) {
       if (!host.onlyVisits && !mayVisit(world, host))
@@ -93,11 +93,11 @@ function hints(world: World): Unsettled[] {
   });
 }
 
-/** [AE-1] A node finds the losses of its disk by and by, and gets the values back. */
+/** [AE-6] A node finds the losses of its disk by and by, and gets the values back. */
 function rot(world: World): Unsettled[] {
   return world.live().flatMap((host) =>
     host.disk.rotten.map((key) => ({
-      checker: 'AE-1',
+      checker: 'AE-6',
       text: `${shortName(host.id)} has not found that it lost ${key}`,
     })),
   );

@@ -140,13 +140,13 @@ export interface Plan {
   readonly goodbye: number;
   /** Whether one host stays dead after the faults, until the others are at rest without it. */
   readonly leavesOneDead: boolean;
-  /** Whether all tabs leave at once at the end ([XFER-1]). */
+  /** Whether all tabs leave at once at the end ([XFER-8]). */
   readonly allLeave: boolean;
   /** How many members lie until the faults end, and how; undefined if none does ([VER-8]). */
   readonly liars?: { readonly count: number; readonly kinds: readonly (LieKind | 'circles')[]; readonly often: number };
   /** Whether every second node commits relaxed. */
   readonly mixed: boolean;
-  /** Whether every fifth node remains a visitor while there are members ([MEM-7]). */
+  /** Whether every fifth node remains a visitor while there are members ([MEM-26]). */
   readonly someOnlyVisit: boolean;
   /** The share of the pairs of tabs that can never link. If it is set, the first node is a kept node (mesh.ts). */
   readonly missingLinks?: number;

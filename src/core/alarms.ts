@@ -51,11 +51,11 @@ export interface Condition {
   readonly isAlone: boolean;
   /** Whether this node is leaving the ring, and still has data to hand over. */
   readonly isLeaving: boolean;
-  /** The absent members without which it cannot leave ([XFER-1]). */
+  /** The absent members without which it cannot leave ([XFER-5]). */
   readonly leaveWaitsFor: readonly NodeId[];
   /** Whether this node had no contact with other members for longer than entries remember deletions ([DEL-7]). */
   readonly isLate: boolean;
-  /** A history that fills up because it cannot be folded, and the members whose history differs ([RING-2]). */
+  /** A history that fills up because it cannot be folded, and the members whose history differs ([RING-7]). */
   readonly unfolded:
     | { readonly length: number; readonly most: number; readonly waitsFor: readonly NodeId[] }
     | undefined;

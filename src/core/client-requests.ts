@@ -74,7 +74,7 @@ export interface GetOutcome {
   /** The nodes that answered, fastest first. */
   readonly replicas: readonly NodeId[];
   readonly quorum: 'met' | 'under';
-  /** Set if only some siblings are here: all are too long together, or some did not come in time ([VER-6]). The context covers all. */
+  /** Set if only some siblings are here: all are too long together, or some did not come in time ([VER-18]). The context covers all. */
   readonly lacksSiblings?: true;
   /** Set if the answers have named versions, and no value has come: the context with these versions. A delete needs no values. */
   readonly unread?: KeyContext;

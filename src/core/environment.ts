@@ -63,7 +63,7 @@ export class Environment {
   introducedWithoutLink: readonly NodeId[] = [];
   /** Whether the introducer has said who is in the room, at any time since this node's start ([PUT-15]). */
   isIntroduced = true;
-  /** Whether this node is leaving: then it does not wait for dead peers to take over its data ([XFER-1]). */
+  /** Whether this node is leaving: then it does not wait for dead peers to take over its data ([XFER-3]). */
   leaves = false;
   /** Whether the disk has refused a write since it was closed, and is not open again yet ([STO-2]). */
   diskIsClosed = false;
@@ -134,7 +134,7 @@ export class Environment {
 
   /**
    * N, or the number of nodes in the room if it has fewer: members, and nodes that no
-   * link reaches. So a node that is cut off does not call a single copy enough ([PUT-4]).
+   * link reaches. So a node that is cut off does not call a single copy enough ([PUT-12]).
    */
   get copies(): number {
     const { members, n } = this.ring;
@@ -208,7 +208,7 @@ export class Environment {
     return this.isUsable(node) || (this.crowd.isVisitor && this.ring.known.has(node) && !this.ring.members.has(node));
   }
 
-  /** Usable nodes that are no primaries of the partition but may hold data of it ([XFER-1]). */
+  /** Usable nodes that are no primaries of the partition but may hold data of it ([GET-9]). */
   holders(partition: Partition): readonly NodeId[] {
     const { primaries } = this.preference(partition);
     return [this.self, ...this.#sources.detector.linked()].filter(

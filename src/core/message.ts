@@ -8,7 +8,7 @@ import type { RingEvent } from './ring/history.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
-/** Why a state is sent. Only a put may be refused because of siblings ([VER-6]); otherwise the reason is for counters and traces. */
+/** Why a state is sent. Only a put may be refused because of siblings ([VER-17]); otherwise the reason is for counters and traces. */
 export type StoreReason = 'put' | 'repair' | 'hint' | 'sync';
 
 /** How a put ended. After the errors `quorum`, `storage` and `unknown`, some or all replicas may have applied it. */
@@ -39,7 +39,7 @@ export interface Hinted {
   readonly by: NodeId;
 }
 
-/** A version as a reader is told of it: without its value if that is long ([VER-4]). */
+/** A version as a reader is told of it: without its value if that is long ([VER-14]). */
 export type Told = VersionMetadata & Partial<Pick<Version, 'value'>>;
 
 /** One key in a `listed` message. */
@@ -159,7 +159,7 @@ export type Relayed =
    * receiver is to send its puts one by one.
    */
   | { readonly type: 'refused'; readonly id: number; readonly why?: 'siblings' | 'seen' | 'page' }
-  /** `brief`: without any values. `knows`: digest of the dots that the asker has seen, which the answer need not repeat ([VER-9]). */
+  /** `brief`: without any values. `knows`: digest of the dots that the asker has seen, which the answer need not repeat ([VER-21]). */
   | {
       readonly type: 'fetch';
       readonly id: number;
@@ -176,7 +176,7 @@ export type Relayed =
       /** As in `store`. */
       readonly all?: string;
       readonly live: readonly Told[];
-      /** False while this node may lack what other holders have ([XFER-1]). */
+      /** False while this node may lack what other holders have ([GET-7]). */
       readonly settled: boolean;
       /** Set if the answer does not count towards R: the sender has lost some of the key, or only holds it ([HOLD-4]). */
       readonly lost?: true;
@@ -241,7 +241,7 @@ export type Relayed =
       /** Partitions of others of which the sender has hints, or writes that are not on its disk yet. */
       readonly hints: readonly Partition[];
       readonly hidden: boolean;
-      /** Whether the sender is leaving the ring, and so takes nothing over ([XFER-1]). */
+      /** Whether the sender is leaving the ring, and so takes nothing over ([XFER-3]). */
       readonly leaves: boolean;
       /** How many ms the room has run, as far as the sender knows ([DEL-3]). */
       readonly uptime: number;
@@ -259,10 +259,10 @@ export type Relayed =
   /** `rttMs`: how long the answer to the sender's previous ping took; left out if there was none. */
   | { readonly type: 'ping'; readonly seq: number; readonly rttMs?: number }
   | { readonly type: 'pong'; readonly seq: number }
-  /** Asks a third node whether it has a working link to `target` ([MEM-3]). */
+  /** Asks a third node whether it has a working link to `target` ([MEM-14]). */
   | { readonly type: 'probe'; readonly target: NodeId }
   | { readonly type: 'probed'; readonly target: NodeId; readonly alive: boolean }
-  /** Asks a member whether it has not heard of `node` for so many ms either ([MEM-6]). */
+  /** Asks a member whether it has not heard of `node` for so many ms either ([MEM-19]). */
   | { readonly type: 'absence'; readonly node: NodeId; readonly ms: number }
   | { readonly type: 'absence-vote'; readonly node: NodeId; readonly agrees: boolean }
   // Anti-entropy [AE-1]: the initiator asks, the responder keeps no state

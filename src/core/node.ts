@@ -176,7 +176,7 @@ export class RingNode {
         const take = (): void => {
           answers.receive(from, message);
           if (message.type !== 'store') return;
-          // This node may hand the key over, and then not know what it has heard ([VER-8]).
+          // This node may hand the key over, and then not know what it has heard ([VER-20]).
           writer.hears(message.key, message.seen);
           // Anti-entropy may have asked for it.
           if (message.reason === 'sync') sync.received(from, message.key);

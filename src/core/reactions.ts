@@ -39,7 +39,7 @@ export class Reactions {
 
   /**
    * The step is late by so many ms. Messages that came meanwhile are heard
-   * only after this, so no peer was silent in that time ([REQ-1], [MEM-3]).
+   * only after this, so no peer was silent in that time ([REQ-3], [MEM-16]).
    */
   late(ms: number): void {
     this.#parts.env.timers.postponeAnswers(ms);
@@ -48,7 +48,7 @@ export class Reactions {
 
   /**
    * The node stood still for so many ms. The silence of peers proves nothing
-   * then ([MEM-3]), and the node took no part in the room's time ([DEL-3]).
+   * then ([MEM-16]), and the node took no part in the room's time ([DEL-3]).
    */
   stalled(ms: number): void {
     const { detector, outVoting, lifecycle, uptime } = this.#parts;
@@ -346,7 +346,7 @@ export class Reactions {
     const others = [...env.ring.members.keys()].filter((node) => node !== env.self);
     // Visitors, and nodes that are out, count as others, too.
     const isAlone = others.length > 0 && !env.linked().some((node) => env.isUsable(node));
-    // A node that is cut off counts as away, though it is awake ([DEL-3]).
+    // A node that is cut off counts as away, though it is awake ([DEL-7]).
     if (!isAlone) uptime.heard(env.now);
     this.#aloneSince = isAlone ? (this.#aloneSince ?? env.now) : undefined;
     const isLate = uptime.away > env.times.reapMemory;
@@ -443,7 +443,7 @@ export class Reactions {
     const isLast = members.size === 0 && !isAwaited && isAlone && membership.agreesWithAll;
     // If this node was a visitor, peers need not know that it has left.
     const isTold = !known.has(env.self) || membership.isTold;
-    // Remembered deletions are handed over as well ([DEL-2]), and so are forgotten ones ([REAP-3]).
+    // Remembered deletions are handed over as well ([XFER-3]), and so are forgotten ones ([REAP-3]).
     if (!isLast && !(isTold && handOff.hasHandedOverAll && this.#parts.reapedSync.isHandedOver)) return;
     for (const request of this.#leaving.splice(0)) env.out.reply(request, { kind: 'done' });
   }

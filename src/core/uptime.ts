@@ -1,7 +1,7 @@
 /**
  * How long the room has run, as far as this node knows, and when it last heard of other members. The room's time advances
  * while any node runs. If a node finds that others are ahead, it goes on from their time, as a Lamport clock does. So the
- * memory of an absent node grows old as well, but not while all nodes are away ([DEL-2]). The invariant: wall time orders
+ * memory of an absent node grows old as well, but not while all nodes are away ([DEL-3]). The invariant: wall time orders
  * nothing. It only tells whether the node was away for long.
  * Scenarios: sim/scenarios/room-time.test.ts.
  */

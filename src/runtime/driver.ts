@@ -180,7 +180,7 @@ export class Driver {
 
   /**
    * Resolves with the peers in the room, once it is known which of them this node can talk with ([NET-5]).
-   * Rejects with SignalingError ([SIG-3]), and with ClosedError at `close`, since no peer may be there to answer.
+   * Rejects with SignalingError ([SIG-9]), and with ClosedError at `close`, since no peer may be there to answer.
    */
   async introduced(): Promise<readonly NodeId[]> {
     const present = await abortable(Promise.race([this.#transport.introduced(), this.#reached]), this.closed);
@@ -326,7 +326,7 @@ export class Driver {
     return this.#disk.destroy();
   }
 
-  /** Raises the claim's alarms. If another tab takes the node, this one stops ([ID-3]). */
+  /** Raises the claim's alarms. If another tab takes the node, this one stops ([ID-6]). */
   #watchClaim(): void {
     this.#alarms.update(this.#claim?.alarms ?? {});
     void this.#claim?.lost.then(() => this.#halt('taken', taken, new ClosedError(taken)));

@@ -16,7 +16,7 @@ export interface Orphans {
   inherit(node: NodeId): Promise<StoreHost | undefined>;
 }
 
-/** A host's claim to its node ([ID-3]). */
+/** A host's claim to its node ([ID-1], [ID-6]). */
 export interface NodeClaim {
   /** The weak points of the claim, each an alarm with its code, for as long as the node runs. */
   readonly alarms: Readonly<Partial<Record<AlarmCode, string>>>;

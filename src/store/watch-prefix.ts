@@ -25,7 +25,7 @@ export interface PrefixSource<T> {
   saw(key: string, context: KeyContext): void;
 }
 
-/** The contexts of `known` that are decoded in one task ([OVR-1]). */
+/** The contexts of `known` that are decoded in one task ([OVR-5]). */
 const contextsAtOnce = 200;
 
 /** Counts the watches, each of which has its own deadline. */

@@ -1,6 +1,6 @@
 /**
  * The data that a node keeps on disk, as schemas. An earlier run has stored it, perhaps of another build, and
- * the disk may have damaged it ([STO-4]). The invariant: data that passes is as the core wrote it, and other
+ * the disk may have damaged it ([STO-14]). The invariant: data that passes is as the core wrote it, and other
  * data is lost. A change of any schema is a new version of the database: see src/browser/indexeddb/upgrade.ts.
  */
 

@@ -129,7 +129,7 @@ async function* readPages(database: Database): AsyncGenerator<Entries, void> {
   }
 }
 
-/** If a block of the disk is damaged, each record is read by itself. An unreadable one is undefined, which is no sound entry ([STO-4]). */
+/** If a block of the disk is damaged, each record is read by itself. An unreadable one is undefined, which is no sound entry ([STO-14]). */
 async function readEach(database: Database, keys: string[]): Promise<Entries> {
   const records = keys.map((key) => database.get('entries', key).catch(() => undefined));
   // No key is empty: this fails only if nothing can be read.

@@ -89,7 +89,7 @@ export class Answers {
   valueOf({ dot, size }: Told): Uint8Array | undefined {
     if (size === 0) return new Uint8Array(0);
     const value = this.#values.get(dotName(dot));
-    // A value of another length belongs to another write, to which a faulty member gave the same name ([VER-8]).
+    // A value of another length belongs to another write, to which a faulty member gave the same name ([VER-19]).
     return value?.length === size ? value : undefined;
   }
 

@@ -15,7 +15,7 @@ export interface Target {
   readonly primary: boolean;
   /** The absent owners that this node stands in for. */
   readonly hintFor: readonly NodeId[];
-  /** An old owner of a partition that moves ([XFER-1]): it is asked in addition to the N, and no node stands in for it. */
+  /** An old owner of a partition that moves ([GET-9]): it is asked in addition to the N, and no node stands in for it. */
   readonly isFormer?: true;
 }
 
@@ -47,7 +47,7 @@ export class Fanout {
     while (absent.length > 0) {
       const [node, ...others] = this.#standIns();
       if (node === undefined) break;
-      // If no owner is within reach, the last stand-in holds the write for all owners that are left ([PUT-4]).
+      // If no owner is within reach, the last stand-in holds the write for all owners that are left ([HINT-1]).
       const last = noOwner && others.length === 0;
       this.#ask({ node, primary: false, hintFor: absent.splice(0, last ? absent.length : 1) });
     }
@@ -181,8 +181,8 @@ export const fanoutOf = (env: Environment, key: string, refusers: readonly NodeI
   new Fanout(env.preferenceOf(key), (node) => env.isUsable(node) && !refusers.includes(node));
 
 /**
- * The nodes that a reader asks, with the old owners beside them ([XFER-1]). If no other node is
- * within reach, this node asks itself: a visitor has the writes that it took alone ([PUT-4]). So does a holder of the key.
+ * The nodes that a reader asks, with the old owners beside them ([GET-9]). If no other node is
+ * within reach, this node asks itself: a visitor has the writes that it took alone ([PUT-13]). So does a holder of the key.
  */
 export function readersOf(env: Environment, key: string): Fanout {
   const partition = env.partitionOf(key);
@@ -195,7 +195,7 @@ export function readersOf(env: Environment, key: string): Fanout {
   return fanout;
 }
 
-/** The node that commits strictly in mode one-strict ([STO-1]): one of the N, if possible outside this node's zone (P§6.1). */
+/** The node that commits strictly in mode one-strict ([STO-9]): one of the N, if possible outside this node's zone (P§6.1). */
 export function strictTarget({ ring, self }: Environment, { targets }: Fanout): NodeId | undefined {
   const zone = ring.members.get(self)?.zone;
   const inOtherZone = targets.find(({ node, primary }) => primary && ring.members.get(node)?.zone !== zone);

@@ -50,7 +50,7 @@ interface Put {
   isDoubtful: boolean;
   /** Whether an owner has refused the write because of too many siblings ([VER-6]). */
   hasTooManySiblings: boolean;
-  /** Whether the put waits for this node's own disk, which is being opened again ([PUT-4]). */
+  /** Whether the put waits for this node's own disk, which is being opened again ([PUT-14]). */
   awaitsDisk: boolean;
 }
 

@@ -137,7 +137,7 @@ export class Membership {
     for (const request of this.#waiting.splice(0)) this.#env.out.reply(request, { kind: 'done' });
   }
 
-  /** Time has passed: writes a refused history again, and folds the events that all members have ([RING-2]). */
+  /** Time has passed: writes a refused history again, and folds the events that all members have ([RING-7]). */
   tick(): void {
     if (this.#disk.kind === 'refused') {
       this.#persist();
@@ -157,7 +157,7 @@ export class Membership {
 
   /**
    * Whether this node or a linked peer is leaving, so that the fold has to wait. After a fold, the ring no longer lists
-   * the leaver as left, and a node that has not heard of the leave would wait for it ([XFER-1]).
+   * the leaver as left, and a node that has not heard of the leave would wait for it ([XFER-3]).
    */
   get #isLeaverHere(): boolean {
     const isLeaving = this.#env.leaves || this.#env.linked().some((node) => this.isLeaving(node));
@@ -174,7 +174,7 @@ export class Membership {
     return this.#history.length > this.#env.limits.historyEvents / 2;
   }
 
-  /** Once the history is half full: its length, and the members that have another one ([RING-2]). */
+  /** Once the history is half full: its length, and the members that have another one ([RING-8]). */
   get unfolded(): Condition['unfolded'] {
     const waitsFor = this.#isHalfFull ? this.#toHaveIt.filter((node) => !this.#hasStored(node)) : [];
     const most = this.#env.limits.historyEvents;
@@ -225,7 +225,7 @@ export class Membership {
     this.#answerWhenStored(request);
   }
 
-  /** Adds events of this node, unless the history would get too long for its peers ([RING-2]). */
+  /** Adds events of this node, unless the history would get too long for its peers ([RING-9]). */
   say(facts: readonly Fact[]): void {
     if (!hasRoomFor(this.#history, facts)) return;
     let history = this.#history;
@@ -387,7 +387,7 @@ export class Membership {
     const { leaves } = this.#env;
     const hints = new Set(this.#env.partitionsOutsideTrees());
     const isSame = hidden === this.#hidden && leaves === this.#leaves && extras.join() === this.#extras.join();
-    // Until absent owners hear that these hints are gone, they do not trust a miss ([XFER-1]).
+    // Until absent owners hear that these hints are gone, they do not trust a miss ([GET-7]).
     if (isSame && [...this.#hinted].every((partition) => hints.has(partition))) return false;
     this.#hinted.clear();
     this.#extras = extras;

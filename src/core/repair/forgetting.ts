@@ -12,7 +12,7 @@ import type { Sighting } from '../version/seen.ts';
 
 const noJump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
-/** The most records that one step adds to the reaped set ([OVR-1]). Each addition goes through the whole set. */
+/** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
 
 export class Forgetting {

@@ -57,7 +57,7 @@ export class KeyIndex {
   readonly hints = new HintIndex();
   /** The keys whose entries are `heldOnly` ([HOLD-4]). */
   readonly heldOnly = new Set<string>();
-  /** Keys that raise an alarm ([VER-5], [VER-6]). */
+  /** Keys that raise an alarm ([VER-5], [VER-16]). */
   readonly oversized: OversizedKeys = { siblings: new Map(), writers: new Map() };
   protected readonly out: Outbox;
   protected readonly limits: Limits;
@@ -73,7 +73,7 @@ export class KeyIndex {
   readonly #revisions = new Map<Partition, number>();
   /** The last write of each partition that was not strict. */
   readonly #relaxed = new Map<Partition, number>();
-  /** Strict writes under way, and the last complete one: it and all earlier writes are durable ([STO-1]). */
+  /** Strict writes under way, and the last complete one: it and all earlier writes are durable ([STO-10]). */
   readonly #strict = new Set<number>();
   #durableUpTo = 0;
   #partitions = 1;
@@ -209,7 +209,7 @@ export class KeyIndex {
     return this.#pending.keys();
   }
 
-  /** The value, if it is in memory. One of another length belongs to a write to which a faulty member gave the same name ([VER-8]). */
+  /** The value, if it is in memory. One of another length belongs to a write to which a faulty member gave the same name ([VER-19]). */
   value(key: string, { dot, size }: VersionMetadata): Uint8Array | undefined {
     const value = size === 0 ? new Uint8Array(0) : this.#values.get(key, dot);
     return value?.length === size ? value : undefined;
@@ -341,7 +341,7 @@ const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length ==
 /** For the ring, a key that the node only holds is not there. */
 const isGivenUp = (entry: Entry | undefined): boolean => entry === undefined || entry.heldOnly === true;
 
-/** Whether both are the same write. A faulty member can give one dot to two writes ([VER-8]). */
+/** Whether both are the same write. A faulty member can give one dot to two writes ([VER-19]). */
 const isCopy = (a: VersionMetadata | undefined, b: VersionMetadata): boolean =>
   a !== undefined && a.size === b.size && a.time === b.time;
 

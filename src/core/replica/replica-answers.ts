@@ -32,7 +32,7 @@ export function nameOf(state: KeyState): string {
   return name;
 }
 
-/** What this node may lack of a partition ([XFER-1]), as repair/hand-off.ts knows it. */
+/** What this node may lack of a partition ([GET-7]), as repair/hand-off.ts knows it. */
 interface Completeness {
   isWhole(partition: Partition): boolean;
   hasAllThatIsLeft(partition: Partition): boolean;
@@ -126,7 +126,7 @@ export class ReplicaAnswers {
     return true;
   }
 
-  /** Hints for other nodes' clients are bounded ([HINT-1]). Hints for this node's own clients are not. */
+  /** Hints for other nodes' clients are bounded ([HINT-3]). Hints for this node's own clients are not. */
   #hasRoom(key: string, { live }: KeyState): boolean {
     const { hints } = this.#replica;
     const before = this.#replica.entryOf(key);
@@ -159,7 +159,7 @@ export class ReplicaAnswers {
     this.#tell(key, brief === true, (told) => {
       const { partition } = this.#replica.place(key);
       const settled = this.#completeness.isWhole(partition);
-      // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([XFER-1]). `isBehind`: the
+      // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([GET-8]). `isBehind`: the
       // disk has refused a write that may concern the key. In both cases a miss could be false, so the node refuses instead.
       const isLost = !settled && this.#replica.losses.has(key, partition);
       const isBehind = this.#env.linked().length > 0 && this.#replica.lacksRefused(key, settled, this.#env.now);
@@ -189,7 +189,7 @@ export class ReplicaAnswers {
     });
   }
 
-  /** Calls `tell` with the key's current state, and its values if they are short ([VER-4]). If these are on disk, it does so in a later step. */
+  /** Calls `tell` with the key's current state, and its values if they are short ([VER-14]). If these are on disk, it does so in a later step. */
   #tell(key: string, isBrief: boolean, tell: (told: KeyState<Told>) => void): void {
     const state = this.#replica.state(key);
     if (isBrief || sizeOf(state.live) > this.#env.limits.answerBytes)
@@ -211,7 +211,7 @@ export class ReplicaAnswers {
     const [some = []] = partsOf(versions, this.#env.limits.partBytes);
     this.#values.read(key, some, (found: readonly Version[]) => {
       const versions = found.toSorted((a, b) => compareDots(a.dot, b.dot));
-      // Watchers ask, too: versions that replaced those asked for are sent only once they are on disk ([WATCH-1]).
+      // Watchers ask, too: versions that replaced those asked for are sent only once they are on disk ([WATCH-2]).
       const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
       this.#env.out.send(from, { type: 'loaded', id, ...partOf(state, versions) }, write);
     });
@@ -248,7 +248,7 @@ export class ReplicaAnswers {
     this.#tellWatchers(key, this.#leases.watchersOf(key));
   }
 
-  /** Watchers are told only of what is on disk ([WATCH-1]). Of `seen` they get the news, or all if they know nothing yet ([VER-9]). */
+  /** Watchers are told only of what is on disk ([WATCH-2]). Of `seen` they get the news, or all if they know nothing yet ([VER-9]). */
   #tellWatchers(key: string, watchers: readonly NodeId[], tellsAll = false): void {
     if (watchers.length === 0) return;
     this.#tell(key, false, (told) => {

@@ -31,7 +31,7 @@ export class Replica extends KeyIndex {
   isRefusing = false;
   /** The last write that the disk has taken. */
   lastWritten = 0;
-  /** By key, writes that the disk has refused lately ([STO-2]), the oldest first: other nodes may have it. */
+  /** By key, writes that the disk has refused lately ([STO-12]), the oldest first: other nodes may have it. */
   readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
   /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
@@ -87,7 +87,7 @@ export class Replica extends KeyIndex {
   /**
    * Merges a state, or a part of one, into the entry. Returns the number of the write that `stored` must wait for, if any.
    * `hintFor`: empty for a plain copy, which ends a hint. `strict`: the state must survive a power cut, even if a relaxed write
-   * has stored it already ([STO-1]). `confirm`: the sender may drop its copy, so the disk must confirm the state, not memory.
+   * has stored it already ([STO-10]). `confirm`: the sender may drop its copy, so the disk must confirm the state, not memory.
    */
   store(
     key: string,
@@ -177,14 +177,14 @@ export class Replica extends KeyIndex {
     return isSame ? before : { seen, live: merged.live };
   }
 
-  /** The write after which the disk has the key's entry, durably if `strict` ([STO-1]). Undefined if it has. */
+  /** The write after which the disk has the key's entry, durably if `strict` ([STO-10]). Undefined if it has. */
   committing(key: string, strict: boolean): number | undefined {
     const held = this.held(key);
     if (held === undefined || !strict || this.isDurable(held.partition)) return this.uncommitted(key);
     return this.apply(key, held.entry, [], true);
   }
 
-  /** Makes all earlier writes survive a power cut ([STO-1]). Returns the write. */
+  /** Makes all earlier writes survive a power cut ([STO-10]). Returns the write. */
   flush(): number {
     return this.strictly(this.out.write({ kind: 'epoch', epoch: this.epoch }, true));
   }
@@ -274,7 +274,7 @@ export class Replica extends KeyIndex {
     else for (const [key, believed] of this.failed(write)) this.#refused(key, believed, now);
   }
 
-  /** Other nodes may have what this disk has refused ([XFER-1]). */
+  /** Other nodes may have what this disk has refused ([STO-12]). */
   #refused(key: string, believed: Entry, now: number): void {
     this.refused.delete(key);
     this.refused.set(key, { seen: believed.seen, at: now });

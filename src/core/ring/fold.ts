@@ -24,7 +24,7 @@ import {
 export interface Member {
   readonly weight: number;
   readonly zone: string;
-  /** It has joined recently, and comes last in each preference list ([MEM-7]). */
+  /** It has joined recently, and comes last in each preference list ([MEM-24]). */
   readonly onProbation?: true;
 }
 
@@ -40,7 +40,7 @@ export interface Ring {
   readonly owners: readonly NodeId[];
   /** In order of node id. */
   readonly members: ReadonlyMap<NodeId, Member>;
-  /** How many zones the owners have. Owners on probation do not count if N others have stayed ([MEM-7]). */
+  /** How many zones the owners have. Owners on probation do not count if N others have stayed ([MEM-24]). */
   readonly zones: number;
   /** Nodes that have been silent for long, oldest first ([MEM-6]). They own nothing, and join again when they are back. */
   readonly out: ReadonlySet<NodeId>;
@@ -172,7 +172,7 @@ function begin(history: MembershipHistory): Fold {
     ? Claim.restore(first.n, first.members, first.owners)
     : new Claim(founding.partitions, founding.n);
   const members = new Map((first?.members ?? []).map(({ node, ...member }) => [node, member]));
-  // A member is never out as well, whatever a checkpoint says ([VER-8]).
+  // A member is never out as well, whatever a checkpoint says.
   const out = new Set(first?.out?.filter((node) => !members.has(node)));
   const known = new Set([...members.keys(), ...out]);
   const ring = ringOf({ founding, config: first?.config, claim, members, out, known, removed: new Set() });
@@ -225,7 +225,7 @@ interface State {
   readonly claim: Claim;
 }
 
-/** How many nodes that are out are remembered; the oldest are forgotten ([MEM-6]). Counted, since a fold knows of no time. */
+/** How many nodes that are out are remembered; the oldest are forgotten ([MEM-29]). Counted, since a fold knows of no time. */
 const OUT_REMEMBERED = 1000;
 
 function forgetOldest(out: Set<NodeId>): void {

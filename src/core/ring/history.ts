@@ -32,7 +32,7 @@ export type RingEvent =
       readonly node: NodeId;
       readonly weight: number;
       readonly zone: string;
-      /** The node joined early, since members were few. It joins once more when it has stayed ([MEM-7]). */
+      /** The node joined early, since members were few. It joins once more when it has stayed ([MEM-24]). */
       readonly onProbation?: true;
     }
   | { readonly stamp: Stamp; readonly kind: 'leave'; readonly node: NodeId }
