@@ -47,7 +47,8 @@ export class DropsChecker implements Observer {
     if (ready.writes) this.#writes.get(host)?.set(ready.writes.id, keys);
     for (const stored of ready.writes?.writes ?? []) {
       if (stored.kind !== 'key') continue;
-      // A key that the node only holds from now on is given up as well.
+      // A hint whose key the node only holds from now on is given up. A plain copy stays what it was: a copy on this disk.
+      if (stored.entry?.heldOnly && held.get(stored.key)?.hintFor.length === 0) held.delete(stored.key);
       const write = stored.entry?.heldOnly ? { ...stored, entry: undefined } : stored;
       const before = held.get(write.key);
       if (write.entry !== undefined) held.set(write.key, write.entry);

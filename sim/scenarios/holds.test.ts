@@ -229,3 +229,41 @@ test('[HOLD-8] a new holder gets each value once, and catches up without the key
   const states = trafficOf(cluster, since).flatMap((message) => ('states' in message ? message.states : []));
   expect(states.filter(({ live }) => live.length === 0).length).toBeLessThan(20);
 });
+
+test('[HOLD-5] a former owner stops handing its held keys over when the owners within reach have them', () => {
+  const cluster = new Cluster(3);
+  fill(cluster, 60);
+  const host = cluster.host(0);
+  holder(cluster, host).until('live');
+  cluster.crash(cluster.host(1));
+  cluster.world.start(cluster.world.addHost());
+  cluster.wait(10_000);
+  expect([cluster.view(host).extras, storedBy(host)]).toEqual([[], 60]);
+  expect(cluster.view(cluster.host(2)).extras).not.toEqual([]);
+});
+
+test('[KEY-9] [HOLD-8] a kept node gets no held hint again, and lists only the runs that differ', () => {
+  const cluster = new Cluster(5, { limits: { listKeys: 30 } });
+  const [host, kept] = [cluster.host(0), cluster.world.addKeptNode(keeperZone)];
+  meet(cluster, host, kept);
+  holder(cluster, host);
+  fill(cluster, 40);
+  cluster.wait(5000);
+  const since = cluster.world.now;
+  meet(cluster, host, kept);
+  cluster.wait(5000);
+  expect(cluster.view(host).hints.held).toBeGreaterThan(0);
+  expect(cluster.sends('store', since)).toEqual([]);
+
+  const listOfKept = () => {
+    const reply = cluster.answer(host, { kind: 'keys', prefix: '', after: '' });
+    const sent = cluster.sends('listed', since).at(-1)?.message.entries.length;
+    return { sent, keys: reply.kind === 'keys' ? reply.listed.get(kept.id)?.entries.map(({ key }) => key) : [] };
+  };
+  const keys = [...kept.disk.keys()].sort().slice(0, 30);
+  expect(listOfKept()).toEqual({ sent: 0, keys });
+  cluster.freeze(kept);
+  cluster.begin(host, 'todo/1', 'jam');
+  cluster.wait(100);
+  expect(listOfKept()).toEqual({ sent: 30, keys });
+});

@@ -67,7 +67,7 @@ export function compose(options: NodeOptions) {
     ...peers,
     uptime,
     replica,
-    holds: { covers: (key) => holds.covers(key) },
+    holds: { prefixOf: (key) => holds.prefixOf(key) },
   } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const refusing = new RefusingPeers(env);

@@ -37,7 +37,7 @@ export interface Sources {
     readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
   };
-  readonly holds: { covers(key: string): boolean };
+  readonly holds: { prefixOf(key: string): string | undefined };
   readonly crowd: {
     readonly isOn: boolean;
     readonly isVisitor: boolean;
@@ -183,7 +183,11 @@ export class Environment {
 
   /** Whether this node holds a prefix of the key, whoever owns the key ([HOLD-1]). */
   holds(key: string): boolean {
-    return this.#sources.holds.covers(key);
+    return this.heldPrefixOf(key) !== undefined;
+  }
+
+  heldPrefixOf(key: string): string | undefined {
+    return this.#sources.holds.prefixOf(key);
   }
 
   /** Whether the node owns every partition ([KEEP-1]). This node knows that of itself also while it is out. */

@@ -49,6 +49,9 @@ export interface Listed extends KeyState {
   readonly stored: boolean;
 }
 
+/** Keys that follow each other at a node, and the digest of their states ([KEY-9]). */
+export type ListedRun = readonly [first: string, last: string, digest: string];
+
 /** One key in a `page` or a `store-page` message. */
 export interface PagedState extends KeyState<Version> {
   readonly key: string;
@@ -312,6 +315,8 @@ export type Relayed =
       readonly strict: boolean;
       /** Asks for keys that begin with this, in all partitions and roles. `partition` and `leaves` do not count then. */
       readonly prefix?: string;
+      /** With a `prefix`: what the sender has of these keys. */
+      readonly runs?: readonly ListedRun[];
     }
   | {
       readonly type: 'listed';
@@ -324,6 +329,8 @@ export type Relayed =
       /** If a `prefix` was asked for: the number of further keys, and the partitions whose data the sender does not have. */
       readonly left?: number;
       readonly partial?: readonly Partition[];
+      /** For each of the asker's `runs`, how many of its first keys are left out of `entries`, since they are the same here. */
+      readonly omitted?: readonly number[];
     }
   /** Asks for these keys; each comes as a `store`. `dots`: the versions that need not come. */
   | {

@@ -322,6 +322,11 @@ export class RingNode {
     return this.#parts.env.isReading;
   }
 
+  /** Whether the held prefixes are still being compared with the peers. */
+  get isCatchingUp(): boolean {
+    return this.#parts.holds.isCatchingUp;
+  }
+
   view(): CoreView {
     return viewOf(this.#parts);
   }

@@ -29,6 +29,8 @@ const wait = {
   look: { least: 25, most: 1000 },
   /** While keys are missing, the server is asked again at this interval, since it may know why. */
   ask: 2000,
+  /** For the held prefixes to become equal, after which their keys cost nothing in a list ([KEY-9]). */
+  holds: 2000,
 };
 
 const tokenLength = 256;
@@ -37,6 +39,7 @@ export interface KeepHost {
   readonly driver: Driver;
   readonly transport: TransportPort;
   view(): NodeView;
+  isCatchingUp(): boolean;
 }
 
 export async function keepRoom(host: KeepHost, options: KeepOptions): Promise<void> {
@@ -146,6 +149,9 @@ class Keeping {
   }
 
   async #list(after: string): Promise<KeysOutcome['listed']> {
+    const until = this.#now + wait.holds;
+    while (after === '' && this.#host.isCatchingUp() && this.#now < until)
+      await pause(this.#host.driver, wait.first, this.#signal);
     const reply = await this.#host.driver.request({ kind: 'keys', prefix: '', after }, this.#signal);
     return expectReply(reply, 'keys').listed;
   }

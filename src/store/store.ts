@@ -362,7 +362,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   get #keepHost(): KeepHost {
-    return { driver: this.#driver, transport: this.#host.ports.transport, view: () => this.view() };
+    return {
+      driver: this.#driver,
+      transport: this.#host.ports.transport,
+      view: () => this.view(),
+      isCatchingUp: () => this.#requireNode().isCatchingUp,
+    };
   }
 
   readonly leave: Store<T>['leave'] = () => this[attachments].flushThen(() => this.#shutdown.leave());

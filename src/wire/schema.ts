@@ -209,6 +209,7 @@ const direct = {
     after: keyOrNone,
     strict: v.boolean(),
     prefix: v.exactOptional(keyOrNone),
+    runs: v.exactOptional(listOf(v.strictTuple([key, key, digest]), limits.listKeys)),
   }),
   listed: message('listed', {
     id,
@@ -221,6 +222,7 @@ const direct = {
     ),
     more: v.boolean(),
     left: v.exactOptional(counter),
+    omitted: v.exactOptional(listOf(counter, limits.listKeys)),
     partial: v.exactOptional(partitions),
   }),
   // Of 64 keys at most, see WINDOW in comparison.ts.

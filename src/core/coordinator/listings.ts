@@ -7,8 +7,9 @@ import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
-import type { MessageOf } from '../message.ts';
+import type { Listed, MessageOf } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
+import { OwnRuns } from '../replica/listed-runs.ts';
 import { primariesOf } from '../ring/preference.ts';
 
 interface Listing {
@@ -17,6 +18,9 @@ interface Listing {
   /** The nodes that this node knew of when it asked. One that leaves meanwhile may have handed its keys over too late. */
   readonly known: readonly NodeId[];
   readonly waiting: Set<NodeId>;
+  readonly question: MessageOf<'list'>;
+  /** What the peers were told of this node's own page. Undefined until they are asked. */
+  runs: OwnRuns | undefined;
   readonly listed: Map<NodeId, MessageOf<'listed'>>;
   /** How many entries this node had read from its disk when the deadline was set. */
   loaded: number;
@@ -36,11 +40,22 @@ export class Listings implements CallOwner {
     const env = this.#env;
     const waiting = new Set([env.self, ...env.reached()].filter((node) => env.isUsable(node)));
     const id = env.calls.begin('list', ...waiting);
-    const listing: Listing = { id, client, known: this.#knownNodes(), waiting, listed: new Map(), loaded: 0 };
+    const question = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;
+    const known = this.#knownNodes();
+    const listing: Listing = { id, client, known, waiting, question, runs: undefined, listed: new Map(), loaded: 0 };
     this.#listings.set(id, listing);
-    const message = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;
-    for (const node of waiting) env.out.send(node, message);
+    // This node answers within the step, unless it is still reading its disk.
+    env.out.send(env.self, question);
+    if (env.isReading) this.#askPeers(listing, []);
     this.#setDeadline(listing);
+  }
+
+  #askPeers(listing: Listing, own: readonly Listed[]): void {
+    const env = this.#env;
+    listing.runs = new OwnRuns(own, (key) => env.heldPrefixOf(key));
+    const { names } = listing.runs;
+    const question = names.length > 0 ? { ...listing.question, runs: names } : listing.question;
+    for (const node of listing.waiting) if (node !== env.self) env.out.send(node, question);
   }
 
   /** Each of these nodes may have a write that no other node has: a tab takes writes while it is offline. */
@@ -57,7 +72,9 @@ export class Listings implements CallOwner {
 
   receive(from: NodeId, message: MessageOf<'listed'>): void {
     const listing = this.#listings.get(message.id);
-    if (listing?.waiting.has(from)) listing.listed.set(from, message);
+    if (!listing?.waiting.has(from)) return;
+    listing.listed.set(from, listing.runs?.restore(message) ?? message);
+    if (listing.runs === undefined) this.#askPeers(listing, message.entries);
     this.#stopWaiting(message.id, from);
   }
 

@@ -59,6 +59,10 @@ export class Hold implements ReplicaSink {
     return this.#views.size > 0;
   }
 
+  get isCatchingUp(): boolean {
+    return !this.#feed.isReady || !this.#watch.hasCompared;
+  }
+
   /** `ended` is called when the client has ended its watch. */
   view(listener: ViewListener, ended: () => void): HeldView {
     const { env, replica, watches } = this.#parts;

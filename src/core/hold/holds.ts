@@ -42,11 +42,16 @@ export class Holds {
     this.#parts = parts;
   }
 
-  /** Whether this node holds the key, or all keys that begin with it. */
-  covers(key: string): boolean {
-    if (this.#parts.env.leaves) return false;
-    for (const prefix of this.#holds.keys()) if (key.startsWith(prefix)) return true;
-    return false;
+  /** A held prefix of the key, if there is one. */
+  prefixOf(key: string): string | undefined {
+    if (this.#parts.env.leaves) return undefined;
+    for (const prefix of this.#holds.keys()) if (key.startsWith(prefix)) return prefix;
+    return undefined;
+  }
+
+  /** Whether a hold has yet to compare with a source, or has keys on their way from or to one. */
+  get isCatchingUp(): boolean {
+    return this.#parts.refills.isBusy || [...this.#holds.values()].some(({ isCatchingUp }) => isCatchingUp);
   }
 
   toStore(): Pick<Alive, 'holds'> {
@@ -102,7 +107,7 @@ export class Holds {
   /** Another node may have committed a write of this node's client. Its receipt also waits for this disk, unless that stalls. */
   wrote(key: string, write: KeyState<Version>, reply: () => void): void {
     const { env, loader, replica, merge } = this.#parts;
-    if (!this.covers(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
+    if (!env.holds(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
     const wait: Wait = { write: undefined, until: env.now + env.times.suspectAfter, reply };
     this.#waits.add(wait);
     loader.whenKnown(key, () => {
@@ -171,7 +176,7 @@ export class Holds {
   *#reassignAll(): SlicedWork {
     const { env, replica } = this.#parts;
     for (const key of [...replica.heldOnly]) {
-      const isDue = env.owns(env.partitionOf(key)) || !this.covers(key);
+      const isDue = env.owns(env.partitionOf(key)) || !env.holds(key);
       if (isDue && replica.heldOnly.has(key)) replica.setHintFor(key, []);
       yield;
     }

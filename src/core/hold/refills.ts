@@ -25,6 +25,10 @@ export class Refills implements CallOwner {
     this.#sender = new WindowedSender(env, replica, sender, { purpose: 'refill', reason: 'repair', window: WINDOW });
   }
 
+  get isBusy(): boolean {
+    return this.#env.reached().some((peer) => this.#sender.keysTo(peer).length > 0);
+  }
+
   add(owner: NodeId, key: string, known: readonly Dot[]): void {
     if (this.#sender.keysTo(owner).includes(key)) return;
     const queue = this.#queues.get(owner) ?? new Map<string, readonly Dot[]>();

@@ -284,6 +284,11 @@ export class PrefixWatch {
 
   // The status
 
+  /** Whether the watch has compared with all sources that answer, and has nothing left to ask. */
+  get hasCompared(): boolean {
+    return this.#isIdle && [...this.#sources.values()].every(({ isSynced, isSilent }) => isSynced || isSilent);
+  }
+
   #judge(): void {
     if (!this.#options.isWanted()) {
       this.status = 'loading';
@@ -292,7 +297,7 @@ export class PrefixWatch {
     }
     const env = this.#env;
     const sources = this.#sources;
-    const hasCompared = this.#isIdle && [...sources.values()].every(({ isSynced, isSilent }) => isSynced || isSilent);
+    const { hasCompared } = this;
     const isCut = lacksOwners(env, sources);
     const isApart = mayBeApart(env);
     const staysLive = this.status === 'live' && !isCut && staysComplete(env, sources);

@@ -327,21 +327,35 @@ export class HandOff {
 
   *#drop(): SlicedWork {
     for (const partition of this.#env.extras()) {
-      if (!this.#isHandedOver(partition)) continue;
-      const keys = this.#replica.forest.allKeys(partition);
-      if (keys.some((key) => this.#replica.uncommitted(key) !== undefined)) continue;
+      const keys = this.#handedOverKeys(partition);
+      if (keys.length === 0 || keys.some((key) => this.#replica.uncommitted(key) !== undefined)) continue;
       const entries = keys.map((key) => [key, this.#replica.held(key)?.entry] as const);
+      const isHandedOver = this.#isHandedOver(partition);
       this.#dropping = partition;
       this.#wereWhole.delete(partition);
       for (const [key, entry] of entries) {
         // If this node has learnt something meanwhile, the partition or the key may have changed: the rest is compared again.
         if (this.#dropping !== partition) break;
-        if (this.#replica.held(key)?.entry === entry) this.#replica.drop(key, this.#env.holds(key));
+        const isHeld = this.#env.holds(key);
+        if (this.#replica.held(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
         yield;
       }
       if (this.#dropping === partition) this.#env.out.mark('transfer-done');
       this.#dropping = undefined;
     }
+  }
+
+  /**
+   * A held key stays on this disk, and its hold refills the absent owners when they come. So the owners within reach are enough for it.
+   * Phones are never all open at once, and would compare such keys at each meeting for good ([HOLD-5]).
+   */
+  #handedOverKeys(partition: Partition): string[] {
+    const env = this.#env;
+    const { forest } = this.#replica;
+    if (this.#isHandedOver(partition)) return forest.allKeys(partition);
+    const present = env.preference(partition).primaries.filter((peer) => env.isUsable(peer));
+    if (present.length === 0 || present.some((peer) => this.#isUncovered(peer, partition))) return [];
+    return forest.allKeys(partition).filter((key) => env.holds(key));
   }
 
   /** Whether other nodes have all that is here, even if this node's disk refuses to delete it. */

@@ -156,7 +156,9 @@ export class Hints implements CallOwner {
     const held = this.#replica.held(key);
     if (held === undefined || held.entry.hintFor.length === 0) return false;
     const { hintFor, seen } = held.entry;
-    const now = this.#withKeptNodes(this.#addressees(hintFor, held.partition), seen);
+    const owners = this.#addressees(hintFor, held.partition);
+    // A hold finds what a kept node lacks. A hint would be sent again at each visit.
+    const now = this.#env.holds(key) ? owners : this.#withKeptNodes(owners, seen);
     if (now === hintFor) return false;
     this.#replica.setHintFor(key, now);
     return true;

@@ -7,6 +7,7 @@ import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Listed, MessageOf } from '../message.ts';
+import { withoutRuns } from '../replica/listed-runs.ts';
 import { bytesOf, type Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
 import { firstOf } from '../sorted.ts';
@@ -97,7 +98,7 @@ export class SyncAnswers {
     this.#env.out.send(from, { type: 'leaves', id, partition, leaves });
   }
 
-  #list(from: NodeId, { id, partition, leaves, after, strict, prefix }: MessageOf<'list'>): void {
+  #list(from: NodeId, { id, partition, leaves, after, strict, prefix, runs }: MessageOf<'list'>): void {
     const fresh = [...this.#replica.underWay()].filter((key) => {
       const held = this.#replica.held(key);
       return (
@@ -122,7 +123,8 @@ export class SyncAnswers {
     }
     const left = all.length - entries.length;
     const ofAll = prefix === undefined ? {} : { left, partial: this.#unfilled() };
-    this.#env.out.send(from, { type: 'listed', id, partition, entries, more: left > 0, ...ofAll });
+    const page = runs ? withoutRuns(this.#replica, entries, all, runs) : { entries };
+    this.#env.out.send(from, { type: 'listed', id, partition, ...page, more: left > 0, ...ofAll });
   }
 
   /** The partitions whose data this node does not have. Those of other owners are among them: the asker's ring may be another one. */

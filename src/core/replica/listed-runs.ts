@@ -1,0 +1,67 @@
+/**
+ * Shortens the lists of keys that peers send ([KEY-9]). The asker names *runs* of its own keys by a digest. A peer that has exactly
+ * these states leaves them out, and the asker puts them back. The invariant: the asker ends with the list that the peer would have sent,
+ * but for the dates.
+ */
+import type { Listed, ListedRun, MessageOf } from '../message.ts';
+import { firstOf } from '../sorted.ts';
+import { digest } from '../utf8.ts';
+import { type KeyState, textOf } from '../version/state.ts';
+import type { Replica } from './replica.ts';
+
+/** One key that differs costs the states of its whole run. */
+const RUN_KEYS = 250;
+
+/** Fewer keys are as short as the name of their run. */
+const LEAST_RUN_KEYS = 4;
+
+const digestOf = (states: readonly (KeyState & { readonly key: string })[]): string =>
+  digest(JSON.stringify(states.map((state) => [state.key, textOf(state)])));
+
+export class OwnRuns {
+  readonly names: readonly ListedRun[];
+  readonly #runs: readonly (readonly Listed[])[];
+
+  /** A run has the keys of one held prefix: between other keys, a peer most likely has further ones. */
+  constructor(own: readonly Listed[], heldPrefixOf: (key: string) => string | undefined) {
+    const runs: { readonly first: Listed; readonly entries: Listed[] }[] = [];
+    for (const entry of own) {
+      const run = runs.at(-1);
+      const fits = run && run.entries.length < RUN_KEYS && heldPrefixOf(run.first.key) === heldPrefixOf(entry.key);
+      if (fits) run.entries.push(entry);
+      else runs.push({ first: entry, entries: [entry] });
+    }
+    const long = runs.filter(({ entries }) => entries.length >= LEAST_RUN_KEYS);
+    this.#runs = long.map(({ entries }) => entries);
+    this.names = long.map(({ first, entries }) => [first.key, (entries.at(-1) ?? first).key, digestOf(entries)]);
+  }
+
+  /** The whole list of a peer. */
+  restore({ omitted, ...message }: MessageOf<'listed'>): MessageOf<'listed'> {
+    if (omitted === undefined) return message;
+    const same = this.#runs.flatMap((run, at) => run.slice(0, omitted[at] ?? 0));
+    const entries = [...message.entries, ...same.map((entry) => ({ ...entry, stored: true }))];
+    return { ...message, entries: entries.sort((a, b) => (a.key < b.key ? -1 : 1)) };
+  }
+}
+
+/** A page without the runs that this disk has too. `keys`: those of this page and of all later ones, into which a run may reach. */
+export function withoutRuns(
+  replica: Replica,
+  page: readonly Listed[],
+  keys: readonly string[],
+  runs: readonly ListedRun[],
+): Pick<MessageOf<'listed'>, 'entries' | 'omitted'> {
+  const near = firstOf(keys, page.length + RUN_KEYS + 1);
+  let entries = page;
+  const omitted = runs.map(([first, last, theirs]) => {
+    const isInRun = (key: string): boolean => first <= key && key <= last;
+    const own = near.filter(isInRun);
+    if (own.length > RUN_KEYS || own.some((key) => replica.uncommitted(key) !== undefined)) return 0;
+    if (digestOf(own.map((key) => ({ key, ...replica.state(key) }))) !== theirs) return 0;
+    const before = entries.length;
+    entries = entries.filter(({ key }) => !isInRun(key));
+    return before - entries.length;
+  });
+  return { entries, omitted };
+}
