@@ -151,7 +151,7 @@ class Keeping {
   async #list(after: string): Promise<KeysOutcome['listed']> {
     const until = this.#now + wait.holds;
     while (after === '' && this.#host.isCatchingUp() && this.#now < until)
-      await pause(this.#host.driver, wait.first, this.#signal);
+      await pause(this.#host.driver, wait.look.least, this.#signal);
     const reply = await this.#host.driver.request({ kind: 'keys', prefix: '', after }, this.#signal);
     return expectReply(reply, 'keys').listed;
   }
