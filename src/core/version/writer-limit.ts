@@ -29,7 +29,7 @@ function nthNewestDate(seen: Seen, n: number): number {
 
 /**
  * The earliest date for a write that follows these writes. The clock of its node is not enough: a node
- * that was closed dates its writes later than a new node does, by as long as it was closed ([DEL-2]).
+ * that was closed dates its writes later than a new node does, by as long as it was closed ([VER-22]).
  */
 export const dateAfter = (seen: Seen): number => Math.min(nthNewestDate(seen, NEWEST_FEW) + 1, Number.MAX_SAFE_INTEGER);
 
