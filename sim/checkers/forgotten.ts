@@ -1,9 +1,9 @@
 /**
  * [DEL-2] Entries remember for long enough what was replaced or deleted, and [REAP-1] forget only what the reaped set on the same
- * disk has. The exception is a key with too many writers ([VER-5]).
+ * disk has. A key with too many writers forgets sooner ([VER-5]).
  *
  * This also finds the writes that may come back, which [S4] does not count: those whose last proof of replacement was on a disk
- * that lost data. writers.ts finds those of keys with too many writers. No absence, however long, lets a write come back.
+ * that lost data. No absence, however long, lets a write come back.
  */
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
@@ -16,10 +16,11 @@ import { covers, has } from '../world/oracle.ts';
 import type { World } from '../world/world.ts';
 
 /**
- * Whether a write was replaced or deleted so long ago that entries may have forgotten that ([DEL-2]). A node with the new version may
+ * Whether a write was replaced or deleted so long ago that entries may have forgotten that ([DEL-2], [VER-5]). A node with the new version may
  * then get the old one from a node that was away, and keeps both until it has the reaped set.
  */
 export function mayBeForgotten({ now, plan }: World, write: WriteOperation): boolean {
+  if (write.outnumbered === 'replacement') return true;
   const { reapMemory, day } = plan.node.times;
   const since = obsoleteSince(write);
   // Clocks differ: a node may be a little ahead.
@@ -91,7 +92,7 @@ export class ForgottenChecker implements Observer {
     const { liars, node } = this.#world.plan;
     const isFlooded = liars !== undefined && cause === 'written' && seen.length >= node.limits.writersMax;
     for (const write of this.#world.log.seenIn(key, changed)) {
-      if (write.dot === undefined || isSeen(seen, write) || write.outnumbered === 'replacement') continue;
+      if (write.dot === undefined || isSeen(seen, write)) continue;
       write.mayReturn ||= isFlooded;
       // A value that the disk has lost is not forgotten, nor is a key that is given up.
       const isForgotten = cause !== 'lost' && !has(before.live, write.dot) && !isFlooded;

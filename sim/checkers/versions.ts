@@ -65,7 +65,7 @@ export class VersionsChecker implements Observer {
       if (has(after.live, version.dot) || (host.disk.hasLost(key) && !covers(after.seen, version.dot))) continue;
       const write = this.#world.log.identify(key, version);
       // If a node hears of a replacement too late, it forgets it at once ([DEL-2], [VER-5]).
-      const isTooLate = write && (mayBeForgotten(this.#world, write) || write.outnumbered === 'replacement');
+      const isTooLate = write && mayBeForgotten(this.#world, write);
       const isKnown = covers(after.seen, version.dot) || isTooLate;
       if (!isKnown || write?.replacedAt === undefined)
         this.#world.report('S3', `${dotName(version.dot)} of ${where} is discarded, but nothing replaces it`);

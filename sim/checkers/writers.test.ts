@@ -22,5 +22,5 @@ test('[VER-5] a write is excused only after `writersMax` writers have followed i
   expect(afterWriters(writersMax, 60)).toEqual([undefined, undefined]);
   expect(afterWriters(writersMax - 1, 61)).toEqual([undefined, undefined]);
   expect(afterWriters(writersMax, 61)).toEqual(['replacement', 'write']);
-  expect([first.mayReturn, second.mayReturn]).toEqual([true, false]);
+  expect([first.mayReturn, second.mayReturn]).toEqual([false, false]);
 });

@@ -1,6 +1,6 @@
 /**
  * [VER-5] Finds the writes that a key may forget early: those that `writersMax` writers have followed, more than a minute later.
- * Other checkers excuse these writes, and no others, for the number of a key's writers.
+ * Only the reaped set need know these writes.
  */
 import type { Actor } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
@@ -56,7 +56,6 @@ export class WritersChecker implements Observer {
     for (const write of log.writesOf(key)) {
       if ((this.#goneAt.get(write.index) ?? before) < before) {
         write.outnumbered = 'replacement';
-        write.mayReturn = true;
         this.#world.mark('outnumbered');
       } else if ((this.#madeAt.get(write.index) ?? before) < before) write.outnumbered ??= 'write';
     }

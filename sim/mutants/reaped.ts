@@ -71,7 +71,7 @@ export const reaped: readonly Mutant[] = [
   {
     name: 'an imported copy of a reaped write is acknowledged and dropped',
     file: 'replica/replica-answers.ts',
-    find: 'const arriving = message.copy ?',
+    find: 'const arriving = mayRename ?',
     replace: 'const arriving = false ?',
     test: 'src/store/late-return.test.ts',
   },

@@ -230,7 +230,7 @@ function keysAtOnceOf(seed: number): number {
 
 /**
  * In one small ring of 15, a key gets more writers than it remembers. Mostly the limit is
- * low for that. In one ring of 100 it is the true one, and the key has hundreds of writers.
+ * low for that. In one ring of 100 it is the true one.
  */
 function withNewcomers(plan: Plan): Plan {
   const random = new SeededRandom(plan.seed + 1_900_000_043);

@@ -45,7 +45,7 @@ export interface Alarm {
 
 /** A fact from which the core derives an alarm. */
 export interface Condition {
-  /** Keys with many siblings, or so many writers that some are forgotten early, and how many. */
+  /** Keys with many siblings, or many writers at once, and how many. */
   readonly oversized: Readonly<Record<'siblings' | 'writers', ReadonlyMap<string, number>>>;
   /** Whether no other node could be reached for the time of a suspicion, though there are members. */
   readonly isAlone: boolean;
@@ -94,8 +94,8 @@ function ofKeys({ oversized }: Condition): Message[] {
   if (writers) {
     const [key, count] = writers;
     const message =
-      `Key ${JSON.stringify(key)} was written by ${count} tabs or more within days, and the oldest are forgotten: ` +
-      'a tab that was away may bring back what they have replaced. Spread the writes over several keys.';
+      `Key ${JSON.stringify(key)} is written by ${count} tabs, and each of its contexts names them all: ` +
+      'spread the writes over several keys.';
     found.push({ code: 'clock-size', message });
   }
   return found;

@@ -15,8 +15,10 @@ export const limits = {
    */
   concurrentMax: 2000,
   concurrentBytes: 20_971_520,
-  /** [VER-5] How many writers of one key are remembered. Above it, those that have not written for longest are forgotten. */
-  writersMax: 500,
+  /** [VER-5] How many writers the entry of a key has. Above it, those that have not written for longest go to the reaped set. */
+  writersMax: 50,
+  /** [VER-28] A key with this many writers at once raises an alarm. */
+  writersAlarm: 500,
   /** [REAP-4] Records of the reaped set, one for each forgotten writer of a key. Above it, the oldest ones go. */
   reapedMax: 64_000,
   /** [VER-9] A peer that most likely knows the other writers is told only this many of them, the last ones. */

@@ -353,10 +353,21 @@ export type Relayed =
       readonly after: string;
     }
   // The reaped set [REAP-3]
-  /** The digest of each of the sender's shards, and the records of some shards. */
-  | { readonly type: 'reaped'; readonly id: number; readonly digests: readonly string[]; readonly records: Seen }
-  /** Sent when the records are on disk. `differ`: the shards that have another digest here. */
-  | { readonly type: 'reaped-ack'; readonly id: number; readonly differ: readonly number[] };
+  /** The digest of each of the sender's shards, some records, and the digests of some ranges of fingerprints. */
+  | {
+      readonly type: 'reaped';
+      readonly id: number;
+      readonly digests: readonly string[];
+      readonly records: Seen;
+      readonly ranges?: readonly (readonly [range: string, digest: string])[];
+    }
+  /** Sent when the records are on disk. `differ`: the shards that have another digest here. `equal`: the ranges that have the same. */
+  | {
+      readonly type: 'reaped-ack';
+      readonly id: number;
+      readonly differ: readonly number[];
+      readonly equal?: readonly string[];
+    };
 
 /** The names of the messages. */
 export type MessageType = Message['type'];

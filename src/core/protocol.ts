@@ -14,6 +14,8 @@ const firstWith = {
   pulls: 6,
   /** [PAGE-4] */
   requestPages: 7,
+  /** [VER-27] */
+  fewWriters: 8,
 } as const;
 
 export type Feature = keyof typeof firstWith;

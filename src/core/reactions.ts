@@ -180,6 +180,7 @@ export class Reactions {
     const { detector, membership, crowd, topics, outVoting } = this.#parts;
     detector.down(peer);
     this.#parts.reapedSync.peerDown(peer);
+    this.#parts.forgetting.peerDown(peer);
     for (const part of [membership, crowd, topics]) part.lost(peer);
     this.#parts.subscriptions.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);

@@ -12,9 +12,11 @@ import type { ReplicaState } from '../api/replica-state.ts';
 import type { Context } from '../api/request-options.ts';
 import type { ClientReply, GetOutcome, ReplicaVersions } from '../core/client-requests.ts';
 import { dotName } from '../core/ids.ts';
+import { limits } from '../core/limits.ts';
 import type { PutOutcome } from '../core/message.ts';
-import { includes, type Seen } from '../core/version/seen.ts';
+import { includes, joinSeen, type Seen } from '../core/version/seen.ts';
 import { type KeyContext, merge, nothing, type Version } from '../core/version/state.ts';
+import { withLastWriters } from '../core/version/writer-limit.ts';
 import { failure } from '../runtime/pending-requests.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
 import { checkSettled } from './validation.ts';
@@ -199,5 +201,8 @@ export function seenIn(context: Context | undefined, key: string): KeyContext {
 /** Whether the first context has seen all writes of the second. A store that is only made up has contexts of its own: they count as seen. */
 export function hasSeen(key: string, context: Context, other: Context): boolean {
   const [one, two] = [decodeToken(context, key), decodeToken(other, key)];
-  return one === undefined || two === undefined || includes(one.seen, two.seen);
+  if (one === undefined || two === undefined) return true;
+  // The first context may have left old writers to the reaped set ([VER-5]).
+  const seen = joinSeen(one.seen, two.seen);
+  return includes(one.seen, withLastWriters({ seen, live: two.live }, limits.writersMax).seen);
 }

@@ -11,9 +11,11 @@ import { abortable } from '../async/abortable.ts';
 import { backoff } from '../core/backoff.ts';
 import type { KeysOutcome } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
+import { limits } from '../core/limits.ts';
 import type { MessageOf } from '../core/message.ts';
 import { keeperZone } from '../core/ring/kept.ts';
 import { type KeyState, lacks, merge, nothing } from '../core/version/state.ts';
+import { withLastWriters } from '../core/version/writer-limit.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { expectReply } from './answers.ts';
 import { keepError, noLink, noProgress, notRotated, refusalError } from './keeper-errors.ts';
@@ -178,8 +180,9 @@ class AwaitedPage {
     this.#wanted ??= new Map(inRoom);
     for (const [key, wanted] of this.#wanted) {
       const own: KeyState = onDisk.get(key) ?? nothing;
-      // The room may have forgotten an old deletion since the first listing ([DEL-2]).
-      const isMissing = lacks(own, wanted) && lacks(own, inRoom.get(key) ?? nothing);
+      // The room may have forgotten an old deletion since the first listing ([DEL-2], [VER-5]).
+      const isMissing =
+        lacks(own, wanted) && lacks(own, withLastWriters(inRoom.get(key) ?? nothing, limits.writersMax));
       if (!isMissing || (this.last !== undefined && key > this.last)) this.#wanted.delete(key);
     }
     // Until the keeper has compared a partition, it does not vouch for it ([KEEP-3]).

@@ -82,23 +82,23 @@ test('[VER-5] of a key with very many writers, a session remembers the last ones
   const session = new Session(() => 0, week);
   for (let at = 0; at < 600; at++) session.saw('k', { seen: [[`w${at + 1000}`, at * 1000, [1, 1]]], live: [] });
   const { seen } = session.seen('k');
-  expect([seen.length, seen[0]?.[0]]).toEqual([limits.writersMax, 'w1100']);
+  expect([seen.length, seen[0]?.[0]]).toEqual([limits.writersMax, 'w1550']);
 });
 
-test('[VER-24] a session stops asking for a version only if 500 writers have followed it, and claims nothing of it', () => {
+test('[VER-24] a session stops asking for a version only if 50 writers have followed it, and claims nothing of it', () => {
   const session = new Session(() => 0, week);
   const writers = (count: number, at: number): KeyContext => ({
     seen: Array.from({ length: count }, (_, index) => [`w${index + 1000}`, at, [1, 1]]),
     live: [],
   });
   session.saw('k', state([a1]));
-  expect([writers(499, 100), writers(500, 60)].map((found) => session.forgetOutnumbered('k', found))).toEqual([
+  expect([writers(49, 100), writers(50, 60)].map((found) => session.forgetOutnumbered('k', found))).toEqual([
     false,
     false,
   ]);
   // A later write of the same writer does not make the version newer.
   session.saw('k', { seen: seenOf([a2], 100), live: [] });
-  expect(session.forgetOutnumbered('k', writers(500, 100))).toBe(true);
+  expect(session.forgetOutnumbered('k', writers(50, 100))).toBe(true);
   const { seen, live } = session.seen('k');
   expect([covers(seen, a1), live]).toEqual([false, []]);
 });

@@ -14,7 +14,7 @@ import {
   nothing,
   partOf,
 } from '../core/version/state.ts';
-import { isOutnumbered, remembered } from '../core/version/writer-limit.ts';
+import { isOutnumbered, withLastWriters } from '../core/version/writer-limit.ts';
 
 const keysMax = 10_000;
 
@@ -48,10 +48,7 @@ export class Session {
     const news = { seen, live: live.map(({ dot }) => ({ dot, time, at: dateOf(seen, dot[0]) ?? 0 })) };
     const state = this.#recent(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
     this.#seen.delete(key);
-    this.#seen.set(key, {
-      seen: remembered(state.seen, state.live, Number.NEGATIVE_INFINITY, limits.writersMax),
-      live: state.live,
-    });
+    this.#seen.set(key, withLastWriters(state, limits.writersMax));
     for (const oldest of this.#seen.keys()) {
       if (this.#seen.size <= this.#limit) return;
       this.#seen.delete(oldest);

@@ -402,8 +402,14 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     records: fc
       .tuple(fc.array(fc.tuple(fingerprint, fc.integer({ min: 1, max: 9 })), { maxLength: 5 }), at)
       .map(([dots, at]) => seenOf(dots, at)),
+    ranges: fc.array(fc.tuple(fingerprint, fingerprint), { maxLength: 1 }),
   }),
-  'reaped-ack': fc.record({ type: type('reaped-ack'), id: counter, differ: fc.array(fc.nat(15), { maxLength: 16 }) }),
+  'reaped-ack': fc.record({
+    type: type('reaped-ack'),
+    id: counter,
+    equal: fc.array(fingerprint, { maxLength: 3 }),
+    differ: fc.array(fc.nat(15), { maxLength: 16 }),
+  }),
 };
 
 export const messages: { [T in MessageType]: fc.Arbitrary<MessageOf<T>> } = {

@@ -16,7 +16,7 @@ import { isWellFormed } from './text.ts';
 
 /**
  * The longest list that has no closer bound. Senders cut siblings and keys
- * to `partBytes` and `listBytes`, and remember at most 500 writers of a key.
+ * to `partBytes` and `listBytes`, and remember at most 2,500 writers of a key.
  */
 export const listMax = 65_536;
 
@@ -118,6 +118,12 @@ export const seen = v.pipe(
 export const shard = below(REAPED_SHARDS);
 
 const fingerprint = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
+
+/** No range is within another, so a receiver hashes each of its records once at most. */
+export const reapedRanges = v.pipe(
+  listOf(v.strictTuple([v.pipe(hash, v.minLength(1)), digest]), limits.reapedMax / REAPED_SHARDS),
+  v.check((ranges) => ascending(ranges, ([a], [b]) => a < b && !b.startsWith(a))),
+);
 
 export const reapedRecords = v.pipe(
   v.array(v.strictTuple([fingerprint, seenAt, spans])),

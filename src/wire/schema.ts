@@ -25,6 +25,7 @@ import {
   nodeIds,
   partition,
   partitions,
+  reapedRanges,
   reapedRecords,
   seen,
   shard,
@@ -235,8 +236,17 @@ const direct = {
     done: counter,
     after: keyOrNone,
   }),
-  reaped: message('reaped', { id, digests: listOf(digest, REAPED_SHARDS), records: reapedRecords }),
-  'reaped-ack': message('reaped-ack', { id, differ: listOf(shard, REAPED_SHARDS) }),
+  reaped: message('reaped', {
+    id,
+    digests: listOf(digest, REAPED_SHARDS),
+    records: reapedRecords,
+    ranges: v.exactOptional(reapedRanges),
+  }),
+  'reaped-ack': message('reaped-ack', {
+    id,
+    differ: listOf(shard, REAPED_SHARDS),
+    equal: v.exactOptional(listOf(hash)),
+  }),
 };
 
 const schemas = {

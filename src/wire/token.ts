@@ -16,7 +16,7 @@ import { dotsInOrder, isSound, seen } from './schema-parts.ts';
 import { earlierContext, seenOfContext } from './stored-legacy.ts';
 import { unpack } from './unpack.ts';
 
-/** Far more characters than 500 writers take, and few enough to check. */
+/** Far more characters than the writers of a key take, and few enough to check. */
 const longest = 16_777_216;
 
 /** Hex digits of the position: 64 bits tell a room's keys apart. */

@@ -14,7 +14,8 @@
  *       Gateways name their visitors that are out and hold nothing. An earlier owner doubts these until it has a link to them
  *   7   pages of gets and puts. An earlier node, or one behind a relay, gets a message for each key
  *   8   held prefixes. An earlier watcher gets each change from each holder, and an earlier source is compared without its deletions.
- *       Lists without the keys that the asker has, which an earlier node sends all the same
+ *       Lists without the keys that the asker has, which an earlier node sends all the same.
+ *       Reaped sets are compared in ranges, and entries have fewer writers. Beside an earlier node, they have as many as there
  */
 import type { Protocols } from '../core/protocol.ts';
 
@@ -29,5 +30,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   5: '44bc6fb4d2c2a39a',
   6: 'b41f2eee3459fb67',
   7: '84b77df1576d8224',
-  8: 'bad56c0ad5ab07c1',
+  8: 'eb5d0284ffb2e044',
 };

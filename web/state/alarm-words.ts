@@ -47,7 +47,7 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
     str`The key ${about} has many versions that nobody has merged: open it under Ring, and choose what stays.`,
   ),
   'clock-size': msg(
-    str`Very many tabs have changed the key ${about} within a few days, and the oldest changes are being forgotten: a tab that was away for long can bring back what they replaced. Spread the changes over several keys.`,
+    str`Very many tabs are changing the key ${about}, which makes each change larger. Spread the changes over several keys.`,
   ),
   contradiction: msg(
     str`Versions of the key ${about} claim to have replaced each other, which only a faulty tab can write. Open the key under Ring, choose one version, and then reload all tabs.`,

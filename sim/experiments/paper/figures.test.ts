@@ -118,7 +118,7 @@ describe('§4.4', () => {
     expect(measureReturns(50, 3, 100)[0].divergent).toBe(0);
   });
 
-  test('[VER-5] 500 writers are enough for the tabs of a room', () => {
+  test('[VER-5] 50 writers are enough for 50 tabs', () => {
     expect(measureReturns(50, 100, 100)[1]).toEqual({ divergent: 0, longest: 50 });
   });
 

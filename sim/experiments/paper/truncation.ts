@@ -2,7 +2,7 @@
  * §4.4: version clocks that keep only their ten newest entries. Several nodes write a key, one after the other, and
  * each has seen all earlier writes. A replica that was away comes back with an old version. If the clock of the newest
  * version no longer names the writer of the old one, the two count as siblings, although one has replaced the other.
- * Tabring remembers 500 writers ([VER-5]).
+ * Tabring remembers 50 writers ([VER-5]).
  *
  *   write ─► write ─► … (so many are missed) ─► merge of the first and the last: one version, or falsely two
  */
@@ -129,14 +129,14 @@ export function section44(size: TruncationSize = truncationSize): Figure {
   const worst = (returns: readonly Returns[]): string =>
     percent(Math.max(...returns.map(({ divergent }) => divergent)), 0);
   const table = markdown(
-    ['nodes that write', 'paper, cut at 10', 'here, cut at 500'],
+    ['nodes that write', 'paper, cut at 10', 'here, cut at 50'],
     measured.map(({ coordinators, paper, ours }) => [String(coordinators), worst(paper), worst(ours)]),
   );
   const byMissed = markdown(
     ['clock', 'nodes that write', 'entries', ...size.missed.map((missed) => `${missed} missed`)],
     measured.flatMap(({ coordinators, paper, ours }) => [
       ['paper, cut at 10', String(coordinators), ...cells(paper)],
-      ['here, cut at 500', String(coordinators), ...cells(ours)],
+      ['here, cut at 50', String(coordinators), ...cells(ours)],
     ]),
   );
   const chart = lineChart({
@@ -150,7 +150,7 @@ export function section44(size: TruncationSize = truncationSize): Figure {
         points: size.missed.map((missed, index): [number, number] => [missed, paper[index]?.divergent ?? 0]),
       })),
       {
-        name: 'cut at 500',
+        name: 'cut at 50',
         color: colors.purple,
         dash: true,
         points: size.missed.map((missed, index): [number, number] => [

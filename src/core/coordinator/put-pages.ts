@@ -14,6 +14,7 @@ import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { PagedState } from '../message.ts';
 import { contextOf } from '../version/state.ts';
+import { withLastWriters } from '../version/writer-limit.ts';
 import type { Asked } from './bulk.ts';
 import type { Puts, SentPut } from './put.ts';
 
@@ -126,7 +127,7 @@ export class PutPages implements CallOwner {
       const owners = [...acks.keys()].filter((node) => put.preference.primaries.includes(node));
       this.#puts.succeed(put, {
         ok: true,
-        context: contextOf(put.write),
+        context: contextOf(withLastWriters(put.write, this.#env.limits.writersMax)),
         acks: owners,
         hinted: [],
         quorum: 'met',

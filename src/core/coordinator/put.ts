@@ -17,7 +17,7 @@ import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
 import type { Preference } from '../ring/preference.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
-import { dateAfter } from '../version/writer-limit.ts';
+import { dateAfter, withLastWriters } from '../version/writer-limit.ts';
 import { Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
 import type { HedgeBudget } from './hedging.ts';
 import { Tally, underPolicy } from './quorum.ts';
@@ -132,7 +132,7 @@ export class Puts implements CallOwner {
     this.#budget.earn();
     const known = [context.seen, this.#seenHere(key)];
     const dot = copied ?? this.#writer.next(key, known);
-    const date = Math.max(this.#env.second, ...known.map(dateAfter));
+    const date = Math.max(this.#env.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)));
     this.#env.out.notice({ kind: 'named', request, key, dot, time, date });
     return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
   }
@@ -345,7 +345,9 @@ export class Puts implements CallOwner {
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
     const kept = acks.some((node) => this.#env.isKept(node)) && { kept: true as const };
-    const outcome = { ok: true, context: contextOf(write), acks, hinted, quorum, durable, needed, ...kept } as const;
+    // With more writers than the owners have kept, the next put would take a second round trip ([VER-9]).
+    const context = contextOf(withLastWriters(write, this.#env.limits.writersMax));
+    const outcome = { ok: true, context, acks, hinted, quorum, durable, needed, ...kept } as const;
     // Owners may store a copied write under another name ([REAP-5]).
     if (put.reason === 'put') this.succeed(put, outcome);
     else this.#reply(client, outcome);

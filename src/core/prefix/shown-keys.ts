@@ -81,7 +81,7 @@ export class ShownKeys {
   }
 
   /**
-   * A key with very many writers forgets the oldest ones without a trace ([VER-5]). Their versions count as not seen here, and
+   * A key with very many writers leaves the oldest ones to the reaped set ([VER-5]). Their versions count as not seen here, and
    * not as replaced: if one of them is still live somewhere, it comes again.
    */
   #withoutOutnumbered<T extends Dotted>(state: KeyState<T>, seen: Seen): KeyState<T> {

@@ -6,6 +6,8 @@
  * Scenarios: sim/scenarios/forgetting.test.ts.
  */
 import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import { hasFeature } from '../protocol.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Sighting } from '../version/seen.ts';
@@ -14,6 +16,9 @@ const noJump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
 /** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
+
+/** Nodes of earlier builds keep this many writers of a key, and expect them of their peers. */
+const EARLIER_WRITERS_MAX = 500;
 
 export class Forgetting {
   readonly #env: Environment;
@@ -25,12 +30,27 @@ export class Forgetting {
   #jump = noJump;
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
+  /** Linked peers that keep `EARLIER_WRITERS_MAX` writers. */
+  readonly #earlier = new Set<NodeId>();
 
   /** `changed`: tells the watchers of a key that it has lost a version. */
   constructor(env: Environment, replica: Replica, changed: (key: string) => void) {
     this.#env = env;
     this.#replica = replica;
     this.#changed = changed;
+  }
+
+  /** Beside a peer of an earlier build, entries keep as many writers as there: otherwise the two would never be equal ([VER-27]). */
+  peerUp(peer: NodeId, protocol: number | undefined): void {
+    if (hasFeature(protocol, 'fewWriters')) return;
+    this.#earlier.add(peer);
+    this.#replica.writersMax = EARLIER_WRITERS_MAX;
+  }
+
+  peerDown(peer: NodeId): void {
+    if (!this.#earlier.delete(peer) || this.#earlier.size > 0) return;
+    this.#replica.writersMax = this.#env.limits.writersMax;
+    this.#oldest = undefined;
   }
 
   /** Storage was opened, or takes writes again after it may have refused to forget or to date something. */

@@ -1,29 +1,48 @@
 /**
  * Anti-entropy for the reaped set ([REAP-3]). Each node offers its set to the members and holders that it is linked with:
  *
- *   digests of all shards ─► the peer names the shards that differ ─► records of some of them, with the digests again ─► …
+ *   digests of all shards ─► the peer names those that differ ─► digests of their sixteenths ─► … ─► the records of short ranges
+ *
+ * A *range* is the fingerprints that begin with some hex digits. A *round* goes on until no range that differs is left.
  *
  * The invariant: a shard counts as told only after the peer has it on disk. A node with an empty set sends nothing.
  * Scenarios: sim/scenarios/late-returns.test.ts.
  */
+import { backoff } from '../backoff.ts';
 import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { hasFeature } from '../protocol.ts';
+import { shardOf } from '../replica/reaped-set.ts';
 import type { Replica } from '../replica/replica.ts';
 import { REAPED_SHARDS } from '../storage.ts';
+import { digestOf } from '../version/seen.ts';
 import type { Forgetting } from './forgetting.ts';
 
 /** Bytes that a record takes in a message, roughly. */
 const RECORD_BYTES = 32;
 
-/** A `reaped` message that the peer has not answered yet. */
-interface Offer {
-  readonly id: number;
+/** A range with more records is compared in sixteenths, and not sent whole ([REAP-6]). */
+const RANGE_RECORDS = 24;
+
+/** In ms. */
+const FIRST_PAUSE = 250;
+
+const hexDigits = [...'0123456789abcdef'];
+
+interface Round {
+  /** Of each shard, when the round began. At its end the peer has at least these records. */
   readonly digests: readonly string[];
-  /** The shards whose records the message has. */
-  readonly sent: readonly number[];
+  /** The ranges that may differ, the next one last. */
+  readonly ranges: readonly string[];
+}
+
+/** A `reaped` message that the peer has not answered yet. */
+interface Offer extends Round {
+  readonly id: number;
+  /** The ranges whose digests the message has. */
+  readonly compared: readonly string[];
   /** When the offer counts as lost. */
   readonly expiresAt: number;
 }
@@ -35,7 +54,9 @@ export class ReapedSync {
   readonly #isHolder: (peer: NodeId) => boolean;
   readonly #offers = new Map<NodeId, Offer>();
   /** By peer and shard, the digest of the records that the peer has confirmed. */
-  readonly #told = new Map<NodeId, Map<number, string>>();
+  readonly #told = new Map<NodeId, readonly string[]>();
+  /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
+  readonly #pauses = new Map<NodeId, { readonly rounds: number; readonly until: number }>();
   /** Linked peers of an earlier build, which would never answer. */
   readonly #older = new Set<NodeId>();
 
@@ -55,6 +76,7 @@ export class ReapedSync {
   peerDown(peer: NodeId): void {
     this.#offers.delete(peer);
     this.#told.delete(peer);
+    this.#pauses.delete(peer);
     this.#older.delete(peer);
   }
 
@@ -64,7 +86,11 @@ export class ReapedSync {
     const holders = this.#env.peers().filter((peer) => this.#isHolder(peer) && this.#env.isUsable(peer));
     for (const peer of new Set([...this.#receivers(), ...holders])) {
       const isWaiting = this.#env.now < (this.#offers.get(peer)?.expiresAt ?? Number.NEGATIVE_INFINITY);
-      if (!isWaiting && this.#untold(peer).length > 0) this.#send(peer, []);
+      const isPausing =
+        !this.#env.leaves && this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);
+      if (isWaiting || isPausing) continue;
+      const untold = this.#untold(peer);
+      if (untold.length > 0) this.#begin(peer, untold);
     }
   }
 
@@ -90,18 +116,25 @@ export class ReapedSync {
     const told = this.#told.get(peer);
     return reaped
       .digests()
-      .flatMap((digest, shard) => (reaped.recordsOf(shard).length === 0 || told?.get(shard) === digest ? [] : [shard]));
+      .flatMap((digest, shard) => (reaped.recordsOf(shard).length === 0 || told?.[shard] === digest ? [] : [shard]));
   }
 
-  #send(peer: NodeId, sent: readonly number[]): void {
+  /** All members offer to a new one. In a random order, few of them send the same shard. */
+  #begin(peer: NodeId, shards: readonly number[]): void {
+    const ranges = this.#env.random.pick(shards, shards.length).map((shard) => shard.toString(16));
+    this.#send(peer, { digests: this.#replica.reaped.digests(), ranges }, [], []);
+  }
+
+  /** Sends the records of the ranges `sent`, and the digests of the ranges `compared`. */
+  #send(peer: NodeId, round: Round, sent: readonly string[], compared: readonly string[]): void {
     const { calls, now, out, times } = this.#env;
     const { reaped } = this.#replica;
     const id = calls.nextId();
-    const digests = reaped.digests();
-    const records = sent.flatMap((shard) => reaped.recordsOf(shard));
-    const expiresAt = now + patienceFor(records.length * RECORD_BYTES, times);
-    this.#offers.set(peer, { id, digests, sent, expiresAt });
-    out.send(peer, { type: 'reaped', id, digests, records });
+    const records = sent.toSorted().flatMap((range) => reaped.recordsIn(range));
+    const ranges = compared.toSorted().map((range) => [range, digestOf(reaped.recordsIn(range))] as const);
+    const expiresAt = now + patienceFor((records.length + ranges.length) * RECORD_BYTES, times);
+    this.#offers.set(peer, { ...round, id, compared, expiresAt });
+    out.send(peer, { type: 'reaped', id, digests: reaped.digests(), records, ranges });
   }
 
   receive(from: NodeId, message: MessageOf<'reaped' | 'reaped-ack'>): void {
@@ -109,39 +142,54 @@ export class ReapedSync {
     else this.#acked(from, message);
   }
 
-  #offered(from: NodeId, { id, digests, records }: MessageOf<'reaped'>): void {
+  #offered(from: NodeId, { id, digests, records, ranges = [] }: MessageOf<'reaped'>): void {
     const { reaped } = this.#replica;
     const isNews = reaped.add(records);
     const differ = reaped.digests().flatMap((digest, shard) => (digest === digests[shard] ? [] : [shard]));
+    const equal = ranges.flatMap(([range, digest]) => (digestOf(reaped.recordsIn(range)) === digest ? [range] : []));
     // The sender may be leaving, and then deletes its database.
     const isLeaver = this.#env.isLeaving(from) === true;
     const write = reaped.save(true) ?? (isLeaver ? this.#replica.flush() : undefined);
-    this.#env.out.send(from, { type: 'reaped-ack', id, differ }, write);
+    this.#env.out.send(from, { type: 'reaped-ack', id, differ, equal }, write);
     if (isNews) this.#forgetting.purge();
   }
 
-  #acked(from: NodeId, { id, differ }: MessageOf<'reaped-ack'>): void {
+  /** A peer of an earlier build compares no ranges, so it gets all records of the shards that differ. */
+  #acked(from: NodeId, { id, differ, equal }: MessageOf<'reaped-ack'>): void {
     const offer = this.#offers.get(from);
     if (offer?.id !== id) return;
     this.#offers.delete(from);
-    const told = this.#told.get(from) ?? new Map<number, string>();
-    this.#told.set(from, told);
-    for (const [shard, digest] of offer.digests.entries()) {
-      if (offer.sent.includes(shard) || !differ.includes(shard)) told.set(shard, digest);
-    }
-    const untold = this.#untold(from);
-    if (untold.length > 0) this.#send(from, this.#someOf(untold));
+    const { digests, compared } = offer;
+    const same = new Set(equal);
+    const ranges = [...offer.ranges, ...compared].filter(
+      (range) => differ.includes(shardOf(range)) && !same.has(range),
+    );
+    if (ranges.length > 0) this.#continue(from, { digests, ranges });
+    else this.#end(from, digests);
   }
 
-  /** As many of the shards as make one full shard, in order. All members offer to a new one: by chance, few send the same shard. */
-  #someOf(shards: readonly number[]): number[] {
-    const some: number[] = [];
-    let room = this.#env.limits.reapedMax / REAPED_SHARDS;
-    for (const shard of this.#env.random.pick(shards, shards.length)) {
-      room -= this.#replica.reaped.recordsOf(shard).length;
-      if (room < 0 && some.length > 0) break;
-      some.push(shard);
+  /** Takes as many ranges as make one full shard. */
+  #continue(peer: NodeId, round: Round): void {
+    const { reaped } = this.#replica;
+    const ranges = [...round.ranges];
+    const sent: string[] = [];
+    const compared: string[] = [];
+    for (let room = this.#env.limits.reapedMax / REAPED_SHARDS; room > 0; ) {
+      const range = ranges.pop();
+      if (range === undefined) break;
+      const { length } = reaped.recordsIn(range);
+      if (length <= RANGE_RECORDS) sent.push(range);
+      else compared.push(...hexDigits.map((digit) => range + digit));
+      room -= Math.min(length, RANGE_RECORDS);
     }
-    return some.sort((a, b) => a - b);
+    this.#send(peer, { ...round, ranges }, sent, compared);
+  }
+
+  #end(peer: NodeId, digests: readonly string[]): void {
+    const { now, times } = this.#env;
+    const last = this.#pauses.get(peer);
+    const rounds = last && now - last.until < times.alive ? last.rounds + 1 : 0;
+    this.#told.set(peer, digests);
+    this.#pauses.set(peer, { rounds, until: now + backoff({ least: FIRST_PAUSE, most: times.alive }, rounds) });
   }
 }

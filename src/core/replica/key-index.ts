@@ -317,7 +317,7 @@ export class KeyIndex {
     if (before?.hintFor.length || entry?.hintFor.length) this.hints.change(key, partition, before, entry);
     const [siblings, writers] = [entry?.live.length ?? 0, entry?.seen.length ?? 0];
     count(this.oversized.siblings, key, siblings, siblings >= this.limits.siblingsAlarm);
-    count(this.oversized.writers, key, writers, writers >= this.limits.writersMax);
+    count(this.oversized.writers, key, writers, writers >= this.limits.writersAlarm);
   }
 
   /** The disk has a new entry of the key. */

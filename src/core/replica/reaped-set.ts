@@ -8,16 +8,18 @@
  */
 import type { Actor, Dot } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
+import { placeIn } from '../sorted.ts';
 import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
 import { digest } from '../utf8.ts';
 import { covers, digestOf, includes, joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';
+import { dateAfter } from '../version/writer-limit.ts';
 import { renamedDot } from '../version/writer-name.ts';
 
 /** 64 bits: a version matches one of 64,000 records by chance once in 10^14 times. */
 export const fingerprintOf = (key: string, writer: Actor): string => digest(`${writer} ${key}`);
 
-const shardOf = (fingerprint: string): number => Number.parseInt(fingerprint.charAt(0), 16);
+export const shardOf = (fingerprint: string): number => Number.parseInt(fingerprint.charAt(0), 16);
 
 const byFingerprint = (a: Sighting, b: Sighting): number => (a[0] < b[0] ? -1 : 1);
 
@@ -25,7 +27,7 @@ const byFingerprint = (a: Sighting, b: Sighting): number => (a[0] < b[0] ? -1 : 
 const byAge = (a: Sighting, b: Sighting): number => a[1] - b[1] || byFingerprint(a, b);
 
 class Shard {
-  /** Sightings with a fingerprint in place of the writer. Their time is the second up to which the node forgot on that day. */
+  /** Sightings with a fingerprint in place of the writer. Their time only decides which ones leave a full shard. */
   records: Seen = [];
   /** The records that the disk has. */
   stored: Seen = this.records;
@@ -99,10 +101,17 @@ export class ReapedSet {
     return this.#shards[shard]?.records ?? [];
   }
 
-  /** The records that the set lacks of these sightings of a key, dated `at`. */
-  lacking(key: string, forgotten: Seen, at: number): Sighting[] {
+  /** The records whose fingerprints begin with these hex digits, at least one. */
+  recordsIn(range: string): Seen {
+    const records = this.recordsOf(shardOf(range));
+    const placeOf = (text: string): number => placeIn(records, ([fingerprint]) => fingerprint < text);
+    return records.slice(placeOf(range), placeOf(`${range}g`));
+  }
+
+  /** The records that the set lacks of these sightings of a key, dated `oldest` or later. */
+  lacking(key: string, forgotten: Seen, oldest: number): Sighting[] {
     return forgotten
-      .map(([writer, , spans]): Sighting => [fingerprintOf(key, writer), at, spans])
+      .map(([writer, at, spans]): Sighting => [fingerprintOf(key, writer), Math.max(at, oldest), spans])
       .filter((record) => this.#shards[shardOf(record[0])]?.wants(record));
   }
 
@@ -117,7 +126,7 @@ export class ReapedSet {
   }
 
   /**
-   * The state without those of the `suspects` that are in the set. Their writers are in `seen` again, dated `now`. So the state
+   * The state without those of the `suspects` that are in the set. Their writers are in `seen` again, as the newest. So the state
    * also removes these versions at nodes that do not have the set. Returns the state itself if no suspect is in the set.
    */
   applyTo<T extends Dotted>(key: string, state: KeyState<T>, suspects: readonly Dotted[], now: number): KeyState<T> {
@@ -127,7 +136,7 @@ export class ReapedSet {
       if (!this.#has(key, dot)) continue;
       const fingerprint = fingerprintOf(key, dot[0]);
       const spans = spansOf(this.recordsOf(shardOf(fingerprint)), fingerprint);
-      result = merge(result, { seen: [[dot[0], now, spans]], live: [] });
+      result = merge(result, { seen: [[dot[0], Math.max(now, dateAfter(state.seen)), spans]], live: [] });
     }
     return result;
   }

@@ -95,7 +95,9 @@ export class ReplicaAnswers {
       return;
     }
     const confirm = reason === 'hint' || reason === 'sync';
-    const arriving = message.copy ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
+    // The entry of a key with many writers forgets within days. An import must not undo its replacements ([REAP-5]).
+    const mayRename = message.copy && this.#replica.state(key).seen.length < this.#env.limits.writersMax;
+    const arriving = mayRename ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
     const write = this.#replica.store(key, arriving, isMine ? [] : hintFor, strict, confirm);
     if (isHint) out.mark('hint-stored');
     this.acknowledge(from, id, strict, write);

@@ -35,6 +35,8 @@ export class Replica extends KeyIndex {
   readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
   /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
   oldest = Number.NEGATIVE_INFINITY;
+  /** How many writers an entry has at present ([VER-5], [VER-27]). */
+  writersMax: number;
   readonly #second: () => number;
   #open = false;
   /** Counts the openings of the storage. */
@@ -44,6 +46,7 @@ export class Replica extends KeyIndex {
   constructor(out: Outbox, limits: Limits, second: () => number = () => 0) {
     super(out, limits);
     this.#second = second;
+    this.writersMax = limits.writersMax;
     this.reaped = new ReapedSet(out, limits.reapedMax);
   }
 
@@ -113,7 +116,7 @@ export class Replica extends KeyIndex {
     confirm: boolean,
   ): number | undefined {
     const before = this.entryOf(key);
-    const united = mergeDated<VersionMetadata>(this.state(key), { seen, live }, this.limits.writersMax);
+    const united = mergeDated<VersionMetadata>(this.state(key), { seen, live }, this.writersMax);
     const whole = this.withoutReaped(key, united, live);
     const merged = this.#bounded(before, whole);
     // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
@@ -135,9 +138,12 @@ export class Replica extends KeyIndex {
     return rest;
   }
 
-  /** The sightings of a state that have had their time ([DEL-2]). */
+  /** The sightings of a state that have had their time ([DEL-2]), or that too many writers have followed ([VER-5]). */
   expired({ seen, live }: KeyState): Seen {
-    return seen.filter(([writer, at]) => at < this.oldest && !live.some(({ dot }) => dot[0] === writer));
+    const left = remembered(seen, live, this.oldest, this.writersMax);
+    if (left === seen) return [];
+    const staying = new Set(left);
+    return seen.filter((sighting) => !staying.has(sighting));
   }
 
   /**
@@ -168,7 +174,7 @@ export class Replica extends KeyIndex {
    * them yet does not bring them back. Returns `before` itself if nothing changes.
    */
   #bounded(before: Entry | undefined, merged: KeyState): KeyState {
-    const seen = remembered(merged.seen, merged.live, this.oldest, this.limits.writersMax);
+    const seen = remembered(merged.seen, merged.live, this.oldest, this.writersMax);
     if (seen === merged.seen) return merged;
     const isSame =
       before?.live === merged.live &&
@@ -206,14 +212,14 @@ export class Replica extends KeyIndex {
     const before = this.entryOf(key);
     const after = before && this.withoutReaped(key, before);
     if (!before || !after || after === before) return false;
-    this.apply(key, this.#withinWriterLimit({ ...before, ...after }), [], false);
+    this.apply(key, this.#withinWriterLimit(key, { ...before, ...after }), [], false);
     return true;
   }
 
   /** Forgets the dots of the key that have had their time ([DEL-2]), and the key with the last of them. */
   forget(key: string): void {
     const before = this.entryOf(key);
-    const seen = before && remembered(before.seen, before.live, this.oldest, this.limits.writersMax);
+    const seen = before && remembered(before.seen, before.live, this.oldest, this.writersMax);
     if (before === undefined || (seen?.length && seen === before.seen)) return;
     this.#reap(key, before, false);
     this.apply(key, seen?.length ? { ...before, seen } : undefined, [], false);
@@ -230,12 +236,14 @@ export class Replica extends KeyIndex {
     ];
     const seen = before?.seen.map(dated);
     if (!before || !seen?.some(([, at], place) => at !== before.seen[place]?.[1])) return undefined;
-    return this.apply(key, this.#withinWriterLimit({ ...before, seen }), [], false);
+    return this.apply(key, this.#withinWriterLimit(key, { ...before, seen }), [], false);
   }
 
   /** Later dates of some writers may leave others outnumbered ([VER-5]). */
-  #withinWriterLimit(entry: Entry): Entry {
-    return { ...entry, seen: remembered(entry.seen, entry.live, Number.NEGATIVE_INFINITY, this.limits.writersMax) };
+  #withinWriterLimit(key: string, entry: Entry): Entry {
+    const seen = remembered(entry.seen, entry.live, Number.NEGATIVE_INFINITY, this.writersMax);
+    if (seen !== entry.seen) this.#reap(key, entry, false);
+    return { ...entry, seen };
   }
 
   /** The versions of the key whose values are in memory. */

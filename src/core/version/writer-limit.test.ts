@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dateOf, joinSeen, type Seen } from './seen.ts';
-import type { KeyContext } from './state.ts';
-import { dateAfter, isOutnumbered, mergeDated, remembered, WRITERS_CEILING } from './writer-limit.ts';
+import { type KeyContext, nothing, writeOf } from './state.ts';
+import { dateAfter, isOutnumbered, mergeDated, remembered, WRITERS_CEILING, withLastWriters } from './writer-limit.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 
@@ -60,6 +60,19 @@ describe('the date of a write', () => {
   test('[VER-22] is after those of all writers but the newest seven', () => {
     expect(dateAfter(writers(7, () => 100))).toBe(Number.NEGATIVE_INFINITY);
     expect(dateAfter(writers(20, (index) => (index < 7 ? 9999 : 100)))).toBe(101);
+  });
+
+  test('[VER-26] keeps a key under 80 writers that follow each other, whatever their clocks say', () => {
+    const clocks = fc.array(fc.oneof(fc.constant(0), fc.nat(100), fc.nat(1e6)), { minLength: 200, maxLength: 300 });
+    const check = (seconds: number[]): void => {
+      let state: KeyContext = nothing;
+      for (const [load, second] of seconds.entries()) {
+        const dot = [`w${load}`, 1] as const;
+        state = withLastWriters(writeOf(state, dot, { dot }, Math.max(second, dateAfter(state.seen, true))), 50);
+        expect(state.seen.length).toBeLessThan(80);
+      }
+    };
+    fc.assert(fc.property(clocks, check), { numRuns: 20, examples: [[Array(300).fill(0)]] });
   });
 
   test('[VER-22] [VER-8] fits into a message, whatever dates a member has made up', () => {

@@ -1,5 +1,5 @@
 /**
- * Which writers a key forgets if it has too many ([VER-5]), and the dates that put them in order ([VER-22]).
+ * Which writers an entry leaves to the reaped set if it has too many ([VER-5]), and the dates that put them in order ([VER-22]).
  *
  * The invariant: the rules depend on the key's state alone, never on a clock. So owners with the same state forget the same writers.
  * Scenarios: sim/scenarios/writer-limit.test.ts.
@@ -20,6 +20,12 @@ export const WRITERS_CEILING = 2500;
  */
 const NEWEST_FEW = 8;
 
+/**
+ * In seconds: how far a new writer moves the dates of its key ([VER-26]). In a room of short visits the room's time hardly
+ * passes, so without this step hundreds of page loads would lie within the grace.
+ */
+const NEW_WRITER_STEP = 20;
+
 /** The date of the n-th newest writer, counted from 1. Minus infinity if there are fewer writers. */
 function nthNewestDate(seen: Seen, n: number): number {
   if (seen.length < n) return Number.NEGATIVE_INFINITY;
@@ -31,7 +37,8 @@ function nthNewestDate(seen: Seen, n: number): number {
  * The earliest date for a write that follows these writes. The clock of its node is not enough: a node
  * that was closed dates its writes later than a new node does, by as long as it was closed ([VER-22]).
  */
-export const dateAfter = (seen: Seen): number => Math.min(nthNewestDate(seen, NEWEST_FEW) + 1, Number.MAX_SAFE_INTEGER);
+export const dateAfter = (seen: Seen, isNewWriter = false): number =>
+  Math.min(nthNewestDate(seen, NEWEST_FEW) + (isNewWriter ? NEW_WRITER_STEP : 1), Number.MAX_SAFE_INTEGER);
 
 /** Merges a state into that of a replica, and corrects the dates by which the key would forget its newest writes first. */
 export function mergeDated<T extends Dotted>(held: KeyState<T>, incoming: KeyState<T>, most: number): KeyState<T> {
@@ -93,6 +100,12 @@ export function remembered(seen: Seen, live: readonly Dotted[], oldest: number, 
   const left = seen.filter(([writer, at]) => alive.has(writer) || (at >= keptFrom && !aboveCeiling.has(writer)));
   return left.length === seen.length ? seen : left;
 }
+
+/** The state without the writers that an entry would leave out for their number. */
+export const withLastWriters = <T extends Dotted>({ seen, live }: KeyState<T>, most: number): KeyState<T> => ({
+  seen: remembered(seen, live, Number.NEGATIVE_INFINITY, most),
+  live,
+});
 
 /** The oldest writers. The sort is stable, so names decide among equal dates, in the same way on all nodes. */
 function writersAboveCeiling(seen: Seen): ReadonlySet<Actor> {

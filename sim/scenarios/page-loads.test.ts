@@ -1,0 +1,118 @@
+/** A key that a device writes at each page load: its entry stays small, and the reaped set has the earlier writers ([VER-5]). */
+import { expect, test } from 'vitest';
+import { digest } from '../../src/core/utf8.ts';
+import { copiedWrites } from '../../src/core/version/copy.ts';
+import type { Sighting } from '../../src/core/version/seen.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster } from './cluster.ts';
+
+const loads = 60;
+/** `writersMax` of these rooms, and the writers of the grace. */
+const bound = 12 + 28;
+
+function room() {
+  const cluster = new Cluster(2, { limits: { writersMax: 12 }, times: { outAfter: 0 } });
+  const [phone, tablet] = [cluster.host(0), cluster.host(1)];
+  cluster.put(phone, 'cart', 'first');
+  cluster.settle();
+  return { cluster, phone, tablet };
+}
+
+function loadOften(cluster: Cluster, host: Host): void {
+  for (let load = 1; load <= loads; load++) {
+    cluster.world.stop(host, 'close');
+    cluster.restart(host);
+    cluster.put(host, 'cart', `load ${load}`, cluster.get(host, 'cart'));
+  }
+}
+
+const writersOn = ({ disk }: Host): number => disk.entry('cart')?.seen.length ?? 0;
+const recordsOn = ({ disk }: Host): number => (disk.backup().reaped ?? []).flatMap(({ records }) => records).length;
+
+function addRecords(host: Host, from: Host, name: string, count: number): void {
+  const records = Array.from({ length: count }, (_, at): Sighting => [digest(`${name} ${at}`), 0, [1, 1]]);
+  host.feed({ type: 'message', from: from.id, message: { type: 'reaped', id: 0, digests: [], records } });
+}
+
+test('[VER-26] [REAP-1] short visits leave a small entry, and a device that has missed them all brings nothing back', () => {
+  const { cluster, phone, tablet } = room();
+  cluster.crash(tablet);
+  loadOften(cluster, phone);
+  expect(writersOn(phone)).toBeLessThanOrEqual(bound);
+  cluster.put(phone, 'cart', undefined, cluster.get(phone, 'cart'));
+  cluster.restart(tablet);
+  cluster.wait(2000);
+  expect([cluster.onDisk(phone, 'cart'), cluster.onDisk(tablet, 'cart')]).toEqual([[], []]);
+});
+
+test('[VER-1] [REAP-2] a restored disk replaces no write that followed its backup, however often it is opened', () => {
+  const { cluster, phone, tablet } = room();
+  const backup = phone.disk.backup();
+  cluster.put(phone, 'cart', 'after the backup', cluster.get(phone, 'cart'));
+  for (const host of [phone, tablet]) cluster.crash(host);
+  cluster.world.restore(phone, backup);
+  cluster.restart(phone);
+  loadOften(cluster, phone);
+  cluster.restart(tablet);
+  cluster.settle();
+  expect(cluster.read(tablet, 'cart').sort()).toEqual(['after the backup', `load ${loads}`]);
+});
+
+test('[REAP-5] [COPY-1] an export from many page loads ago brings no replaced value back', () => {
+  const { cluster, phone } = room();
+  const { context } = cluster.get(phone, 'cart');
+  loadOften(cluster, phone);
+  for (const write of copiedWrites(context))
+    cluster.answer(phone, { kind: 'put', key: 'cart', value: new TextEncoder().encode('first'), w: 0, ...write });
+  expect(cluster.read(phone, 'cart')).toEqual([`load ${loads}`]);
+});
+
+test('[VER-27] an entry keeps more writers while a peer of an earlier build is linked', () => {
+  const { cluster, phone, tablet } = room();
+  const older = cluster.join();
+  for (const host of [tablet, older])
+    host.feed({ type: 'peer-up', peer: (host === older ? tablet : older).id, protocol: 7 });
+  loadOften(cluster, phone);
+  cluster.wait(100);
+  expect(writersOn(tablet)).toBe(1 + loads);
+  cluster.world.stop(older, 'close');
+  cluster.until(() => writersOn(tablet) <= bound, 'the entry to shrink');
+});
+
+test('[REAP-6] a few new records cost a small part of the reaped set', () => {
+  const { cluster, phone, tablet } = room();
+  addRecords(phone, tablet, 'old', 8000);
+  cluster.until(() => recordsOn(tablet) === 8000, 'the whole set');
+  cluster.crash(tablet);
+  addRecords(phone, tablet, 'new', 10);
+  const since = cluster.world.now;
+  cluster.restart(tablet);
+  cluster.until(() => recordsOn(tablet) === 8010, 'the new records', 2000);
+  const sent = cluster.sends('reaped', since).flatMap(({ message }) => [...message.records, ...(message.ranges ?? [])]);
+  expect(sent.length).toBeLessThan(1000);
+});
+
+test('[REAP-6] [NET-5] a peer that compares no ranges gets all records', () => {
+  const { cluster, phone, tablet } = room();
+  const { network } = cluster.world;
+  const send = network.send.bind(network);
+  network.send = (from, to, message) =>
+    send(
+      from,
+      to,
+      message.type === 'reaped-ack' ? { type: message.type, id: message.id, differ: message.differ } : message,
+    );
+  addRecords(phone, tablet, 'old', 1000);
+  cluster.wait(2000);
+  expect(recordsOn(tablet)).toBe(1000);
+});
+
+test('[REAP-6] a set that keeps changing is offered less and less often', () => {
+  const { cluster, phone, tablet } = room();
+  for (let change = 0; change < 150; change++) {
+    addRecords(phone, tablet, `change ${change}`, 1);
+    cluster.wait(200);
+  }
+  cluster.until(() => recordsOn(tablet) === 150, 'all records');
+  expect(cluster.sends('reaped').filter(({ to }) => to === tablet.id).length).toBeLessThan(30);
+});
