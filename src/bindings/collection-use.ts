@@ -3,16 +3,15 @@
  * `options`. The invariant: each edit reaches the collection in the order of the calls, or rejects, also if it was made before
  * the store had opened ([BIND-9]).
  */
-import type { Receipt } from '../api/api.ts';
 import { ClosedError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
-import type { Collection, CollectionOptions } from '../collection/api.ts';
+import type { Collection, CollectionOptions, FullCollection } from '../collection/api.ts';
 import { newId } from '../collection/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import {
   type CollectionName,
   type CollectionUser,
-  type CollectionValues,
+  type FullCollectionValues,
   type EditCall,
   notOpen,
   SharedCollection,
@@ -23,6 +22,10 @@ export type CollectionMethods<T, Input = T> = Pick<
   Collection<T, Input>,
   'set' | 'patch' | 'unset' | 'increment' | 'delete' | 'newId' | 'conflicts'
 >;
+
+/** These methods, and those that a `FullCollection` adds. */
+export type FullCollectionMethods<T, Input = T> = CollectionMethods<T, Input> &
+  Pick<FullCollection<T, Input>, 'seed' | 'add' | 'remove' | 'undo' | 'redo'>;
 
 type Fields = Record<string, unknown>;
 
@@ -40,7 +43,7 @@ export class CollectionUse implements CollectionUser {
   #after: CollectionUse | undefined;
   /** The edits that wait for the store. */
   readonly #early: { readonly start: () => void; readonly reject: (error: unknown) => void }[] = [];
-  #withoutStore: CollectionValues<unknown> = notOpen;
+  #withoutStore: FullCollectionValues<unknown> = notOpen;
 
   constructor(store: CollectionStore | undefined, prefix: string, options: CollectionOptions<unknown>) {
     this.#store = store;
@@ -59,7 +62,7 @@ export class CollectionUse implements CollectionUser {
   }
 
   /** The same object until there is news. */
-  readonly now = (): CollectionValues<unknown> => this.#find()?.values ?? this.#withoutStore;
+  readonly now = (): FullCollectionValues<unknown> => this.#find()?.values ?? this.#withoutStore;
 
   /** Calls `changed` when there is news. Returns a function that ends the use. */
   readonly follow = (changed: () => void): (() => void) => {
@@ -75,21 +78,33 @@ export class CollectionUse implements CollectionUser {
     };
   };
 
-  readonly methods: CollectionMethods<unknown, Fields> = {
-    set: (id, item) => this.#edit((collection) => collection.set(id, item)),
+  readonly methods: FullCollectionMethods<unknown, Fields> = {
+    set: (id, item) => {
+      const seesItems = this.#opened() !== undefined;
+      return this.#edit((collection) => (seesItems ? collection.set(id, item) : collection.setUnseen(id, item)));
+    },
+    seed: (id, item) => this.#edit((collection) => collection.seed(id, item)),
     patch: (id, fields) => this.#edit((collection) => collection.patch(id, fields)),
     unset: (id, field) => this.#edit((collection) => collection.unset(id, field)),
     increment: (id, field, by) => this.#edit((collection) => collection.increment(id, field, by)),
     delete: (id) => this.#edit((collection) => collection.delete(id)),
-    conflicts: (id) => this.#find()?.collection?.conflicts(id) ?? {},
-    newId,
+    add: (id, field, value) => this.#edit((collection) => collection.add(id, field, value)),
+    remove: (id, field, value) => this.#edit((collection) => collection.remove(id, field, value)),
+    undo: () => this.#edit((collection) => collection.undo()),
+    redo: () => this.#edit((collection) => collection.redo()),
+    conflicts: (id) => this.#opened()?.conflicts(id) ?? {},
+    newId: () => this.#opened()?.newId() ?? newId(),
   };
+
+  #opened(): SharedCollection['collection'] {
+    return (this.#after ?? this).#find()?.collection;
+  }
 
   #find(): SharedCollection | undefined {
     return this.#name && SharedCollection.find(this.#name);
   }
 
-  #edit(call: EditCall): Promise<Receipt> {
+  #edit<Result>(call: EditCall<Result>): Promise<Result> {
     // A function of an earlier render may be called late.
     if (this.#after !== undefined) return this.#after.#edit(call);
     if (this.#name === undefined) return this.#waitForStore(call);
@@ -97,9 +112,9 @@ export class CollectionUse implements CollectionUser {
     return SharedCollection.of(this.#name).edit(call);
   }
 
-  #waitForStore(call: EditCall): Promise<Receipt> {
+  #waitForStore<Result>(call: EditCall<Result>): Promise<Result> {
     let isStarted = false;
-    const receipt = new Promise<Receipt>((resolve, reject) => {
+    const receipt = new Promise<Result>((resolve, reject) => {
       const start = (): void => {
         isStarted = true;
         resolve(this.#edit(call));

@@ -166,7 +166,10 @@ class Board extends LitElement {
   name = 'Ada';
   readonly ports: ReturnType<typeof portsOf>;
   readonly opening = new StoreController(this, () => ({ room: 'kitchen', signaling, ports: this.ports }));
-  readonly cards = new CollectionController<{ title: string }>(this, () => [this.opening.store, 'card/']);
+  readonly cards = new CollectionController<{ title: string; tags?: string[] }>(this, () => [
+    this.opening.store,
+    'card/',
+  ]);
   readonly people = new PresenceController(this, () => [this.opening.store, { name: this.name }]);
 
   constructor(hub: MemoryHub) {
@@ -202,6 +205,18 @@ test('[BIND-3] [BIND-9] [BIND-10] controllers share items and presence, from bef
   await patched;
   document.body.append(other);
   for (const board of [one, other]) await boardShows(board, 'live rum Ada,Ben');
+});
+
+test('[BIND-8] a collection controller has seeds, sets, undo and redo', async () => {
+  const { cards } = document.body.appendChild(new Board(new MemoryHub()));
+  await cards.seed('a', { title: 'tea', tags: ['hot'] });
+  await cards.add('a', 'tags', 'green');
+  await cards.remove('a', 'tags', 'hot');
+  await cards.undo();
+  expect([cards.items.get('a')?.tags, cards.canRedo]).toEqual([['hot', 'green'], true]);
+  await cards.redo();
+  expect(cards.items.get('a')?.tags).toEqual(['green']);
+  expect(cards).toMatchObject({ canUndo: true, canRedo: false, leftOut: 0, outdated: false });
 });
 
 test('[BIND-6] a key controller has its own edit at once', async () => {

@@ -8,15 +8,25 @@ import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
-import { type CollectionMethods, CollectionUse } from './collection-use.ts';
+import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
-import { type CollectionValues, notOpen } from './shared-collection.ts';
+import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { type KeyValues, WatchedKey } from './watched-key.ts';
 
-export type { CollectionMethods, CollectionValues, KeyStore, KeyValues, Opening, PresenceValues, SharedStoreOptions };
+export type {
+  CollectionMethods,
+  CollectionValues,
+  FullCollectionMethods,
+  FullCollectionValues,
+  KeyStore,
+  KeyValues,
+  Opening,
+  PresenceValues,
+  SharedStoreOptions,
+};
 
 /** Follows an object while its host is connected. Each update of the host names the object. */
 class Following<F extends { follow(changed: () => void): () => void }> implements ReactiveController {
@@ -172,7 +182,7 @@ export class KeyController<T, V = undefined> extends Following<WatchedKey<T>> im
  */
 export class CollectionController<T = Record<string, unknown>, Input = T>
   extends Following<CollectionUse>
-  implements CollectionValues<T>
+  implements FullCollectionValues<T>
 {
   constructor(
     host: ReactiveControllerHost,
@@ -207,6 +217,26 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
     return this.#now.error;
   }
 
+  /** The number of invalid items that `items` leaves out. */
+  get leftOut(): number {
+    return this.#now.leftOut;
+  }
+
+  /** Whether a newer page has declared this one outdated. */
+  get outdated(): boolean {
+    return this.#now.outdated;
+  }
+
+  /** Whether `undo` has a step to take back. */
+  get canUndo(): boolean {
+    return this.#now.canUndo;
+  }
+
+  /** Whether `redo` has a step to make again. */
+  get canRedo(): boolean {
+    return this.#now.canRedo;
+  }
+
   /** As `Collection.set`. */
   readonly set: CollectionMethods<T, Input>['set'] = (id, item) => this.#methods.set(id, item);
 
@@ -223,6 +253,22 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   /** As `Collection.delete`. */
   readonly delete: CollectionMethods<T, Input>['delete'] = (id) => this.#methods.delete(id);
 
+  /** As `FullCollection.seed`. */
+  readonly seed: FullCollectionMethods<T, Input>['seed'] = (id, item) => this.#methods.seed(id, item);
+
+  /** As `FullCollection.add`. */
+  readonly add: FullCollectionMethods<T, Input>['add'] = (id, field, value) => this.#methods.add(id, field, value);
+
+  /** As `FullCollection.remove`. */
+  readonly remove: FullCollectionMethods<T, Input>['remove'] = (id, field, value) =>
+    this.#methods.remove(id, field, value);
+
+  /** As `FullCollection.undo`. */
+  readonly undo: FullCollectionMethods<T, Input>['undo'] = () => this.#methods.undo();
+
+  /** As `FullCollection.redo`. */
+  readonly redo: FullCollectionMethods<T, Input>['redo'] = () => this.#methods.redo();
+
   /** As `Collection.newId`. */
   readonly newId = (): string => this.#methods.newId();
 
@@ -230,13 +276,13 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
   readonly conflicts: CollectionMethods<T, Input>['conflicts'] = (id) => this.#methods.conflicts(id);
 
   /** The schema, or else the caller, answers for the types. */
-  get #now(): CollectionValues<T> {
-    return (this.followed?.now() ?? notOpen) as CollectionValues<T>;
+  get #now(): FullCollectionValues<T> {
+    return (this.followed?.now() ?? notOpen) as FullCollectionValues<T>;
   }
 
-  get #methods(): CollectionMethods<T, Input> {
+  get #methods(): FullCollectionMethods<T, Input> {
     // An edit may come before the first update, or between a change of a property and the update.
-    return this.refresh().methods as unknown as CollectionMethods<T, Input>;
+    return this.refresh().methods as unknown as FullCollectionMethods<T, Input>;
   }
 }
 

@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { act, createElement, useEffect } from 'react';
+import { createRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import * as v from 'valibot';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -169,4 +170,68 @@ test('[BIND-10] other tabs see the state of a component until it has gone, and a
   await sees('Ben');
   act(() => reader.now().set({ name: 'Joe' }));
   await sees('Ben', 'Joe');
+});
+
+test('[BIND-8] a component has seeds, sets, undo and redo', async () => {
+  const { other: store } = await room();
+  const { component, now } = using(() => useCollection<{ tags: string[] }>(store, 'todo/'));
+  await render(component, {});
+  await act(() => now().seed('a', { tags: ['hot'] }));
+  await act(() => now().add('a', 'tags', 'green'));
+  await act(() => now().remove('a', 'tags', 'hot'));
+  await act(() => now().undo());
+  expect([now().items.get('a')?.tags, now().canRedo]).toEqual([['hot', 'green'], true]);
+  await act(() => now().redo());
+  expect(now().items.get('a')?.tags).toEqual(['green']);
+});
+
+test('[COLL-20] a set from before the opening keeps the values that the component could not see', async () => {
+  const { other: store } = await room();
+  const first = using(() => useCollection(store, 'todo/'));
+  await render(first.component, {});
+  await act(() => first.now().set('a', { title: 'mine', owner: 'Ada' }));
+  const late = using((props: Pick<Props, 'store'>) => useCollection(props.store, 'todo/'));
+  const { show } = await render(late.component, { store: undefined });
+  act(() => void late.now().set('a', { title: 'default' }));
+  await show({ store });
+  await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['mine'] }));
+  expect(first.now().items.get('a')).toEqual({ title: 'default', owner: 'Ada' });
+});
+
+test('[COLL-21] a bound text field keeps what the user types, and one undo takes it back', async () => {
+  const { other: store } = await room();
+  const schema = v.object({ title: v.pipe(v.string(), v.trim(), v.minLength(1)) });
+  const useTodos = () => useCollection(store, 'todo/', { schema, onError: () => undefined });
+  const Field = () => {
+    const { items, patch } = useTodos();
+    const onChange = ({ target }: { target: { value: string } }) => patch('a', { title: target.value });
+    return createElement('input', { value: items.get('a')?.title ?? '', onChange });
+  };
+  const { component, now } = using(useTodos);
+  const page = document.body.appendChild(document.createElement('div'));
+  await render(component, {});
+  await render(Field, {}, createRoot(page));
+  await act(() => now().set('a', { title: 'tea' }));
+  const input = page.firstChild as HTMLInputElement;
+  const type = async (keys: string): Promise<string> => {
+    for (const key of keys) {
+      // React ignores a value that is set through the element's own property.
+      Reflect.set(
+        HTMLInputElement.prototype,
+        'value',
+        key === '⌫' ? input.value.slice(0, -1) : input.value + key,
+        input,
+      );
+      await act(async () => input.dispatchEvent(new Event('input', { bubbles: true })));
+    }
+    return input.value;
+  };
+  expect([await type('⌫⌫⌫'), now().error]).toEqual(['', expect.any(InvalidItemError)]);
+  expect(await type('oat milk ')).toBe('oat milk ');
+  await act(async () => input.dispatchEvent(new Event('focusout', { bubbles: true })));
+  expect(input.value).toBe('oat milk');
+  await act(() => now().undo());
+  expect(await type(' ')).toBe('tea ');
+  await act(() => now().patch('a', { title: 'rum' }));
+  expect(input.value).toBe('rum');
 });

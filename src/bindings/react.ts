@@ -9,15 +9,25 @@ import { useEffect, useInsertionEffect, useState, useSyncExternalStore } from 'r
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
-import { type CollectionMethods, CollectionUse } from './collection-use.ts';
+import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
-import { type CollectionValues, notOpen } from './shared-collection.ts';
+import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
-export type { CollectionMethods, CollectionValues, KeyStore, KeyValues, Opening, PresenceValues, SharedStoreOptions };
+export type {
+  CollectionMethods,
+  CollectionValues,
+  FullCollectionMethods,
+  FullCollectionValues,
+  KeyStore,
+  KeyValues,
+  Opening,
+  PresenceValues,
+  SharedStoreOptions,
+};
 
 /**
  * The result of `useKey`. `update` and `delete` are those of the store, for this key, and show their result at once.
@@ -57,23 +67,26 @@ export function useKey<T>(store: KeyStore<T> | undefined, key: string, merge?: (
   return { ...now, update, delete: remove, ...(merge && { value: watched.merged(merge) }) };
 }
 
-/** The result of `useCollection`. Its methods change only with the store or the prefix. */
+/** The basic members of a `FullUsedCollection`: a type for props and test doubles. */
 export type UsedCollection<T, Input = T> = CollectionValues<T> & CollectionMethods<T, Input>;
+
+/** The result of `useCollection`. Its methods change only with the store or the prefix. */
+export type FullUsedCollection<T, Input = T> = FullCollectionValues<T> & FullCollectionMethods<T, Input>;
 
 /**
  * Follows the items under a prefix, as `openCollection` does. `store` is undefined while the store opens; edits wait for it. The options may
- * be written within the component. It keeps the schema that it had when it got this store and prefix.
+ * be written within the component. It keeps the schema, `migrate` and the versions that it had when it got this store and prefix.
  */
 export function useCollection<Schema extends StandardSchemaV1>(
   store: Store<unknown> | undefined,
   prefix: string,
   options: CollectionOptions<unknown> & { schema: Schema },
-): UsedCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>;
+): FullUsedCollection<StandardSchemaV1.InferOutput<Schema>, StandardSchemaV1.InferInput<Schema>>;
 export function useCollection<T = Record<string, unknown>, Input = T>(
   store: Store<unknown> | undefined,
   prefix: string,
   options?: CollectionOptions<T>,
-): UsedCollection<T, Input>;
+): FullUsedCollection<T, Input>;
 export function useCollection(
   store: Store<unknown> | undefined,
   prefix: string,

@@ -1,12 +1,13 @@
 /**
- * One collection for all components that name the same store, prefix and schema ([BIND-8]). The invariant: it is open while a
+ * One collection for all components that name the same store, prefix and options ([BIND-8]). The invariant: it is open while a
  * component uses it or an edit is pending, and until the end of that task. So StrictMode opens it once.
  */
-import type { Receipt } from '../api/api.ts';
 import { callListener } from '../async/call-listener.ts';
-import type { Collection, CollectionOptions, CollectionSnapshot } from '../collection/api.ts';
+import type { CollectionOptions, CollectionSnapshot, FullCollectionSnapshot } from '../collection/api.ts';
+import type { LiveCollection } from '../collection/collection.ts';
+import { consoleReport } from '../collection/console-report.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
-import { openCollection } from '../collection/open-collection.ts';
+import { openLiveCollection } from '../collection/open-collection.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import { Registry } from './registry.ts';
 import { partsOf } from './store-handle.ts';
@@ -19,17 +20,26 @@ export interface CollectionValues<T> extends CollectionSnapshot<T> {
   readonly error: unknown;
 }
 
+/** The state of a collection in a component, with all fields of its snapshot. */
+export interface FullCollectionValues<T> extends CollectionValues<T>, FullCollectionSnapshot<T> {}
+
 /** Also the state that a server renders. */
-export const notOpen: CollectionValues<never> = {
+export const notOpen: FullCollectionValues<never> = {
   items: new Map<string, never>(),
   status: 'loading',
   pending: 0,
+  leftOut: 0,
+  outdated: false,
+  canUndo: false,
+  canRedo: false,
   invalid: new Map<string, never>(),
   error: undefined,
 };
 
-export type AnyCollection = Collection<unknown, Record<string, unknown>>;
-export type EditCall = (collection: AnyCollection) => Promise<Receipt>;
+export type EditCall<Result> = (collection: LiveCollection<unknown>) => Promise<Result>;
+
+/** Components that differ in one of these options have collections of their own. */
+const namingOptions = ['schema', 'migrate', 'version', 'minVersion'] as const;
 
 /** What a component asks for. */
 export interface CollectionName {
@@ -49,21 +59,24 @@ const shared = /* @__PURE__ */ new Registry<SharedCollection>({ lingers: true })
 
 export class SharedCollection {
   /** The same object until there is news. */
-  values: CollectionValues<unknown> = notOpen;
-  collection: AnyCollection | undefined;
+  values: FullCollectionValues<unknown> = notOpen;
+  collection: LiveCollection<unknown> | undefined;
   readonly #name: CollectionName;
   readonly #users = new Set<CollectionUser>();
+  readonly #log: (error: unknown) => void;
   readonly #opened: Promise<void>;
   /** The edits that wait for the opening, in their order. */
   readonly #early: (() => void)[] = [];
   #editError: unknown;
-  /** Why the opening or the watch has failed. */
+  /** Why the opening or the watch has failed, or why the page may not edit. */
   #failure: unknown;
 
   /** Components have handles of their store, which all have its signal `closed`. */
   static find({ store, prefix, options }: CollectionName): SharedCollection | undefined {
     const isAsked = (name: CollectionName): boolean =>
-      name.store.closed === store.closed && name.prefix === prefix && name.options.schema === options.schema;
+      name.store.closed === store.closed &&
+      name.prefix === prefix &&
+      namingOptions.every((option) => name.options[option] === options[option]);
     return shared.find((each) => isAsked(each.#name));
   }
 
@@ -73,6 +86,7 @@ export class SharedCollection {
 
   private constructor(name: CollectionName) {
     this.#name = name;
+    this.#log = consoleReport(name.prefix);
     shared.add(this);
     this.#opened = this.#open();
   }
@@ -88,7 +102,7 @@ export class SharedCollection {
   }
 
   /** A failure is shown in `error`, so the caller may ignore the promise. */
-  edit(call: EditCall): Promise<Receipt> {
+  edit<Result>(call: EditCall<Result>): Promise<Result> {
     const release = shared.hold(this);
     this.#editError = undefined;
     const started = this.collection ? call(this.collection) : this.#whenOpen(call);
@@ -102,7 +116,7 @@ export class SharedCollection {
     return receipt;
   }
 
-  #whenOpen(call: EditCall): Promise<Receipt> {
+  #whenOpen<Result>(call: EditCall<Result>): Promise<Result> {
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     return new Promise((resolve, reject) => {
       this.#early.push(() => (this.collection ? resolve(call(this.collection)) : reject(this.#failure)));
@@ -114,7 +128,7 @@ export class SharedCollection {
     const { store, prefix, options } = this.#name;
     const onError = (error: unknown, id: string | undefined): void => this.#report(error, id);
     try {
-      this.collection = await openCollection<unknown, Record<string, unknown>>(store, prefix, { ...options, onError });
+      this.collection = await openLiveCollection(store, prefix, { ...options, onError });
     } catch (error) {
       this.#report(error, undefined);
     }
@@ -129,14 +143,14 @@ export class SharedCollection {
       this.#show();
     }
     const listeners = new Set([...this.#users].flatMap(({ options }) => options.onError ?? []));
-    if (listeners.size === 0) console.warn(`Tabring, collection ${JSON.stringify(this.#name.prefix)}:`, error);
+    if (listeners.size === 0) this.#log(error);
     for (const listener of listeners) callListener(() => listener(error, id), undefined);
   }
 
   #show(): void {
     const { collection } = this;
     const status = this.#failure === undefined ? 'loading' : 'offline';
-    const snapshot = collection?.snapshot() ?? { items: notOpen.items, status, pending: this.#early.length };
+    const snapshot = collection?.snapshot() ?? { ...notOpen, status, pending: this.#early.length };
     const invalid = collection?.invalid() ?? notOpen.invalid;
     this.values = { ...snapshot, invalid, error: this.#editError ?? this.#failure };
     for (const user of this.#users) user.changed();

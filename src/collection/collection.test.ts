@@ -25,13 +25,26 @@ test('[COLL-1] all tabs list the same items in the order of their ids, and `get`
   expect((await within(c.get('todo/a/b'))).values).toMatchObject([{ ...tea, title: 'a/b' }]);
 });
 
-test('[COLL-1] collections of a room are apart, and one with a shorter prefix has the items of both', async () => {
+test('[COLL-1] [COLL-23] a collection with a shorter prefix has the items of both, and warns of it', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
   const { a } = await ring(1);
   const [all, done, notes] = [await todosOf(a), await todosOf(a, {}, 'todo/done/'), await todosOf(a, {}, 'note/')];
   await within(done.set('1', tea));
   await within(Promise.all([all.increment('done/1', 'likes'), done.increment('1', 'likes')]));
   await until(() => all.get('done/1')?.likes === 2 && done.get('1')?.likes === 2);
   expect(notes.snapshot().items.size).toBe(0);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('"todo/" and "todo/done/" overlap')]]);
+  warn.mockRestore();
+});
+
+test('[COLL-22] after an id from the future, the ids of all tabs sort in the order in which they were made', async () => {
+  const { a } = await ring(1);
+  const future = `${(Date.now() + 1e10).toString(36).padStart(9, '0')}zzzzzzzzzzzz`;
+  const [one, two] = [await todosOf(a), await todosOf(a)];
+  await within(one.set(future, tea));
+  await until(() => two.get(future) !== undefined);
+  const ids = [future, one.newId(), one.newId(), two.newId(), one.newId()];
+  expect(ids.toSorted()).toEqual(ids);
 });
 
 test('[COLL-1] new ids are unique, and sort in the order in which they were made', async () => {

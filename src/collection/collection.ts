@@ -50,7 +50,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #markers: MarkerWriter;
   readonly #typed: TypedField<T>;
   readonly #history = new History();
-  readonly #log: (error: unknown, id: string | undefined) => void;
+  readonly #log: (error: unknown) => void;
   readonly #subscribers = new Subscribers(() => this.snapshot());
   readonly #ender = new AbortController();
   /** For each edit that has not ended, a promise that resolves when it has. */
@@ -86,7 +86,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   private constructor(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     this.#prefix = prefix;
     this.#onError = options.onError;
-    this.#log = consoleReport(prefix, () => this.invalid());
+    this.#log = consoleReport(prefix);
     this.#driver = new CollectionDriver(store.bytes, prefix, {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
@@ -385,7 +385,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
 
   #report(error: unknown, id: string | undefined): void {
     const onError = this.#onError;
-    if (onError === undefined) this.#log(error, id);
+    if (onError === undefined) this.#log(error);
     else callListener(() => onError(error, id), undefined);
   }
 }

@@ -1,4 +1,5 @@
 /** The items as the application sees them: checked by the schema, and sorted. The invariant: an item is checked once for each change. */
+import { leftOutErrors } from './console-report.ts';
 import { InvalidItemError } from './errors.ts';
 import { compareTexts, type Fields } from './json.ts';
 import type { Checked, ItemSchema } from './schema.ts';
@@ -85,6 +86,7 @@ export class ItemList<T> {
     if (checked === undefined) return;
     this.#invalid.set(id, checked.error);
     this.#invalidView = undefined;
+    leftOutErrors.add(checked.error);
     this.#events.invalid(checked.error);
   }
 }

@@ -37,6 +37,11 @@ export class ItemWriter {
     this.#editor = editor;
   }
 
+  /** The metadata that a new item would begin with, as a list of siblings. */
+  get remains(): string[] {
+    return this.#deleted === undefined ? [] : [this.#deleted];
+  }
+
   /** A writer in the same state. */
   copy(): ItemWriter {
     const copy = new ItemWriter(this.#id, this.#editor);

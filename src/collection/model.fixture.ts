@@ -5,7 +5,8 @@ import { type Dotted, type KeyState, merge, nothing, writeOf } from '../core/ver
 import { decodeToken, encodeToken } from '../wire/token.ts';
 import type { Edit } from './edit.ts';
 import type { Fields } from './json.ts';
-import { CollectionModel, type ItemPut } from './model.ts';
+import { type Change, CollectionModel, type ItemPut } from './model.ts';
+import { inverseOf } from './undo.ts';
 
 type State = KeyState<Dotted & { readonly value: Uint8Array }>;
 
@@ -16,6 +17,9 @@ export const set = (fields: Fields): Edit => ({ kind: 'set', fields });
 export const patch = (fields: Fields): Edit => ({ kind: 'patch', fields });
 export const unset = (field: string): Edit => ({ kind: 'unset', field });
 export const increment = (field: string, by = 1): Edit => ({ kind: 'increment', field, by });
+export const seed = (fields: Fields): Edit => ({ kind: 'seed', fields });
+export const add = (value: unknown): Edit => ({ kind: 'add', field: 'tags', value });
+export const remove = (value: unknown): Edit => ({ kind: 'remove', field: 'tags', value });
 export const deletion: Edit = { kind: 'delete' };
 
 /** A tab whose collection has at most one item. */
@@ -23,6 +27,8 @@ export class Tab {
   readonly model: CollectionModel<string>;
   readonly #writer: string;
   #writes = 0;
+  /** The edits that this tab has made. */
+  readonly changes: Change[] = [];
   state: State = nothing;
   now = 1_800_000_000_000;
 
@@ -46,7 +52,7 @@ export class Tab {
 
   /** Makes the edits, and returns their put. */
   begin(...edits: Edit[]): ItemPut {
-    for (const edit of edits) this.model.edit(id, edit, edit.kind, false);
+    for (const edit of edits) this.changes.push(this.model.edit(id, edit, edit.kind, false));
     const [put] = this.model.ready(this.now).puts;
     if (put === undefined) throw new Error('the edits have made no put');
     return put;
@@ -74,6 +80,16 @@ export class Tab {
     this.model.stored(put, this.store(put));
     this.watch();
     return this;
+  }
+
+  /** Takes back these changes, latest first. Returns the changes that this has made. */
+  undo(changes = this.changes.splice(-1)): Change[] {
+    const { length } = this.changes;
+    for (const change of changes.toReversed()) {
+      const inverse = inverseOf(change, this.model);
+      if (inverse) this.edit(inverse);
+    }
+    return this.changes.splice(length);
   }
 
   /** Puts a text as a program without collections does, in place of all siblings. */

@@ -36,6 +36,38 @@ test('[COLL-6] a write wins against those that it has seen, whatever the clocks'
   expect([c.item?.title, c.conflicts]).toEqual(['gin', {}]);
 });
 
+test('[COLL-6] an edit that waits for its put replaces no value that comes meanwhile', () => {
+  const [a, b] = tabsWith(tea);
+  a.model.edit(id, patch({ title: 'rum' }), 'patch', false);
+  a.hear(b.edit(patch({ title: 'gin' }))).edit();
+  expect([a.item?.title, a.conflicts]).toEqual(['rum', { title: ['gin'] }]);
+  a.model.edit(id, deletion, 'delete', false);
+  expect(a.hear(b.edit(patch({ done: true }))).edit().item?.done).toBe(true);
+});
+
+test('[COLL-22] after a write from the future, the later of two concurrent writes still wins', () => {
+  const [a, b, wrong] = tabsWith(tea);
+  wrong.now += 365 * dayMs;
+  meet(a, b, wrong.edit(patch({ title: 'future' })));
+  a.now += 5000;
+  meet(b.edit(patch({ title: 'r' })).edit(patch({ title: 'rum' })), a.edit(patch({ title: 'gin' })));
+  expect([a.item?.title, a.conflicts]).toEqual(['gin', { title: ['rum'] }]);
+});
+
+test('[COLL-7] an item that another opening sets again after its delete counts no increment twice', () => {
+  const [a, b, again] = tabsWith(tea);
+  meet(a.edit(increment('likes', 10)), b);
+  again.now += 1000;
+  meet(again.hear(a.edit(deletion)).edit(set({ ...tea, likes: 10 })), b.edit(patch({ done: true })));
+  expect([b.item?.likes, b.edit(increment('likes')).item?.likes]).toEqual([10, 11]);
+});
+
+test('[COLL-7] tabs that create an item with the same number share their increments', () => {
+  const tabs = [1, 2].map((number) => new Tab(number).edit(set({ stock: 10 }), increment('stock', -number)));
+  meet(...tabs);
+  expect(tabs[0]?.item).toEqual({ stock: 7 });
+});
+
 test('[COLL-7] concurrent increments all count, also on top of a written number and of a missing field', () => {
   const [a, b, c] = tabsWith(tea);
   meet(a.edit(increment('likes', 5)), b, c);
@@ -219,7 +251,7 @@ test('[COLL-10] changes of an older page count although it puts stale metadata b
   expect([a.item, a.conflicts]).toEqual([{ title: 'gin', done: true, likes: 11 }, {}]);
 });
 
-test.each(['{"v":2,"seen":[]}', '{"v":1,"seen":["?"],"fields":7}'])(
+test.each(['{"v":2,"seen":[]}', '{"v":1,"seen":["?"],"fields":7}', '{"v":1}', '"cut"', 'null', '[]'])(
   '[COLL-10] the metadata %s is ignored',
   (metadata) => {
     const a = new Tab(1).putText(`{"likes":3,"$tabring":${metadata}}`);

@@ -177,7 +177,8 @@ export class CollectionModel<Ticket> {
     if (!isPaced) editing.pause.skip();
     this.#queued.add(id);
     this.#pending += 1;
-    return { id, edit, saw, before: before && edit.implied ? patched(before, edit.implied) : before, after };
+    if (before === undefined) return { id, edit, saw: [...saw, ...editing.writer.remains], before, after };
+    return { id, edit, saw, before: edit.implied ? patched(before, edit.implied) : before, after };
   }
 
   /** The fields that the put of the edit would store. Undefined if too many edits wait before it. */

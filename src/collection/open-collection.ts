@@ -27,11 +27,20 @@ export function openCollection<T = Record<string, unknown>, Input = T>(
   prefix: string,
   options?: CollectionOptions<T>,
 ): Promise<FullCollection<T, Input>>;
-export async function openCollection(
+export function openCollection(
   store: CollectionStore,
   prefix: string,
   options: CollectionOptions<unknown> = {},
 ): Promise<unknown> {
+  return openLiveCollection(store, prefix, options);
+}
+
+/** `openCollection`, with the members that only the bindings use. */
+export async function openLiveCollection(
+  store: CollectionStore,
+  prefix: string,
+  options: CollectionOptions<unknown>,
+): Promise<LiveCollection<unknown>> {
   if (typeof store?.bytes?.watchPrefix !== 'function')
     throw new TypeError('openCollection: the first argument is no store: pass the result of `await openStore(…)`');
   if (typeof prefix !== 'string')

@@ -1,0 +1,42 @@
+import type { StandardSchemaV1 } from '@standard-schema/spec';
+import type { Edit } from './edit.ts';
+import { ItemLens } from './item-lens.ts';
+import type { Fields } from './json.ts';
+import { id, Tab } from './model.fixture.ts';
+import type { Eventually } from './schema.ts';
+import type { Migrate } from './upgrade.ts';
+
+function atOnce<T>(value: Eventually<T>): T {
+  if (value instanceof Promise) throw new Error('the schema of a page must be synchronous');
+  return value;
+}
+
+/** A tab with one version of an application. */
+export class Page extends Tab {
+  readonly #lens: ItemLens<Fields>;
+
+  constructor(number: number, schema?: StandardSchemaV1<unknown, Fields>, migrate?: Migrate) {
+    super(number);
+    this.#lens = new ItemLens(this.model, schema, migrate);
+  }
+
+  /** Undefined if there is no item, or if it is invalid. */
+  get shown(): Fields | undefined {
+    const checked = this.item && atOnce(this.#lens.check(id, this.item));
+    return checked?.error ? undefined : checked?.item;
+  }
+
+  override get conflicts(): Fields {
+    return this.#lens.conflicts(id);
+  }
+
+  plan(edit: Edit) {
+    return atOnce(this.#lens.plan(id, edit, this.shown));
+  }
+
+  /** Makes the edits as the application does, each in a put of its own. */
+  call(...edits: Edit[]): this {
+    for (const edit of edits) this.edit(this.plan(edit).edit);
+    return this;
+  }
+}

@@ -1,0 +1,94 @@
+import fc from 'fast-check';
+import { expect, test, vi } from 'vitest';
+import { seenOf } from '../core/version/seen.ts';
+import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
+import { tea, todosOf } from './collection.fixture.ts';
+import { tombstone } from './markers.ts';
+import { deletion, increment, meet, patch, seed, set, Tab, unset } from './model.fixture.ts';
+
+const runs = { seed: 14, numRuns: 60 };
+const name = fc.constantFrom('a', 'b', 'c');
+const fields = fc.dictionary(name, fc.nat(3), { noNullPrototype: true });
+const change = fc.oneof(
+  fields.map(set),
+  fields.map(patch),
+  name.map(unset),
+  name.map((field) => increment(field)),
+);
+
+test('[COLL-14] no seed changes an item that was edited or deleted, also after the store has forgotten that', () => {
+  const law = fc.property(
+    fields,
+    fc.array(change, { minLength: 1 }),
+    fc.boolean(),
+    fc.array(fields),
+    (initial, edits, isDeleted, later) => {
+      const user = new Tab(0).edit(seed(initial));
+      for (const edit of isDeleted ? [...edits, deletion] : edits) user.edit(edit);
+      const { item, state } = user;
+      user.state = {
+        live: state.live,
+        seen: seenOf(
+          state.live.map(({ dot }) => dot),
+          1,
+        ),
+      };
+      const tabs = [user, ...later.map((each, at) => new Tab(at + 1).edit(seed(each)))];
+      meet(...tabs);
+      for (const tab of tabs) expect([tab.item, tab.conflicts, tab.model.unreadable.size]).toEqual([item, {}, 0]);
+    },
+  );
+  fc.assert(law, runs);
+});
+
+test('[COLL-14] tabs that seed apart and edit end as if they had shared one seed', () => {
+  const law = fc.property(
+    fields,
+    fc.array(fc.array(change, { maxLength: 3 }), { maxLength: 3 }),
+    (initial, histories) => {
+      const [apart, shared] = [false, true].map((isShared) => {
+        const first = new Tab(0).edit(seed(initial));
+        const tabs = histories.map((edits, at) => {
+          const tab = isShared ? new Tab(at + 1).hear(first) : new Tab(at + 1).edit(seed(initial));
+          return edits.reduce((edited, edit) => edited.edit(edit), tab);
+        });
+        meet(first, ...tabs);
+        return [first.item, first.conflicts];
+      });
+      expect(apart).toEqual(shared);
+    },
+  );
+  fc.assert(law, runs);
+});
+
+test('[COLL-14] a seed shows in all tabs, and writes nothing if the item is there or was deleted', async () => {
+  const { a, b } = await ring(2);
+  const [one, two] = [await todosOf(a), await todosOf(b)];
+  await within(Promise.all([one.seed('kept', tea), one.seed('gone', tea), one.patch('kept', { done: true })]));
+  await until(() => two.snapshot().items.size === 2 && two.get('kept')?.done === true);
+  await within(two.delete('gone'));
+  const put = vi.spyOn(b.bytes, 'put');
+  const again = await todosOf(b);
+  expect(await within(Promise.all([again.seed('kept', tea), again.seed('gone', tea)]))).toEqual([undefined, undefined]);
+  expect([put.mock.calls, [...again.snapshot().items.keys()]]).toEqual([[], ['kept']]);
+  await within(two.undo());
+  await until(() => again.get('gone') !== undefined);
+});
+
+test.each(['online', 'offline'])(
+  '[COLL-14] a seed loses against a delete that has left no tombstone: %s',
+  async (how) => {
+    const { opened, a, b } = await ring(2);
+    const one = await todosOf(a);
+    const early = how === 'offline' ? await todosOf(b) : undefined;
+    if (early) isolate(opened, b);
+    await within(one.set('1', tea));
+    await within(one.delete('1'));
+    const two = early ?? (await todosOf(b));
+    await within(two.seed('1', tea));
+    expect(two.get('1')).toEqual(early && tea);
+    heal(opened);
+    await until(async () => JSON.stringify((await within(a.get('todo/1'))).values) === `[${tombstone}]`);
+    await until(() => one.get('1') === undefined && two.get('1') === undefined);
+  },
+);

@@ -1,0 +1,102 @@
+import fc from 'fast-check';
+import { expect, test, vi } from 'vitest';
+import { StorageError } from '../api/errors.ts';
+import { ring, within } from '../store/store.fixture.ts';
+import { tea, todosOf } from './collection.fixture.ts';
+import { needsItem } from './edit.ts';
+import { add, deletion, increment, meet, patch, remove, set, tabsWith, unset } from './model.fixture.ts';
+
+const runs = { seed: 16, numRuns: 60 };
+const start = { title: 0, note: 0, likes: 10, tags: [0, 1] };
+const name = fc.constantFrom('title', 'note');
+const change = fc.oneof(
+  fc.tuple(name, fc.nat(3)).map(([field, value]) => patch({ [field]: value })),
+  name.map(unset),
+  fc.nat(5).map((by) => increment('likes', by)),
+  fc.nat(3).map(add),
+  fc.nat(3).map(remove),
+);
+
+test('[COLL-16] undo goes back through all states of an item, and redo goes forth through them', () => {
+  const anyEdit = fc.oneof(change, fc.constantFrom(deletion, set({ likes: 3 }), patch({ likes: 7, tags: [2] })));
+  const law = fc.property(fc.array(anyEdit), (edits) => {
+    const [, tab] = tabsWith(start);
+    const states = [tab.item];
+    for (const edit of edits) if (tab.item || !needsItem(edit)) states.push(tab.edit(edit).item);
+    const undone = states
+      .slice(0, -1)
+      .toReversed()
+      .map((state) => {
+        const changes = tab.undo();
+        expect(tab.item).toEqual(state);
+        return changes;
+      });
+    for (const state of states.slice(1)) {
+      tab.undo(undone.pop());
+      expect(tab.item).toEqual(state);
+    }
+  });
+  fc.assert(law, runs);
+});
+
+test('[COLL-16] undo leaves the edits of another tab alone, whether or not the tabs have heard of each other', () => {
+  const law = fc.property(fc.array(change), name, fc.boolean(), fc.boolean(), (edits, field, isLater, isHeard) => {
+    const [other, tab] = tabsWith(start);
+    tab.now += 1000;
+    for (const edit of edits) tab.edit(edit);
+    if (isLater) other.hear(tab);
+    other.edit(patch({ [field]: 'theirs' }), increment('likes', 100), add(3));
+    if (isHeard) tab.hear(other);
+    tab.undo(tab.changes.splice(0));
+    meet(tab, other);
+    const item = { ...tab.item, tags: [tab.item?.tags].flat().sort() };
+    expect([item, tab.conflicts]).toEqual([{ ...start, [field]: 'theirs', likes: 110, tags: [0, 1, 3] }, {}]);
+  });
+  fc.assert(law, runs);
+});
+
+test('[COLL-16] an undone delete keeps the likes, and a concurrent edit', () => {
+  const [a, b] = tabsWith({ ...tea });
+  meet(a.edit(increment('likes', 10)), b);
+  a.now += 1000;
+  a.edit(deletion).undo();
+  meet(a, b.edit(patch({ title: 'rum' }), increment('likes')));
+  expect([a.item, a.conflicts]).toEqual([{ ...tea, title: 'rum', likes: 11 }, {}]);
+});
+
+test('[COLL-16] undo keeps an item and a number that another tab has written since, and revives no item that it has deleted', () => {
+  const [a, b] = tabsWith({ ...tea });
+  a.hear(b.hear(a.edit(increment('likes'))).edit(patch({ likes: 0 })));
+  expect([a.undo(), a.undo(), a.item]).toEqual([[], [], tea]);
+  a.hear(b.hear(a.edit(patch({ done: true }))).edit(deletion));
+  expect([a.undo(), a.item]).toEqual([[], undefined]);
+});
+
+test('[COLL-16] edits in a row are one step, and a new edit ends redo', async () => {
+  const { set, delete: drop, undo, redo, snapshot } = await todosOf((await ring(1)).a);
+  expect(await undo()).toBe(false);
+  for (const id of ['1', '2']) await within(set(id, tea));
+  await within(Promise.all([drop('1'), drop('2')]));
+  const sizes = [];
+  for (const travel of [undo, undo, undo, redo]) {
+    const done = travel();
+    sizes.push(snapshot().items.size);
+    expect(await within(done)).toBe(true);
+  }
+  expect([sizes, snapshot().canRedo]).toEqual([[2, 1, 0, 1], true]);
+  await within(set('3', tea));
+  expect(snapshot()).toMatchObject({ canUndo: true, canRedo: false });
+});
+
+test('[COLL-16] a failed edit is no step, and a failed undo can be tried again', async () => {
+  const { a } = await ring(1);
+  const todos = await todosOf(a);
+  await within(todos.seed('1', tea));
+  await within(todos.increment('1', 'likes'));
+  const error = new StorageError('full');
+  vi.spyOn(a.bytes, 'put').mockRejectedValueOnce(error).mockRejectedValueOnce(error);
+  await expect(within(todos.increment('1', 'likes', 5))).rejects.toBe(error);
+  await expect(within(todos.undo())).rejects.toBe(error);
+  await within(todos.undo());
+  expect([todos.get('1'), todos.snapshot().canUndo]).toEqual([tea, false]);
+});

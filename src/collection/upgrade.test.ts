@@ -1,0 +1,121 @@
+/** Several versions of one application in a room. */
+import { describe, expect, test, vi } from 'vitest';
+import { z } from 'zod';
+import { ring, until, within } from '../store/store.fixture.ts';
+import { jsonBytes, tea, todosOf } from './collection.fixture.ts';
+import { OutdatedError } from './errors.ts';
+import { Page } from './lens.fixture.ts';
+import { add, increment, meet, patch, set, unset } from './model.fixture.ts';
+import { openCollection } from './open-collection.ts';
+import type { Migrate } from './upgrade.ts';
+
+const first = z.object({ name: z.string(), done: z.boolean() });
+const second = z.object({ title: z.string(), done: z.boolean(), likes: z.number() });
+const rename = ({ name, ...rest }: Record<string, unknown>) => ({ title: name, likes: 0, ...rest });
+
+const styles: Record<string, Migrate> = {
+  'prefers the new name': rename,
+  'prefers the old name': ({ name, ...rest }) => ({ likes: 0, ...rest, title: name }),
+  'tests for the new name': (item) => ('title' in item ? item : { title: item.name, done: item.done, likes: 0 }),
+  'tests for the old name': (item) => ('name' in item ? { title: item.name, done: item.done, likes: 0 } : item),
+  'keeps the old name': (item) => ({ likes: 0, ...item, title: item.title ?? item.name }),
+};
+
+describe.each(Object.entries(styles))('with a migrate that %s', (_, migrate) => {
+  function pages() {
+    const old = new Page(1, first).call(set({ name: 'tea', done: false }));
+    return [old, new Page(2, second, migrate).hear(old), new Page(3, second, migrate).hear(old)] as const;
+  }
+
+  test('[COLL-17] both versions edit a renamed field in turn', () => {
+    const [old, page] = pages();
+    expect(page.shown).toEqual(tea);
+    meet(page.call(increment('likes'), patch({ title: 'rum' })), old);
+    meet(old.call(set({ ...old.shown, done: true })), page);
+    expect([page.shown, page.conflicts]).toEqual([{ title: 'rum', done: true, likes: 1 }, {}]);
+    meet(old.call(patch({ name: 'gin' })), page);
+    expect([page.shown, page.conflicts]).toEqual([{ title: 'gin', done: true, likes: 1 }, { title: ['rum'] }]);
+    page.call(set({ ...page.shown, title: 'rum' }));
+    expect([page.shown?.title, page.conflicts]).toEqual(['rum', {}]);
+    page.undo();
+    expect(page.shown?.title).toBe('gin');
+  });
+
+  test('[COLL-17] storing an upgrade overrules no concurrent edit of either version', () => {
+    const [old, page, other] = pages();
+    page.now += 1000;
+    page.call(increment('likes'));
+    other.call(patch({ title: 'rum' }), increment('likes')).hear(page);
+    expect([other.shown, other.conflicts]).toEqual([{ ...tea, title: 'rum', likes: 2 }, {}]);
+    page.hear(old.call(patch({ name: 'gin' })));
+    expect([page.shown, page.conflicts]).toEqual([{ ...tea, title: 'gin', likes: 1 }, {}]);
+  });
+});
+
+test('[COLL-17] a renamed counter and a renamed set keep the changes of both versions', () => {
+  const old = new Page(1).call(set({ votes: 10, labels: ['a'] }));
+  const page = new Page(2, undefined, ({ votes, labels, ...rest }) => ({ likes: votes, tags: labels, ...rest })).hear(
+    old,
+  );
+  meet(page.call(increment('likes'), add('b')), old.call(increment('votes', 5), patch({ labels: ['c'] })));
+  expect([page.shown, page.conflicts]).toEqual([{ likes: 16, tags: ['b', 'c'] }, {}]);
+  expect(page.call(increment('likes'), unset('tags')).shown).toEqual({ likes: 17 });
+});
+
+test('[COLL-17] a third version reads the edits of both earlier ones', () => {
+  const one = new Page(1).call(set({ name: 'tea' }));
+  const two = new Page(2, undefined, rename).hear(one).call(patch({ title: 'rum' }));
+  const three = new Page(3, undefined, (item) => {
+    const { title, ...rest } = rename(item);
+    return { label: title, ...rest };
+  }).hear(two);
+  expect(three.shown).toEqual({ label: 'rum', likes: 0 });
+  for (const [page, field] of [
+    [three, 'label'],
+    [two, 'title'],
+    [three, 'label'],
+    [one, 'name'],
+  ] as const) {
+    meet(page.call(patch({ [field]: `by ${field}` })), one, two, three);
+    expect(three.shown).toEqual({ label: `by ${field}`, likes: 0 });
+  }
+});
+
+test('[COLL-17] an old name that is written into a new item is a conflict until the field is written', () => {
+  const page = new Page(1, second, rename).call(set({ ...tea }));
+  page.hear(new Page(2).hear(page).call(patch({ name: 'rum' })));
+  expect(page.conflicts).toEqual({ title: ['rum'] });
+  expect(page.call(patch({ title: 'gin' })).conflicts).toEqual({});
+});
+
+test('[COLL-17] an edit that migrate would change again is refused', () => {
+  const page = new Page(1, undefined, ({ price }) => ({ price: Number(price) * 100 }));
+  expect(() => page.call(set({ price: 1 }))).toThrow('migrate changes this value');
+});
+
+test('[COLL-17] reading writes nothing; the snapshot counts the items that it leaves out, and the first is logged', async () => {
+  const { a } = await ring(1);
+  for (const name of ['tea', 7, 8]) await within(a.bytes.put(`todo/${name}`, jsonBytes({ name, done: false })));
+  const [put, warn] = [vi.spyOn(a.bytes, 'put'), vi.spyOn(console, 'warn').mockReturnValue()];
+  const migrate = ({ name, ...rest }: { name?: string }) => rename({ name: name?.trim(), ...rest });
+  const todos = await todosOf(a, { schema: second, migrate });
+  expect([todos.get('tea'), todos.snapshot().leftOut, put.mock.calls]).toEqual([tea, 2, []]);
+  expect(warn.mock.calls.map(([, error]) => `${error}`)).toEqual([expect.stringContaining('migrate threw')]);
+  warn.mockRestore();
+});
+
+test('[COLL-18] pages below minVersion say so and refuse edits, until the declaration is deleted', async () => {
+  const { a, b } = await ring(2);
+  const onError = vi.fn();
+  const old = await todosOf(a, { onError });
+  const newer = await todosOf(b, { version: 2, minVersion: 2 });
+  await within(newer.set('1', tea));
+  await until(() => old.snapshot().outdated && old.get('1') !== undefined);
+  expect(onError.mock.calls).toEqual([[expect.any(OutdatedError), undefined]]);
+  await expect(old.delete('1')).rejects.toThrow(OutdatedError);
+  await expect(old.undo()).rejects.toThrow('reload the page');
+  expect(newer.snapshot()).toMatchObject({ items: new Map([['1', tea]]), leftOut: 0, outdated: false });
+  await expect(openCollection(a, 'todo/', { minVersion: 2 })).rejects.toThrow('would outdate this page');
+  await within(b.delete('todo/$tabring.minVersion'));
+  await until(() => !old.snapshot().outdated);
+});
