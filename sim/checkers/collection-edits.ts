@@ -10,7 +10,7 @@
  * The record covers only honest writes. So an item with a version that a liar has made up or touched is not judged.
  */
 import { type CollectionTab, type ItemEdit, prefix, type TabListener } from '../load/collection-tab.ts';
-import { type Collections, counterField, textFields } from '../load/collections.ts';
+import { type Collections, counterField, seededIds, textFields } from '../load/collections.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import { mayBeGone, type WriteOperation } from '../world/operation-log.ts';
@@ -99,7 +99,7 @@ export class CollectionEditsChecker implements Observer, TabListener {
 
   atRest(): void {
     for (const tab of this.#collections.tabs.values()) {
-      for (const id of this.#collections.ids) this.#judge(tab, id);
+      for (const id of this.#collections.ids) if (!seededIds.includes(id)) this.#judge(tab, id);
     }
   }
 

@@ -4,8 +4,9 @@
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
 import type { Edit } from '../../src/collection/edit.ts';
-import { CollectionModel, type ItemPut } from '../../src/collection/model.ts';
+import { type Change, CollectionModel, type ItemPut } from '../../src/collection/model.ts';
 import type { KeyVersions } from '../../src/collection/stored-item.ts';
+import { inverseOf } from '../../src/collection/undo.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/prefix-messages.ts';
@@ -61,6 +62,8 @@ export class CollectionTab {
   readonly #pending = new Set<ItemEdit>();
   readonly #queued = new Set<ItemEdit>();
   readonly #editsOf = new Map<ItemPut, readonly ItemEdit[]>();
+  /** The last edit of each item. */
+  readonly #last = new Map<string, { readonly call: ItemEdit; readonly change: Change }>();
   #isOpen = true;
   #hasTimer = false;
 
@@ -102,8 +105,16 @@ export class CollectionTab {
     return [...this.#pending].some((edit) => edit.id === id);
   }
 
+  /** The undo of the item's last edit, which is a redo if that was an undo. */
+  inverseOfLast(id: string): Edit | undefined {
+    const last = this.#last.get(id);
+    return last?.call.isAcknowledged && last.call.edit.kind !== 'seed'
+      ? inverseOf(last.change, this.#model)
+      : undefined;
+  }
+
   edit(edit: ItemEdit, isPaced: boolean): void {
-    this.#model.edit(edit.id, edit.edit, edit, isPaced);
+    this.#last.set(edit.id, { call: edit, change: this.#model.edit(edit.id, edit.edit, edit, isPaced) });
     this.#pending.add(edit);
     this.#queued.add(edit);
     this.#send();

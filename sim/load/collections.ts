@@ -11,11 +11,14 @@ import { SeededRandom } from '../world/random.ts';
 import type { World } from '../world/world.ts';
 import type { Clients } from './clients.ts';
 import { CollectionTab, type ItemEdit, prefix, type TabListener } from './collection-tab.ts';
+import { editSeeded } from './seeded-items.ts';
 import type { ClientSession } from './session.ts';
 import { keysOf, paced, type Workload } from './workload.ts';
 
 export const textFields = ['title', 'note', 'tag'];
 export const counterField = 'likes';
+/** The items of seeded-items.ts. Only the second is ever deleted. */
+export const seededIds = ['seeded', 'seeded-and-deleted'];
 
 /** In ms: how often a new tab looks whether its store is open. */
 const lookEveryMs = 50;
@@ -40,7 +43,7 @@ export class Collections implements Workload, Observer {
     this.#world = world;
     this.#clients = clients;
     this.#random = new SeededRandom(world.plan.seed + 2_700_000_023);
-    this.ids = keysOf('item', this.#random.pick([2, 4, 12]) ?? 4);
+    this.ids = [...keysOf('item', this.#random.pick([2, 4, 12]) ?? 4), ...seededIds];
     this.keys = this.ids.map((id) => prefix + id);
     const meanMs = this.#random.pick([25, 60, 150]) ?? 60;
     const { start, stop } = paced(clients, 'collection', meanMs, (session) => this.#operate(session));
@@ -104,6 +107,7 @@ export class Collections implements Workload, Observer {
     if (tab === undefined || id === undefined) return;
     if (random.chance(0.03)) return this.open(host, random.chance(0.8));
     if (!tab.hasOpened || this.#watchers.has(tab)) return;
+    if (seededIds.includes(id)) return editSeeded(tab, id, id === seededIds[1], random, this.#newValue());
     const fields = tab.items.get(id);
     if (fields !== undefined && random.chance(0.92)) return tab.edit(this.#change(id), true);
     if (fields === undefined && random.chance(0.4)) return;

@@ -143,9 +143,34 @@ const ofItems: readonly Change[] = [
   },
 ];
 
+const ofLaws: readonly Mutant[] = [
+  {
+    name: 'collection: a seed wins against a tombstone',
+    file: '../collection/item-format.ts',
+    find: 'texts.includes(tombstone) &&',
+    replace: 'false &&',
+    test: 'src/collection/seeds.test.ts',
+  },
+  {
+    name: 'collection: a removal takes an addition that it has not seen',
+    file: '../collection/tagged-set.ts',
+    find: 'hasSeen(stamp) &&',
+    replace: '',
+    test: 'src/collection/sets.test.ts',
+  },
+  {
+    name: 'collection: an undo wins against a concurrent edit',
+    file: '../collection/edit.ts',
+    find: 'edit.isUndo ?',
+    replace: 'false ?',
+    test: 'src/collection/undo.test.ts',
+  },
+];
+
 export const collections: readonly Mutant[] = [
   ...ofWatches.map((change) => ({ ...change, needs })),
   ...ofSources.map((change) => ({ ...change, test: 'sim/scenarios/prefix-watch.test.ts' })),
   ...ofHolds.map((change) => ({ ...change, test: 'sim/scenarios/holds.test.ts' })),
+  ...ofLaws,
   ...ofItems.map((change) => ({ ...change, test: 'sim/run/collections.test.ts' })),
 ];

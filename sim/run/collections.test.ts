@@ -12,7 +12,9 @@ test('[COLL-5] [COLL-6] [COLL-7] collections keep all edits through cuts and rel
   for (const seed of [1, 2]) {
     const { violations, coverage } = run({ ...withCuts(makePlan(seed, 4, 4000)), workloads: [] });
     expect(violations).toEqual([]);
-    expect(Object.keys(coverage)).toEqual(expect.arrayContaining(['item judged', 'collection opened from a copy']));
+    expect(Object.keys(coverage)).toEqual(
+      expect.arrayContaining(['item judged', 'seeded item judged', 'edit undone', 'collection opened from a copy']),
+    );
   }
 });
 

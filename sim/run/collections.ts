@@ -2,6 +2,7 @@
 import { CollectionEditsChecker } from '../checkers/collection-edits.ts';
 import type { FinalQuorumChecker } from '../checkers/final-quorum.ts';
 import { PrefixWatchesChecker } from '../checkers/prefix-watches.ts';
+import { SeededItemsChecker } from '../checkers/seeded-items.ts';
 import type { Unsettled } from '../checkers/settled.ts';
 import type { Clients } from '../load/clients.ts';
 import { Collections } from '../load/collections.ts';
@@ -19,8 +20,9 @@ export function addCollections(world: World, clients: Clients, finalQuorum: Fina
   const collections = new Collections(world, clients);
   const watches = new PrefixWatchesChecker(world, collections, finalQuorum);
   const edits = new CollectionEditsChecker(world, collections);
-  collections.listen(watches, edits);
-  world.observe(collections, watches, edits);
+  const seeded = new SeededItemsChecker(world, collections);
+  collections.listen(watches, edits, seeded);
+  world.observe(collections, watches, edits, seeded);
   return {
     workload: collections,
     unsettled: () => watches.unsettled(),

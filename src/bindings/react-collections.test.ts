@@ -191,7 +191,7 @@ test('[COLL-20] a set from before the opening keeps the values that the componen
   await render(first.component, {});
   await act(() => first.now().set('a', { title: 'mine', owner: 'Ada' }));
   const late = using((props: Pick<Props, 'store'>) => useCollection(props.store, 'todo/'));
-  const { show } = await render(late.component, { store: undefined });
+  const { show } = await render<Pick<Props, 'store'>>(late.component, { store: undefined });
   act(() => void late.now().set('a', { title: 'default' }));
   await show({ store });
   await until(() => expect(first.now().conflicts('a')).toEqual({ title: ['mine'] }));

@@ -25,6 +25,7 @@ import { minVersionId } from './markers.ts';
 import { type Change, checkPending } from './model.ts';
 import { laterId, newIdAfter } from './new-id.ts';
 import { andThen, type Eventually } from './schema.ts';
+import type { KeyVersions } from './stored-item.ts';
 import { Subscribers } from './subscribers.ts';
 import { beforeUnload, type CollectionStore, followSurroundings } from './surroundings.ts';
 import { TypedField } from './typed-field.ts';
@@ -166,8 +167,10 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       const edit = seedOf(item);
       this.#markers.seeded(id);
       const write = () => (isNeeded() ? this.#write(id, edit, call) : call.succeed(undefined));
+      const writeIfNew = (versions: KeyVersions) =>
+        this.#markers.read(id, versions) ? call.succeed(undefined) : write();
       // The read only saves a needless put, so it may fail.
-      return () => (isNeeded() ? this.#driver.find(id).then(write, write) : write());
+      return () => (isNeeded() ? this.#driver.find(id).then(writeIfNew, write) : write());
     });
   }
 
@@ -369,7 +372,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     }
     const { outdated } = this.#markers;
     if (outdated && !wasOutdated) queueMicrotask(() => this.#report(outdated, undefined));
-    if (status !== 'loading') this.#markers.loaded();
+    if (!this.#ender.signal.aborted) this.#markers.setStatus(status);
     // The list is complete only when the schema has checked all of it.
     if (status !== 'live' || this.#list.checks.size === 0) this.#status = status;
     this.#subscribers.announceSoon();

@@ -78,5 +78,5 @@ const memberAt = (value: unknown, path: Path): unknown =>
 function withMember<T>(outer: T, [name = '', ...rest]: Path, value: unknown): T {
   if (value === undefined) return outer;
   const member = rest.length === 0 ? value : withMember(memberAt(outer, [name]), rest, value);
-  return Array.isArray(outer) ? (outer.with(Number(name), member) as T) : { ...outer, [name]: member };
+  return Array.isArray(outer) ? (outer.toSpliced(Number(name), 1, member) as T) : { ...outer, [name]: member };
 }

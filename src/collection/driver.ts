@@ -10,6 +10,7 @@ import type { CollectionSnapshot } from './api.ts';
 import type { Edit } from './edit.ts';
 import { collectionLimits as limits } from './limits.ts';
 import { type Change, CollectionModel, type ItemPut } from './model.ts';
+import type { KeyVersions } from './stored-item.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {
@@ -66,12 +67,14 @@ export class CollectionDriver {
     return change;
   }
 
-  /** Waits for an item that the tab does not have, unless its owners lack it too. */
-  async find(id: string): Promise<void> {
+  /** Waits for an item that the tab does not have, unless its owners lack it too. Resolves with what they have. */
+  async find(id: string): Promise<KeyVersions> {
     const { signal } = this.#stopper;
-    const { values, quorum } = await this.#bytes.get(this.#prefix + id, { signal });
-    if (values.length === 0 && quorum === 'met') return;
-    const isMissing = (): boolean => !this.model.items.has(id) && !this.model.unreadable.has(id) && !signal.aborted;
+    const versions = await this.#bytes.get(this.#prefix + id, { signal });
+    const { values, quorum } = versions;
+    if (values.length === 0 && quorum === 'met') return versions;
+    const isMissing = (): boolean =>
+      !this.model.items.has(id) && this.model.siblingsOf(id).length === 0 && !signal.aborted;
     while (isMissing() && this.#status === 'loading') await this.#news();
     // The item is on its way through the replica, or has just been deleted.
     let isExpected = values.length > 0;
@@ -80,6 +83,7 @@ export class CollectionDriver {
     };
     await withTimeout(limits.diskMs, arrival(), () => undefined);
     isExpected = false;
+    return versions;
   }
 
   #news(): Promise<void> {

@@ -1,10 +1,12 @@
 /** Reads and puts the markers of a collection: the tombstones of seeds ([COLL-14]), and the oldest version that may edit ([COLL-18]). */
 import type { ByteStore } from '../api/api.ts';
 import { utf8Of } from '../core/utf8.ts';
+import type { CollectionSnapshot } from './api.ts';
 import { OutdatedError } from './errors.ts';
+import { isSeedText } from './item-format.ts';
 import { minVersionId, minVersionIn, minVersionText, tombstone } from './markers.ts';
 import { Seeds } from './seeds.ts';
-import { emptyContext, type StoredItem } from './stored-item.ts';
+import { emptyContext, isForgotten, type KeyVersions, type StoredItem, storedItemOf } from './stored-item.ts';
 
 interface Versions {
   readonly version?: number | undefined;
@@ -20,6 +22,7 @@ export class MarkerWriter {
   readonly #version: number;
   /** The `minVersion` that this page has yet to declare. */
   #undeclared: number | undefined;
+  #isLive = false;
   /** Why this page may not edit. */
   outdated: OutdatedError | undefined;
 
@@ -52,11 +55,29 @@ export class MarkerWriter {
     else this.outdated ??= new OutdatedError(this.#version, minVersion);
   }
 
-  /** Call it when the collection has loaded what is within reach. */
-  loaded(): void {
+  /** Takes the result of a get of a seeded key. Returns whether the key was ever written. */
+  read(id: string, versions: KeyVersions): boolean {
+    const stored = storedItemOf(versions);
+    if (this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone, stored);
+    return !isForgotten(this.#prefix + id, stored);
+  }
+
+  setStatus(status: CollectionSnapshot<unknown>['status']): void {
+    // If a read fails, the next one comes when the collection is live again.
+    if (status === 'live' && !this.#isLive) this.#readSeeds().catch(() => undefined);
+    this.#isLive = status === 'live';
+    if (status === 'loading') return;
     const minVersion = this.#undeclared;
     this.#undeclared = undefined;
     if (minVersion && minVersion > this.#minVersion()) this.#put(minVersionId, minVersionText(minVersion));
+  }
+
+  /** A watch does not tell of the deletion of a version that it has never yielded. A get does. */
+  async #readSeeds(): Promise<void> {
+    for (const key of this.#seeds.keys()) {
+      const id = key.slice(this.#prefix.length);
+      if (this.#stored.get(id)?.texts.every(isSeedText)) this.read(id, await this.#bytes.get(key));
+    }
   }
 
   #minVersion(): number {
@@ -64,9 +85,9 @@ export class MarkerWriter {
   }
 
   /** If the put fails, the next opening makes it again. */
-  #put(id: string, text: string): void {
+  #put(id: string, text: string, replaced = this.#stored.get(id)): void {
     const key = this.#prefix + id;
-    const context = this.#stored.get(id)?.context ?? emptyContext(key);
+    const context = replaced?.context ?? emptyContext(key);
     this.#bytes.put(key, utf8Of(text), { context }).catch((error: unknown) => this.#failed(error, id));
   }
 }

@@ -10,6 +10,10 @@ export class Seeds {
   /** For each seeded key, the dots of its seeds while nothing else was known to have happened to it. */
   readonly #untouched = new Map<string, readonly string[]>();
 
+  keys(): string[] {
+    return [...this.#untouched.keys()];
+  }
+
   add(key: string): void {
     if (!this.#untouched.has(key)) this.#untouched.set(key, []);
   }

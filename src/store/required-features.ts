@@ -11,6 +11,7 @@ export const recent = [
   'Array.prototype.findLastIndex',
   'Array.prototype.toReversed',
   'Array.prototype.toSorted',
+  'Array.prototype.toSpliced',
   'Object.hasOwn',
   'structuredClone',
 ];
