@@ -78,7 +78,7 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
     board,
   ];
   await Promise.all([
-    compile('esnext', 'bundler', 'types.ts', ...components, '--jsx', 'react-jsx'),
+    compile('esnext', 'bundler', 'types.ts', ...components, '--jsx', 'react-jsx', '--allowImportingTsExtensions'),
     compile('nodenext', 'nodenext', 'types.ts', 'cut.spec.ts', ...nodeTypes),
     // The last --lib counts.
     compile('nodenext', 'nodenext', 'in-node.ts', '--lib', 'es2022', ...nodeTypes),

@@ -38,7 +38,16 @@ export default async function pack(): Promise<() => Promise<void>> {
   );
   await Promise.all(copied);
   // Other packages that an application has. A test runner that is installed twice refuses to run.
-  for (const name of ['@playwright/test', '@types/react', '@types/react-dom', 'lit', 'react', 'react-dom', 'vue']) {
+  for (const name of [
+    '@playwright/test',
+    '@types/react',
+    '@types/react-dom',
+    'fractional-indexing',
+    'lit',
+    'react',
+    'react-dom',
+    'vue',
+  ]) {
     await mkdir(dirname(join(folder, 'node_modules', name)), { recursive: true });
     await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   }

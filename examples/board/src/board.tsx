@@ -2,15 +2,10 @@ import { useEffect, useState } from 'react';
 import type { Store, StoreOptions } from 'tabring';
 import { useCollection, usePresence, useStore } from 'tabring/react';
 import * as v from 'valibot';
+import { byPosition, migrate, positionAt } from './positions.ts';
 
-const schema = v.object({ title: v.string(), done: v.boolean(), likes: v.number(), order: v.number() });
+const schema = v.object({ title: v.string(), done: v.boolean(), likes: v.number(), position: v.string() });
 const accepts = ({ name }: { name: string }) => typeof name === 'string';
-
-/** A random place, so that two tabs that move cards into the same gap give them different places. */
-function between(before?: number, after?: number): number {
-  const low = before ?? (after ?? 0) - 1;
-  return low + ((after ?? low + 1) - low) * (0.25 + Math.random() / 2);
-}
 
 interface Props {
   options: StoreOptions<Uint8Array>;
@@ -19,22 +14,22 @@ interface Props {
 
 export function Board({ options, onOpen }: Props) {
   const { store, error } = useStore(options);
-  const cards = useCollection(store, 'card/', { schema });
+  const cards = useCollection(store, 'card/', { schema, migrate });
   const [name, setName] = useState('');
   const people = usePresence(store, { name: name.trim() || 'Guest' }, { accepts });
   useEffect(() => {
     if (store) onOpen(store);
   }, [store, onOpen]);
 
-  const rows = [...cards.items].sort(([, a], [, b]) => a.order - b.order);
-  const orders = rows.map(([, card]) => card.order);
-  const move = (id: string, gap: number) => cards.patch(id, { order: between(orders[gap - 1], orders[gap]) });
+  const rows = [...cards.items].sort(([, a], [, b]) => byPosition(a, b));
+  const positions = rows.map(([, card]) => card.position);
+  const move = (id: string, gap: number) => cards.patch(id, { position: positionAt(positions, gap) });
   const add = (form: FormData) =>
     void cards.set(cards.newId(), {
       title: String(form.get('title')),
       done: false,
       likes: 0,
-      order: between(orders.at(-1)),
+      position: positionAt(positions, rows.length),
     });
   const problem = error ?? cards.error;
 
