@@ -222,6 +222,46 @@ test('the example of a prefix watch in the guide ends with the whole list', asyn
   expect([...shelf]).toEqual([['shelf/1', ['tea']]]);
 });
 
+test('the recipes for collections in the guide run, and print what they say', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+  await (await openCollection(store, 'task/')).set('old', { name: 'tea' });
+
+  // example begins
+  const settings = await openCollection<{ theme: string }>(store, 'settings/');
+  await settings.seed('main', { theme: 'light' }); // at each start, on each device, also offline
+  await settings.patch('main', { theme: 'dark' }); // no seed ever changes this
+  // example ends
+
+  // example begins
+  const notes = await openCollection<{ tags: string[] }>(store, 'note/');
+  await notes.set('tea', { tags: ['hot'] });
+  await notes.add('tea', 'tags', 'green'); // a tag that another device adds meanwhile stays too
+  await notes.remove('tea', 'tags', 'hot');
+  console.log(notes.get('tea')?.tags); // ['green']
+  // example ends
+
+  // example begins
+  await notes.delete('tea');
+  await notes.undo(); // the item is back
+  console.log(notes.snapshot().canRedo); // true
+  await notes.redo();
+  // example ends
+
+  // example begins
+  const tasks = await openCollection(store, 'task/', {
+    schema: v.object({ title: v.string(), priority: v.number() }),
+    migrate: ({ name, ...rest }) => ({ title: name, priority: 0, ...rest }), // version 1 has `name`, and no priority
+    version: 2,
+  });
+  // example ends
+
+  await expect.poll(() => tasks.get('old'), { timeout: 20_000 }).toEqual({ title: 'tea', priority: 0 });
+  expect([settings.get('main'), notes.get('tea')]).toEqual([{ theme: 'dark' }, undefined]);
+  expect(log.mock.calls).toEqual([[['green']], [true]]);
+  await store.close();
+});
+
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));
