@@ -17,7 +17,8 @@ export async function readDatabases(prefix: string): Promise<RecordedNode[]> {
     const { values, ...entry } = Object(value);
     return values instanceof Map ? { ...entry, values: base64(values) } : value;
   };
-  const text = (key: IDBValidKey) => (Array.isArray(key) ? key.map(String) : String(key));
+  const part = (key: IDBValidKey) => (typeof key === 'number' ? key : String(key));
+  const text = (key: IDBValidKey) => (Array.isArray(key) ? key.map(part) : String(key));
   const names = (await indexedDB.databases()).flatMap(({ name = '' }) => (name.startsWith(prefix) ? [name] : []));
   return Promise.all(
     names.sort().map(async (name) => {

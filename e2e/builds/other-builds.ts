@@ -10,7 +10,7 @@ import { bundleLibrary } from './library.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-const recorded = async (build: string): Promise<string> =>
+export const recorded = async (build: string): Promise<string> =>
   gunzipSync(await readFile(new URL(`${build}.js.gz`, import.meta.url))).toString();
 
 /** The first release sends no greeting ([NET-5]). Its ring is recorded as well. */

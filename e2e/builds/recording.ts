@@ -15,8 +15,8 @@ export interface RecordedNode {
   readonly stores: Readonly<Record<string, readonly StoredRecord[]>>;
 }
 
-/** All keys are texts, or lists of texts. */
-export type StoredRecord = readonly [key: string | string[], value: unknown];
+/** All keys are texts, or lists of texts and numbers. */
+export type StoredRecord = readonly [key: string | (string | number)[], value: unknown];
 
 export interface Recording {
   readonly build: string;

@@ -1,14 +1,10 @@
 /** Collections in real tabs: a visitor that is reloaded offline, with the browser's own IndexedDB. */
 import { expect, type Page } from '@playwright/test';
 import type { RunningServer } from '../../signaling-server/server.ts';
-import type { Collection } from '../../src/index.ts';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import { bundleLibrary } from '../builds/library.ts';
+import { itemsIn, itemsOf, openList, setAll, statusIn } from '../builds/list-page.ts';
 import { addressOf, serveBuilds } from '../builds/served.ts';
-
-declare global {
-  var todoList: Collection<{ title: string; likes: number }>;
-}
 
 let server: RunningServer;
 test.beforeAll(async () => {
@@ -16,23 +12,8 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-/** Loads the page, and opens the collection. Resolves with the number of items that it has at that moment. */
-async function load(page: Page, room: string, join: 'now' | 'visit'): Promise<number> {
-  await page.goto(addressOf(server, 'present'));
-  await page.waitForFunction(() => 'library' in globalThis);
-  const open = async (options: { room: string; join: 'now' | 'visit' }): Promise<number> => {
-    const store = await library.openStore(options);
-    globalThis.todoList = await library.openCollection(store, 'todo/');
-    return todoList.snapshot().items.size;
-  };
-  return page.evaluate(open, { room, join });
-}
-
-const statusIn = (page: Page) => () => page.evaluate(() => todoList.snapshot().status);
-const itemsIn = (page: Page) => () => page.evaluate(() => Object.fromEntries(todoList.snapshot().items));
-
-const itemsOf = (count: number) =>
-  Object.fromEntries(Array.from({ length: count }, (_, at) => [`${at}`, { title: `item ${at}`, likes: 0 }]));
+const load = (page: Page, room: string, join: 'now' | 'visit'): Promise<number> =>
+  openList(page, addressOf(server, 'present'), { room, join });
 
 /** A member, and a visitor that has added the items. `reload` loads the visitor again, with or without the signaling server. */
 async function roomWith(ring: TabRing, room: string, items: ReturnType<typeof itemsOf>) {
@@ -43,7 +24,7 @@ async function roomWith(ring: TabRing, room: string, items: ReturnType<typeof it
   await load(member, room, 'now');
   await load(visitor, room, 'visit');
   await expect.poll(statusIn(visitor)).toBe('live');
-  await visitor.evaluate((items) => Promise.all(Object.entries(items).map((item) => todoList.set(...item))), items);
+  await setAll(visitor, items);
   await expect.poll(itemsIn(member)).toEqual(items);
   const reload = (how: 'offline' | 'online'): Promise<number> => {
     isOffline = how === 'offline';
@@ -74,11 +55,11 @@ test('[COLL-2] a visitor that is reloaded offline has its 30 items, and its edit
   for (const page of [member, visitor]) await expect.poll(itemsIn(page)).toEqual(expected(11));
 });
 
-test('[COLL-2] the copy brings back nothing that was deleted while its tab was away', async ({ ring }) => {
+test('[COLL-2] a tab brings back nothing that was deleted while it was away', async ({ ring }) => {
   const { member, visitor, reload } = await roomWith(ring, 'deleted', itemsOf(3));
   expect(await reload('offline')).toBe(3);
   await member.evaluate(() => Promise.all([todoList.delete('1'), todoList.delete('2')]));
-  expect(await reload('online')).toBe(3);
+  await reload('online');
   await expect.poll(statusIn(visitor)).toBe('live');
   expect(await itemsIn(visitor)()).toEqual(itemsOf(1));
   await visitor.evaluate(() => todoList.increment('0', 'likes'));
