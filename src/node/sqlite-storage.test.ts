@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { storageContract } from '../testing/storage.contract.ts';
+import { expectOfflineList } from './offline-list.fixture.ts';
 import { type OpenSqlite, type Sqlite, sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 import { batchOf } from './writes.fixture.ts';
@@ -90,6 +91,11 @@ if (openSqlite === undefined) {
       expect(acked.length).toBeGreaterThan(299);
       const kept = new Set(await keysOf(path));
       expect(acked.filter((key) => !kept.has(key))).toEqual([]);
+    });
+
+    test('[COLL-2] a list works offline after a reopening', async () => {
+      const path = join(folder(), 'node.sqlite');
+      await expectOfflineList(() => new SqliteStorage(path, openSqlite));
     });
 
     test('[HOST-10] soon after a write, the file alone has it', async () => {

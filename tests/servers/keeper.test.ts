@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
+import { recordedFamily, restoreFolder } from '../../e2e/builds/family.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { startServer } from '../../signaling-server/server.ts';
@@ -98,6 +99,20 @@ describe('the keeper', { timeout: 180_000 }, () => {
     }
     expect(await second.stop('SIGTERM')).toBe(0);
     expect(await tabring.run('status', '--data', data)).toMatch(/does not run.*asleep, 1,100 keys.*exit 1$/s);
+  });
+
+  test('[STO-4] opens the folder of 1.0.0, and keeps further edits in it', async () => {
+    const family = recordedFamily();
+    await restoreFolder(family, data);
+    for (const likes of [101, 102]) {
+      await using server = await serve();
+      await using tab = await openTab(server, family.place);
+      const list = await openCollection<{ likes: number }>(tab, 'todo/');
+      const items = { ...family.member.items, 'shared 0': { title: 'item 0', likes } };
+      await expect.poll(() => Object.fromEntries(list.snapshot().items), patience).toEqual(items);
+      await list.increment('shared 0', 'likes');
+      await tab.keep();
+    }
   });
 
   test('[KEEP-10] [KEEP-8] closes a room without tabs, and opens it before the next tab is welcomed', async () => {
