@@ -231,6 +231,11 @@ test('[INIT-1] under Yarn, a new project gets its own lockfile, and keeps settin
   expect(await readFile(join(folder, 'host/app/.yarnrc.yml'), 'utf8')).toBe('mine');
 });
 
+test('[INIT-1] under pnpm, a new project is a workspace of its own', async () => {
+  await createProject(await fromTarball(), 'list', join(folder, 'host/app'), 'pnpm');
+  expect(await readdir(join(folder, 'host/app'))).toContain('pnpm-workspace.yaml');
+});
+
 test('the package ships each template, and the files that they share are equal', async () => {
   const list = await filesOfTemplate(repository, 'list');
   for (const name of Object.keys(templates)) {

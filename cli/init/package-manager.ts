@@ -15,6 +15,8 @@ export function packageManagerFor(folder: string): PackageManager {
 
 /** The files that a manager needs beside a new package.json. */
 export const managerFiles: Readonly<Partial<Record<PackageManager, Readonly<Record<string, string>>>>> = {
+  // Without this file, pnpm 10 installs the project above instead, if that has one.
+  pnpm: { 'pnpm-workspace.yaml': 'packages:\n  - .\n' },
   // Without a lockfile, Yarn refuses a project below another one. Vite advises against Yarn's default linker.
   yarn: { 'yarn.lock': '', '.yarnrc.yml': 'nodeLinker: node-modules\n' },
 };
