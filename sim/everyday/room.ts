@@ -107,7 +107,7 @@ export class Room {
     const world = this.#world;
     const session = this.#clients.session(host);
     if (!host.joined || !session) return this.#whileOpen(host, pace.opening, () => this.#openList(device, host));
-    const tab = new CollectionTab(world, session, world.random.name(), this.#editors);
+    const tab = new CollectionTab(world, session, world.random.name().slice(0, 8), this.#editors);
     this.#show(device, tab);
   }
 

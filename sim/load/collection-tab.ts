@@ -5,6 +5,7 @@
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
 import type { Edit } from '../../src/collection/edit.ts';
 import { type Change, CollectionModel, type ItemPut } from '../../src/collection/model.ts';
+import { editorName } from '../../src/collection/stamp.ts';
 import type { KeyVersions } from '../../src/collection/stored-item.ts';
 import { inverseOf } from '../../src/collection/undo.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
@@ -68,12 +69,12 @@ export class CollectionTab {
   #hasTimer = false;
 
   /** With `copy`, the tab is an application that holds nothing: it keeps the items by itself, and passes them as `known`. */
-  constructor(world: World, session: ClientSession, editor: string, listener: TabListener, copy?: Copy) {
+  constructor(world: World, session: ClientSession, opening: string, listener: TabListener, copy?: Copy) {
     this.#world = world;
     this.#session = session;
     this.#listener = listener;
     this.host = session.host;
-    this.#model = new CollectionModel(prefix, editor);
+    this.#model = new CollectionModel(prefix, editorName(session.host.disk.storeId.slice(0, 8), opening));
     this.openedAt = world.now;
     this.hasOpened = copy !== undefined;
     for (const [key, state] of copy ?? []) this.#model.watched(key, versionsOf(key, state.live, state));

@@ -132,14 +132,14 @@ const ofItems: readonly Change[] = [
   {
     name: 'collection: a write that a sibling has not seen counts as replaced',
     file: '../collection/item.ts',
-    find: 'hasSeen(item, stamp) && !writesOf(item)',
-    replace: '!writesOf(item)',
+    find: 'hasReplaced(item, stamp, writesOf(item)[0]?.stamp.time)',
+    replace: 'true',
   },
   {
     name: 'collection: each state of a share is counted',
-    file: '../collection/counter.ts',
-    find: 'const name = stampText(share.first);',
-    replace: 'const name = stampText(share.first) + share.time;',
+    file: '../collection/share.ts',
+    find: 'const name = stampText(each.first);',
+    replace: 'const name = stampText(each.first) + each.time;',
   },
 ];
 

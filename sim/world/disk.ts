@@ -108,6 +108,10 @@ export class Disk {
     this.#synced = emptyImage(storeId);
   }
 
+  get storeId(): string {
+    return this.#completed.storeId;
+  }
+
   /** Opens the database, and commits the next epoch strictly. */
   open(): Opened {
     // If the database is lost twice in a row, it is still open here. Its pending writes end first.

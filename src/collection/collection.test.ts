@@ -6,6 +6,7 @@ import { limits } from '../core/limits.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
 import { MissingItemError } from './errors.ts';
+import { readItem } from './item-format.ts';
 import { CollectionModel } from './model.ts';
 import { openCollection } from './open-collection.ts';
 
@@ -317,4 +318,13 @@ test('[COLL-11] wrong arguments are refused with their cause, and change nothing
   await expect(opening(a)).rejects.toThrow('prefix must be a string');
   await expect(opening(a, 'todo/', { shema: {} })).rejects.toThrow('did you mean schema');
   await expect(opening(a, 'todo/', { schema: {} })).rejects.toThrow('Standard Schema');
+});
+
+test('[COLL-9] the openings of a collection on one storage have one share of a counter', async () => {
+  const { a, b } = await ring(2);
+  await within((await todosOf(a)).set('one', tea));
+  for (const store of [a, b, a, b, a]) await within((await todosOf(store)).increment('one', 'likes'));
+  const { values } = await within(a.bytes.get('todo/one'));
+  const counter = readItem(values.map((value) => new TextDecoder().decode(value)))?.counters.get('likes');
+  expect(counter?.shares.map(({ sum }) => sum)).toEqual([3, 2]);
 });

@@ -27,7 +27,7 @@ import { laterId, newIdAfter } from './new-id.ts';
 import { andThen, type Eventually } from './schema.ts';
 import type { KeyVersions } from './stored-item.ts';
 import { Subscribers } from './subscribers.ts';
-import { beforeUnload, type CollectionStore, followSurroundings } from './surroundings.ts';
+import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
 import { TypedField } from './typed-field.ts';
 import { inverseOf } from './undo.ts';
 
@@ -88,7 +88,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#prefix = prefix;
     this.#onError = options.onError;
     this.#log = consoleReport(prefix);
-    this.#driver = new CollectionDriver(store.bytes, prefix, {
+    this.#driver = new CollectionDriver(store.bytes, prefix, newEditorOf(store), {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
     });

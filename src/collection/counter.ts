@@ -1,20 +1,13 @@
 /**
- * The increments of one field ([COLL-7]), as in a PN-counter. Each editor adds to a *share* of its own, and a merge takes the latest sum
- * of each share. So a put that arrives twice counts once. Old shares are *folded* into one sum, which bounds the size ([COLL-9]).
+ * The increments of one field ([COLL-7]), as in a PN-counter. Each device adds to a *share* of its own, and a merge takes the latest
+ * state of each share. So a put that arrives twice counts once, and a counter grows with devices alone ([COLL-9]).
  */
 import { collectionLimits as limits } from './limits.ts';
-import { compareStamps, type Stamp, stampText } from './stamp.ts';
-
-export interface Share {
-  /** The first increment, which names the share. */
-  readonly first: Stamp;
-  /** The time of the last increment. */
-  readonly time: number;
-  readonly sum: number;
-}
+import { mergeByName, mergeShares, type Share, sumOf, wholeShare, withIncrement } from './share.ts';
+import { deviceOf, type Stamp } from './stamp.ts';
 
 export interface Counter {
-  /** Shares that began at this time or earlier are in `folded`. */
+  /** Shares that began at this time or earlier are in `folded`: there were too many, or a tab of 1.0.0 has taken them for old. */
   readonly foldedUntil: number;
   readonly folded: number;
   /** Oldest first. All tabs add them in this order, so fractions round in the same way. */
@@ -23,44 +16,41 @@ export interface Counter {
 
 export const noIncrements: Counter = { foldedUntil: 0, folded: 0, shares: [] };
 
-export const totalOf = ({ folded, shares }: Counter = noIncrements): number =>
-  shares.reduce((total, { sum }) => total + sum, folded);
+/** A tab of 1.0.0 may fold a share that this many have followed. */
+const sharesOfEarlierBuild = 32;
+
+export const totalOf = ({ folded, shares }: Counter = noIncrements): number => sumOf(shares, folded);
 
 export function mergeCounters(counters: readonly Counter[]): Counter {
   const [{ foldedUntil, folded } = noIncrements] = counters.toSorted(
     (one, other) => other.foldedUntil - one.foldedUntil || other.folded - one.folded,
   );
-  const latest = new Map<string, Share>();
-  for (const share of counters.flatMap(({ shares }) => shares)) {
-    if (share.first.time <= foldedUntil) continue;
-    const name = stampText(share.first);
-    const known = latest.get(name);
-    if (known === undefined || (share.time - known.time || share.sum - known.sum) > 0) latest.set(name, share);
-  }
-  const shares = [...latest.values()].sort((one, other) => compareStamps(one.first, other.first));
-  return { foldedUntil, folded, shares };
+  const all = counters.flatMap(({ shares }) => shares);
+  return { foldedUntil, folded, shares: mergeByName(all, foldedUntil, mergeShares) };
 }
 
 /** `stamp` is later than all shares of the counter. */
 export function incremented(counter: Counter, by: number, stamp: Stamp): Counter {
-  const { time, editor } = stamp;
-  const own = counter.shares.findLast(({ first }) => first.editor === editor && time - first.time < limits.shareMs);
-  if (own === undefined) return fold({ ...counter, shares: [...counter.shares, { first: stamp, time, sum: by }] });
-  const shares = counter.shares.map((share) => (share === own ? { first: own.first, time, sum: own.sum + by } : share));
-  return { ...counter, shares };
+  const { shares } = counter;
+  const device = deviceOf(stamp.editor);
+  const at = shares.findLastIndex(({ first }) => device !== undefined && deviceOf(first.editor) === device);
+  const own = shares[at];
+  if (own === undefined || mayBeFoldedSoon(shares.slice(at + 1)))
+    return fold({ ...counter, shares: [...shares, wholeShare({ first: stamp, time: stamp.time, sum: by })] });
+  const stepsMax = Math.max(limits.stepsOfShare, Math.floor(limits.stepsOfCounter / shares.length));
+  return { ...counter, shares: shares.with(at, withIncrement(own, by, stamp, stepsMax)) };
 }
 
-/** The shares alone decide what is old, so one tab with a wrong clock folds nothing early. */
+/** An increment is lost if another tab folds its share meanwhile. So a device leaves its share halfway there. `later`: the shares after it. */
+function mayBeFoldedSoon(later: readonly Share[]): boolean {
+  const ofEarlierBuild = later.filter(({ first }) => deviceOf(first.editor) === undefined);
+  return later.length >= limits.sharesMax / 2 || ofEarlierBuild.length >= sharesOfEarlierBuild / 2;
+}
+
 function fold(counter: Counter): Counter {
-  const { shares } = counter;
-  const byAge = (shares.at(-limits.sharesMin)?.first.time ?? 0) - limits.shareMemoryMs;
-  const byNumber = shares.at(-limits.sharesMax - 1)?.first.time ?? 0;
-  const old = shares.filter(({ first }) => first.time <= Math.max(byAge, byNumber));
-  const last = old.at(-1);
-  if (last === undefined) return counter;
-  return {
-    foldedUntil: last.first.time,
-    folded: totalOf({ ...counter, shares: old }),
-    shares: shares.slice(old.length),
-  };
+  const { shares, folded } = counter;
+  const foldedUntil = shares.at(-limits.sharesMax - 1)?.first.time;
+  if (foldedUntil === undefined) return counter;
+  const old = shares.filter(({ first }) => first.time <= foldedUntil);
+  return { foldedUntil, folded: sumOf(old, folded), shares: shares.slice(old.length) };
 }

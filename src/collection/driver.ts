@@ -5,7 +5,6 @@
 import type { ByteStore, Receipt } from '../api/api.ts';
 import { Pacer } from '../async/pacing.ts';
 import { withTimeout } from '../async/timeout.ts';
-import { randomId } from '../runtime/random-id.ts';
 import type { CollectionSnapshot } from './api.ts';
 import type { Edit } from './edit.ts';
 import { collectionLimits as limits } from './limits.ts';
@@ -38,8 +37,8 @@ export class CollectionDriver {
   /** While it is set, edits are sent without delay, since the page or the collection is closing. */
   isUrgent = false;
 
-  constructor(bytes: ByteStore, prefix: string, events: DriverEvents) {
-    this.model = new CollectionModel(prefix, randomId());
+  constructor(bytes: ByteStore, prefix: string, editor: string, events: DriverEvents) {
+    this.model = new CollectionModel(prefix, editor);
     this.#bytes = bytes;
     this.#prefix = prefix;
     this.#events = events;

@@ -6,13 +6,15 @@
  *       "seen": [stamp, …],
  *       "fields": [[name, checksum of the value above, stamp]  or  [name, checksum, [[stamp, counted, value], …]], …],
  *       "sets": [[name, [the tags of each element above, …]], …],
- *       "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …] } }
+ *       "horizons": [stamp with a device as its editor, …], "removedAt": time,
+ *       "counters" and "steps": see counter-format.ts } }
  *
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
  * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.
  */
 import * as v from '../schema/valibot.ts';
-import { type Counter, mergeCounters, totalOf } from './counter.ts';
+import { totalOf } from './counter.ts';
+import { countersIn, countersSchema, stampSchema, storedCounters, sumSchema, timeSchema } from './counter-format.ts';
 import { emptyItem, fieldsOf, hasSeen, type Item, mergeItems, noteSeen, timeAfter, type Write } from './item.ts';
 import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from './json.ts';
 import { collectionLimits } from './limits.ts';
@@ -32,28 +34,19 @@ const shortTextLength = 1000;
 const escaped = (name: string): string => (/^\$+tabring$/.test(name) ? `$${name}` : name);
 const unescaped = (name: string): string => (/^\$\$+tabring$/.test(name) ? name.slice(1) : name);
 
-const stampSchema = v.pipe(v.string(), v.regex(stampPattern));
-const timeSchema = v.pipe(
-  v.number(),
-  v.check((time) => Number.isInteger(time) && time >= 0 && time < 36 ** 10),
-);
-/** The bound keeps every sum finite. */
-const sumSchema = v.pipe(
-  v.number(),
-  v.check((sum) => Math.abs(sum) < 1e100),
-);
 const tagSchema = v.pipe(
   v.string(),
   v.check((tag) => stampPattern.test(stampTextOf(tag))),
 );
 const writeSchema = v.strictTuple([stampSchema, sumSchema, v.unknown()]);
-const shareSchema = v.strictTuple([stampSchema, timeSchema, sumSchema]);
 const metadataSchema = v.object({
   v: v.literal(formatVersion),
   seen: v.array(stampSchema),
   fields: v.array(v.strictTuple([v.string(), v.string(), v.union([stampSchema, v.array(writeSchema)])])),
   sets: v.optional(v.array(v.strictTuple([v.string(), v.array(v.array(tagSchema))]))),
-  counters: v.optional(v.array(v.strictTuple([v.string(), timeSchema, sumSchema, v.array(shareSchema)]))),
+  horizons: v.optional(v.array(stampSchema)),
+  removedAt: v.optional(timeSchema),
+  ...countersSchema.entries,
 });
 type Metadata = v.InferOutput<typeof metadataSchema>;
 
@@ -63,9 +56,12 @@ export function textOf(item: Item): string {
     v: formatVersion,
     seen: [...item.seen].map(([editor, time]) => stampText({ editor, time })),
     fields: fields.map(([name, value]) => [name, checksumText(value), storedWrites(item, name, value)]),
+    ...storedCounters(item.counters),
   };
   if (item.tags.size > 0) metadata.sets = fields.flatMap(([name, value]) => storedTags(item, name, value));
-  if (item.counters.size > 0) metadata.counters = [...item.counters].map(storedCounter);
+  if (item.horizons.size > 0)
+    metadata.horizons = Array.from(item.horizons, ([editor, time]) => stampText({ editor, time }));
+  if (item.removedAt > 0) metadata.removedAt = item.removedAt;
   const members = fields.map(([name, value]) => [escaped(name), value]);
   return JSON.stringify(Object.fromEntries([...members, [metadataName, metadata]]));
 }
@@ -83,11 +79,6 @@ function storedTags(item: Item, name: string, value: unknown): NonNullable<Metad
   const tags = item.tags.get(name);
   if (tags === undefined || !Array.isArray(value)) return [];
   return [[name, value.map((element) => [...(tags.get(canonicalOf(element)) ?? [])])]];
-}
-
-function storedCounter([name, counter]: [string, Counter]): NonNullable<Metadata['counters']>[number] {
-  const { foldedUntil, folded, shares } = counter;
-  return [name, foldedUntil, folded, shares.map(({ first, time, sum }) => [stampText(first), time, sum])];
 }
 
 interface Sibling {
@@ -191,15 +182,16 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
   const {
     seen = [],
     fields: stored = [],
-    counters = [],
     sets = [],
+    horizons = [],
+    removedAt = 0,
+    ...counters
   }: Partial<Metadata> = parsed.success ? parsed.output : {};
   const item = emptyItem();
   for (const text of seen) noteSeen(item, stampIn(text));
-  for (const [name, foldedUntil, folded, storedShares] of counters) {
-    const shares = storedShares.map(([first, time, sum]) => ({ first: stampIn(first), time, sum }));
-    item.counters.set(name, mergeCounters([{ foldedUntil, folded, shares }]));
-  }
+  for (const { editor: device, time } of horizons.map(stampIn)) item.horizons.set(device, time);
+  item.removedAt = removedAt;
+  for (const [name, counter] of countersIn(counters)) item.counters.set(name, counter);
   const storedByName = new Map(stored.map((field) => [field[0], field]));
   const foreign: [string, unknown][] = [];
   for (const [name, value] of Object.entries(fields)) {

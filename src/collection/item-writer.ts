@@ -7,12 +7,23 @@ import { limits } from '../core/limits.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { applyEdit, type Edit, writeSeed } from './edit.ts';
 import { joinSets } from './field-writes.ts';
-import { emptyItem, forgetOldEditors, hasSeen, type Item, noteSeen, seenStampsOf, timeAfter, trim } from './item.ts';
+import { hasRemoval, horizonOf } from './forgotten-editors.ts';
+import {
+  emptyItem,
+  fieldsOf,
+  forgetOldEditors,
+  hasSeen,
+  type Item,
+  noteSeen,
+  seenStampsOf,
+  timeAfter,
+  trim,
+} from './item.ts';
 import { readItem, textOf } from './item-format.ts';
 import type { Fields } from './json.ts';
 import { collectionLimits } from './limits.ts';
 import { tombstone } from './markers.ts';
-import { isAutomatic, plainEditorOf, type Stamp, seededStamp } from './stamp.ts';
+import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from './stamp.ts';
 
 export interface Written {
   /** Undefined if the item is deleted after the edits, and needs no tombstone. */
@@ -75,6 +86,7 @@ export class ItemWriter {
     if (!item.seen.has(stamp.editor)) forgetOldEditors(item);
     noteSeen(item, stamp);
 
+    const before = fieldsOf(item);
     const draft = { item, lastStamp, exists: found !== undefined };
     const errors = new Map<number, unknown>();
     for (const [at, edit] of edits.entries()) {
@@ -88,6 +100,9 @@ export class ItemWriter {
 
     this.#last = stamp;
     joinSets(item, stamp);
+    // The writes of an undo, and those beside a wrong clock, are earlier than the ones that they replace.
+    const mayBeEarlier = edits.some(({ isUndo }) => isUndo) || stamp.time < lastStamp.time;
+    if (mayBeEarlier || hasRemoval(before, fieldsOf(item))) item.removedAt = Math.max(item.removedAt, lastStamp.time);
     const text = boundedTextOf(item);
     this.#deleted = draft.exists ? undefined : text;
     if (draft.exists) return { text, errors };
@@ -110,13 +125,12 @@ export class ItemWriter {
 
   /** Ignores the writes of other devices that lie in the future. Else all later writes would have their time, and no order ([COLL-22]). */
   #timeAfterCredible(item: Item, now: number): number {
-    const deviceOf = (editor: string) => editor.split('_')[0];
     const isCredible = ({ editor, time }: Stamp): boolean =>
       time <= now + collectionLimits.clockSkewMs || deviceOf(editor) === deviceOf(this.#editor);
     return (
       seenStampsOf(item)
         .filter(isCredible)
-        .reduce((latest, { time }) => Math.max(latest, time), 0) + 1
+        .reduce((latest, { time }) => Math.max(latest, time), horizonOf(item.horizons, this.#editor)) + 1
     );
   }
 }

@@ -2,13 +2,14 @@
  * An item as a CRDT ([COLL-5]): a multi-value register for each field, a counter for each field that was incremented, and tags for each set.
  *
  * The rule is that of a key's state, one level down: a write that an item has seen and no longer has was replaced or removed.
- * The invariant: `seen` never claims a write that the item has not merged. If it forgets an editor, old values of that editor may show
- * as conflicts again, but they lose against the writes that replaced them.
+ * The invariant: `seen` never claims a write that the item has not merged. For the editors that it forgets, see
+ * forgotten-editors.ts.
  */
 import { type Counter, incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
+import { advanceHorizon, forgetOldDevices, type Horizons, horizonOf } from './forgotten-editors.ts';
 import { canonicalOf, compareTexts, type Fields, isSameJson } from './json.ts';
 import { collectionLimits as limits } from './limits.ts';
-import { compareStamps, isOfSet, isSeedEditor, isWeak, type Stamp, stampText } from './stamp.ts';
+import { compareStamps, deviceOf, isOfSet, isSeedEditor, isWeak, type Stamp, stampText } from './stamp.ts';
 import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf } from './tagged-set.ts';
 
 export interface Write {
@@ -26,11 +27,26 @@ export interface Item {
   readonly counters: Map<string, Counter>;
   /** Only of sets, and not of each: see `tagsOf`. */
   readonly tags: Map<string, Tags>;
+  readonly horizons: Horizons;
+  /** The time of the last put that has removed a value and left no later write in its place; 0 if there was none. */
+  removedAt: number;
 }
 
-export const emptyItem = (): Item => ({ seen: new Map(), fields: new Map(), counters: new Map(), tags: new Map() });
+export const emptyItem = (): Item => ({
+  seen: new Map(),
+  fields: new Map(),
+  counters: new Map(),
+  tags: new Map(),
+  horizons: new Map(),
+  removedAt: 0,
+});
 
 export const hasSeen = ({ seen }: Item, { editor, time }: Stamp): boolean => (seen.get(editor) ?? 0) >= time;
+
+/** Whether a write or a tag that the item does not have was replaced there. `writtenAt`: the time of the item's write of that field. */
+const hasReplaced = (item: Item, stamp: Stamp, writtenAt = 0): boolean =>
+  hasSeen(item, stamp) ||
+  (stamp.time <= horizonOf(item.horizons, stamp.editor) && stamp.time < Math.max(writtenAt, item.removedAt));
 
 export function noteSeen(item: Item, stamp: Stamp): void {
   if (!hasSeen(item, stamp)) item.seen.set(stamp.editor, stamp.time);
@@ -60,11 +76,18 @@ export function timeAfter({ seen, counters }: Item): number {
 export function mergeItems(items: readonly Item[]): Item {
   const merged = emptyItem();
   for (const { seen } of items) for (const [editor, time] of seen) noteSeen(merged, { editor, time });
+  for (const { horizons, removedAt } of items) {
+    for (const [device, time] of horizons) advanceHorizon(merged.horizons, device, time);
+    merged.removedAt = Math.max(merged.removedAt, removedAt);
+  }
   for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
     const writes = mergeWrites(items, name);
     if (writes.length > 0) merged.fields.set(name, writes);
     if (!isSet(writes)) continue;
-    const sides = items.map((item) => ({ tags: tagsOf(item, name), hasSeen: (stamp: Stamp) => hasSeen(item, stamp) }));
+    const sides = items.map((item) => ({
+      tags: tagsOf(item, name),
+      hasSeen: (stamp: Stamp) => hasReplaced(item, stamp),
+    }));
     merged.tags.set(name, mergeTags(sides));
   }
   for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
@@ -80,7 +103,8 @@ function mergeWrites(items: readonly Item[], name: string): Write[] {
     if (known === undefined || isPreferred(write, known)) distinct.set(stampText(write.stamp), write);
   }
   const isReplacedIn = (item: Item, { stamp }: Write): boolean =>
-    hasSeen(item, stamp) && !writesOf(item).some((held) => compareStamps(held.stamp, stamp) === 0);
+    hasReplaced(item, stamp, writesOf(item)[0]?.stamp.time) &&
+    !writesOf(item).some((held) => compareStamps(held.stamp, stamp) === 0);
   return latestFirst([...distinct.values()].filter((write) => !items.some((item) => isReplacedIn(item, write))));
 }
 
@@ -124,13 +148,23 @@ export function incrementField(item: Item, name: string, by: number, stamp: Stam
  * Makes room for a new editor ([COLL-9]). Call it before that editor's first write: the item then still remembers the editors whose
  * values the write replaces.
  */
-export function forgetOldEditors({ seen, fields, tags }: Item): void {
+export function forgetOldEditors({ seen, fields, tags, horizons }: Item): void {
   const holders = new Set([...fields.values()].flat().map(({ stamp }) => stamp.editor));
   for (const ofSet of tags.values()) for (const { editor } of stampsIn(ofSet.values())) holders.add(editor);
+  // The first editor stays. By it, siblings know that they are the same item, however long they were apart (unrelated-items.ts).
   const others = [...seen]
+    .slice(1)
     .filter(([editor]) => !holders.has(editor) && !isSeedEditor(editor))
     .sort(([, one], [, other]) => other - one);
-  for (const [editor] of others.slice(limits.editors)) seen.delete(editor);
+  // Editors without a device leave no horizon, so page loads must not push them out.
+  const withDevice = others.filter(([editor]) => deviceOf(editor) !== undefined);
+  const withoutDevice = others.filter(([editor]) => deviceOf(editor) === undefined);
+  for (const [editor, time] of [...withDevice.slice(limits.editors), ...withoutDevice.slice(limits.editors)]) {
+    seen.delete(editor);
+    const device = deviceOf(editor);
+    if (device !== undefined) advanceHorizon(horizons, device, time);
+  }
+  forgetOldDevices(horizons);
 }
 
 /** Drops the oldest conflicts above `valuesMax` values of a field, and counters of fields that were removed ([COLL-9]). */

@@ -28,13 +28,13 @@ export const collectionLimits = {
   editors: 32,
   /** [COLL-9] The concurrent values that a field keeps, with the chosen one. */
   valuesOfField: 9,
-  /** [COLL-9] A counter always keeps this many shares apart, and those that began at most `shareMemoryMs` before them. */
-  sharesMin: 32,
-  shareMemoryMs: 7 * 86_400_000,
-  /** [COLL-9] The most shares of a counter: one for each tab of the largest room. */
-  sharesMax: 1000,
-  /** An editor begins a new share after this time, so that it adds to none that other tabs have folded. */
-  shareMs: 86_400_000,
+  /** [COLL-30] The devices of whose forgotten editors an item keeps a horizon. */
+  devices: 100,
+  /** [COLL-9] The most shares of a counter. They take about a quarter of the largest value. */
+  sharesMax: 5000,
+  /** [COLL-31] A share keeps its part of a counter's steps apart, and at least `stepsOfShare`. */
+  stepsOfCounter: 64,
+  stepsOfShare: 16,
   /** [COLL-9] The counters of removed fields that an item remembers. */
   removedCounters: 8,
 } as const;

@@ -6,6 +6,7 @@ import { decodeToken, encodeToken } from '../wire/token.ts';
 import type { Edit } from './edit.ts';
 import type { Fields } from './json.ts';
 import { type Change, CollectionModel, type ItemPut } from './model.ts';
+import { editorName } from './stamp.ts';
 import { inverseOf } from './undo.ts';
 
 type State = KeyState<Dotted & { readonly value: Uint8Array }>;
@@ -22,19 +23,30 @@ export const add = (value: unknown): Edit => ({ kind: 'add', field: 'tags', valu
 export const remove = (value: unknown): Edit => ({ kind: 'remove', field: 'tags', value });
 export const deletion: Edit = { kind: 'delete' };
 
+let reloads = 100_000;
+
 /** A tab whose collection has at most one item. */
 export class Tab {
   readonly model: CollectionModel<string>;
   readonly #writer: string;
+  readonly #device: string;
   #writes = 0;
   /** The edits that this tab has made. */
   readonly changes: Change[] = [];
   state: State = nothing;
   now = 1_800_000_000_000;
 
-  constructor(number: number) {
+  constructor(number: number, device = `tab${number}`) {
+    this.#device = device;
     this.#writer = [...String(number).padStart(10, '0')].map((digit) => 'abcdefghij'[Number(digit)]).join('');
-    this.model = new CollectionModel('todo/', `tab${number}`);
+    this.model = new CollectionModel('todo/', editorName(device, `${number}`));
+  }
+
+  /** The same disk, opened again after `ms`. A second call opens a copy of that disk. */
+  reload(ms = 3_600_000): Tab {
+    const next = new Tab(++reloads, this.#device).hear(this);
+    next.now = this.now + ms;
+    return next;
   }
 
   get item(): Fields | undefined {

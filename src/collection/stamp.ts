@@ -22,6 +22,12 @@ export function stampIn(text: string): Stamp {
   return { time: Number.parseInt(text.slice(0, dot), 36), editor: text.slice(dot + 1) };
 }
 
+/** An editor's name. A *device* is the storage of a node. `opening` is random, so two copies of a disk never have the same editor. */
+export const editorName = (device: string, opening: string): string => `${device}_${opening}`;
+/** Undefined for the editors of 1.0.0, and for those of weak and foreign writes. */
+export const deviceOf = (editor: string): string | undefined => /^([a-z0-9]+)_/.exec(editor)?.[1];
+export const openingOf = (editor: string): string => editor.slice(editor.indexOf('_') + 1);
+
 // The kind of a write is part of its editor's name, because tabs of 1.0.0 keep stamps, and drop metadata that they do not know.
 
 /** A write by `add` or `remove`. */

@@ -1,7 +1,9 @@
 /** What a collection needs of its store and its page beside requests: a warning before they close ([COLL-12]). */
 import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
+import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { attachmentsOf } from '../store/attachments.ts';
+import { editorName } from './stamp.ts';
 
 /** The codec of the store does not matter. */
 export type CollectionStore = Pick<Store<unknown>, 'bytes' | 'closed'>;
@@ -14,6 +16,12 @@ export interface SurroundingEvents {
   /** The page is being left, or is back from the back/forward cache. */
   pageLeft(isLeft: boolean): void;
   storeClosed(reason: unknown): void;
+}
+
+/** The device is named after the storage, not the node: a node whose storage was cleared lacks its earlier edits. */
+export function newEditorOf(store: CollectionStore): string {
+  const device = nodeIdOf(attachmentsOf(store)?.storeId() ?? randomId());
+  return editorName(device.slice(0, 8), randomId().slice(0, 8));
 }
 
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';

@@ -11,6 +11,8 @@ type Flush = () => Promise<unknown> | undefined;
 
 /** Its members are closures, so that it also works behind a Proxy such as Vue's. */
 export interface Attachments {
+  /** The id of the storage, as it was when the store opened. */
+  storeId(): string;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
   /** The number of collections that are open: each has one flush. */
@@ -21,9 +23,10 @@ export interface Attachments {
 
 export const attachmentsOf = (store: object): Attachments | undefined => Reflect.get(store, attachments);
 
-export function createAttachments(closed: AbortSignal): Attachments {
+export function createAttachments(storeId: () => string, closed: AbortSignal): Attachments {
   const flushes = new Set<Flush>();
   return {
+    storeId,
     beforeClose(flush) {
       flushes.add(flush);
       return () => void flushes.delete(flush);

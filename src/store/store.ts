@@ -100,6 +100,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly [presencePort] = new PresencePort((own) => this.#driver.presence(own));
   #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
+  #storeId = '';
 
   constructor(codec: Codec<T>, host: StoreHost) {
     super();
@@ -118,7 +119,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
-    this[attachments] = createAttachments(closed);
+    this[attachments] = createAttachments(() => this.#storeId, closed);
     const commits = new RecentCommits(this.#driver.traces, deadlines);
     this.#digests = new DigestExchange(deadlines, host.ports.transport, () => {
       const now = () => ({ at: deadlines.now(), commits: commits.list() });
@@ -170,7 +171,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   async #start(settings: StoreSettings, zone: string): Promise<'history' | 'data' | 'nothing'> {
-    const create = (storeId: string) => createNode(storeId, this.#host, { ...settings, zone });
+    const create = (storeId: string) => {
+      this.#storeId = storeId;
+      return createNode(storeId, this.#host, { ...settings, zone });
+    };
     const { node, stored } = await this.#driver.start(create).catch((error: unknown) => {
       throw storageErrorOf(error);
     });
