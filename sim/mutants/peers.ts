@@ -49,8 +49,8 @@ export const peers: readonly Mutant[] = [
   {
     name: 'a member agrees to put another one out that it has just heard',
     file: 'membership/out-voting.ts',
-    find: 'const agrees = this.#isSilent(node, message.ms);',
-    replace: "const agrees = node !== '';",
+    find: 'const agrees = this.#isSilent(node, message.ms) &&',
+    replace: "const agrees = node !== '' &&",
     seed: 13,
     needs: { times: { outAfter: 4000 }, faults: ['crash', 'halves', 'bridge'] },
   },

@@ -22,6 +22,7 @@ import { Environment, type Sources } from './environment.ts';
 import { Holds } from './hold/holds.ts';
 import { Refills } from './hold/refills.ts';
 import type { NodeId } from './ids.ts';
+import { Attendance } from './membership/attendance.ts';
 import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
@@ -61,7 +62,7 @@ export function compose(options: NodeOptions) {
   // The parts that the environment asks are made with it.
   const sources = {} as Sources;
   const env = new Environment(options, sources);
-  const peers = composePeers(env);
+  const peers = composePeers(env, uptime);
   const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
   Object.assign(sources, {
     ...peers,
@@ -77,7 +78,7 @@ export function compose(options: NodeOptions) {
   const answers = new ReplicaAnswers(env, replica, values, handOff);
 
   const prefixWatches = new PrefixWatches(env);
-  const feeds = new ReplicaFeeds(env, replica, values, loader, (partition) => handOff.hasAllThatIsLeft(partition));
+  const feeds = new ReplicaFeeds(env, replica, values, loader, (partition) => handOff.coversWatch(partition));
   const shared = new SharedFeeds(env, replica.reaped, prefixWatches);
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
@@ -99,7 +100,7 @@ export function compose(options: NodeOptions) {
   const noteAlive = (): void => {
     const alive = uptime.note(env.now);
     if (!alive || !replica.isOpen) return;
-    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.toStore(), ...holds.toStore() } }, false);
+    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.toStore(), ...holds.toStore(), ...peers.attendance.toStore() } }, false);
   };
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
@@ -191,13 +192,14 @@ export function compose(options: NodeOptions) {
 }
 
 /** The parts that know the other nodes, and the links to them. */
-function composePeers(env: Environment) {
+function composePeers(env: Environment, uptime: Uptime) {
   const membership: Membership = new Membership(env, (peer) => links.saysTo(peer));
   const detector = new Detector(env, (node) => membership.isHidden(node));
   const crowd = new Crowd(env);
   const gateways = new Gateways(env, crowd, detector);
   const lifecycle = new Lifecycle(env, membership, crowd, gateways);
-  const outVoting = new OutVoting(env, detector);
+  const attendance = new Attendance(env, uptime);
+  const outVoting = new OutVoting(env, detector, attendance);
   const gatewayRole = new GatewayRole(env, crowd, membership, detector, outVoting);
   const links = new Links(env, { crowd, gateways, membership, lifecycle, gatewayRole });
   const directLinks = new DirectLinks(env);
@@ -207,6 +209,7 @@ function composePeers(env: Environment) {
   return {
     membership,
     detector,
+    attendance,
     outVoting,
     lifecycle,
     crowd,

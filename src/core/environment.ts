@@ -45,7 +45,13 @@ export interface Sources {
     linksOf(member: NodeId): number;
   };
   readonly gateways: { readonly usable: readonly NodeId[]; readonly routes: ReadonlyMap<NodeId, NodeId> };
-  readonly uptime: { at(now: number): number; atMost(now: number, most: number): number; awake(now: number): number };
+  readonly uptime: {
+    at(now: number): number;
+    atMost(now: number, most: number): number;
+    awake(now: number): number;
+    visitMs(now: number): number;
+    readonly hasReturned: boolean;
+  };
 }
 
 export class Environment {
@@ -130,6 +136,16 @@ export class Environment {
   /** Like `now`, without the time in which this node stood still. */
   get awake(): number {
     return this.#sources.uptime.awake(this.now);
+  }
+
+  /** For how many ms this node has run without a break. */
+  get visitMs(): number {
+    return this.#sources.uptime.visitMs(this.now);
+  }
+
+  /** Whether this node has come back after a break ([MEM-32]). */
+  get hasReturned(): boolean {
+    return this.#sources.uptime.hasReturned;
   }
 
   /**

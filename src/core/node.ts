@@ -300,7 +300,7 @@ export class RingNode {
         again(env.times.syncInterval);
         return this.#reactions.compareAll();
       case 'alive':
-        again(env.times.alive);
+        again(this.#parts.uptime.notePause(env.now, env.times.alive));
         return this.#reactions.noteAlive();
       case 'scrub':
         return env.timers.at(scrub.tick(), timer);

@@ -53,6 +53,7 @@ export class Reactions {
   stalled(ms: number): void {
     const { detector, outVoting, lifecycle, uptime } = this.#parts;
     uptime.stalled(ms);
+    uptime.resumed(this.#parts.env.now);
     detector.stalled();
     outVoting.stalled();
     lifecycle.stalled();
@@ -73,6 +74,7 @@ export class Reactions {
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
+    if (isFirst) this.#parts.attendance.opened(opened.alive);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     this.#parts.feeds.reopened();
     if (isFirst) this.#parts.holds.opened(opened.alive);
@@ -131,6 +133,7 @@ export class Reactions {
     if (env.crowd.isGuest(peer)) return;
     this.#linksMayHaveChanged();
     this.#parts.reapedSync.offer();
+    this.#parts.puts.peerUsable(peer);
     hints.deliver(peer);
     sync.due(peer);
     watches.renew();
@@ -333,12 +336,13 @@ export class Reactions {
     sync.tick();
     membership.announce();
     this.#tryLeave();
+    const hasCalledRoll = this.#parts.attendance.tick();
     membership.say(outVoting.tick());
     this.ringMayHaveChanged();
     this.tryJoin();
     handOff.dropHandedOver();
     // A node that is closed in its first minute must know at its next opening that it has its data.
-    if (handOff.hasFilledAll) this.noteAlive();
+    if (handOff.hasFilledAll || hasCalledRoll) this.noteAlive();
     this.#raiseAlarms();
   }
 

@@ -32,7 +32,7 @@ export type Write =
     }
   /** The unchanged epoch. Written strictly, it makes all earlier writes durable. */
   | { readonly kind: 'epoch'; readonly epoch: number }
-  /** Written every minute. */
+  /** Written every few seconds at first, and later every minute. */
   | { readonly kind: 'alive'; readonly alive: Alive }
   | { readonly kind: 'history'; readonly history: MembershipHistory };
 
@@ -76,7 +76,7 @@ export interface Found {
 export interface Alive {
   /** Milliseconds that the room has run, as far as the node knew. */
   readonly uptime: number;
-  /** Wall time in ms at which the room was last seen to run. For an alarm, never for order. */
+  /** Wall time in ms at which the room was last seen to run. It tells how long the node was away, and orders nothing. */
   readonly at: number;
   /** How many ms more the room can have run at most; left out if none. */
   readonly missed?: number;
@@ -86,6 +86,19 @@ export interface Alive {
   readonly ring?: string;
   /** The prefixes that the node holds, in the order of their last use ([HOLD-1]); left out if there are none. */
   readonly holds?: readonly string[];
+  /** The last roll call, with its wall time in ms ([MEM-34]). Earlier builds leave it out. */
+  readonly roll?: { readonly at: number; readonly nodes: readonly Absence[] };
+}
+
+/** How long another node of the ring has stayed away. */
+export interface Absence {
+  readonly node: NodeId;
+  /** Wall time in ms at which this node last met it; left out if it never has. */
+  readonly metAt?: number;
+  /** How many roll calls in a row it has missed. */
+  readonly missed: number;
+  /** The ms that these roll calls span, without the days on which there was none. */
+  readonly ms: number;
 }
 
 /** The stored entries of some keys. */
@@ -96,7 +109,7 @@ export interface Opened {
   readonly storeId: string;
   readonly epoch: number;
   readonly history: MembershipHistory;
-  /** Undefined if the node has never run for a minute. */
+  /** Undefined if the node has written no such note. */
   readonly alive?: Alive;
   /** Left out if no shard was written. */
   readonly reaped?: readonly ReapedShard[];

@@ -8,7 +8,15 @@
 import { limits } from './limits.ts';
 import type { Alive } from './storage.ts';
 
+/** In ms. A tab that had no contact for this long is on a new visit, and was not just reloaded ([MEM-32]). */
+export const BREAK_MS = 1_800_000;
+
+/** The least ms between two notes on disk, and the share of its visit that a node may leave unnoted. */
+const NOTE = { leastMs: 2000, share: 1 / 4 };
+
 export class Uptime {
+  /** Node time at which this visit began: the opening, or the end of the last stall. */
+  #visitAt = 0;
   /** Node time at which the room's time was 0, or would have been. */
   #bornAt = 0;
   /** How many ms the node has stood still in this run. */
@@ -24,6 +32,7 @@ export class Uptime {
 
   opened(now: number, alive: Alive | undefined): void {
     this.#bornAt = now - (alive?.uptime ?? 0);
+    this.#visitAt = now;
     this.#heardAt = alive?.at;
     this.#missed = alive?.missed ?? 0;
   }
@@ -69,6 +78,31 @@ export class Uptime {
     const wall = this.#wallOffset + now;
     this.away = Math.max(this.away, wall - (this.#heardAt ?? wall));
     this.#heardAt = wall;
+  }
+
+  /** The node runs again after a stall. */
+  resumed(now: number): void {
+    this.#visitAt = now;
+  }
+
+  /** For how many ms the node has run without a break. */
+  visitMs(now: number): number {
+    return now - this.#visitAt;
+  }
+
+  /** Whether the node has come back after a break. */
+  get hasReturned(): boolean {
+    return this.away >= BREAK_MS;
+  }
+
+  /** The ms until the next note. A tab is closed without warning, so notes are frequent while the visit is short ([DEL-10]). */
+  notePause(now: number, most: number): number {
+    return Math.min(most, Math.max(NOTE.leastMs, Math.round(this.visitMs(now) * NOTE.share)));
+  }
+
+  /** The wall time, once it is known. */
+  wall(now: number): number | undefined {
+    return this.#wallOffset === undefined ? undefined : this.#wallOffset + now;
   }
 
   /** Milliseconds that the room has run at this time. */

@@ -235,6 +235,7 @@ const checkpoint = v.pipe(
     owners: v.pipe(v.array(place), v.maxLength(limits.partitionsMax)),
     out: v.exactOptional(v.pipe(v.array(nodeId), v.maxLength(limits.historyEvents))),
     departures: v.exactOptional(departures),
+    regulars: v.exactOptional(listOf(nodeId, limits.historyEvents)),
   }),
   v.check(({ partitions, members, owners }) => {
     return owners.length === partitions && owners.every((owner) => owner < members.length);

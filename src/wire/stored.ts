@@ -12,6 +12,7 @@ import {
   history,
   isSound,
   key,
+  nodeId,
   nodeIds,
   partition,
   reapedRecords,
@@ -36,6 +37,12 @@ export const storedSchemas = {
       partial: v.exactOptional(v.array(partition)),
       ring: v.exactOptional(v.string()),
       holds: v.exactOptional(v.array(v.union([v.literal(''), key]))),
+      roll: v.exactOptional(
+        v.object({
+          at: wallTime,
+          nodes: v.array(v.object({ node: nodeId, metAt: v.exactOptional(wallTime), missed: counter, ms: uptime })),
+        }),
+      ),
     }),
     reaped: v.pipe(
       v.object({ shard, records: reapedRecords }),

@@ -14,6 +14,7 @@ import { lateAfter, mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
+import { keptNodesOf } from '../ring/kept.ts';
 import type { Preference } from '../ring/preference.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
 import { contextOf, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
@@ -98,6 +99,8 @@ export class Puts implements CallOwner {
       this.#reply(client, { ok: false, error: 'closed', acks: [], needed: 1 });
       return;
     }
+    const needed = Math.min(w || env.ring.w, env.copies);
+    if (fanout.targets.length < needed && this.#isLastStandIn) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
     const write = this.begin(client, request);
     // If an owner asked for the rest, a long value would be sent twice.
@@ -114,7 +117,7 @@ export class Puts implements CallOwner {
       news,
       toldNews: new Set(),
       fanout,
-      tally: new Tally(Math.min(w || env.ring.w, env.copies)),
+      tally: new Tally(needed),
       strictAt: strictTarget(env, fanout),
       // A value that fills a frame gains nothing by waiting.
       mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
@@ -177,11 +180,17 @@ export class Puts implements CallOwner {
     this.#acknowledged(key, write, () => this.#reply(client, outcome));
   }
 
-  /** If no other node can take the write, this node keeps it for the owners, unless it is leaving ([PUT-4]). */
+  /** A visitor is in no preference list, but stands in for its own writes, unless it is to hold no data ([PUT-13]). */
+  get #isLastStandIn(): boolean {
+    return this.#env.options.join === 'auto';
+  }
+
+  /** If too few other nodes can take the write, this node keeps it for the owners, unless it is leaving ([PUT-4]). */
   #keepHere(key: string, fanout: Fanout): Target | undefined {
     const { self, leaves } = this.#env;
     const { primaries } = this.#env.preferenceOf(key);
-    return leaves ? undefined : fanout.add({ node: self, primary: false, hintFor: primaries });
+    const hintFor = primaries.filter((owner) => !fanout.waiting.some(({ node }) => node === owner));
+    return leaves ? undefined : fanout.add({ node: self, primary: false, hintFor });
   }
 
   /** Targets that are told the same share one message, so that it is encoded once. */
@@ -247,6 +256,8 @@ export class Puts implements CallOwner {
       missing -= 1;
     }
     this.#hedgeLater(put);
+    // The wait for the link to a kept node may be over.
+    this.#settle(put);
   }
 
   /** The delay grows with the value: further copies of a long one would slow down all of them. */
@@ -282,6 +293,7 @@ export class Puts implements CallOwner {
     const { tally, fanout } = put;
     if (!put.isReplied && tally.met && !this.#awaitsOwners(put)) this.#conclude(put);
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
+    if (tally.acks.length > 0 && !tally.met && this.#expectsKeptNode(put)) return;
     if (tally.acks.length > 0 || put.hasTooManySiblings) return this.#end(put);
     const { self, diskIsClosed } = this.#env;
     // None of the nodes that were asked could store the write: this node keeps it.
@@ -289,6 +301,21 @@ export class Puts implements CallOwner {
     if (keeper) this.#ship(put, [keeper]);
     else if (fanout.asks(self) && diskIsClosed) put.awaitsDisk = true;
     else this.#end(put);
+  }
+
+  /** Whether this tab has just opened, and its link to a kept node may still be on its way ([KEEP-13]). */
+  #expectsKeptNode({ fanout }: Put): boolean {
+    const { ring, times, visitMs } = this.#env;
+    return visitMs < times.suspectAfter && keptNodesOf(ring).some((node) => !fanout.asks(node));
+  }
+
+  /** A kept node that comes within reach gets the puts that have no receipt yet. */
+  peerUsable(node: NodeId): void {
+    if (!this.#env.isKept(node)) return;
+    for (const put of this.#puts.values()) {
+      const target = put.isReplied ? undefined : put.fanout.add({ node, primary: true, hintFor: [] });
+      if (target) this.#ship(put, [target]);
+    }
   }
 
   diskOpened(): void {

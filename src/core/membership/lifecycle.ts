@@ -9,8 +9,9 @@
  * A visitor is linked, and reads, writes and watches as a member does. It is in no event and owns nothing, so
  * that a tab that stays for minutes moves no data. A member on probation comes last in each preference list, so
  * that the others keep their data. The invariant: a ring has members while any node is there that may be one.
+ * A tab that comes back after a break is a regular, for which the ring waits longer ([MEM-32]).
  * In a crowd, a visitor joins when a member calls it, and members above the bound become visitors again ([CROWD-6], [CROWD-10]).
- * Scenarios: sim/scenarios/visitors.test.ts.
+ * Scenarios: sim/scenarios/visitors.test.ts and short-visits.test.ts.
  */
 
 import { backoff } from '../backoff.ts';
@@ -42,6 +43,9 @@ const crowdWaitMs = 45_000;
 const largestCrowd = 1000;
 /** In ms. The longest pause before a node that goes out repeatedly joins again ([MEM-22]). */
 const longestPause = 3_600_000;
+
+/** The most regulars of a ring. Each may stay a member for a month after its last visit. */
+const regularsMax = 32;
 
 export class Lifecycle {
   readonly #env: Environment;
@@ -176,12 +180,13 @@ export class Lifecycle {
     this.#membership.say(this.#joinFacts());
   }
 
-  /** A member may step down, or end its probation by a second join. If the ring no longer lists it, it becomes a visitor. */
+  /** A member may step down, end its probation by a second join, or become a regular. If the ring no longer lists it, it visits. */
   #member(): void {
     const { self, ring } = this.#env;
     const known = ring.members.get(self);
     if (known && this.#stepsDown()) this.#membership.say([{ kind: 'leave', node: self }]);
     else if (known?.onProbation && this.#joinsForGood) this.#membership.say(this.#joinFacts());
+    else if (known && this.#becomesRegular) this.#membership.say([{ kind: 'zone', node: self, zone: known.zone }]);
     if (known) return;
     this.#hasFounded = false;
     this.#changesAt = undefined;
@@ -189,6 +194,11 @@ export class Lifecycle {
     const phase = { kind: 'visiting', patience: meetIntervals * this.#env.times.gossip } as const;
     this.#phase = phase;
     this.#visiting(phase);
+  }
+
+  get #becomesRegular(): boolean {
+    const { self, options, hasReturned, ring } = this.#env;
+    return options.join === 'auto' && hasReturned && !ring.regulars.has(self) && ring.regulars.size < regularsMax;
   }
 
   /** Whether a visitor becomes a member now. */
@@ -277,13 +287,23 @@ export class Lifecycle {
     const { now, self, ring, times } = this.#env;
     const present = [...ring.members.keys()].filter((node) => this.#env.isUsable(node)).length;
     const places = ring.n + spare - present;
-    if (places <= 0) {
+    if (places <= 0 || !this.#isOfUse) {
       this.#fewSince = undefined;
       return false;
     }
     this.#fewSince ??= now;
     const before = this.#env.linked().filter((peer) => !ring.members.has(peer) && peer < self).length;
     return now - this.#fewSince >= patience + Math.max(0, before - places + 1) * turnIntervals * times.gossip;
+  }
+
+  /**
+   * Whether the ring gains by a member that may close in a moment ([MEM-31]). Another tab that is there needs its disk. Without one,
+   * only a small ring takes it, and a somewhat larger one if it is likely to come back.
+   */
+  get #isOfUse(): boolean {
+    const { ring, hasReturned } = this.#env;
+    const meetsTab = this.#env.linked().some((peer) => !this.#env.isKept(peer));
+    return meetsTab || ring.members.size < (hasReturned ? 2 * (ring.n + spareMembers) : ring.n);
   }
 
   /** How many ms a node that is out waits before it joins again: none the first time, then twice as long each time. */

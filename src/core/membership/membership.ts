@@ -164,10 +164,12 @@ export class Membership {
     return isLeaving && !this.#isHalfFull;
   }
 
-  /** The other members that must have the history before it is folded. Once it is half full, only those within reach. */
+  /** The other members that must have the history before it is folded. Once the fold is overdue, only those within reach. */
   get #toHaveIt(): NodeId[] {
     const others = [...this.#ring.members.keys()].filter((node) => node !== this.#env.self);
-    return this.#isHalfFull ? others.filter((node) => this.#env.isUsable(node)) : others;
+    // The members of a room with regulars may never be there together ([RING-8]).
+    const waitsInVain = this.#ring.regulars.size > 0 && this.#history.length > 2 * this.#env.limits.historyLength;
+    return this.#isHalfFull || waitsInVain ? others.filter((node) => this.#env.isUsable(node)) : others;
   }
 
   get #isHalfFull(): boolean {

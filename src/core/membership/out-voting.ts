@@ -6,17 +6,23 @@
  *                                                                    └──one has heard of it────────▶ the time begins again
  *
  * The invariants:
- * - A node asks only if it was running all that time.
+ * - A node asks only if it was running all that time, or has missed the other node at its roll calls.
  * - A node of which a reachable member has heard is neither out nor removed.
  * - A single member declares no node out, since it may be the one that is cut off.
+ *
+ * In a quiet room with regulars, absence is normal ([MEM-33]). Roll calls find the nodes that are gone (attendance.ts), and the same
+ * vote removes them.
  *
  * In a long network partition, both sides declare each other out. The nodes join again when it ends.
  * Scenarios: sim/scenarios/out-voting.test.ts.
  */
+import { spareMembers } from '../crowd/crowd.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { Fact } from '../ring/history.ts';
+import { keptNodesOf } from '../ring/kept.ts';
+import type { Attendance } from './attendance.ts';
 import type { Detector } from './detector.ts';
 
 /** A question under way about one node. */
@@ -41,15 +47,17 @@ const QUESTIONS_MAX = 100;
 export class OutVoting {
   readonly #env: Environment;
   readonly #detector: Detector;
+  readonly #attendance: Attendance;
   /** Since when each member is out of reach. */
   readonly #since = new Map<NodeId, number>();
   /** The nodes that have said goodbye. */
   readonly #closed = new Set<NodeId>();
   readonly #questions = new Map<NodeId, Question>();
 
-  constructor(env: Environment, detector: Detector) {
+  constructor(env: Environment, detector: Detector, attendance: Attendance) {
     this.#env = env;
     this.#detector = detector;
+    this.#attendance = attendance;
   }
 
   /** This node was stalled: it has seen nothing of the time that has passed. */
@@ -90,8 +98,9 @@ export class OutVoting {
   /** The unreachable nodes on which a vote is possible. */
   #absent(): Set<NodeId> {
     const { self, ring, times } = this.#env;
-    // Nodes that are out, perhaps a thousand, can only be removed. So they matter only if nodes are removed at all.
-    const nodes = times.removeAfter > 0 ? [...ring.members.keys(), ...ring.out] : [...ring.members.keys()];
+    const goneAndOut = [...this.#attendance.gone.keys()].filter((node) => ring.out.has(node));
+    // Nodes that are out, perhaps a thousand, can only be removed. So they matter only if that may be due.
+    const nodes = [...ring.members.keys(), ...(times.removeAfter > 0 ? ring.out : goneAndOut)];
     return new Set(nodes.filter((node) => node !== self && this.#detector.verdict(node) === 'unreachable'));
   }
 
@@ -127,17 +136,36 @@ export class OutVoting {
     const turnMs = Math.max(0, present.indexOf(self)) * times.gossip;
     const isDue = (ms: number): boolean => ms > 0 && silentMs > ms + turnMs;
     const outAfter = this.#outAfter(node, present.length);
-    if (isDue(times.removeAfter)) this.#ask(node, 'remove', times.removeAfter, present);
+    const goneMs = this.#attendance.gone.get(node);
+    if (goneMs !== undefined && silentMs >= turnMs) this.#ask(node, 'remove', goneMs, present);
+    else if (isDue(times.removeAfter)) this.#ask(node, 'remove', times.removeAfter, present);
     else if (isDue(outAfter)) this.#ask(node, 'out', outAfter, present);
   }
 
   /** After how many ms of silence the node is out; 0 if it cannot go out. */
   #outAfter(node: NodeId, voters: number): number {
     const { ring, times } = this.#env;
-    if (ring.out.has(node)) return 0;
+    if (ring.out.has(node) || this.#keepsPlace(node)) return 0;
+    // The tabs of a short visit are no better owners than the absent member.
+    if (this.#isQuiet && this.#env.visitMs < times.outAfter) return 0;
     if (this.#closed.has(node)) return times.outAfter / SOONER.closed;
     if (voters < ring.n) return times.outAfter / SOONER.few;
     return times.outAfter;
+  }
+
+  /** Whether the room has regulars, and few of its tabs are there. A node that leaves cannot wait for the others. */
+  get #isQuiet(): boolean {
+    const env = this.#env;
+    const { members, regulars, n } = env.ring;
+    if (regulars.size === 0 || env.leaves || env.linked().some((node) => env.isLeaving(node))) return false;
+    return [...members.keys()].filter((node) => env.isUsable(node) && !env.isKept(node)).length < n + spareMembers;
+  }
+
+  /** Whether an absent member is in no node's way: tabs that stay come before it in each preference list, or a kept node has all. */
+  #keepsPlace(node: NodeId): boolean {
+    const { ring } = this.#env;
+    if (!this.#isQuiet) return false;
+    return ring.members.get(node)?.onProbation === true || keptNodesOf(ring).some((kept) => this.#env.isUsable(kept));
   }
 
   #ask(node: NodeId, kind: Question['kind'], ms: number, present: readonly NodeId[]): void {
@@ -151,11 +179,12 @@ export class OutVoting {
   receive(from: NodeId, message: MessageOf<'absence' | 'absence-vote'>): void {
     const { node } = message;
     if (message.type === 'absence') {
-      const agrees = this.#isSilent(node, message.ms);
+      const agrees = this.#isSilent(node, message.ms) && !this.#objects(node, message.ms);
       return this.#env.out.send(from, { type: 'absence-vote', node, agrees });
     }
     if (message.agrees) this.#questions.get(node)?.waitsFor.delete(from);
     else {
+      if (this.#questions.get(node)?.kind === 'remove') this.#attendance.excuse(node);
       this.#closed.delete(node);
       this.#questions.delete(node);
       this.#since.set(node, this.#env.now);
@@ -167,6 +196,13 @@ export class OutVoting {
     const { now, self } = this.#env;
     if (node === self || this.#detector.verdict(node) !== 'unreachable') return false;
     return now - (this.#detector.heardOfAt(node) ?? Number.NEGATIVE_INFINITY) >= ms;
+  }
+
+  /** Whether earlier visits speak for the node. Only the time in a question tells whether it is about a removal. */
+  #objects(node: NodeId, ms: number): boolean {
+    const { outAfter, removeAfter } = this.#env.times;
+    const isRemoval = ms > outAfter || ms === removeAfter;
+    return isRemoval ? this.#attendance.unmetFor(node) < ms : this.#keepsPlace(node);
   }
 
   #agreed(): Fact[] {

@@ -193,6 +193,16 @@ export class HandOff {
     return this.#env.holders(partition).length === 0 && (this.#whole.has(partition) || !this.#isMissed(partition));
   }
 
+  /**
+   * Whether a prefix watch needs no further owner. A kept node that came late may never meet the owners of a partition. A watch goes
+   * on, and gets their keys if they come, so it does not wait for them as the miss of a get does ([KEEP-12]).
+   */
+  coversWatch(partition: Partition): boolean {
+    if (this.hasAllThatIsLeft(partition)) return true;
+    const expectsMember = this.#env.unlinked.some((node) => this.#env.ring.members.has(node));
+    return this.#isKept && !expectsMember && this.#sources(partition).length === 0;
+  }
+
   get #isKept(): boolean {
     return this.#env.isKept(this.#env.self);
   }
@@ -242,7 +252,7 @@ export class HandOff {
    * run can judge the others as this run does. So a node that restarts twice while all others are away still knows what it had.
    */
   toStore(): Completeness {
-    const isAsOpened = this.#env.ring === this.#ringAtOpening;
+    const isAsOpened = this.#env.ring.hash === this.#ringAtOpening?.hash;
     const partial = (this.partial().partial ?? []).filter((partition) => !(isAsOpened && this.#isAsStored(partition)));
     this.#storedAsPartial = partial;
     const ring = this.#env.ring.hash;

@@ -30,6 +30,7 @@ export class Scrub {
   #reading = 0;
   /** The keys that are left of this pass; undefined between two passes. */
   #left: Iterator<[string, IndexedKey]> | undefined;
+  #hasBegun = false;
   #nextPass = Number.NEGATIVE_INFINITY;
 
   constructor(env: Environment, replica: Replica, values: ValueReader) {
@@ -42,6 +43,14 @@ export class Scrub {
   clear(): void {
     this.#left = undefined;
     this.#nextPass = this.#env.now + PASS_SLICES * this.#env.times.scrub;
+    this.#hasBegun = false;
+  }
+
+  /** A node that comes back may never stay for a whole pass. So its first pass begins at once, at a random key ([AE-12]). */
+  #beginAnywhere(): void {
+    this.#hasBegun = true;
+    this.#left = this.#replica.keys();
+    for (let skip = this.#env.random.below(this.#replica.size) - SLICE_KEYS; skip > 0; skip--) this.#left.next();
   }
 
   /** Reads the next slice, if the disk is idle. Returns when to call again. */
@@ -49,8 +58,10 @@ export class Scrub {
     const { now } = this.#env;
     const again = now + this.#env.times.scrub;
     if (!this.#replica.isOpen || this.#values.isReading || this.#reading > 0) return again;
+    if (!this.#hasBegun && this.#env.hasReturned) this.#beginAnywhere();
     if (this.#left === undefined) {
-      if (now < this.#nextPass) return this.#nextPass;
+      if (now < this.#nextPass) return this.#hasBegun ? this.#nextPass : again;
+      this.#hasBegun = true;
       this.#left = this.#replica.keys();
       this.#nextPass = now + PASS_SLICES * this.#env.times.scrub;
     }

@@ -44,6 +44,8 @@ export interface Ring {
   readonly zones: number;
   /** Nodes that have been silent for long, oldest first ([MEM-6]). They own nothing, and join again when they are back. */
   readonly out: ReadonlySet<NodeId>;
+  /** The members that have come back after a break ([MEM-32]). Neither the table nor the hash depends on them. */
+  readonly regulars: ReadonlySet<NodeId>;
   /** All nodes that have ever joined. */
   readonly known: ReadonlySet<NodeId>;
   /** Nodes that left or were removed, and have not joined again. */
@@ -104,6 +106,7 @@ export function checkpoint(history: MembershipHistory): MembershipHistory {
     owners: claim.owners().map((owner) => places.get(owner) ?? -1),
     ...(out.size > 0 ? { out: [...out] } : {}),
     departures: departuresOf(history),
+    ...(ring.regulars.size > 0 ? { regulars: [...ring.regulars] } : {}),
   };
   return [folded];
 }
@@ -149,6 +152,7 @@ function continueFold(prefix: Fold | undefined, history: MembershipHistory): Fol
   const out = new Set(base.out);
   const known = new Set(base.ring.known);
   const removed = new Set(base.ring.removed);
+  const regulars = new Set(base.ring.regulars);
   let { config } = base.ring;
   for (const event of history.slice(base.history.length)) {
     if (event.kind === 'remove') removed.add(event.node);
@@ -157,9 +161,9 @@ function continueFold(prefix: Fold | undefined, history: MembershipHistory): Fol
       removed.delete(event.node);
     }
     if (event.kind === 'config') config = event;
-    else apply(event, { members, out, claim });
+    else apply(event, { members, out, regulars, claim });
   }
-  const ring = ringOf({ founding, config, claim, members, out, known, removed });
+  const ring = ringOf({ founding, config, claim, members, out, known, removed, regulars });
   return { history, founding, claim, members, out, ring };
 }
 
@@ -175,14 +179,15 @@ function begin(history: MembershipHistory): Fold {
   // A member is never out as well, whatever a checkpoint says.
   const out = new Set(first?.out?.filter((node) => !members.has(node)));
   const known = new Set([...members.keys(), ...out]);
-  const ring = ringOf({ founding, config: first?.config, claim, members, out, known, removed: new Set() });
+  const regulars = new Set(first?.regulars?.filter((node) => members.has(node)));
+  const ring = ringOf({ founding, config: first?.config, claim, members, out, known, removed: new Set(), regulars });
   return { history: first ? [first] : [], founding, claim, members, out, ring };
 }
 
 function ringOf(
-  state: Pick<Fold, 'founding' | 'claim' | 'members' | 'out'> & Pick<Ring, 'config' | 'known' | 'removed'>,
+  state: Pick<Fold, 'founding' | 'claim' | 'members' | 'out'> & Pick<Ring, 'config' | 'known' | 'removed' | 'regulars'>,
 ): Ring {
-  const { founding, config, claim, members, out, known, removed } = state;
+  const { founding, config, claim, members, out, known, removed, regulars } = state;
   const { n, r, w } = config ?? founding;
   const sorted = [...members].sort(([a], [b]) => (a < b ? -1 : 1));
   const owners = claim.owners();
@@ -205,6 +210,7 @@ function ringOf(
     members: new Map(sorted),
     zones: zonesOf(owners, members, n),
     out,
+    regulars,
     known,
     left: new Set([...known].filter((node) => !members.has(node) && !out.has(node))),
     removed,
@@ -222,6 +228,7 @@ function zonesOf(owners: readonly NodeId[], members: ReadonlyMap<NodeId, Member>
 interface State {
   readonly members: Map<NodeId, Member>;
   readonly out: Set<NodeId>;
+  readonly regulars: Set<NodeId>;
   readonly claim: Claim;
 }
 
@@ -233,7 +240,7 @@ function forgetOldest(out: Set<NodeId>): void {
   if (out.size > OUT_REMEMBERED && oldest !== undefined) out.delete(oldest);
 }
 
-function apply(event: Exclude<RingEvent, ConfigEvent>, { members, out, claim }: State): void {
+function apply(event: Exclude<RingEvent, ConfigEvent>, { members, out, regulars, claim }: State): void {
   if (event.kind === 'found' || event.kind === 'checkpoint') return;
   const member = members.get(event.node);
   switch (event.kind) {
@@ -246,12 +253,14 @@ function apply(event: Exclude<RingEvent, ConfigEvent>, { members, out, claim }: 
     }
     case 'leave':
     case 'remove':
+      regulars.delete(event.node);
       out.delete(event.node);
       if (members.delete(event.node)) claim.drop(event.node);
       return;
     case 'out':
       if (!members.delete(event.node)) return;
       claim.drop(event.node);
+      regulars.delete(event.node);
       out.add(event.node);
       forgetOldest(out);
       return;
@@ -261,6 +270,7 @@ function apply(event: Exclude<RingEvent, ConfigEvent>, { members, out, claim }: 
       claim.weigh(event.node, event.weight);
       return;
     case 'zone':
+      if (member?.zone === event.zone) regulars.add(event.node);
       if (member) members.set(event.node, { ...member, zone: event.zone });
       return;
     default:

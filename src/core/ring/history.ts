@@ -41,6 +41,7 @@ export type RingEvent =
   /** Said by another member, of a node that no member has heard of for a while: it owns nothing until it joins again. */
   | { readonly stamp: Stamp; readonly kind: 'out'; readonly node: NodeId }
   | { readonly stamp: Stamp; readonly kind: 'weight'; readonly node: NodeId; readonly weight: number }
+  /** If the member has this zone already, the event says that it is a regular ([MEM-32]). */
   | { readonly stamp: Stamp; readonly kind: 'zone'; readonly node: NodeId; readonly zone: string }
   | ConfigEvent
   | Checkpoint;
@@ -83,6 +84,8 @@ export interface Checkpoint {
   readonly owners: readonly number[];
   /** Earlier builds leave it out. It is no part of any digest, so that they still agree with this one. */
   readonly departures?: Departures;
+  /** The members that are regulars ([MEM-32]). Like `departures`, it is no part of any digest. */
+  readonly regulars?: readonly NodeId[];
 }
 
 /** Tombstones of the nodes that have left or were removed ([RING-16]). */

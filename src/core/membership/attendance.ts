@@ -1,0 +1,131 @@
+/**
+ * Which nodes of the ring stay away, counted over all visits of this node ([MEM-34]). A member calls the roll when it meets
+ * other members: once in each visit, and now and then in a long one. The result is a part of its note on disk.
+ *
+ * The invariant: absence grows only at roll calls, and by at most a day at each. So neither a room that is not used nor a
+ * wrong wall clock makes a node look gone.
+ * Scenarios: sim/scenarios/short-visits.test.ts.
+ */
+import { spareMembers } from '../crowd/crowd.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Absence, Alive } from '../storage.ts';
+import { BREAK_MS, type Uptime } from '../uptime.ts';
+
+const DAY_MS = 86_400_000;
+/** In ms: between two roll calls of one visit. */
+const ROLL_CALL_MS = 600_000;
+/** A node that has missed fewer roll calls is never gone. */
+const MISSED_LEAST = 3;
+/** After so many ms of absence a node is gone: a member on probation that never came back, and any other node. */
+const GONE_AFTER = { guest: 7 * DAY_MS, other: 30 * DAY_MS };
+
+export class Attendance {
+  readonly #env: Environment;
+  readonly #uptime: Uptime;
+  #absences = new Map<NodeId, Absence>();
+  /** Wall time of the last roll call, in this run or an earlier one. */
+  #calledAt: number | undefined;
+  /** Node time of the next roll call; undefined while this node meets no member. */
+  #dueAt: number | undefined;
+  /** The nodes that the last roll call of this meeting found gone, and for how many ms no voter may have heard of each. */
+  #gone = new Map<NodeId, number>();
+
+  constructor(env: Environment, uptime: Uptime) {
+    this.#env = env;
+    this.#uptime = uptime;
+  }
+
+  opened(alive: Alive | undefined): void {
+    this.#calledAt = alive?.roll?.at;
+    this.#absences = new Map(alive?.roll?.nodes.map((absence) => [absence.node, absence]));
+  }
+
+  toStore(): Pick<Alive, 'roll'> {
+    return this.#calledAt === undefined ? {} : { roll: { at: this.#calledAt, nodes: [...this.#absences.values()] } };
+  }
+
+  get gone(): ReadonlyMap<NodeId, number> {
+    return this.#gone;
+  }
+
+  /** For how many ms of wall time this node has not met the other one; Infinity if it never has. */
+  unmetFor(node: NodeId): number {
+    const metAt = this.#absences.get(node)?.metAt ?? Number.NEGATIVE_INFINITY;
+    return (this.#uptime.wall(this.#env.now) ?? 0) - metAt;
+  }
+
+  /** Another member has heard of the node. */
+  excuse(node: NodeId): void {
+    this.#absences.set(node, { ...this.#absences.get(node), node, missed: 0, ms: 0 });
+    this.#gone.delete(node);
+  }
+
+  /** Notes the nodes that are there. Returns whether it has called the roll. */
+  tick(): boolean {
+    const { now, self, ring, times } = this.#env;
+    const wall = this.#uptime.wall(now);
+    if (wall === undefined || !ring.members.has(self)) return false;
+    const met = this.#env.linked().filter((node) => ring.known.has(node) && this.#env.isUsable(node));
+    for (const node of met) {
+      this.#absences.set(node, { node, metAt: wall, missed: 0, ms: 0 });
+      this.#gone.delete(node);
+    }
+    if (!met.some((node) => ring.members.has(node))) {
+      this.#dueAt = undefined;
+      this.#gone.clear();
+      return false;
+    }
+    // The links to further members get a moment to open.
+    this.#dueAt ??= now + times.gossip;
+    if (now < this.#dueAt) return false;
+    this.#dueAt = now + ROLL_CALL_MS;
+    this.#callRoll(wall);
+    this.#gone = this.#findGone();
+    return true;
+  }
+
+  #callRoll(wall: number): void {
+    const { self, ring } = this.#env;
+    const passedMs = Math.min(DAY_MS, Math.max(0, wall - (this.#calledAt ?? wall)));
+    const before = this.#absences;
+    this.#calledAt = wall;
+    this.#absences = new Map();
+    for (const node of [...ring.members.keys(), ...ring.out]) {
+      if (node === self) continue;
+      const { metAt, missed = 0, ms = 0 } = before.get(node) ?? {};
+      // The wall clock may have been set back.
+      const met = metAt !== undefined && { metAt: Math.min(metAt, wall) };
+      // An absence begins with the first roll call that the node misses.
+      const absence = { missed: missed + 1, ms: missed > 0 ? ms + passedMs : 0 };
+      this.#absences.set(node, { node, ...met, ...(this.#env.isUsable(node) ? { missed: 0, ms: 0 } : absence) });
+    }
+  }
+
+  #findGone(): Map<NodeId, number> {
+    const { ring, times } = this.#env;
+    const absent = [...this.#absences.values()].filter(({ missed }) => missed > 0).sort((a, b) => a.missed - b.missed);
+    // The ring waits for only so many guests: those that were there last.
+    const guests = absent.filter(({ node }) => this.#isGuest(node) || ring.out.has(node));
+    const surplus = new Set(guests.slice(ring.n + spareMembers));
+    const gone = new Map<NodeId, number>();
+    for (const absence of absent) {
+      const patience = times.removeAfter || this.#patience(absence.node, surplus.has(absence));
+      if (absence.missed >= MISSED_LEAST && absence.ms >= patience) gone.set(absence.node, patience);
+    }
+    return gone;
+  }
+
+  /** After how many ms of absence the node is gone, if the ring's settings name no time. That is always later than it is out. */
+  #patience(node: NodeId, isSurplus: boolean): number {
+    const { outAfter } = this.#env.times;
+    if (outAfter === 0) return Number.POSITIVE_INFINITY;
+    if (isSurplus) return outAfter + BREAK_MS;
+    return outAfter + (this.#isGuest(node) ? GONE_AFTER.guest : GONE_AFTER.other);
+  }
+
+  #isGuest(node: NodeId): boolean {
+    const { members, regulars } = this.#env.ring;
+    return members.get(node)?.onProbation === true && !regulars.has(node);
+  }
+}
