@@ -8,6 +8,7 @@ import type { World } from '../world/world.ts';
 import type { Occasion, StorageEvent, Visit } from './calendar.ts';
 import { Device } from './device.ts';
 import { dayOf, Editors } from './editors.ts';
+import { inherit } from './heir.ts';
 import { Lists, type OpenPage } from './lists.ts';
 
 /** In ms. */
@@ -18,6 +19,8 @@ const pace = {
   look: 2500,
   /** How long the keeper's node runs after the last tab. */
   keeperIdle: 2000,
+  /** Until a tab takes over the nodes of earlier visits ([ID-8]). */
+  inheriting: 1000,
 };
 
 export class Room {
@@ -89,9 +92,9 @@ export class Room {
     const host = this.#open(device);
     this.#openList(device, host);
     for (const { at, of } of visit.edits) world.after(at - visit.from, () => this.#edit(host, of));
-    this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device));
+    this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device, host));
     world.after(visit.until - visit.from, () => {
-      this.#close(device, host, visit.end);
+      this.#close(host, visit.end);
       if (visit.device === 'private') device.lose();
     });
   }
@@ -117,6 +120,7 @@ export class Room {
     if (!tab.hasOpened) return this.#whileOpen(host, pace.opening, () => this.#show(device, tab));
     const page = { name: `${device.name} (node ${shortName(host.id)})`, tab, device, openedAt: world.now };
     this.#pages.set(host, page);
+    this.#whileOpen(host, pace.inheriting, () => this.#inherit(device, host));
     this.#lists.changed();
     for (; this.#itemsToAdd > 0; this.#itemsToAdd--) this.#editors.add(page);
   }
@@ -129,23 +133,20 @@ export class Room {
     this.#lists.changed();
   }
 
-  #inherit(device: Device): void {
-    if (this.#isOffline) return;
+  #inherit(device: Device, heir: Host): void {
     for (const orphan of device.free) {
-      this.#world.retire(orphan);
-      this.#world.mark('node of a closed tab opened');
-      this.#lists.changed();
+      inherit(this.#world, heir, orphan, () => {
+        this.#world.mark('node of a closed tab opened');
+        this.#lists.changed();
+      });
     }
   }
 
-  #close(device: Device, host: Host, end: Visit['end']): void {
+  #close(host: Host, end: Visit['end']): void {
     this.#look();
     this.#world.stop(host, end);
     this.#pages.get(host)?.tab.close();
     this.#pages.delete(host);
-    // An orphan runs in the tab of its heir.
-    const running = device.nodes.filter(({ lives }) => lives);
-    if (running.every(({ leaving }) => leaving)) for (const orphan of running) this.#world.stop(orphan, end);
   }
 
   #look(): void {

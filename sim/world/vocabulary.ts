@@ -112,6 +112,10 @@ export class Vocabulary {
         return request.kind;
       case 'remove':
         return `remove ${this.node(request.node)}`;
+      case 'inherit':
+        return `inherit ${request.states.length} keys`;
+      case 'inherited':
+        return `take the place of ${this.node(request.node)}`;
       case 'configure':
         return `from now on N ${request.config.n} R ${request.config.r} W ${request.config.w}`;
       default:

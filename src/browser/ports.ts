@@ -18,7 +18,7 @@ import {
   profileOf,
 } from './identity/identity.ts';
 import { namespaceOf } from './identity/namespace.ts';
-import { abandoned, inherit } from './identity/orphans.ts';
+import { abandoned, inherit, silentFor } from './identity/orphans.ts';
 import { remember } from './identity/web-storage.ts';
 import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -123,18 +123,14 @@ function orphansOf(room: Room): Orphans {
   return {
     free: () => abandoned(room.namespace),
     isClosedHere: (node) => closedHere.has(node),
-    inherit: async (node) => {
+    silentFor: (node) => silentFor(room.namespace, node),
+    lock: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
       const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
-      const { database, token, release, lost } = inherited;
-      const ports = {
-        transport: room.transport(() => token),
-        storage: new IdbStorage(database, holdAgain),
-        ...clockAndRandom({}),
-      };
-      return { ports, node, claim: claimOf(lost), release, onHidden };
+      const { database, release, lost } = inherited;
+      return { storage: new IdbStorage(database, holdAgain), release, lost };
     },
   };
 }

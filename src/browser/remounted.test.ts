@@ -68,10 +68,9 @@ test('[ID-5] of two stores of a page, the open one is at once the heir of the cl
   const first = await openStore(options);
   const second = await openStore(options);
   stores.push(second);
-  const warn = vi.spyOn(console, 'warn').mockReturnValue();
   await first.close();
-  // The hand-over begins long before `heirAfterMs`. It fails, since no link opens here.
-  await vi.waitFor(() => expect(`${warn.mock.lastCall}`).toContain('could not be handed over yet'), 40_000);
+  // That is long before `heirAfterMs`.
+  await vi.waitFor(async () => expect(await nodesOf('moved')).toBe(1), 12_000);
 });
 
 test('[ID-1] two stores that a page keeps open are two nodes, and both work', async () => {

@@ -37,10 +37,8 @@ test('[ID-2] the node of a closed tab is handed over in its own room', async () 
   options.room = 'other';
   await left.put('k', value);
   await left.close();
-  const before = edges.joined.length;
-  await expect.poll(() => edges.joined.length).toBeGreaterThan(before);
+  await expect.poll(async () => (await heir.get('k')).values, { timeout: 10_000 }).toEqual([value]);
   await heir.close();
-  expect(edges.joined.slice(before)).toEqual(['one']);
 });
 
 test('[API-1] options may be inherited, or computed by a class', async () => {

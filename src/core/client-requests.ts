@@ -1,8 +1,10 @@
 /** The requests of a node's clients, and the replies. All plain data. */
+
 import type { RingSettings } from './config.ts';
 import type { Dot, NodeId } from './ids.ts';
 import type { MessageOf, PagedState, PutOutcome } from './message.ts';
 import type { PrefixStatus } from './prefix-messages.ts';
+import type { MembershipHistory } from './ring/history.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
@@ -59,10 +61,17 @@ export type ClientRequest =
     }
   | { readonly kind: 'leave' }
   | { readonly kind: 'remove'; readonly node: NodeId }
+  /** A part of the database of a closed tab, for its heir ([ID-2]). */
+  | { readonly kind: 'inherit'; readonly states: readonly InheritedState[]; readonly reaped: Seen }
+  /** The heir has all parts. It merges the history of the closed node, and takes that node out of the ring. */
+  | { readonly kind: 'inherited'; readonly node: NodeId; readonly history: MembershipHistory }
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
 export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }>;
+/** `heldOnly`: the closed node owed the key to no owner. */
+export type InheritedState = PagedState & { readonly heldOnly: boolean };
+
 export type HoldRequest = Extract<ClientRequest, { kind: 'hold' }>;
 export type PutRequest = Extract<ClientRequest, { kind: 'put' }>;
 

@@ -40,6 +40,7 @@ import { RelayedLinks } from './relay/relayed-links.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
 import { Hints } from './repair/hints.ts';
+import { Inheritance } from './repair/inheritance.ts';
 import { PullAnswers } from './repair/pull-answers.ts';
 import { Pulls } from './repair/pulls.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
@@ -100,7 +101,10 @@ export function compose(options: NodeOptions) {
   const noteAlive = (): void => {
     const alive = uptime.note(env.now);
     if (!alive || !replica.isOpen) return;
-    env.out.write({ kind: 'alive', alive: { ...alive, ...handOff.toStore(), ...holds.toStore(), ...peers.attendance.toStore() } }, false);
+    env.out.write(
+      { kind: 'alive', alive: { ...alive, ...handOff.toStore(), ...holds.toStore(), ...peers.attendance.toStore() } },
+      false,
+    );
   };
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
@@ -187,6 +191,10 @@ export function compose(options: NodeOptions) {
     syncAnswers,
     pulls,
     pullAnswers: new PullAnswers(env, replica, values, knowsPages),
+    inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, ...state }) => {
+      writer.hears(key, state.seen);
+      return heldOnly && holds.covers(key) ? answers.hold(key, state) : answers.merge(key, state);
+    }),
     scrub: new Scrub(env, replica, values),
   };
 }

@@ -136,6 +136,11 @@ export class RingNode {
       case 'remove':
         membership.asked(id, [{ kind: 'remove', node: request.node }]);
         return this.#reactions.ringMayHaveChanged();
+      case 'inherit':
+        return this.#parts.loader.whenAllKnown(() => this.#parts.inheritance.request(id, request));
+      case 'inherited':
+        membership.inherited(id, request.node, request.history);
+        return this.#reactions.inherited();
       case 'configure':
         membership.configure(id, request.config);
         return this.#reactions.ringMayHaveChanged();

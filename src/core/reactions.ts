@@ -71,6 +71,7 @@ export class Reactions {
     writer.open(opened);
     loader.begin(opened, more);
     for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
+    this.#parts.inheritance.clear();
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
@@ -116,6 +117,7 @@ export class Reactions {
     if (complete && replica.isRefusing) forgetting.clear();
     membership.ended(write, complete);
     answers.ended(write, complete);
+    this.#parts.inheritance.writeEnded(write, complete);
     const changes = complete ? replica.changesOf(write) : [];
     replica.ended(write, complete, env.now);
     this.#parts.feeds.stored(changes);
@@ -364,6 +366,13 @@ export class Reactions {
       isLate,
       unfolded: membership.unfolded,
     });
+  }
+
+  /** This node has taken over the data of a closed tab. The other owners do not know that, so it begins the comparisons. */
+  inherited(): void {
+    this.#parts.handOff.mayLack(this.#parts.env.linked());
+    this.historyMayHaveChanged();
+    this.compareAll();
   }
 
   /** Compares with all peers that share partitions with this node. */

@@ -1,6 +1,6 @@
 /** The host of a store: its ports, and the identity of its node. */
 
-import type { Ports } from '../api/ports.ts';
+import type { Ports, StoragePort } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { PagedState } from '../core/message.ts';
@@ -12,8 +12,16 @@ export interface Orphans {
   free(): Promise<readonly NodeId[]>;
   /** Whether this page has closed the node itself: then no reload is about to open it again. */
   isClosedHere(node: NodeId): boolean;
-  /** A host of that node, held until its release; undefined if the node is not free. */
-  inherit(node: NodeId): Promise<StoreHost | undefined>;
+  /** The ms since the node's last contact with its room, by its database; Infinity if that does not tell. Never rejects. */
+  silentFor(node: NodeId): Promise<number>;
+  /** Undefined if the node is not free. */
+  lock(node: NodeId): Promise<Orphan | undefined>;
+}
+
+/** The database of a closed tab, which no other tab opens until its release. */
+export interface Orphan extends Pick<NodeClaim, 'lost'> {
+  readonly storage: StoragePort;
+  release(): void;
 }
 
 /** A host's claim to its node ([ID-1], [ID-6]). */
@@ -46,7 +54,7 @@ export interface StoreHost {
    */
   isHistoryFree?(): Promise<boolean>;
   readonly orphans?: Orphans;
-  /** Missing if the storage is not a browser's, and for the node of a closed tab. */
+  /** Missing if the storage is not a browser's. */
   readonly copies?: Copies;
   /** Missing if no other tab can have the node. */
   readonly claim?: NodeClaim;

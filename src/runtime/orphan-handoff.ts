@@ -1,22 +1,18 @@
 /**
- * Hands off the data of *orphans*: nodes of this browser profile whose tabs were closed ([ID-2]). If no tab opens such a node in
- * time, an open tab, its *heir*, runs it just long enough to leave the ring. If the heir ends halfway, another heir goes on.
- * If this page has closed the node itself, no reload is about to open it, so the heir takes it at once.
+ * Decides when an open tab, the *heir*, takes over *orphans*: nodes of this browser profile whose tabs were closed ([ID-2]). If the
+ * heir ends halfway, another heir begins again. If this page has closed the node itself, no reload is about to open it, so the
+ * heir takes it at once.
  *
- *   free ──(heirAfterMs)──► locked by one heir ──► has left, and has handed off its data ──► its database is deleted
+ *   free ──(heirAfterMs)──► locked by one heir ──► merged into the heir's node (inherit.ts) ──► its database is deleted
  *
- * The invariant: a tab that is opened again in time gets its node back.
+ * The invariant: a tab that is closed beside its heir, and opened again in time, gets its node back.
  */
-import { reachesRoom } from '../api/ports.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Deadlines } from './deadlines.ts';
-import type { Orphans, StoreHost } from './host.ts';
+import type { Orphan, Orphans } from './host.ts';
 
-/** How often an heir looks for free nodes, and takes over the next one; ms. */
-const scanEvery = 2000;
-
-/** How many nodes an heir hands over at a time. Nodes that were closed together wait for each other before they can leave. */
-const atOnce = 8;
+/** When an heir first looks for free nodes, and how often after that; ms. Tabs that the browser restores together get their nodes first. */
+const scan = { first: 1000, every: 2000 };
 
 export interface OrphanHandoffHost {
   readonly deadlines: Deadlines;
@@ -25,75 +21,79 @@ export interface OrphanHandoffHost {
   readonly orphans: Orphans;
   /** How long a node must have been free; 0: no tab is an heir. */
   after(): number;
-  /** Whether other nodes can be met now. */
-  isConnected(): boolean;
-  /** Resolves when the node has left, and its database is gone. Rejects, with all closed, when the signal aborts. */
-  retire(host: StoreHost, signal: AbortSignal): Promise<void>;
+  /** Resolves when the heir has the node's data, and the node's database is gone. */
+  inherit(node: NodeId, orphan: Orphan): Promise<void>;
   changed(): void;
 }
 
 export class OrphanHandoff {
   readonly #host: OrphanHandoffHost;
-  /** Since when each node has been seen free. */
-  #freeSince = new Map<NodeId, number>();
-  readonly #retiring = new Set<NodeId>();
+  /** Since when each node has been free; undefined before the first scan. */
+  #freeSince: Map<NodeId, number> | undefined;
+  /** Scans run one after the other. */
+  #lastScan = Promise.resolve();
 
   constructor(host: OrphanHandoffHost) {
     this.#host = host;
-    this.#scheduleScan();
+    this.#scanIn(scan.first);
   }
 
-  /** The nodes that a tab of this profile will hand over, and in how many ms; 0: now. */
+  /** The nodes that a tab of this profile will take over, and in how many ms; 0: now. */
   list(after: number): { node: NodeId; inMs: number }[] {
     const { deadlines } = this.#host;
     if (after === 0) return [];
     const due = (since: number): number => Math.max(0, since + after - deadlines.now());
-    return [...this.#freeSince].map(([node, since]) => ({ node, inMs: due(since) }));
+    return [...(this.#freeSince ?? [])].map(([node, since]) => ({ node, inMs: due(since) }));
   }
 
-  #scheduleScan(): void {
+  /** Takes over all free nodes, however recently they were closed. Never rejects. */
+  takeOverAll(): Promise<void> {
+    return this.#queueScan(0);
+  }
+
+  #scanIn(ms: number): void {
     const { deadlines } = this.#host;
-    deadlines.set('heirs', deadlines.now() + scanEvery, () => void this.#scan().finally(() => this.#scheduleScan()));
+    const run = (): void => void this.#queueScan(this.#host.after()).then(() => this.#scanIn(scan.every));
+    deadlines.set('heirs', deadlines.now() + ms, run);
   }
 
-  async #scan(): Promise<void> {
-    const { deadlines, orphans } = this.#host;
-    const after = this.#host.after();
-    const free = after > 0 ? await orphans.free().catch(() => []) : [];
-    const now = deadlines.now();
-    const before = this.#freeSince;
-    this.#freeSince = new Map(
-      [...this.#retiring, ...free].map((node) => [
-        node,
-        before.get(node) ?? (orphans.isClosedHere(node) ? now - after : now),
-      ]),
-    );
-    if (this.#freeSince.size > 0 || before.size > 0) this.#host.changed();
-    const [due] = [...this.#freeSince].find(([node, since]) => now - since >= after && !this.#retiring.has(node)) ?? [];
-    const { closed } = this.#host;
-    if (due === undefined || this.#retiring.size >= atOnce || closed.aborted || !this.#host.isConnected()) return;
-    this.#retiring.add(due);
-    void this.#takeOver(due).finally(() => {
-      this.#retiring.delete(due);
+  #queueScan(patience: number): Promise<void> {
+    this.#lastScan = this.#lastScan.then(() => this.#scan(patience));
+    return this.#lastScan;
+  }
+
+  /** Takes over the nodes that have been free for `patience` ms. */
+  async #scan(patience: number): Promise<void> {
+    const { deadlines, orphans, closed } = this.#host;
+    const free = this.#host.after() > 0 ? await orphans.free().catch(() => []) : [];
+    const freeSince = new Map<NodeId, number>();
+    for (const node of free) freeSince.set(node, this.#freeSince?.get(node) ?? (await this.#closedAt(node)));
+    const hadAny = (this.#freeSince?.size ?? 0) > 0;
+    this.#freeSince = freeSince;
+    if (hadAny || freeSince.size > 0) this.#host.changed();
+    for (const [node, since] of freeSince) {
+      if (closed.aborted || deadlines.now() - since < patience) continue;
+      await this.#takeOver(node);
       // If the node is still there, its time begins again: the obstacle may be gone by then.
-      this.#freeSince.delete(due);
+      freeSince.delete(node);
       this.#host.changed();
-    });
+    }
+  }
+
+  /** For a node that was free when this tab opened, the time before this visit counts ([ID-8]). */
+  async #closedAt(node: NodeId): Promise<number> {
+    const { deadlines, orphans } = this.#host;
+    if (orphans.isClosedHere(node)) return Number.NEGATIVE_INFINITY;
+    const silentMs = this.#freeSince === undefined ? await orphans.silentFor(node) : 0;
+    return deadlines.now() - silentMs;
   }
 
   async #takeOver(node: NodeId): Promise<void> {
     try {
-      const orphan = await this.#host.orphans.inherit(node);
-      if (orphan !== undefined) await this.#host.retire(orphan, this.#host.closed);
+      const orphan = await this.#host.orphans.lock(node);
+      if (orphan !== undefined) await this.#host.inherit(node, orphan);
     } catch (error) {
       if (!this.#host.closed.aborted) console.warn('The data of a closed tab could not be handed over yet.', error);
     }
   }
 }
-
-/** The heirs of a host that knows of closed tabs; undefined for any other host. */
-export const orphanHandoffOf = (
-  { orphans, ports }: StoreHost,
-  rest: Omit<OrphanHandoffHost, 'orphans' | 'isConnected'>,
-): OrphanHandoff | undefined =>
-  orphans && new OrphanHandoff({ ...rest, orphans, isConnected: () => reachesRoom(ports.transport) });

@@ -42,6 +42,8 @@ export interface KeepHost {
   readonly transport: TransportPort;
   view(): NodeView;
   isCatchingUp(): boolean;
+  /** Takes over the data of this profile's closed tabs, which no other node may have ([ID-8]). */
+  inheritAll(): Promise<void>;
 }
 
 export async function keepRoom(host: KeepHost, options: KeepOptions): Promise<void> {
@@ -105,6 +107,7 @@ class Keeping {
 
   async run(): Promise<void> {
     this.#overflowsBefore = (await this.#ask()).overflows ?? 0;
+    await abortable(this.#host.inheritAll(), this.#signal, this.#host.driver.closed);
     for (let after: string | undefined = ''; after !== undefined; ) after = await this.#awaitPage(after);
   }
 

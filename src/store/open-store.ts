@@ -16,9 +16,6 @@ import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
 import { NodeStore } from './store.ts';
 
-/** In ms. A hand-over that takes longer is tried again later. */
-const retireMs = 300_000;
-
 /**
  * Opens this tab's node of a room: the node of a closed tab, with its data, or a new one. Resolves when the node is a member or a visitor
  * of the ring ([MEM-7]). An existing member opens without any connection. A new node first meets other tabs; if the signaling server is out
@@ -71,7 +68,7 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
     // The signal may have aborted since.
     throwIfAborted(signal);
     if (isMember) {
-      store.inheritBy((left, signal) => retire(left, settings, signal));
+      store.becomeHeir();
       return closedBy(signal, store);
     }
   } catch (error) {
@@ -80,17 +77,6 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
   }
   await store.close().catch(() => undefined);
   return undefined;
-}
-
-/** Hands over the node of a closed tab. If that fails, it is tried again later. */
-async function retire(host: StoreHost, settings: StoreSettings, signal: AbortSignal): Promise<void> {
-  const store = new NodeStore(raw, host);
-  try {
-    signal.throwIfAborted();
-    await abortable(store.retire(settings), signal, AbortSignal.timeout(retireMs));
-  } finally {
-    await store.close();
-  }
 }
 
 /** A signal may live as long as the application: it must not keep a closed store alive. */

@@ -1,15 +1,16 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Deadlines } from '../runtime/deadlines.ts';
-import type { StoreHost } from '../runtime/host.ts';
-import { givenHost } from '../runtime/host.ts';
+import type { Orphan } from '../runtime/host.ts';
 import { OrphanHandoff } from '../runtime/orphan-handoff.ts';
 import { timerClock } from '../runtime/timer-clock.ts';
 import { MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
-import { MemoryHub } from '../testing/memory-transport.ts';
 
 const after = 30_000;
-const host = (): StoreHost =>
-  givenHost({ transport: new MemoryHub().transport(), storage: new MemoryStorage(new MemoryDisk()) });
+const orphan = (): Orphan => ({
+  storage: new MemoryStorage(new MemoryDisk()),
+  lost: new Promise(() => undefined),
+  release: () => undefined,
+});
 
 /** An heir of nodes that are free, and what it has taken over. */
 function heir() {
@@ -18,10 +19,9 @@ function heir() {
     closedHere: new Set<string>(),
     taken: [] as string[],
     after,
-    isConnected: true,
+    silentMs: 0,
     end: (): void => undefined,
     fail: (): void => undefined,
-    signal: undefined as AbortSignal | undefined,
   };
   const end = new AbortController();
   const heirs = new OrphanHandoff({
@@ -30,19 +30,18 @@ function heir() {
     orphans: {
       free: async () => [...world.free],
       isClosedHere: (node) => world.closedHere.has(node),
-      inherit: async (node) => {
+      silentFor: async () => world.silentMs,
+      lock: async (node) => {
         world.taken.push(node);
         world.free.delete(node);
-        return host();
+        return orphan();
       },
     },
     after: () => world.after,
-    isConnected: () => world.isConnected,
-    retire: (_, signal) =>
+    inherit: () =>
       new Promise<void>((resolve, reject) => {
-        world.signal = signal;
         world.end = resolve;
-        world.fail = () => reject(new Error('nobody is there'));
+        world.fail = () => reject(new Error('the disk is full'));
       }),
     changed: () => undefined,
   });
@@ -69,7 +68,7 @@ test('[ID-2] a node is taken over only once it has been free for so long', async
   const { world, heirs } = heir();
   world.free.add('a');
   await pass(4000);
-  expect(heirs.list(after)).toEqual([{ node: 'a', inMs: 28_000 }]);
+  expect(heirs.list(after)).toEqual([{ node: 'a', inMs: 27_000 }]);
   await pass(24_000);
   expect(world.taken).toEqual([]);
   await pass(8000);
@@ -93,15 +92,38 @@ test('[ID-2] a node that was held meanwhile gets its full time again', async () 
   expect(world.taken).toEqual(['a']);
 });
 
-test('[ID-2] an heir takes over up to eight nodes at a time', async () => {
+test('[ID-2] an heir takes over one node after the other', async () => {
   const { world } = heir();
-  const nodes = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i'];
-  for (const node of nodes) world.free.add(node);
+  for (const node of ['a', 'b']) world.free.add(node);
   await pass(60_000);
-  expect(world.taken).toEqual(nodes.slice(0, 8));
+  expect(world.taken).toEqual(['a']);
   world.end();
-  await pass(4000);
-  expect(world.taken).toEqual(nodes);
+  await pass(0);
+  expect(world.taken).toEqual(['a', 'b']);
+});
+
+test('[ID-8] the time before a visit counts, but not for a node that was open during it', async () => {
+  const { world } = heir();
+  world.silentMs = after;
+  world.free.add('a');
+  await pass(1500);
+  expect(world.taken).toEqual(['a']);
+  world.end();
+  world.free.add('b');
+  await pass(20_000);
+  expect(world.taken).toEqual(['a']);
+});
+
+test('[ID-8] on request, an heir takes over at once, and says when it is done', async () => {
+  const { world, heirs } = heir();
+  world.free.add('a');
+  const done = vi.fn();
+  void heirs.takeOverAll().then(done);
+  await pass(0);
+  expect([world.taken, done.mock.calls.length]).toEqual([['a'], 0]);
+  world.end();
+  await pass(0);
+  expect(done).toHaveBeenCalled();
 });
 
 test('[ID-2] an heir tries a failed hand-over again', async () => {
@@ -118,12 +140,9 @@ test('[ID-2] an heir tries a failed hand-over again', async () => {
   expect(world.taken).toEqual(['a', 'a']);
 });
 
-test('[ID-2] a tab that meets no other is no heir, and no tab is if the ring wants none', async () => {
+test('[ID-2] no tab is an heir if the ring wants none', async () => {
   const { world, heirs } = heir();
-  world.isConnected = false;
   world.free.add('a');
-  await pass(60_000);
-  world.isConnected = true;
   world.after = 0;
   await pass(60_000);
   expect(world.taken).toEqual([]);
@@ -138,10 +157,8 @@ test('[ID-2] [API-3] a hand-over ends with the store of the heir', async () => {
   const { world, end } = heir();
   world.free.add('a');
   await pass(40_000);
-  expect(world.signal?.aborted).toBe(false);
   world.free.add('b');
   end.abort();
-  expect(world.signal?.aborted).toBe(true);
   world.fail();
   await pass(60_000);
   expect(world.taken).toEqual(['a']);

@@ -38,7 +38,8 @@ import type { HeldRole } from '../core/view.ts';
 import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
-import { type OrphanHandoff, type OrphanHandoffHost, orphanHandoffOf } from '../runtime/orphan-handoff.ts';
+import { inherit } from '../runtime/inherit.ts';
+import { OrphanHandoff } from '../runtime/orphan-handoff.ts';
 import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { PresencePort, presencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
@@ -162,14 +163,6 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return true;
   }
 
-  /** Takes the node of a closed tab out of its ring, and deletes its database, if other nodes are there to take over its data ([ID-2]). */
-  async retire(settings: StoreSettings): Promise<void> {
-    await this.#start(settings, '');
-    if ((await this.#driver.introduced()).length === 0)
-      throw new ClosedError('no other node is there to take over the data of this node');
-    await this.leave();
-  }
-
   async #start(settings: StoreSettings, zone: string): Promise<'history' | 'data' | 'nothing'> {
     const create = (storeId: string) => {
       this.#storeId = storeId;
@@ -185,15 +178,19 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return stored;
   }
 
-  /** Makes this store the heir of closed tabs of its profile ([ID-2]). `retire` takes their nodes out of the ring. */
-  inheritBy(retire: OrphanHandoffHost['retire']): void {
-    this.#orphanHandoff = orphanHandoffOf(this.#host, {
-      deadlines: this.#driver.deadlines,
-      closed: this.closed,
-      after: () => this.#requireNode().env.times.heirAfter,
-      retire,
-      changed: () => this.#changeEvents.membership(),
-    });
+  /** Makes this store the heir of closed tabs of its profile, if its host knows of any ([ID-2]). */
+  becomeHeir(): void {
+    const { orphans } = this.#host;
+    this.#orphanHandoff =
+      orphans &&
+      new OrphanHandoff({
+        orphans,
+        deadlines: this.#driver.deadlines,
+        closed: this.closed,
+        after: () => this.#requireNode().env.times.heirAfter,
+        inherit: (node, orphan) => inherit(node, orphan, (request) => this.#driver.request(request)),
+        changed: () => this.#changeEvents.membership(),
+      });
   }
 
   async get(key: string, options: RequestOptions & { r?: number } = {}, codec = this.#codec): Promise<Versions<T>> {
@@ -371,6 +368,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       transport: this.#host.ports.transport,
       view: () => this.view(),
       isCatchingUp: () => this.#requireNode().isCatchingUp,
+      inheritAll: async () => this.#orphanHandoff?.takeOverAll(),
     };
   }
 

@@ -15,7 +15,8 @@
  *   7   pages of gets and puts. An earlier node, or one behind a relay, gets a message for each key
  *   8   held prefixes. An earlier watcher gets each change from each holder, and an earlier source is compared without its deletions.
  *       Lists without the keys that the asker has, which an earlier node sends all the same.
- *       Reaped sets are compared in ranges, and entries have fewer writers. Beside an earlier node, they have as many as there
+ *       Reaped sets are compared in ranges, and entries have fewer writers. Beside an earlier node, they have as many as there.
+ *       Checkpoints name the regulars, which an earlier node ignores
  */
 import type { Protocols } from '../core/protocol.ts';
 

@@ -50,7 +50,7 @@ describe('[ID-2] the node of a closed tab', () => {
     expect((await claimNode(namespaceNamed('room'), edges())).node).toBe(second);
     heir?.release();
     await vi.waitFor(async () => expect(await abandoned(namespaceNamed('room'), edges())).toEqual([first]));
-    expect((await inherit(namespaceNamed('room'), first, edges()))?.token).toMatch(/^[0-9a-f]{64}$/);
+    expect((await inherit(namespaceNamed('room'), first, edges()))?.database).toContain(first);
   });
 
   test('is not handed over if its tab is open again', async () => {

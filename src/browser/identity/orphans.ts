@@ -3,38 +3,37 @@
  * invariant: only one tab hands over a node. It holds the node's lock, which the browser frees when that tab ends.
  */
 import type { NodeId } from '../../core/ids.ts';
-import {
-  browserApis,
-  type ClaimedNode,
-  freeDatabases,
-  type IdentityApis,
-  lockNode,
-  nodeOf,
-  profileOf,
-} from './identity.ts';
+import { lastContactOf } from '../indexeddb/contents.ts';
+import { browserApis, type ClaimedNode, freeDatabases, type IdentityApis, lockNode, nodeOf } from './identity.ts';
 import type { Namespace } from './namespace.ts';
 
 /** The nodes of the room that no tab has. A frozen tab may have one of them all the same: see `inherit`. */
 export const abandoned = async (namespace: Namespace, apis: IdentityApis = browserApis): Promise<readonly NodeId[]> =>
   (await freeDatabases(namespace, apis)).map(nodeOf);
 
+/** The ms since a free node had contact with its room; Infinity if that is unknown. */
+export async function silentFor(namespace: Namespace, node: NodeId): Promise<number> {
+  const database = await freeDatabaseOf(namespace, node, browserApis).catch(() => undefined);
+  if (database === undefined) return 0;
+  // The wall clock may have been set back since.
+  return Math.abs(Date.now() - ((await lastContactOf(database)) ?? Number.NEGATIVE_INFINITY));
+}
+
+const freeDatabaseOf = async (namespace: Namespace, node: NodeId, apis: IdentityApis): Promise<string | undefined> =>
+  (await freeDatabases(namespace, apis)).find((database) => nodeOf(database) === node);
+
 /** Undefined if another tab has the node, or the node has nothing to hand over. */
 export async function inherit(
   namespace: Namespace,
   node: NodeId,
   apis: IdentityApis = browserApis,
-): Promise<Pick<ClaimedNode, 'database' | 'token' | 'release' | 'lost'> | undefined> {
-  const database = (await freeDatabases(namespace, apis)).find((other) => nodeOf(other) === node);
+): Promise<Pick<ClaimedNode, 'database' | 'release' | 'lost'> | undefined> {
+  const database = await freeDatabaseOf(namespace, node, apis);
   if (database === undefined) return undefined;
   const found = await lockNode(database, { ifAvailable: true }, apis);
   if (found === undefined) return undefined;
   const { contents, held } = found;
-  try {
-    if (contents === 'history') return { database, ...held, token: (await profileOf(database, apis)).token };
-  } catch (error) {
-    held.release();
-    throw error;
-  }
+  if (contents === 'history') return { database, ...held };
   held.release();
   return undefined;
 }

@@ -3,6 +3,7 @@
  * invariant: looking makes no database, upgrades none, and keeps none open.
  */
 import { deleteDB, openDB } from 'idb';
+import { soundAlive } from '../../wire/stored.ts';
 import { databaseVersion } from './version.ts';
 
 /**
@@ -24,16 +25,34 @@ export async function contentsOf(name: string): Promise<Contents> {
   }
 }
 
+/** The wall time in ms at which the node last had contact with its room; undefined if the database does not tell. */
+export async function lastContactOf(name: string): Promise<number | undefined> {
+  const database = await openExisting(name).catch(() => undefined);
+  try {
+    return soundAlive(await database?.get('meta', 'alive'))?.at;
+  } catch {
+    return undefined;
+  } finally {
+    database?.close();
+  }
+}
+
+/** Calls `onMissing`, and rejects, if there is no such database. */
+const openExisting = (name: string, onMissing?: () => void) =>
+  openDB(name, undefined, {
+    upgrade(_, __, ___, transaction) {
+      onMissing?.();
+      transaction.done.catch(() => undefined);
+      transaction.abort();
+    },
+  });
+
 async function readContents(name: string): Promise<Contents> {
   let isThere = true;
   let isOpen = false;
   try {
-    const database = await openDB(name, undefined, {
-      upgrade(_, __, ___, transaction) {
-        isThere = false;
-        transaction.done.catch(() => undefined);
-        transaction.abort();
-      },
+    const database = await openExisting(name, () => {
+      isThere = false;
     });
     isOpen = true;
     try {

@@ -217,6 +217,13 @@ export class Membership {
     this.asked(request, [{ kind: 'config', ...config }]);
   }
 
+  /** This node has all data of a closed one, whose history may have events that no other node knows ([ID-2]). */
+  inherited(request: number, node: NodeId, history: MembershipHistory): void {
+    this.#take(history);
+    const { members, out } = this.#ring;
+    this.asked(request, members.has(node) || out.has(node) ? [{ kind: 'remove', node }] : []);
+  }
+
   /** Adds the facts that a client of this node asks for, and replies once they are stored. */
   asked(request: number, facts: readonly Fact[]): void {
     if (!hasRoomFor(this.#history, facts)) {

@@ -1,0 +1,94 @@
+/** Bugs that show only in short visits ([MEM-31] to [MEM-34]). */
+import type { Change, Mutant } from './mutant.ts';
+
+const changes: readonly Change[] = [
+  {
+    name: 'a guest that is alone with the keeper joins',
+    file: 'membership/lifecycle.ts',
+    find: ' || !this.#isOfUse',
+    replace: '',
+  },
+  {
+    name: 'a reloaded tab is a regular',
+    file: 'uptime.ts',
+    find: 'this.away >= BREAK_MS',
+    replace: 'this.away > 0',
+  },
+  {
+    name: 'a checkpoint forgets the regulars',
+    file: 'ring/fold.ts',
+    find: 'ring.regulars.size > 0 ?',
+    replace: 'ring.regulars.size < 0 ?',
+  },
+  {
+    name: 'regulars put members on probation out',
+    file: 'membership/out-voting.ts',
+    find: 'ring.members.get(node)?.onProbation === true ||',
+    replace: '',
+  },
+  {
+    name: 'regulars put members out in a short visit',
+    file: 'membership/out-voting.ts',
+    find: 'this.#env.visitMs < times.outAfter',
+    replace: 'false',
+  },
+  {
+    name: 'the keeper agrees to remove a regular that it met yesterday',
+    file: 'membership/out-voting.ts',
+    find: 'this.#attendance.unmetFor(node) < ms',
+    replace: 'false',
+  },
+  {
+    name: 'roll calls are forgotten after each visit',
+    file: 'membership/attendance.ts',
+    find: 'nodes: [...this.#absences.values()]',
+    replace: 'nodes: []',
+  },
+  {
+    name: 'roll calls count the time in which the room is not used',
+    file: 'membership/attendance.ts',
+    find: 'Math.min(DAY_MS, ',
+    replace: 'Math.min(Infinity, ',
+  },
+  {
+    name: 'roll calls let any number of guests stay',
+    file: 'membership/attendance.ts',
+    find: 'surplus.has(absence)',
+    replace: 'false',
+  },
+  {
+    name: 'a history with regulars waits for all members',
+    file: 'membership/membership.ts',
+    find: ' || waitsInVain',
+    replace: '',
+  },
+  {
+    name: 'a guest does not stand in for its own write',
+    file: 'coordinator/put.ts',
+    find: ' && this.#isLastStandIn',
+    replace: ' && false',
+  },
+  {
+    name: 'the first put of a visit does not wait for the keeper',
+    file: 'coordinator/put.ts',
+    find: ' && this.#expectsKeptNode(put)',
+    replace: ' && false',
+  },
+  {
+    name: 'a prefix watch waits for owners that a late keeper has never met',
+    file: 'repair/hand-off.ts',
+    find: 'this.#isKept && !expectsMember',
+    replace: 'false && !expectsMember',
+  },
+  {
+    name: 'a short visit adds nothing to the time of the room',
+    file: 'uptime.ts',
+    find: 'Math.max(NOTE.leastMs, ',
+    replace: 'Math.max(most, ',
+  },
+];
+
+export const shortVisits: readonly Mutant[] = changes.map((change) => ({
+  ...change,
+  test: 'sim/scenarios/short-visits.test.ts',
+}));

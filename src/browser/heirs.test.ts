@@ -1,0 +1,66 @@
+/** Heirs with databases of their own. No link opens here, so all data moves within the profile. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { StorageFailure } from '../api/ports.ts';
+import { openStore } from '../store/open-store.ts';
+import { namespaceOf } from './identity/namespace.ts';
+import { silentFor } from './identity/orphans.ts';
+import { IdbStorage } from './indexeddb/storage.ts';
+import { signaling } from './page.fixture.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+afterEach(() => void vi.restoreAllMocks());
+
+const patient = { timeout: 30_000 };
+
+const nodesOf = async (room: string): Promise<number> =>
+  (await indexedDB.databases()).filter(({ name }) => name?.includes(`/${room}/`)).length;
+
+test('[ID-2] an heir without any link takes over all keys and deletions, and removes the closed node', async () => {
+  const options = { room: 'offline', signaling };
+  const closed = await openStore(options);
+  const heir = await openStore(options);
+  // More keys than one page takes, among them an empty value and a long one.
+  const entries = Array.from({ length: 260 }, (_, at) => [`k${at}`, new Uint8Array(at === 1 ? 70_000 : at)] as const);
+  await Promise.all(entries.map(([key, value]) => closed.put(key, value)));
+  await closed.put('deleted', Uint8Array.of(1));
+  await closed.delete('deleted');
+  await closed.close();
+  await expect.poll(() => nodesOf('offline'), patient).toBe(1);
+  await heir.close();
+
+  const again = await openStore(options);
+  const found = await Promise.all(entries.map(([key]) => again.get(key)));
+  expect(found.map(({ values }) => values[0]?.length)).toEqual(entries.map(([, { length }]) => length));
+  expect((await again.get('deleted')).found).toBe('deleted');
+  expect(again.view().members.find(({ id }) => id === closed.view().self.id)?.status).toBe('left');
+  await again.close();
+});
+
+test('[ID-2] the database of a closed tab stays if the disk of its heir refuses the keys', async () => {
+  const options = { room: 'full', signaling };
+  const closed = await openStore(options);
+  const heir = await openStore(options);
+  await closed.put('k', Uint8Array.of(1));
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const { write } = IdbStorage.prototype;
+  vi.spyOn(IdbStorage.prototype, 'write').mockImplementation(async function (this: IdbStorage, batch) {
+    if (batch.writes.some(({ kind }) => kind === 'key'))
+      throw StorageFailure.of(new DOMException('', 'QuotaExceededError'));
+    return write.call(this, batch);
+  });
+  await closed.close();
+  await expect.poll(() => `${warn.mock.calls}`, patient).toContain('could not be handed over yet');
+  expect(await nodesOf('full')).toBe(2);
+  await heir.close();
+});
+
+test('[ID-8] the database of a closed tab tells since when it has had no contact', async () => {
+  const options = { room: 'yesterday', signaling };
+  const closed = await openStore(options);
+  await closed.put('k', Uint8Array.of(1));
+  await closed.close();
+  const day = 86_400_000;
+  const tomorrow = Date.now() + day;
+  vi.spyOn(Date, 'now').mockReturnValue(tomorrow);
+  expect((await silentFor(namespaceOf(options), closed.view().self.id)) / day).toBeCloseTo(1);
+});

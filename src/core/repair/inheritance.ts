@@ -1,0 +1,51 @@
+/**
+ * Merges keys and reaped records from the database of a closed tab into this node's replica ([ID-2]). Anti-entropy then brings the
+ * keys to their owners. The invariant: a request is `done` only when the disk has all of it durably, since the
+ * other database is then deleted.
+ * Tests: src/browser/heirs.test.ts.
+ */
+import type { ClientRequest, InheritedState } from '../client-requests.ts';
+import type { Environment } from '../environment.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { Forgetting } from './forgetting.ts';
+
+/** Merges a state. Returns the write that stores it, if any. */
+type Merge = (state: InheritedState) => number | undefined;
+
+export class Inheritance {
+  readonly #env: Environment;
+  readonly #replica: Replica;
+  readonly #forgetting: Forgetting;
+  readonly #merge: Merge;
+  /** By request, the writes that it waits for. */
+  readonly #waiting = new Map<number, Set<number>>();
+
+  constructor(env: Environment, replica: Replica, forgetting: Forgetting, merge: Merge) {
+    this.#env = env;
+    this.#replica = replica;
+    this.#forgetting = forgetting;
+    this.#merge = merge;
+  }
+
+  request(id: number, { states, reaped }: Extract<ClientRequest, { kind: 'inherit' }>): void {
+    if (this.#env.leaves) return this.#env.out.reply(id, { kind: 'failed', error: 'closed' });
+    const replica = this.#replica;
+    if (replica.reaped.add(reaped)) this.#forgetting.purge();
+    const writes = [...states.map(this.#merge), replica.reaped.save(true), replica.flush()];
+    this.#waiting.set(id, new Set(writes.filter((write) => write !== undefined)));
+  }
+
+  writeEnded(write: number, complete: boolean): void {
+    for (const [id, writes] of this.#waiting) {
+      if (!writes.delete(write) || (complete && writes.size > 0)) continue;
+      this.#waiting.delete(id);
+      this.#env.out.reply(id, complete ? { kind: 'done' } : { kind: 'failed', error: 'storage' });
+    }
+  }
+
+  /** Storage was opened again: writes on their way to the old one are void. */
+  clear(): void {
+    for (const id of this.#waiting.keys()) this.#env.out.reply(id, { kind: 'failed', error: 'storage' });
+    this.#waiting.clear();
+  }
+}
