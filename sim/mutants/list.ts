@@ -15,6 +15,7 @@ import { reaped } from './reaped.ts';
 import { relays } from './relays.ts';
 import { repair } from './repair.ts';
 import { ring } from './ring.ts';
+import { shortVisits } from './short-visits.ts';
 import { storage } from './storage.ts';
 import { versions } from './versions.ts';
 import { writers } from './writers.ts';
@@ -35,6 +36,7 @@ export const mutants: readonly Mutant[] = [
   ...presence,
   ...writers,
   ...kept,
+  ...shortVisits,
   ...batching,
   ...pages,
   ...collections,

@@ -37,10 +37,10 @@ export interface RingConfig {
   reapMemoryMs: number;
   /**
    * A node that no other node has heard from for this time is out: others take over its data until it is back. Default 10 minutes; 0: never.
-   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6], [MEM-20]).
+   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6], [MEM-20]). In a room of short visits, members wait longer ([MEM-33]).
    */
   outAfterMs: number;
-  /** A node that no other node has heard from for this time is removed for good; 0, the default: never ([MEM-11]). */
+  /** A node that no other node has heard from for this time is removed. 0, the default: after up to 30 days of the room's use ([MEM-34]). */
   removeAfterMs: number;
   /** Another tab of the profile hands over the data of a tab that was closed for this time; default 30 s, 0: never ([ID-2]). */
   heirAfterMs: number;

@@ -105,7 +105,7 @@ export interface Times {
   readonly alive: number;
   /** If no node has heard of a member for this long, it is out: others make its copies again. 0: never ([MEM-6]). */
   readonly outAfter: number;
-  /** If no node has heard of a member for this long, it is removed. 0: never ([MEM-11]). */
+  /** If no node has heard of a member for this long, it is removed. 0: roll calls decide ([MEM-34]). */
   readonly removeAfter: number;
   /** If the tab of a node was closed for this long, another tab of its profile hands its data over. 0: never ([ID-2]). */
   readonly heirAfter: number;

@@ -148,6 +148,11 @@ export class Environment {
     return this.#sources.uptime.hasReturned;
   }
 
+  /** Whether this run may last only seconds. A node that joins at once means to stay, but the keeper's nodes close with their tabs. */
+  get mayCloseSoon(): boolean {
+    return this.options.join !== 'now' || this.isKept(this.self) || this.hasReturned;
+  }
+
   /**
    * N, or the number of nodes in the room if it has fewer: members, and nodes that no
    * link reaches. So a node that is cut off does not call a single copy enough ([PUT-12]).

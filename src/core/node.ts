@@ -305,7 +305,7 @@ export class RingNode {
         again(env.times.syncInterval);
         return this.#reactions.compareAll();
       case 'alive':
-        again(this.#parts.uptime.notePause(env.now, env.times.alive));
+        again(env.mayCloseSoon ? this.#parts.uptime.notePause(env.now, env.times.alive) : env.times.alive);
         return this.#reactions.noteAlive();
       case 'scrub':
         return env.timers.at(scrub.tick(), timer);

@@ -344,7 +344,7 @@ export class Reactions {
     this.tryJoin();
     handOff.dropHandedOver();
     // A node that is closed in its first minute must know at its next opening that it has its data.
-    if (handOff.hasFilledAll || hasCalledRoll) this.noteAlive();
+    if (handOff.hasFilledAll || (hasCalledRoll && this.#parts.env.mayCloseSoon)) this.noteAlive();
     this.#raiseAlarms();
   }
 

@@ -31,5 +31,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   5: '44bc6fb4d2c2a39a',
   6: 'b41f2eee3459fb67',
   7: '84b77df1576d8224',
-  8: 'eb5d0284ffb2e044',
+  8: '49e2f755bab5ae7c',
 };

@@ -60,7 +60,8 @@ export class Scrub {
     if (!this.#replica.isOpen || this.#values.isReading || this.#reading > 0) return again;
     if (!this.#hasBegun && this.#env.hasReturned) this.#beginAnywhere();
     if (this.#left === undefined) {
-      if (now < this.#nextPass) return this.#hasBegun ? this.#nextPass : again;
+      // In its first moment, a node does not know yet how long it was away.
+      if (now < this.#nextPass) return this.#env.visitMs === 0 ? again : this.#nextPass;
       this.#hasBegun = true;
       this.#left = this.#replica.keys();
       this.#nextPass = now + PASS_SLICES * this.#env.times.scrub;
