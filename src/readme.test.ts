@@ -200,6 +200,27 @@ test('a block of the guide counts as an excerpt only while its example has the s
   expect(blocksIn(pageWith('export default { plugins: [] };\n'))).toHaveLength(1);
 });
 
+test('the example of a held prefix in the guide begins with what is on the device', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const openStore = openAlone;
+  const { holdPrefix, releasePrefix } = tabring;
+
+  // example begins
+  const store = await openStore({ room: 'cellar', signaling: 'ws://127.0.0.1:7420', codec: json<string>() });
+  await holdPrefix(store, 'rack/'); // lasts through reloads
+  await store.put('rack/1', 'rum');
+
+  for await (const { changes } of store.watchPrefix('rack/', { hold: true })) {
+    console.log([...changes.keys()]); // the first result has what is on this device
+    break;
+  }
+  await releasePrefix(store, 'rack/'); // each key goes when its owners have it
+  await store.close();
+  // example ends
+
+  expect(log.mock.calls).toEqual([[['rack/1']]]);
+});
+
 test('the example of a prefix watch in the guide ends with the whole list', async () => {
   const openStore = openAlone;
 

@@ -86,8 +86,8 @@ const ofHolds: readonly Change[] = [
   {
     name: 'hold: a delivered hint leaves its holder',
     file: 'repair/hints.ts',
-    find: 'this.#env.holds(key)',
-    replace: 'false',
+    find: 'drop(key, this.#env.holds(key))',
+    replace: 'drop(key)',
   },
   {
     name: 'hold: owners are not refilled',

@@ -267,3 +267,47 @@ test('[KEY-9] [HOLD-8] a kept node gets no held hint again, and lists only the r
   cluster.wait(100);
   expect(listOfKept()).toEqual({ sent: 30, keys });
 });
+
+test('[HOLD-10] a visitor that has only read leaves while the owners are away', () => {
+  const cluster = new Cluster(5, { join: 'auto' });
+  fill(cluster, 10);
+  const visitor = cluster.world.addHost();
+  cluster.world.start(visitor);
+  cluster.until(() => visitor.joined, 'the tab to open');
+  holder(cluster, visitor).until('live');
+  expect([cluster.view(visitor).self.visits, storedBy(visitor)]).toEqual([true, 10]);
+  for (const host of cluster.except(visitor)) cluster.world.stop(host, 'close');
+  expect(cluster.answer(visitor, { kind: 'leave' })).toEqual({ kind: 'done' });
+});
+
+test('[HOLD-3] the watcher of a shorter prefix gets a key that a holder has from elsewhere', () => {
+  const cluster = new Cluster(5);
+  const { spare, outsider } = cluster.roles(key);
+  const { context } = cluster.put(spare, 'other', 'tea');
+  meet(cluster, spare, outsider);
+  holder(cluster, spare);
+  const watcher = new PrefixWatcher(cluster, outsider, 'to', [], true).until('offline');
+  const live = context.live.map(({ dot }) => ({ dot, size: 1, time: 0, value: Uint8Array.of(65) }));
+  cluster.answer(spare, { kind: 'hold', prefix, states: [{ key, seen: context.seen, live }] });
+  watcher.shows(['todo/a=A'], 6000);
+});
+
+test('[HOLD-4] a visitor in a crowd does not read a value from a resting hold after its delete is forgotten', () => {
+  const crowd = new SmallCrowd(4, { times: { day: 5000, reapMemory: 5000, alive: 1000 } });
+  crowd.keepVisiting();
+  const { visitor } = crowd;
+  crowd.put(crowd.host(0), key, 'tea', { w: 3 });
+  holder(crowd, visitor).until('live').close();
+  crowd.wait(2000);
+  replace(crowd, crowd.host(0), key, undefined);
+  crowd.until(() => crowd.owners(key).every(({ disk }) => !disk.entry(key)), 'the forgetting', 120_000);
+  expect([storedBy(visitor), crowd.get(visitor, key).siblings]).toEqual([1, []]);
+});
+
+test('[PREFIX-9] a prefix that is too large to watch is released', () => {
+  const cluster = new Cluster(3, { limits: { prefixKeys: 5 } });
+  fill(cluster, 10);
+  const watcher = holder(cluster, cluster.host(0));
+  cluster.until(() => watcher.refusal === 'size', 'the refusal');
+  expect(cluster.host(0).core?.env.holds(key)).toBe(false);
+});

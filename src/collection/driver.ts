@@ -75,14 +75,20 @@ export class CollectionDriver {
     const isMissing = (): boolean =>
       !this.model.items.has(id) && this.model.siblingsOf(id).length === 0 && !signal.aborted;
     while (isMissing() && this.#status === 'loading') await this.#news();
-    // The item is on its way through the replica, or has just been deleted.
-    let isExpected = values.length > 0;
-    const arrival = async (): Promise<void> => {
-      while (isExpected && isMissing()) await this.#news();
+    // The item is on its way through the replica, or has just been deleted. While further items come, it may be among them.
+    for (let size = -1; values.length > 0 && isMissing() && this.model.items.size > size; ) {
+      size = this.model.items.size;
+      await this.#whileTrue(isMissing, limits.diskMs);
+    }
+  }
+
+  async #whileTrue(condition: () => boolean, ms: number): Promise<void> {
+    let isLate = false;
+    const wait = async (): Promise<void> => {
+      while (!isLate && condition()) await this.#news();
     };
-    await withTimeout(limits.diskMs, arrival(), () => undefined);
-    isExpected = false;
-    return versions;
+    await withTimeout(ms, wait(), () => undefined);
+    isLate = true;
   }
 
   #news(): Promise<void> {

@@ -69,7 +69,7 @@ export function compose(options: NodeOptions) {
     ...peers,
     uptime,
     replica,
-    holds: { prefixOf: (key) => holds.prefixOf(key) },
+    holds: { prefixOf: (key) => holds.prefixOf(key), isHandedOver: () => holds.isHandedOver },
   } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const refusing = new RefusingPeers(env);

@@ -37,7 +37,7 @@ export interface Sources {
     readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
   };
-  readonly holds: { prefixOf(key: string): string | undefined };
+  readonly holds: { prefixOf(key: string): string | undefined; isHandedOver(): boolean };
   readonly crowd: {
     readonly isOn: boolean;
     readonly isVisitor: boolean;
@@ -205,6 +205,11 @@ export class Environment {
   /** Whether this node holds a prefix of the key, whoever owns the key ([HOLD-1]). */
   holds(key: string): boolean {
     return this.heldPrefixOf(key) !== undefined;
+  }
+
+  /** Whether the held keys no longer keep this node from leaving. */
+  get hasHandedOverHeld(): boolean {
+    return this.#sources.holds.isHandedOver();
   }
 
   heldPrefixOf(key: string): string | undefined {

@@ -78,13 +78,14 @@ async function leaveWhileAdvancing(store: Store<unknown>): Promise<boolean> {
     () => true,
     () => false,
   );
-  let fewest = store.view().keys;
+  let before = store.view().keys;
   for (;;) {
     const hasLeft = await withTimeout<boolean | undefined>(stalledMs, leaving, () => undefined);
     if (hasLeft !== undefined) return hasLeft;
     const { keys } = store.view();
-    if (keys >= fewest) return false;
-    fewest = keys;
+    // The number first rises if the node has held keys, which it then hands over too.
+    if (keys === before) return false;
+    before = keys;
   }
 }
 

@@ -190,7 +190,9 @@ export function readersOf(env: Environment, key: string): Fanout {
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
   // A visitor is in no preference list, and may keep writes for absent owners.
   const isKeeper = !env.ring.members.has(env.self) && env.partitionsOutsideTrees().includes(partition);
-  const former = [...env.holders(partition), ...(isKeeper || env.holds(key) ? [env.self] : [])];
+  // A hold rests in a visitor of a crowd, and may have values that were deleted long ago. The home has the present ones.
+  const isHolder = env.holds(key) && env.home === undefined;
+  const former = [...env.holders(partition), ...(isKeeper || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }

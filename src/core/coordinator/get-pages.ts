@@ -72,7 +72,7 @@ export class GetPages implements CallOwner {
     const { self, ring } = env;
     const partition = env.partitionOf(key);
     const { primaries } = env.preference(partition);
-    const holdsForOthers = !primaries.includes(self) && this.#replica.entryOf(key) !== undefined;
+    const holdsForOthers = !primaries.includes(self) && this.#replica.ringEntry(key) !== undefined;
     if (holdsForOthers || env.holders(partition).length > 0) return undefined;
     const isReady = (node: NodeId): boolean => this.#takesPages(node) && !this.#gets.latencies.isLate(node);
     const owners = primaries.slice(0, ring.n).filter(isReady);

@@ -20,7 +20,7 @@ export interface ViewedHold {
   status(): PrefixStatus;
   later(work: () => void): void;
   began(): void;
-  ended(): void;
+  ended(isTooLarge: boolean): void;
 }
 
 export class HeldView implements PrefixView {
@@ -58,9 +58,9 @@ export class HeldView implements PrefixView {
     this.#hold.began();
   }
 
-  end(): void {
+  end(isTooLarge: boolean): void {
     this.#toRead.clear();
-    this.#hold.ended();
+    this.#hold.ended(isTooLarge);
   }
 
   takeChanged(): string[] {

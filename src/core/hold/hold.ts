@@ -64,7 +64,7 @@ export class Hold implements ReplicaSink {
   }
 
   /** `ended` is called when the client has ended its watch. */
-  view(listener: ViewListener, ended: () => void): HeldView {
+  view(listener: ViewListener, ended: ViewedHold['ended']): HeldView {
     const { env, replica, watches } = this.#parts;
     const viewed: ViewedHold = {
       feed: this.#feed,
@@ -76,9 +76,9 @@ export class Hold implements ReplicaSink {
         this.#views.add(view);
         this.update();
       },
-      ended: () => {
+      ended: (isTooLarge) => {
         this.#views.delete(view);
-        ended();
+        ended(isTooLarge);
       },
     };
     const view = new HeldView(env, replica, viewed, listener);
@@ -108,9 +108,9 @@ export class Hold implements ReplicaSink {
     return this.#feed.buckets;
   }
 
-  /** A node that leaves hands its keys over, and takes no further ones. */
+  /** A member that leaves hands its keys over, and takes no further ones. */
   get isReady(): boolean {
-    return this.#feed.isReady && !this.#parts.env.leaves;
+    return this.#feed.isReady && this.#parts.env.holds(this.#watch.prefix);
   }
 
   get isRefusing(): boolean {
@@ -162,7 +162,7 @@ export class Hold implements ReplicaSink {
   *restore(): SlicedWork {
     for (const { shown } of this.#views) {
       for (const [key, state] of shown.states()) {
-        if (!this.#parts.env.leaves && lacks(this.context(key), state)) this.#parts.merge(key, state);
+        if (this.#parts.env.holds(key) && lacks(this.context(key), state)) this.#parts.merge(key, state);
         yield;
       }
     }

@@ -1,10 +1,11 @@
 /**
  * The prefixes that this node holds ([HOLD-1]). A hold lasts through restarts, until the client releases it.
  *
- * The invariant: a held key leaves the disk only as any other key does, when its owners have committed it ([HOLD-5]). An entry is
+ * The invariant: a released key leaves the disk only as any other key does, when its owners have committed it ([HOLD-5]). An entry is
  * `heldOnly` while the node has no other reason to keep it. Such an entry is in no Merkle tree, and counts for no quorum ([HOLD-4]).
  * Scenarios: sim/scenarios/holds.test.ts. docs/decisions/holding.md has the reasons.
  */
+import { backoff } from '../backoff.ts';
 import type { HoldRequest } from '../client-requests.ts';
 import type { PrefixView, ViewListener } from '../prefix/prefix-clients.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
@@ -18,6 +19,9 @@ interface Parts extends HoldParts {
   /** Writes the node's note, with `toStore`. */
   note(): void;
 }
+
+/** In ms. A disk that is nearly full takes the node's small notes, and refuses the same keys again. */
+const RESTORE_PAUSE = { least: 1000, most: 60_000 };
 
 /** A reply that waits for a write. */
 interface Wait {
@@ -37,6 +41,10 @@ export class Holds {
   #isDiskBehind = false;
   /** The number of values that the disk had lost by then. */
   #losses = 0;
+  /** When the holds may next make up for it, and how often they have done so in a row. */
+  #restore = { at: 0, retries: 0 };
+  /** Whether this node was in the ring when it began to leave. */
+  #leavesRing: boolean | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -44,9 +52,22 @@ export class Holds {
 
   /** A held prefix of the key, if there is one. */
   prefixOf(key: string): string | undefined {
-    if (this.#parts.env.leaves) return undefined;
+    if (this.#releasesAll) return undefined;
     for (const prefix of this.#holds.keys()) if (key.startsWith(prefix)) return prefix;
     return undefined;
+  }
+
+  /** A member that leaves hands its held keys over as it does all others: it may have acknowledged them as an owner. */
+  get #releasesAll(): boolean {
+    const { leaves, ring, self } = this.#parts.env;
+    if (leaves) this.#leavesRing ??= ring.known.has(self);
+    return leaves && this.#leavesRing === true;
+  }
+
+  /** Whether this node may leave. A visitor refills the nodes within reach, and waits for no absent one ([HOLD-10]). */
+  get isHandedOver(): boolean {
+    const { heldOnly, isRefusing } = this.#parts.replica;
+    return this.#releasesAll ? heldOnly.size === 0 || isRefusing : !this.isCatchingUp;
   }
 
   /** Whether a hold has yet to compare with a source, or has keys on their way from or to one. */
@@ -74,7 +95,10 @@ export class Holds {
   // Clients
 
   view(prefix: string, listener: ViewListener): PrefixView {
-    return this.#use(prefix).view(listener, () => this.#endReleased());
+    return this.#use(prefix).view(listener, (isTooLarge) => {
+      if (isTooLarge) this.#lasting = this.#lasting.filter((each) => each !== prefix);
+      this.#endReleased();
+    });
   }
 
   /** Replies when the hold and the states are on disk. */
@@ -159,7 +183,9 @@ export class Holds {
     const { env, replica, note } = this.#parts;
     for (const wait of this.#waits) if (env.now >= wait.until) this.#endWait(wait, false);
     const isBehind = this.#isDiskBehind || this.#losses !== replica.losses.count;
-    if (!isBehind || !replica.isOpen || replica.isRefusing) return;
+    if (!isBehind || !replica.isOpen || replica.isRefusing || env.now < this.#restore.at) return;
+    const retries = env.now < this.#restore.at + RESTORE_PAUSE.most ? this.#restore.retries + 1 : 0;
+    this.#restore = { at: env.now + backoff(RESTORE_PAUSE, retries), retries };
     this.#isDiskBehind = false;
     this.#losses = replica.losses.count;
     if (this.#holds.size > 0) note();

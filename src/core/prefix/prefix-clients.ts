@@ -22,7 +22,8 @@ export interface PrefixView {
   begin(): void;
   takeChanged(): readonly string[];
   wrote(key: string, write: KeyState<Version>): void;
-  end(): void;
+  /** A prefix that is too large to watch is released, or the node would go on fetching it. */
+  end(isTooLarge: boolean): void;
 }
 
 export interface ViewListener {
@@ -85,10 +86,10 @@ export class PrefixClients {
     };
   }
 
-  unwatch(id: number): void {
+  unwatch(id: number, isTooLarge = false): void {
     const client = this.#clients.get(id);
     this.#clients.delete(id);
-    client?.view.end();
+    client?.view.end(isTooLarge);
   }
 
   /** A write of this node's client is on some node's disk. Watchers get it before the client gets its receipt ([PREFIX-8]). */
@@ -119,7 +120,7 @@ export class PrefixClients {
   }
 
   #refuse(id: number, why: PrefixRefusal): void {
-    this.unwatch(id);
+    this.unwatch(id, why === 'size');
     this.#env.out.reply(id, { kind: 'prefix-refused', why });
   }
 }

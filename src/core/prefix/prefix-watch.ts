@@ -162,7 +162,7 @@ export class PrefixWatch {
 
   #refill(source: Source, key: string, theirs: KeyState<Told>): void {
     const sink = this.#sink;
-    if (sink.kind !== 'replica' || source.isHolder) return;
+    if (sink.kind !== 'replica' || (source.isHolder && !this.#env.leaves)) return;
     const own = sink.context(key);
     // A home's watch keeps fewer deletions than a replica, so only its versions count.
     const isLacking = source.isHome

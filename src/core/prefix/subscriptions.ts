@@ -173,10 +173,11 @@ export class Subscriptions {
    * If each holder pushed each write, a write would cost a message for each pair of tabs ([HOLD-8]). A watcher that has missed the
    * owners' messages finds the key by the checksum, unless it is of an earlier build. This node's own hold needs no key.
    */
-  #toPush({ node, holds }: Subscriber, keys: readonly string[], held: readonly string[]): readonly string[] {
+  #toPush({ node, holds, topic }: Subscriber, keys: readonly string[], held: readonly string[]): readonly string[] {
     const isOwn = node === this.#env.self;
     if (isOwn && holds) return [];
-    return isOwn || holds === undefined ? [...keys, ...held] : keys;
+    // If this node holds only a part of the watched prefix, no checksum covers the keys.
+    return isOwn || holds === undefined || !this.#env.holds(topic.prefix) ? [...keys, ...held] : keys;
   }
 
   #changed(subscriber: Subscriber, keys: readonly string[]): void {

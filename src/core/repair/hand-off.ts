@@ -365,13 +365,15 @@ export class HandOff {
     if (this.#isHandedOver(partition)) return forest.allKeys(partition);
     const present = env.preference(partition).primaries.filter((peer) => env.isUsable(peer));
     if (present.length === 0 || present.some((peer) => this.#isUncovered(peer, partition))) return [];
-    return forest.allKeys(partition).filter((key) => env.holds(key));
+    // With other keys, the partition stays as it is, so that this node can still vouch for all of it ([GET-13]).
+    const keys = forest.allKeys(partition);
+    return keys.every((key) => env.holds(key)) ? keys : [];
   }
 
   /** Whether other nodes have all that is here, even if this node's disk refuses to delete it. */
   get hasHandedOverAll(): boolean {
     return (
-      this.#replica.heldOnly.size === 0 &&
+      this.#env.hasHandedOverHeld &&
       this.#env.partitionsOutsideTrees().length === 0 &&
       this.#env.extras().every((partition) => this.#isHandedOver(partition))
     );
