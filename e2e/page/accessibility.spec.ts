@@ -1,8 +1,11 @@
 /** The page's scenes for people who use no mouse, have the page read out, choose its colours, or want no motion. */
 import { expect, type Page } from '@playwright/test';
+import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { fixtures } from '../../web/fixtures/fixtures.ts';
 import { problemsOf } from '../support/accessibility.ts';
-import { test } from '../support/fixtures.ts';
+import { pageFolder, test } from '../support/fixtures.ts';
+
+const screens = { light: { width: 1280, height: 800 }, dark: { width: 390, height: 844 } };
 
 async function show(page: Page, address: string, scene: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -55,20 +58,32 @@ function holdHighlights(): void {
   };
 }
 
-for (const scene of Object.keys(fixtures)) {
-  test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, async ({
-    page,
-    server,
-  }) => {
-    await show(page, server.url, scene);
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize(colorScheme === 'light' ? { width: 1280, height: 800 } : { width: 390, height: 844 });
-      expect(await problemsOf(page)).toEqual([]);
-    }
-    expect(await missedByTab(page)).toEqual([]);
+test.describe('each scene', () => {
+  // The scenes share one page. After a failure, the next test gets a new one.
+  let server: RunningServer;
+  let page: Page;
+  test.beforeAll(async ({ browser }) => {
+    server = await startServer({ dist: pageFolder() });
+    page = await browser.newPage({ serviceWorkers: 'block' });
   });
-}
+  test.afterAll(async () => {
+    await page.close();
+    await server.close();
+  });
+
+  for (const scene of Object.keys(fixtures)) {
+    test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, async () => {
+      await page.setViewportSize(screens.light);
+      await show(page, server.url, scene);
+      for (const colorScheme of ['light', 'dark'] as const) {
+        await page.emulateMedia({ colorScheme });
+        await page.setViewportSize(screens[colorScheme]);
+        expect(await problemsOf(page)).toEqual([]);
+      }
+      expect(await missedByTab(page)).toEqual([]);
+    });
+  }
+});
 
 test('a highlighted line of the cart stays readable if the colours turn dark meanwhile', async ({ page, server }) => {
   await page.addInitScript(holdHighlights);

@@ -8,7 +8,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { type Browser, chromium, expect, type Page } from '@playwright/test';
-import { test } from '../support/fixtures.ts';
+import { type RunningServer, startServer } from '../../signaling-server/server.ts';
+import { fixtures } from '../../web/fixtures/fixtures.ts';
+import { pageFolder, test } from '../support/fixtures.ts';
 import { launchOptions } from '../support/launch.ts';
 
 // The pictures are of the whole Chromium, and its headless shell draws differently.
@@ -105,37 +107,44 @@ async function setLook(page: Page, look: keyof typeof looks): Promise<void> {
 
 const pictureOf = (page: Page): Promise<Buffer> => page.screenshot({ scale: 'device', animations: 'disabled' });
 
-test('each scene looks like its picture, and none scrolls sideways, also on small phones and with large letters', async ({
-  browser,
-  server,
-}) => {
-  // Over 200 pictures, while another test has one of two processors.
-  test.setTimeout(600_000);
-  const page = await openGallery(browser, server.url);
-  for (const scene of await scenesOf(page)) {
-    await page.setViewportSize(looks.desk);
-    await show(page, scene);
-    for (const look of ['desk', 'phone'] as const) {
-      await setLook(page, look);
-      for (const colorScheme of ['light', 'dark'] as const) {
-        await page.emulateMedia({ colorScheme });
-        await page.clock.runFor(100);
-        const picture = await pictureOf(page);
-        for (const may of [tolerance, tint])
-          expect.soft(picture).toMatchSnapshot(`${scene}-${look}-${colorScheme}.png`, may);
+test.describe('each scene', () => {
+  // The scenes share one page. After a failure, the next test gets a new one.
+  let server: RunningServer;
+  let page: Page;
+  test.beforeAll(async ({ browser }) => {
+    server = await startServer({ dist: pageFolder() });
+    page = await openGallery(browser, server.url);
+  });
+  test.afterAll(async () => {
+    await page.close();
+    await server.close();
+  });
+
+  for (const scene of Object.keys(fixtures)) {
+    test(`looks like its pictures, and does not scroll sideways on small phones or with large letters: ${scene}`, async () => {
+      await page.setViewportSize(looks.desk);
+      await show(page, scene);
+      for (const look of ['desk', 'phone'] as const) {
+        await setLook(page, look);
+        for (const colorScheme of ['light', 'dark'] as const) {
+          await page.emulateMedia({ colorScheme });
+          await page.clock.runFor(100);
+          const picture = await pictureOf(page);
+          for (const may of [tolerance, tint])
+            expect.soft(picture).toMatchSnapshot(`${scene}-${look}-${colorScheme}.png`, may);
+        }
       }
-    }
-    for (const [width, letters] of narrow) {
-      await page.setViewportSize({ width, height: 640 });
-      await page.evaluate((letters) => (document.documentElement.style.fontSize = letters), letters);
-      await page.clock.runFor(100);
-      // After a page is made narrower, it may need a frame to follow.
-      const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-      await softly.poll(excess, `pixels that ${scene} is too wide at ${width} px`).toBeLessThanOrEqual(0);
-    }
-    await page.evaluate(() => (document.documentElement.style.fontSize = ''));
+      for (const [width, letters] of narrow) {
+        await page.setViewportSize({ width, height: 640 });
+        await page.evaluate((letters) => (document.documentElement.style.fontSize = letters), letters);
+        await page.clock.runFor(100);
+        // After a page is made narrower, it may need a frame to follow.
+        const excess = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+        await softly.poll(excess, `pixels that ${scene} is too wide at ${width} px`).toBeLessThanOrEqual(0);
+      }
+      await page.evaluate(() => (document.documentElement.style.fontSize = ''));
+    });
   }
-  await page.close();
 });
 
 test('a label that has moved is noticed, and letters that another machine draws differently are not', async ({
