@@ -62,6 +62,20 @@ test('[COLL-2] a collection opens with all of many items, also under a new secre
   expect(await idsAtOpening(await open({ room: 'secret', secret }))).toHaveLength(600);
 });
 
+test('[STO-7] a collection opens without a read for each small item', async () => {
+  const first = await open({ room: 'preloaded' });
+  await fill(first, 20);
+  await (await openCollection(first, 'todo/')).set('large', { text: 'x'.repeat(1000) });
+  await first.put('plain', Uint8Array.of(1));
+  await first.close();
+  const get = vi.spyOn(IDBObjectStore.prototype, 'get');
+  const again = await open({ room: 'preloaded' });
+  expect(await idsAtOpening(again)).toHaveLength(21);
+  await again.get('plain');
+  const keys = get.mock.calls.map(([key]) => key).filter((key) => /^(todo\/\w+|plain)$/.test(String(key)));
+  expect(new Set(keys)).toEqual(new Set(['todo/large', 'plain']));
+});
+
 const pageEvents = ['visibilitychange', 'beforeunload', 'pagehide'];
 
 test.each(pageEvents)('[COLL-12] a page sends its edits at once at %s', async (type) => {

@@ -101,8 +101,14 @@ export interface Absence {
   readonly ms: number;
 }
 
+/** An entry as an opening reads it. */
+export interface OpenedEntry extends Entry {
+  /** Values that the storage has read along with the entry, by the names of their dots. The node then need not ask for them. */
+  readonly preloaded?: ReadonlyMap<string, Uint8Array>;
+}
+
 /** The stored entries of some keys. */
-export type StoredEntries = readonly (readonly [key: string, entry: Entry])[];
+export type StoredEntries = readonly (readonly [key: string, entry: OpenedEntry])[];
 
 /** The contents of the storage when it was opened. `epoch` counts the openings, including this one. */
 export interface Opened {

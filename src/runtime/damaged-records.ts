@@ -1,7 +1,7 @@
 /** The contents of a database without damaged records ([STO-14]). */
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
-import type { Entry, Found, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
+import type { Entry, Found, OpenedEntry, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
 import { isKey, soundAlive, soundEntry, soundShard, soundValue } from '../wire/stored.ts';
 import { soundHistory } from '../wire/valid-history.ts';
 
@@ -42,16 +42,22 @@ async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): Asy
 
 /** Checks so few in a task that a page with 100,000 keys does not stand still ([OVR-5]). */
 async function soundEntries(entries: StoredEntries, lost: Lost): Promise<StoredEntries> {
-  const sound: [key: string, entry: Entry][] = [];
+  const sound: [key: string, entry: OpenedEntry][] = [];
   for (let from = 0; from < entries.length; from += atOnce) {
     if (from > 0) await nextTask();
     for (const [key, stored] of entries.slice(from, from + atOnce)) {
       const entry = isKey(key) ? soundEntry(stored) : undefined;
-      if (entry !== undefined) sound.push([key, entry]);
+      if (entry !== undefined) sound.push([key, withPreloaded(entry, stored)]);
     }
   }
   if (sound.length < entries.length) lost(entries.length - sound.length);
   return sound;
+}
+
+/** If a value is damaged, none is preloaded. The read that follows then finds the loss. */
+function withPreloaded(entry: Entry, { preloaded }: OpenedEntry): OpenedEntry {
+  const isSound = preloaded instanceof Map && [...preloaded.values()].every((value) => value instanceof Uint8Array);
+  return isSound ? { ...entry, preloaded } : entry;
 }
 
 export function soundFound({ entry, values }: Found): Found {

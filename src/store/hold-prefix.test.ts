@@ -32,6 +32,7 @@ test('[HOLD-1] [HOLD-4] a holder that returns alone reads its prefix, and claims
   const alone = await visit(new MemoryHub(), disk);
   expect(await within(alone.get('cart/1'))).toMatchObject({ values: [['tea', 'jam']], quorum: 'under' });
   expect(await valuesIn(alone, 'other')).toEqual([]);
+  expect((await within(alone.keys()[Symbol.asyncIterator]().next())).value).toBe('cart/1');
   const watched = await within(alone.watch('cart/1')[Symbol.asyncIterator]().next());
   expect(watched.value.values).toEqual([['tea', 'jam']]);
   const listed = await within(alone.watchPrefix('cart/', { hold: true })[Symbol.asyncIterator]().next());

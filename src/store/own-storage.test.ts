@@ -48,3 +48,19 @@ test.each([
   read.mockRestore();
   expect((await within(got)).values).toEqual([['tea']]);
 });
+
+test.each([
+  ['is no bytes', (bytes: Uint8Array) => [...bytes].fill(0)],
+  ['has another length', (bytes: Uint8Array) => bytes.subarray(1)],
+])('[STO-4] if a preloaded value %s, the node reads it', async (_, damaged) => {
+  const disk = newDisk();
+  const first = await openedOn(new MemoryStorage(disk));
+  await within(first.put('cart', ['tea']));
+  await within(first.close());
+  for (const stored of disk.keys.values()) {
+    const preloaded = new Map([...stored.values].map(([name, bytes]) => [name, damaged(bytes)]));
+    Object.assign(stored, { entry: { ...stored.entry, preloaded } });
+  }
+  const store = await openedOn(new MemoryStorage(disk));
+  expect((await within(store.get('cart'))).values).toEqual([['tea']]);
+});

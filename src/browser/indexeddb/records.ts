@@ -6,9 +6,10 @@ import { type DBSchema, type IDBPDatabase, type IDBPTransaction, unwrap } from '
 import type { Stored } from '../../api/ports.ts';
 import { dotName, isStoreId } from '../../core/ids.ts';
 import type { MembershipHistory } from '../../core/ring/history.ts';
-import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
+import type { Alive, Entry, Found, OpenedEntry, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
 import { randomId } from '../../runtime/random-id.ts';
+import { soundAlive } from '../../wire/stored.ts';
 
 export interface Schema extends DBSchema {
   meta: {
@@ -64,13 +65,16 @@ export async function commit(transaction: IDBTransaction, batches: readonly Writ
   await ended;
 }
 
-/** Reads all but the values, and takes the next epoch. */
+/** Reads all entries and the small values of held prefixes, and takes the next epoch. */
 export async function readAll(database: Database): Promise<Stored> {
   const identity = takeEpoch(database);
-  // It is awaited when there is something to read, which may fail sooner.
-  identity.catch(() => undefined);
+  // A failure is thrown below, unless a read fails sooner.
+  const holds = identity.then(
+    ({ alive }) => soundAlive(alive)?.holds ?? [],
+    () => [],
+  );
   const reaped = readShards(database);
-  const pages = readPages(database);
+  const pages = readPages(database, holds);
   const entries: Entries = [];
   while (entries.length < keysAtOnce) {
     const { value, done } = await pages.next();
@@ -108,10 +112,10 @@ async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
   return { storeId, epoch, history: Array.isArray(history) ? history : [], ...known };
 }
 
-type Entries = [key: string, entry: Entry][];
+type Entries = [key: string, entry: OpenedEntry][];
 
 /** Reads all entries in the order of their keys. A page's keys arrive long before its records, so the next page is requested meanwhile. */
-async function* readPages(database: Database): AsyncGenerator<Entries, void> {
+async function* readPages(database: Database, holds: Promise<readonly string[]>): AsyncGenerator<Entries, void> {
   let page: Promise<Entries> | undefined;
   for (let after: string | undefined; ; ) {
     const range = after === undefined ? undefined : IDBKeyRange.lowerBound(after, true);
@@ -119,7 +123,7 @@ async function* readPages(database: Database): AsyncGenerator<Entries, void> {
     transaction.done.catch(() => undefined);
     const keys = transaction.store.getAllKeys(range, pageLength);
     const records = transaction.store.getAll(range, pageLength);
-    const next = Promise.all([keys, records]).then(entriesOf, async () => readEach(database, await keys));
+    const next = Promise.all([keys, records, holds]).then(entriesOf, async () => readEach(database, await keys));
     next.catch(() => undefined);
     if (page) yield await page;
     page = next;
@@ -134,13 +138,16 @@ async function readEach(database: Database, keys: string[]): Promise<Entries> {
   const records = keys.map((key) => database.get('entries', key).catch(() => undefined));
   // No key is empty: this fails only if nothing can be read.
   await database.get('entries', '');
-  return entriesOf([keys, (await Promise.all(records)) as KeyRecord[]]);
+  return entriesOf([keys, (await Promise.all(records)) as KeyRecord[], []]);
 }
 
-const entriesOf = ([keys, records]: [string[], KeyRecord[]]): Entries =>
+/** A list is about to show the values of held keys. To read each record again would take longer than the whole opening ([STO-7]). */
+const entriesOf = ([keys, records, holds]: [string[], KeyRecord[], readonly string[]]): Entries =>
   records.flatMap((record, index) => {
     const key = keys[index];
-    return key === undefined ? [] : [[key, entryOf(record)]];
+    if (key === undefined) return [];
+    const preloaded = holds.some((prefix) => key.startsWith(prefix)) && record?.values;
+    return [[key, preloaded ? { ...entryOf(record), preloaded } : entryOf(record)]];
   });
 
 /** The record without its values. A damaged record is returned unchanged, and the driver rejects it. */

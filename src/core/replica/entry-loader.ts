@@ -5,8 +5,9 @@
  * Scenarios: sim/scenarios/opening.test.ts.
  */
 import type { Environment } from '../environment.ts';
+import { dotName } from '../ids.ts';
 import type { SlicedWork } from '../slices.ts';
-import type { Entry, Opened, StoredEntries } from '../storage.ts';
+import type { Opened, OpenedEntry, StoredEntries } from '../storage.ts';
 import type { Replica } from './replica.ts';
 
 export class EntryLoader {
@@ -64,8 +65,12 @@ export class EntryLoader {
     if (!this.#more && !this.isBehind) this.#end();
   }
 
-  #load(key: string, entry: Entry): void {
+  #load(key: string, { preloaded, ...entry }: OpenedEntry): void {
     this.#replica.load(key, entry);
+    for (const { dot, size } of entry.live) {
+      const value = preloaded?.get(dotName(dot));
+      if (value?.length === size) this.#replica.cache(key, dot, value);
+    }
     this.#replica.date(key, this.#env.second);
     this.#known(key);
   }

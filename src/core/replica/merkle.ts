@@ -35,6 +35,7 @@ export class MerkleForest {
 
   /** `canonical`: the key's versions as text. Undefined removes the key. */
   set(partition: Partition, leaf: number, key: string, canonical: string | undefined): void {
+    if (canonical === undefined && !this.#trees.has(partition)) return;
     const tree = this.#trees.get(partition) ?? newTree();
     const { entries, hash } = tree.leaves.get(leaf) ?? { entries: new Map<string, Hash>(), hash: noHash() };
     const before = entries.get(key);
