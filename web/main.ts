@@ -1,5 +1,5 @@
 /** The page's entry: opens the store of a room, and shows the page or the gallery. */
-import { json, openStore } from '../src/index.ts';
+import { holdPrefix, json, openStore } from '../src/index.ts';
 import { isClosed } from '../src/invitations/invitation-url.ts';
 import type { App } from './app.ts';
 import './app.ts';
@@ -8,6 +8,7 @@ import { weightIn } from './own-weight.ts';
 import { replaceSecret, secretOf } from './room-secrets.ts';
 import { parseRoute } from './router.ts';
 import { allowOwnScripts } from './shell/trusted-types.ts';
+import { cartPrefix } from './shop/cart-session.ts';
 import type { OpenStore } from './state/room-controller.ts';
 
 allowOwnScripts();
@@ -39,6 +40,8 @@ const open: OpenStore = async (room, signal, onWaiting) => {
   const closed = secret === undefined ? {} : { secret, onSecret };
   const weight = weightIn(room);
   const store = await openStore({ room, ...closed, weight, signaling, codec: json<unknown>(), signal, onWaiting });
+  // A customer who returns alone then sees the cart. If the disk refuses the hold, the store raises an alarm.
+  holdPrefix(store, cartPrefix).catch(() => undefined);
   opened();
   Object.assign(globalThis, { tabring: store });
   return store;

@@ -1,7 +1,7 @@
 /** The page's statements about receipts and health match the real state. No user is left without an answer. */
 import { expect, type Page } from '@playwright/test';
 import { problemsOf } from '../support/accessibility.ts';
-import { nth } from '../support/cluster.ts';
+import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import { nameOf } from '../support/tab.ts';
@@ -10,6 +10,16 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const openShop = (page: Page) => page.getByRole('link', { name: 'Shop', exact: true }).click();
 const health = (page: Page) => page.getByTestId('health');
 const facts = (page: Page) => page.getByTestId('facts');
+
+/** Waits until the owners have the cart as their own, and all other tabs only hold it. `view().keys` leaves such a key out. */
+const expectCartSettled = (cluster: Cluster) =>
+  cluster.until(async () => {
+    const [owners = []] = await nth(cluster.tabs, 0).owners(['cart/main']);
+    for (const tab of cluster.tabs) {
+      const [role, keys] = owners.includes(tab.id) ? ['primary', 1] : ['extra', 0];
+      expect([await tab.held(), (await tab.view()).keys]).toEqual([[{ key: 'cart/main', role }], keys]);
+    }
+  });
 
 /** The focused element, also within components; undefined if it is the body. */
 const focused = (page: Page): Promise<string | undefined> =>
@@ -59,10 +69,38 @@ test('[PUT-3] [HINT-1] a stand-in keeps the copy of an owner that is gone, which
   expect(await nameOf(back.page)).toBe(goneName);
   await expect(hints).toHaveText('none');
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
-  // The receipt agrees with the disks: the stand-in has given up its copy.
-  await cluster.expectHeld(['cart/main']);
+  // The receipt agrees with the disks: the stand-in has handed the cart over.
+  await expectCartSettled(cluster);
   await expect(page.getByTestId('receipt').locator('li')).toHaveCount(3);
   await expect(page.getByTestId('receipt').locator('[data-state=stored]')).toHaveCount(3);
+});
+
+test('[HOLD-1] a customer who returns alone sees the cart, though only other tabs own it', async ({ cluster }) => {
+  const tabs = await cluster.open(4);
+  await cluster.agreed();
+  const [owners = []] = await nth(tabs, 0).owners(['cart/main']);
+  const owner = nth(
+    tabs.filter(({ id }) => owners.includes(id)),
+    0,
+  );
+  const customer = nth(
+    tabs.filter(({ id }) => !owners.includes(id)),
+    0,
+  );
+  await add(owner.page, 'Honey');
+  await expectCartSettled(cluster);
+  await expect(owner.page.getByTestId('receipt').locator('strong')).toHaveText('Saved on 3 tabs');
+  await openRing(owner.page, 'Key');
+  await owner.page.getByRole('button', { name: 'Show the other 1' }).click();
+  await expect(owner.page.getByTestId('walk').getByText('an extra copy')).toHaveCount(1);
+  await cluster.closeTab(customer);
+  for (const tab of cluster.tabs.slice()) await cluster.closeTab(tab);
+
+  const { page } = await cluster.openIn(customer.page.context());
+  await expect(page.getByTestId('line-honey')).toBeVisible();
+  await add(page, 'Honey');
+  await expect(page.getByTestId('receipt')).toContainText('Saved here only');
+  await expect(page.getByTestId('line-honey').getByRole('spinbutton')).toHaveValue('2');
 });
 
 test('[XFER-1] a change is shown as saved even after all owners of the cart have changed', async ({ cluster }) => {
@@ -77,7 +115,7 @@ test('[XFER-1] a change is shown as saved even after all owners of the cart have
   // The new tabs have sixteen times the weight, so the cart nearly always moves to one. The receipt is right anyway.
   await cluster.open(2, { scripts: [weigh(4)] });
   await cluster.agreed(60_000);
-  await cluster.expectHeld(['cart/main']);
+  await expectCartSettled(cluster);
   const owners = (await writer.owners(['cart/main']))[0] ?? [];
   const owner = cluster.tabs.find(({ id }) => owners.includes(id));
   await expect(receipt.locator('li')).toHaveText([new RegExp(`stored by .*${owner && (await nameOf(owner.page))}`)]);
@@ -99,7 +137,7 @@ test('[XFER-1] a cart in two browsers stays saved while two more tabs join at on
   });
   await Promise.all(tabs.map((tab) => cluster.openIn(tab.page.context())));
   await cluster.agreed();
-  await cluster.expectHeld(['cart/main']);
+  await expectCartSettled(cluster);
   await expect(receipt.locator('strong')).toHaveText('Saved on 3 tabs');
   await expect(receipt.locator('li')).toHaveText([/stored by/, /stored by/, /stored by/]);
   const said = await headlines.evaluate((said) => [...said]);

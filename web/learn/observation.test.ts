@@ -38,6 +38,17 @@ test('if an owner is away, a stand-in has a copy', async () => {
   expect(await seen({ ...stored, members })).toMatchObject({ isApart: true, hasStandIn: true });
 });
 
+test('a tab that only holds the cart is no stand-in, and its copy does not count', async () => {
+  const store = new FixtureStore({ members: [{ status: 'up' }], ...stored });
+  const replicas = (await store.inspect(key)).flatMap((owner) => [
+    { ...owner, reachable: false, versions: [] },
+    { ...owner, node: 'fixturebbbbb', role: 'fallback' as const },
+  ]);
+  const answers = { key, ...(await store.get(key)), replicas };
+  const observation = observationOf({ store, model: roomModel(store.view()) }, answers, { page: 'home' });
+  expect(observation).toMatchObject({ items: ['honey'], copies: 0, hasStandIn: false });
+});
+
 test('the owner counts as chosen only if it is the first one, of another key than the cart, and the key is possible', async () => {
   const members = [{ status: 'up' }, { status: 'up' }] as const;
   const ownersOf = (key: string) => new FixtureStore({ members }).explain(key).walk.map(({ node }) => node);

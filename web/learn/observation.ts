@@ -4,6 +4,7 @@
  */
 import { addWinsMap, type ReplicaState, type Versions } from '../../src/index.ts';
 import { keyProblem, type Route } from '../router.ts';
+import { isExtra } from '../state/extra-copy.ts';
 import type { OpenSession } from '../state/room-controller.ts';
 
 export interface Observation {
@@ -12,7 +13,7 @@ export interface Observation {
   /** The names of the cart's versions, and their items. */
   readonly versions: readonly string[];
   readonly items: readonly string[];
-  /** How many nodes are known to have all these versions, and how many a save needs. */
+  /** How many owners and stand-ins are known to have all these versions, and how many a save needs. */
   readonly copies: number;
   readonly needed: number;
   /** Whether one of these nodes stands in for an owner that is away. */
@@ -35,9 +36,9 @@ export function observationOf(
   { key: cart, values, dots, replicas }: CartAnswers,
   route: Route,
 ): Observation {
-  const holders = replicas.filter(({ versions }) =>
-    dots.every((dot) => versions.some((version) => version.dot === dot)),
-  );
+  const holders = replicas
+    .filter((replica) => !isExtra(replica))
+    .filter(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot)));
   const isOwnerAway = replicas.some(({ role, reachable }) => role === 'primary' && !reachable);
   const { key, node } = route.page === 'ring' ? route : {};
   const walk = key === undefined || keyProblem(key) ? [] : store.explain(key).walk;

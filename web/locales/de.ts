@@ -726,6 +726,7 @@
 'sb07347f9191f099e': `Die anderen Tabs haben den Befehl nicht bekommen.`,
 'sb125e7eb416a1f5a': `Birnen`,
 'sb126dc754f5586b1': `Simuliert`,
+'sb194cd07cfd3964d': `eine Zusatzkopie`,
 'sb1f2a601120552fe': `Besitzer vergleichen weiter, alle zehn Sekunden: eine kurze Nachricht und ihre Antwort, egal wie viele Schlüssel es gibt.`,
 'sb290fd07fcf555ed': `Wühlmaus`,
 'sb2b44de8a70ae954': str`${0} von ${1}`,

@@ -726,6 +726,7 @@
 'sb07347f9191f099e': `The other tabs did not get the command.`,
 'sb125e7eb416a1f5a': `Pears`,
 'sb126dc754f5586b1': `Simulated`,
+'sb194cd07cfd3964d': `an extra copy`,
 'sb1f2a601120552fe': `Owners keep comparing, every ten seconds: one short message and its answer, however many keys there are.`,
 'sb290fd07fcf555ed': `Vole`,
 'sb2b44de8a70ae954': str`${0} of ${1}`,

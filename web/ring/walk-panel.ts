@@ -9,6 +9,7 @@ import type { Names } from '../animals.ts';
 import { lengthOf } from '../picture/band.ts';
 import type { Turn } from '../picture/picture-steps.ts';
 import '../picture/picture-steps.ts';
+import { isExtra } from '../state/extra-copy.ts';
 import type { RoomModel } from '../state/room-model.ts';
 import { nodeLabel } from '../theme/node-label.ts';
 import { base, controls, nodes, tables } from '../theme/shared.ts';
@@ -126,6 +127,7 @@ function holding(replica: ReplicaState | undefined, names: Names): string {
   const { versions, hintFor } = replica;
   if (versions.length === 0) return msg('nothing');
   if (versions.every(({ deleted }) => deleted)) return msg('a deletion');
+  if (isExtra(replica)) return msg('an extra copy');
   const held = count(versions.length, 'version');
   return hintFor.length > 0 ? msg(str`${held} for ${listed(hintFor.map((node) => names(node).name))}`) : held;
 }

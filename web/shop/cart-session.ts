@@ -21,6 +21,7 @@ import {
   type ReplicaState,
   type Store,
 } from '../../src/index.ts';
+import { isExtra } from '../state/extra-copy.ts';
 import { crowdSize } from '../state/reachability.ts';
 import { addersOf } from './added-by.ts';
 import { type MergeView, mergeView } from './merge-view.ts';
@@ -320,7 +321,8 @@ export class CartSession {
     // If the replicas do not answer, their last answer stays. The next request may succeed.
     if (!states) return this.#inspectLater(inspectMs.again);
     const before = new Map(save.replicas?.map(({ node, holds }) => [node, holds]));
-    const replicas = states.map(({ node, reachable, versions, hintFor }): AskedReplica => {
+    const counted = states.filter((state) => !isExtra(state) || save.receipt.acks.includes(state.node));
+    const replicas = counted.map(({ node, reachable, versions, hintFor }): AskedReplica => {
       const holds = reachable ? holdsCart(versions, this.#written) : undefined;
       return { node, reachable, hintFor, holds: holds ?? before.get(node) };
     });
@@ -364,7 +366,8 @@ export function changedLines(before: readonly Line[], after: readonly Line[]): L
   return [...after.filter(({ item, quantity }) => was.get(item) !== quantity), ...gone];
 }
 
-export const cartKey = (cart: string): string => `cart/${cart}`;
+export const cartPrefix = 'cart/';
+export const cartKey = (cart: string): string => cartPrefix + cart;
 
 function failure(error: unknown): Save {
   const maybe = error instanceof Error && 'mayHaveApplied' in error;

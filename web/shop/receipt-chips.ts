@@ -50,7 +50,7 @@ export function chips(saved: Saved, names: Names): Chip[] {
   const stored = storedOn(saved);
   const keepers = keepersOf(saved);
   const shown = new Set([...saved.primaries, ...keepers.values()]);
-  // Once all owners hold the change, the other tabs drop their copies.
+  // Once all owners hold the change, the copies of other tabs no longer count.
   const others = everywhere(saved) ? [] : [...stored].filter((node) => !shown.has(node));
   return [...saved.primaries, ...others].map((node) => chip(saved, node, stored, keepers, names));
 }
