@@ -80,6 +80,7 @@ export class CollectionDriver {
       size = this.model.items.size;
       await this.#whileTrue(isMissing, limits.diskMs);
     }
+    return versions;
   }
 
   async #whileTrue(condition: () => boolean, ms: number): Promise<void> {

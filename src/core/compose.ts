@@ -193,7 +193,7 @@ export function compose(options: NodeOptions) {
     pullAnswers: new PullAnswers(env, replica, values, knowsPages),
     inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, ...state }) => {
       writer.hears(key, state.seen);
-      return heldOnly && holds.covers(key) ? answers.hold(key, state) : answers.merge(key, state);
+      return heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state);
     }),
     scrub: new Scrub(env, replica, values),
   };
