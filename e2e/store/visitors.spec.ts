@@ -58,9 +58,15 @@ test('[ID-2] a tab that is opened again in time has its node, and an heir that i
   expect(again.id).toBe(two.id);
   await cluster.until(async () => expect((await one.view()).heirOf).toEqual([]));
 
+  // The heir merges the database, and crashes before it has deleted it.
+  await one.page.evaluate(() => {
+    indexedDB.deleteDatabase = () => {
+      throw new DOMException('this test keeps the database', 'UnknownError');
+    };
+    console.warn = () => undefined;
+  });
   await cluster.closeTab(again);
-  // The heir has begun to hand the data over, and crashes before it has ended.
-  await cluster.until(async () => expect((await one.view()).heirOf).toMatchObject([{ node: two.id, inMs: 0 }]));
+  await cluster.until(isLeft(one, two.id), 60_000);
   await cluster.crash(one);
   const last = await cluster.openIn(context);
   await cluster.until(async () => expect(await databases(last.page, cluster)).toEqual([last.id]), 40_000);

@@ -5,8 +5,8 @@ export const puts: readonly Mutant[] = [
   {
     name: 'W - 1 acks make a quorum',
     file: 'coordinator/put.ts',
-    find: 'new Tally(Math.min(w || env.ring.w, env.copies))',
-    replace: 'new Tally(Math.max(1, Math.min(w || env.ring.w, env.copies) - 1))',
+    find: 'tally: new Tally(needed),',
+    replace: 'tally: new Tally(Math.max(1, needed - 1)),',
     seed: 2,
   },
   {

@@ -37,7 +37,8 @@ export interface RingConfig {
   reapMemoryMs: number;
   /**
    * A node that no other node has heard from for this time is out: others take over its data until it is back. Default 10 minutes; 0: never.
-   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6], [MEM-20]). In a room of short visits, members wait longer ([MEM-33]).
+   * After a goodbye the time is a twentieth, and if few members are left a tenth ([MEM-6], [MEM-20]).
+   * In a room of short visits, members wait longer ([MEM-33]).
    */
   outAfterMs: number;
   /** A node that no other node has heard from for this time is removed. 0, the default: after up to 30 days of the room's use ([MEM-34]). */

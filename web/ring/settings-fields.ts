@@ -99,7 +99,7 @@ export const groups = (): readonly Group[] => [
       {
         name: 'removeAfterMs',
         label: msg('Removing absent tabs'),
-        words: msg('A tab that cannot be reached for this long is removed from the ring. 0 means never.'),
+        words: msg('A tab that cannot be reached for this long is removed from the ring. 0 means automatic.'),
       },
     ],
   },

@@ -260,8 +260,8 @@ function apply(event: Exclude<RingEvent, ConfigEvent>, { members, out, regulars,
     case 'out':
       if (!members.delete(event.node)) return;
       claim.drop(event.node);
-      regulars.delete(event.node);
       out.add(event.node);
+      regulars.delete(event.node);
       forgetOldest(out);
       return;
     case 'weight':
