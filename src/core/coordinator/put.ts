@@ -185,7 +185,7 @@ export class Puts implements CallOwner {
     return this.#env.options.join === 'auto';
   }
 
-  /** If too few other nodes can take the write, this node keeps it for the owners, unless it is leaving ([PUT-4]). */
+  /** If too few other nodes can take the write, this node keeps it for the owners, unless it is leaving ([PUT-13]). */
   #keepHere(key: string, fanout: Fanout): Target | undefined {
     const { self, leaves } = this.#env;
     const { primaries } = this.#env.preferenceOf(key);
