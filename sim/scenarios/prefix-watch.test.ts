@@ -320,7 +320,10 @@ describe('a watcher with a copy', () => {
     }
     const watcher = new PrefixWatcher(cluster, cluster.host(0), 'todo/', known).until('live');
     expect(watcher.log).toEqual(['todo/a=load 5']);
-    expect(watcher.states.get(key)?.seen.map(([actor]) => actor)).not.toContain(known[0]?.[1].seen[0]?.[0]);
+    // The entry has forgotten the first writer. The watcher has its proof from the reaped set.
+    const first = known[0]?.[1].seen[0]?.[0];
+    expect(writer.disk.entry(key)?.seen.map(([actor]) => actor)).not.toContain(first);
+    expect(watcher.states.get(key)?.seen.map(([actor]) => actor)).toContain(first);
   });
 
   test('[PREFIX-4] [PREFIX-5] keeps its version beside a new sibling if the only owner is back just now', () => {

@@ -19,7 +19,7 @@ const longest = Number.MAX_SAFE_INTEGER;
 const key = '聯'.repeat(341);
 
 /** The most writers that a node remembers of a key, each with as many gaps as siblings can leave. */
-const seen = all(limits.writersMax * 2, (at): Sighting => [nameOf(at, 10), longest, all(200, (gap) => 2 * gap + 1)]);
+const seen = all(limits.writersAlarm * 2, (at): Sighting => [nameOf(at, 10), longest, all(200, (gap) => 2 * gap + 1)]);
 const versionsOf = (count: number, size: number): Version[] =>
   all(count, (at) => ({ dot: [nameOf(at, 10), 1], size, time: 1.5, value: new Uint8Array(size) }));
 /** The state as a sender cuts it: up to the limit, or a single version. */

@@ -177,7 +177,7 @@ describe('bounds', () => {
   test('[VER-5] of a key more writers may have been seen than one node remembers; 65,537 are refused', () => {
     const writers = (length: number) =>
       Array.from({ length }, (_, i) => [`${'b'.repeat(18)}.${i + 100_000}`, 0, [1, 1]] as const);
-    expect(reason(withSeen(...writers(20 * limits.writersMax)))).toBeUndefined();
+    expect(reason(withSeen(...writers(20 * limits.writersAlarm)))).toBeUndefined();
     expect(reason(withSeen(...writers(65_537)))).toBe('malformed');
   });
 

@@ -41,7 +41,7 @@ test('another key’s token is none', () => {
 });
 
 test('[VER-5] the largest context has a token', () => {
-  const seen = Array.from({ length: limits.writersMax }, (_, i) => {
+  const seen = Array.from({ length: limits.writersAlarm }, (_, i) => {
     return [`aaaaaaaa${words[i]}`, 20_000, [1, 2 ** 40, 2 ** 53 - 1, 2 ** 53 - 1]] as const;
   });
   const context = { seen, live: seen.map(([actor]) => dot(actor, 2 ** 53 - 1)) };
