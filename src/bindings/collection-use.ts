@@ -11,8 +11,8 @@ import type { CollectionStore } from '../collection/surroundings.ts';
 import {
   type CollectionName,
   type CollectionUser,
-  type FullCollectionValues,
   type EditCall,
+  type FullCollectionValues,
   notOpen,
   SharedCollection,
 } from './shared-collection.ts';

@@ -193,15 +193,16 @@ test('[COLL-8] edits before the items have loaded apply to the stored items', as
   });
   const todos = await within(openCollection<Todo>(b, 'todo/'));
   const edits = [
-    todos.increment('1', 'likes'),
     todos.patch('1', { done: true }),
+    todos.increment('1', 'likes'),
     todos.set('2', tea),
     todos.delete('3'),
   ];
   expect([todos.snapshot().pending, todos.get('2')]).toEqual([4, tea]);
   await within(Promise.all(edits));
   await expect(within(todos.patch('3', { done: true }))).rejects.toThrow(MissingItemError);
-  await until(() => first.snapshot().items.size === 2 && first.get('1')?.done === true);
+  await until(() => first.snapshot().items.size === 2 && first.get('1')?.likes === 1);
+  expect(first.conflicts('1')).toEqual({ done: [false] });
   expect([...first.snapshot().items.values()]).toEqual([
     { ...tea, tags: [], done: true, likes: 1 },
     { ...tea, tags: [], likes: 5 },

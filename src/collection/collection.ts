@@ -250,13 +250,14 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       const edit = given();
       const typing = this.#typed.note(id, edit);
       const step = this.#history.stepFor(typing);
-      const write = () =>
-        this.#write(id, edit, call, (change) => {
+      const write = (isBlind = edit.isBlind ?? false) =>
+        this.#write(id, { ...edit, isBlind }, call, (change) => {
           this.#typed.applied(typing);
           this.#history.edited(step, change);
           return () => this.#history.drop(step, change);
         });
-      return () => (needsItem(edit) && !this.#driver.model.items.has(id) ? this.#driver.find(id).then(write) : write());
+      return () =>
+        needsItem(edit) && !this.#driver.model.items.has(id) ? this.#driver.find(id).then(() => write(true)) : write();
     });
   }
 

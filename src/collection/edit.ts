@@ -4,9 +4,10 @@
  */
 import { MissingItemError } from './errors.ts';
 import { type Author, addElement, removeElement, writeField } from './field-writes.ts';
-import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf } from './item.ts';
+import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from './item.ts';
+import { readItem } from './item-format.ts';
 import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from './json.ts';
-import { impliedStamp, type Stamp, seededStamp, seedStamp, undoStamp } from './stamp.ts';
+import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from './stamp.ts';
 
 type FieldsEdit =
   | {
@@ -16,8 +17,6 @@ type FieldsEdit =
       readonly before?: Fields | undefined;
       /** Fields that `before` has from an edit which has failed since. The set writes them in any case. */
       readonly takenBack?: readonly string[];
-      /** Whether the application could not see the item. The values that the set replaces then stay as conflicts. */
-      readonly isBlind?: boolean;
     }
   /** An undefined value removes the field. */
   | { readonly kind: 'patch'; readonly fields: Fields }
@@ -39,6 +38,8 @@ export type Edit = (
   readonly implied?: Fields;
   /** The siblings that the tab had when the edit was made. Default: those that it has when the model takes the edit. */
   readonly saw?: readonly string[];
+  /** Whether the application could not see the item. The values that a set or a patch replaces then stay as conflicts. */
+  readonly isBlind?: boolean;
   /** Whether the edit is an undo or a redo, whose writes are weak. */
   readonly isUndo?: boolean;
 };
@@ -110,7 +111,11 @@ export interface Draft {
   /** The stamp of increments, which is later than all writes of the item. */
   readonly lastStamp: Stamp;
   exists: boolean;
+  /** For each field that this tab's last delete has removed, the stamps of its writes. */
+  deletedWrites: ReadonlyMap<string, string>;
 }
+
+const stampsOf = (writes: readonly Write[]): string => writes.map(({ stamp }) => stampText(stamp)).join();
 
 /** Changes the draft. Throws like `editedFields`, and then has changed nothing that shows. */
 export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author): void {
@@ -121,6 +126,7 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
     case 'delete':
       // An edit that has come meanwhile keeps the item ([COLL-8]). A tab that had no item deletes whatever there is ([DEL-4]).
       if (edit.saw?.length && !seenStampsOf(item).every(author.saw)) return;
+      if (exists) draft.deletedWrites = new Map([...item.fields].map(([name, writes]) => [name, stampsOf(writes)]));
       item.fields.clear();
       item.tags.clear();
       break;
@@ -145,10 +151,26 @@ export function applyEdit(id: string, draft: Draft, edit: Edit, author: Author):
   draft.exists = edit.kind !== 'delete';
 }
 
-function writeChanges({ item, exists }: Draft, edit: FieldsEdit, author: Author): void {
-  const ofValues = edit.kind === 'set' && edit.isBlind ? { ...author, saw: () => false } : author;
-  for (const [name, value] of changesOf(edit, exists ? [...item.fields.keys()] : undefined))
-    writeField(item, name, value, value === undefined ? author : ofValues);
+function writeChanges(draft: Draft, edit: Edit & FieldsEdit, author: Author): void {
+  const { item, exists } = draft;
+  const ofValues = edit.isBlind ? { ...author, saw: () => false } : author;
+  const deleted = edit.isUndo && !exists ? readItem(edit.saw ?? []) : undefined;
+  for (const [name, value] of changesOf(edit, exists ? [...item.fields.keys()] : undefined)) {
+    if (deleted) restoreWrites(draft, deleted, name);
+    const isRestored = deleted && isSameJson(valuesOf(item, name)[0], value);
+    if (!isRestored) writeField(item, name, value, value === undefined ? author : ofValues);
+  }
+}
+
+/**
+ * Gives a field the writes that it had before the delete, so concurrent edits merge as if there had been none. Only the writes of the last
+ * delete qualify: an item that was set since an earlier one has replaced its writes.
+ */
+function restoreWrites({ item, deletedWrites }: Draft, deleted: Item, name: string): void {
+  const [writes = [], tags] = [deleted.fields.get(name), deleted.tags.get(name)];
+  if (deletedWrites.get(name) !== stampsOf(writes)) return;
+  item.fields.set(name, writes);
+  if (tags) item.tags.set(name, tags);
 }
 
 export function writeSeed(item: Item, fields: Fields): void {

@@ -87,7 +87,12 @@ function giving(edit: Edit, edited: Fields, fields: Fields, current: Fields): Ed
   const written = writtenBy(edit);
   const implied = { ...edit.implied, ...omitted(picked(fields, changed), written) };
   if (edit.kind === 'patch' || edit.kind === 'unset')
-    return { kind: 'patch', fields: Object.fromEntries(written.map((name) => [name, fieldOf(fields, name)])), implied };
+    return {
+      ...edit,
+      kind: 'patch',
+      fields: Object.fromEntries(written.map((name) => [name, fieldOf(fields, name)])),
+      implied,
+    };
   if (edit.kind !== 'add') return { ...edit, implied };
   const [plain, filled] = [fieldOf(edited, edit.field), fieldOf(fields, edit.field)];
   if (!Array.isArray(plain) || !Array.isArray(filled)) return { ...edit, implied };

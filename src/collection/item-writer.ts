@@ -42,6 +42,7 @@ export class ItemWriter {
   #last: Stamp | undefined;
   /** The metadata of the item that this tab has deleted. With it, a new item also replaces the old fields in a concurrent edit. */
   #deleted: string | undefined;
+  #deletedWrites: ReadonlyMap<string, string> = new Map();
 
   constructor(id: string, editor: string) {
     this.#id = id;
@@ -57,6 +58,7 @@ export class ItemWriter {
   copy(): ItemWriter {
     const copy = new ItemWriter(this.#id, this.#editor);
     [copy.#renamings, copy.#last, copy.#deleted] = [this.#renamings, this.#last, this.#deleted];
+    copy.#deletedWrites = this.#deletedWrites;
     return copy;
   }
 
@@ -79,7 +81,7 @@ export class ItemWriter {
     const isCurrent = ({ saw = siblings }: Edit): boolean =>
       saw.length === siblings.length && saw.every((text, at) => text === siblings[at]);
     // A write that stands beside an unseen one must be the later, because the tab shows it already.
-    const mayStandBeside = edits.some((edit) => !isCurrent(edit) || (edit.kind === 'set' && edit.isBlind));
+    const mayStandBeside = edits.some((edit) => !isCurrent(edit) || edit.isBlind);
     const stamp = this.#nextStamp(item, now, mayStandBeside);
     const lastStamp = { ...stamp, time: Math.max(stamp.time, timeAfter(item)) };
     if (siblings.includes(tombstone)) noteSeen(item, seededStamp);
@@ -87,7 +89,7 @@ export class ItemWriter {
     noteSeen(item, stamp);
 
     const before = fieldsOf(item);
-    const draft = { item, lastStamp, exists: found !== undefined };
+    const draft = { item, lastStamp, exists: found !== undefined, deletedWrites: this.#deletedWrites };
     const errors = new Map<number, unknown>();
     for (const [at, edit] of edits.entries()) {
       try {
@@ -105,6 +107,7 @@ export class ItemWriter {
     if (mayBeEarlier || hasRemoval(before, fieldsOf(item))) item.removedAt = Math.max(item.removedAt, lastStamp.time);
     const text = boundedTextOf(item);
     this.#deleted = draft.exists ? undefined : text;
+    this.#deletedWrites = draft.deletedWrites;
     if (draft.exists) return { text, errors };
     return { text: hasSeen(item, seededStamp) ? tombstone : undefined, errors };
   }

@@ -55,6 +55,16 @@ test('[COLL-16] undo leaves the edits of another tab alone, whether or not the t
   fc.assert(law, runs);
 });
 
+test('[COLL-16] after an undone delete, concurrent edits merge as if there had been no delete', () => {
+  const law = fc.property(fc.array(change), (edits) => {
+    const [other, tab] = tabsWith(start);
+    tab.edit(deletion).undo();
+    for (const edit of edits) other.edit(edit);
+    expect([tab.hear(other).item, tab.conflicts]).toEqual([other.item, {}]);
+  });
+  fc.assert(law, runs);
+});
+
 test('[COLL-16] an undone delete keeps the likes, and a concurrent edit', () => {
   const [a, b] = tabsWith({ ...tea });
   meet(a.edit(increment('likes', 10)), b);

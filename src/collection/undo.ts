@@ -23,7 +23,7 @@ interface Present {
 export function inverseOf<Ticket>(change: Change, model: CollectionModel<Ticket>): Edit | undefined {
   const { id, before, after, saw } = change;
   const fields = model.items.get(id);
-  if (after === undefined) return before && !fields ? { kind: 'set', fields: before, isUndo: true } : undefined;
+  if (after === undefined) return before && !fields ? { kind: 'set', fields: before, saw, isUndo: true } : undefined;
   if (fields === undefined) return undefined;
   const hadSeen = model.sightOf(id, saw);
   const isNews = (stamp: Stamp): boolean => !hadSeen(stamp);

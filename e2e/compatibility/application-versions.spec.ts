@@ -1,0 +1,61 @@
+/** Versions 1 and 2 of one application in one room. Version 2 has renamed `name` to `title`. */
+import { expect, type Page } from '@playwright/test';
+import type { RunningServer } from '../../signaling-server/server.ts';
+import type { FullCollection } from '../../src/index.ts';
+import { test } from '../../src/testing/playwright.ts';
+import { bundleLibrary } from '../builds/library.ts';
+import { recorded } from '../builds/other-builds.ts';
+import { addressOf, serveBuilds } from '../builds/served.ts';
+
+declare global {
+  var taskList: FullCollection<Record<string, unknown>>;
+}
+
+let server: RunningServer;
+test.beforeAll(async () => {
+  server = await serveBuilds({ present: await bundleLibrary(process.cwd()), '1.0.0': await recorded('tabring-1.0.0') });
+});
+test.afterAll(() => server.close());
+
+async function load(page: Page, build: 'present' | '1.0.0', versions?: { version: 2; minVersion?: 2 }): Promise<void> {
+  await page.goto(addressOf(server, build));
+  await page.waitForFunction(() => 'library' in globalThis);
+  await page.evaluate(async (versions) => {
+    const store = await library.openStore({ room: 'tasks' });
+    const migrate = ({ name, ...rest }: Record<string, unknown>) => ({ title: name, ...rest });
+    globalThis.taskList = await library.openCollection(store, 'task/', versions && { ...versions, migrate });
+  }, versions);
+}
+
+const itemsIn = (page: Page) => () => page.evaluate(() => Object.fromEntries(taskList.snapshot().items));
+
+test('[COLL-17] [COLL-18] version 2 keeps the offline edits of version 1, and can then declare it outdated', async ({
+  ring,
+}) => {
+  const older = await (await ring.newContext()).newPage();
+  const newer = await (await ring.newContext()).newPage();
+  let isOffline = false;
+  await older.routeWebSocket(/./, (socket) => (isOffline ? socket.close() : socket.connectToServer()));
+  await load(older, '1.0.0');
+  await load(newer, 'present', { version: 2 });
+  await older.evaluate(() => taskList.set('a', { name: 'tea' }));
+  await expect.poll(itemsIn(newer)).toEqual({ a: { title: 'tea' } });
+  await newer.evaluate(() => taskList.add('a', 'tags', 'hot'));
+  await expect.poll(itemsIn(older)).toMatchObject({ a: { name: 'tea', tags: ['hot'] } });
+
+  await older.evaluate(() => taskList.close());
+  isOffline = true;
+  await load(older, '1.0.0');
+  await older.evaluate(() => Promise.all([taskList.patch('a', { name: 'gin' }), taskList.set('b', { name: 'milk' })]));
+  await newer.evaluate(() => Promise.all([taskList.patch('a', { title: 'rum' }), taskList.add('a', 'tags', 'new')]));
+  expect(await itemsIn(newer)()).toEqual({ a: { title: 'rum', tags: ['hot', 'new'] } });
+  isOffline = false;
+  await load(older, '1.0.0');
+  await expect.poll(itemsIn(newer)).toEqual({ a: { title: 'gin', tags: ['hot', 'new'] }, b: { title: 'milk' } });
+  expect(await newer.evaluate(() => taskList.conflicts('a'))).toEqual({ title: ['rum'] });
+
+  await load(older, 'present');
+  await load(newer, 'present', { version: 2, minVersion: 2 });
+  await expect.poll(() => older.evaluate(() => taskList.snapshot().outdated)).toBe(true);
+  await expect(older.evaluate(() => taskList.delete('a'))).rejects.toThrow('this page is outdated');
+});
