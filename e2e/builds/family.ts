@@ -18,7 +18,7 @@ export interface Profile {
   /** The `node` of each is the whole name of the database. */
   readonly databases: readonly RecordedNode[];
   readonly localStorage: Readonly<Record<string, string>>;
-  /** What its last tab showed of the prefix `todo/`. */
+  /** What its last tab showed of the prefix 'todo/'. */
   readonly items: Readonly<Record<string, Item>>;
   readonly conflicts: Readonly<Record<string, unknown>>;
 }

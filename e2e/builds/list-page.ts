@@ -1,4 +1,4 @@
-/** The collection `todo/` in the page of a build, as served.ts serves it. */
+/** The collection 'todo/' in the page of a build, as served.ts serves it. */
 import type { Page } from '@playwright/test';
 import type { Collection, StoreOptions } from '../../src/index.ts';
 import type { Item } from './family.ts';
