@@ -8,8 +8,6 @@ import { checkCounter, checkSameList, Witness } from './list-checkers.ts';
 
 /** In ms. */
 const within = {
-  /** From the opening of a list until it shows what its node has stored. */
-  loaded: 1000,
   /** From the last edit or arrival until all lists are equal. */
   equal: 5000,
   /** From the opening of a list until it shows what earlier tabs of its device have shown. */
@@ -51,8 +49,7 @@ export class Lists {
   /** `keeper`: the keeper's node, if it runs. */
   look(pages: readonly OpenPage[], keeper: Host | undefined, isOffline: boolean): void {
     const { now } = this.#world;
-    const loaded = pages.filter(({ openedAt }) => now - openedAt >= within.loaded);
-    const [first, ...others] = loaded.map((page) => this.#lookAt(page, isOffline));
+    const [first, ...others] = pages.map((page) => this.#lookAt(page, isOffline));
     if (first === undefined || now - this.#changedAt < within.equal) return;
     for (const other of others) checkSameList(first, other, this.#report);
     if (others.length > 0) this.#world.mark('lists compared');

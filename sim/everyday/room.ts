@@ -15,6 +15,8 @@ import { Lists, type OpenPage } from './lists.ts';
 const pace = {
   /** How often a new tab looks whether its store is open. */
   opening: 50,
+  /** By then a tab must show its list. */
+  opened: 5000,
   /** How often the lists are checked. They are also checked before a tab closes. */
   look: 2500,
   /** How long the keeper's node runs after the last tab. */
@@ -91,6 +93,10 @@ export class Room {
     const device = this.#device(visit.device);
     const host = this.#open(device);
     this.#openList(device, host);
+    this.#whileOpen(host, pace.opened, () => {
+      if (!this.#pages.has(host))
+        world.report('no-list', `${dayOf(world)}: ${device.name} shows no list ${pace.opened} ms after it opened`);
+    });
     for (const { at, of } of visit.edits) world.after(at - visit.from, () => this.#edit(host, of));
     this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device, host));
     world.after(visit.until - visit.from, () => {
