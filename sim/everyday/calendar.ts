@@ -57,15 +57,15 @@ interface Habits {
   readonly counting: number;
 }
 
-const reunionMs = 15_000;
+const reunionMs = 13_000;
 
 const pick = <T>(random: SeededRandom, ...choices: [T, ...T[]]): T => random.pick(choices) ?? choices[0];
 
-/** Most rooms have a few devices. One in 50 has up to 30. */
+/** Most rooms have a few devices. One in 100 has up to 30. */
 export function drawnDevices(seed: number): number {
   const random = new SeededRandom(seed + 3_100_000_027);
-  if (random.chance(0.02)) return random.int(10, 30);
-  return random.chance(0.1) ? random.int(6, 9) : random.int(2, 5);
+  if (random.chance(0.01)) return random.int(10, 30);
+  return random.chance(0.06) ? random.int(6, 9) : random.int(2, 5);
 }
 
 export function drawCalendar(seed: number, devices = drawnDevices(seed)): Calendar {
