@@ -1,8 +1,20 @@
 /** examples/board in real tabs, used only through its page. */
-import { expect, type Locator, type Page } from '@playwright/test';
+import { cp, mkdtemp, rm, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
+import { skip } from '../../e2e/support/fixtures.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { createSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
+import { Tabring } from '../servers/keeper.fixture.ts';
 import { buildBoard } from './board.ts';
+import { project, root } from './pack.ts';
 import { serveFolder } from './serve.ts';
+
+let board: string;
+test.beforeAll(async () => {
+  board = await buildBoard();
+});
 
 const cardsOf = (page: Page): Locator => page.getByRole('list', { name: 'Cards' });
 const peopleOf = (page: Page): Locator => page.getByRole('list', { name: 'Who is here' }).getByRole('listitem');
@@ -37,7 +49,7 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
   ring,
 }) => {
   test.setTimeout(300_000);
-  await using served = await serveFolder(await buildBoard());
+  await using served = await serveFolder(board);
   const errors: string[] = [];
   const prepare = async (page: Page): Promise<void> => {
     page.setDefaultTimeout(60_000);
@@ -118,3 +130,91 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
   });
   expect(errors).toEqual([]);
 });
+
+/** So many cards that each device owns only some of them. */
+const titles = Array.from({ length: 12 }, (_, at) => `card ${at}`);
+const lineOf = (title: string, likes = 0): string => `[ ] ${title} ♥ ${likes}`;
+
+async function addAll(tab: RingTab, all: readonly string[]): Promise<void> {
+  for (const title of all) {
+    await add(tab, title);
+    await expect(cardAt(tab, -1).getByLabel('Title')).toHaveValue(title);
+    await expect(tab.page.getByLabel('New card')).toHaveValue('');
+  }
+}
+
+test('[HOLD-3] cards, likes and a delete travel along a chain of five devices that meet in pairs', async ({ ring }) => {
+  await using served = await serveFolder(board);
+  const visit = (device: BrowserContext) => ring.openIn(device, { url: `${served.url}/#/r/chain` });
+  let carrier = await visit(await ring.newContext());
+  const others: RingTab[] = [];
+  for (let count = 0; count < 4; count++) others.push(await visit(await ring.newContext()));
+  await add(carrier, 'rum');
+  await expectCards(ring.tabs, [lineOf('rum')]);
+  for (const tab of others) await ring.closeTab(tab);
+
+  await press(carrier, 0, 'Delete');
+  await addAll(carrier, titles);
+  const linesWith = (likes: number) => titles.map((title, at) => lineOf(title, at === 0 ? likes : 0));
+  for (const [likes, { page }] of others.entries()) {
+    const next = await visit(page.context());
+    await expectCards([carrier, next], linesWith(likes));
+    for (const tab of [carrier, next]) await ring.closeTab(tab);
+    carrier = await visit(page.context());
+    await expectCards([carrier], linesWith(likes));
+    await press(carrier, 0, 'Like');
+  }
+  await expectCards([carrier], linesWith(4));
+});
+
+/** The command of the packed package, beside the package for WebRTC that a keeper needs. */
+async function commandIn(folder: string, node: string): Promise<Tabring> {
+  const installed = join(folder, 'node_modules/tabring');
+  await cp(join(project(), 'node_modules/tabring'), installed, { recursive: true });
+  await symlink(join(root, 'node_modules/node-datachannel'), join(folder, 'node_modules/node-datachannel'));
+  return new Tabring(node, join(installed, 'lib/cli/main.js'));
+}
+
+for (const fate of ['deleted', 'restored from a backup'])
+  test(`[HOLD-3] [KEEP-4] a keeper whose folder was ${fate} is whole after one visit of one tab`, async ({ ring }) => {
+    const node = findNewerNode();
+    if (node === undefined) return skip(withoutNewerNode);
+    const folder = await mkdtemp(join(project(), 'keeper-'));
+    const [rooms, backup] = [join(folder, 'rooms'), join(folder, 'backup')];
+    const command = await commandIn(folder, node);
+    const options = ['--static', board, '--keep', rooms];
+    await using first = await command.serve(options);
+    // A browser finds its databases only at the same port.
+    const restart = () => command.serve(options, { PORT: new URL(first.url).port });
+    const url = `${first.url}/#/r/~board?s=${createSecret()}`;
+    const visit = async (device?: BrowserContext) => ring.openIn(device ?? (await ring.newContext()), { url });
+    const closeWhenKept = async (tab: RingTab, lines: readonly string[]): Promise<void> => {
+      await expectCards([tab], lines);
+      await tab.store.evaluate((store) => store.keep());
+      await ring.closeTab(tab);
+    };
+
+    let writer = await visit();
+    await addAll(writer, ['rum', 'tea']);
+    await closeWhenKept(writer, [lineOf('rum'), lineOf('tea')]);
+    await first.stop('SIGTERM');
+    await cp(rooms, backup, { recursive: true });
+
+    await using second = await restart();
+    writer = await visit(writer.page.context());
+    const [other, another, reader] = [await visit(), await visit(), await visit()];
+    await press(writer, 1, 'Like');
+    await press(writer, 0, 'Delete');
+    await addAll(writer, titles);
+    const lines = [lineOf('tea', 1), ...titles.map((title) => lineOf(title))];
+    for (const tab of [reader, other, another, writer]) await closeWhenKept(tab, lines);
+    await second.stop('SIGTERM');
+    await rm(rooms, { recursive: true });
+    if (fate !== 'deleted') await cp(backup, rooms, { recursive: true });
+
+    await using _third = await restart();
+    await closeWhenKept(await visit(reader.page.context()), lines);
+    const fresh = await visit();
+    await expectCards([fresh], lines);
+    await expect(fresh.page.getByRole('status')).toHaveText('live');
+  });

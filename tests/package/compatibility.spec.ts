@@ -15,6 +15,9 @@ const entries = {
   react: './react',
   lit: './lit',
   vite: './vite',
+  node: './node',
+  inspector: './inspector',
+  cloudflare: './cloudflare',
 };
 
 /** Differences that docs/COMPATIBILITY.md leaves open, or that no program notices. */
@@ -29,7 +32,7 @@ const unnoticed = [
   /^lit\.StoreController\..*followed\.options\.signaling may be false$/,
 ];
 
-for (const build of ['tabring-12d161e', 'tabring-4fdff1c']) {
+for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0']) {
   test(`a program written against ${build} still compiles`, async () => {
     const installed = join(project(), 'node_modules/tabring');
     const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
@@ -41,7 +44,7 @@ for (const build of ['tabring-12d161e', 'tabring-4fdff1c']) {
   });
 }
 
-test('programs of both builds compile and run', async () => {
+test('programs of earlier builds compile and run', async () => {
   const folder = join(project(), 'earlier');
   const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
   await run(folder, process.execPath, compiler, '--outDir', 'compiled');
