@@ -103,7 +103,7 @@ export class Collections implements Workload, Observer {
   #operate({ host }: ClientSession): void {
     const { random } = this.#world;
     const tab = this.tabs.get(host);
-    const id = random.pick(this.ids);
+    const id = random.pick(random.chance(0.2) ? seededIds : this.ids);
     if (tab === undefined || id === undefined) return;
     if (random.chance(0.03)) return this.open(host, random.chance(0.8));
     if (!tab.hasOpened || this.#watchers.has(tab)) return;

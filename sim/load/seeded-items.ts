@@ -12,8 +12,9 @@ export function editSeeded(
   value: string,
 ): void {
   if (tab.isEditing(id)) return;
-  const edit = random.chance(0.25) ? tab.inverseOfLast(id) : nextEdit(tab.items.get(id), mayDelete, random, value);
-  if (edit) tab.edit({ id, edit, fields: [], isAcknowledged: false }, false);
+  const inverse = random.chance(0.4) ? tab.inverseOfLast(id) : undefined;
+  const edit = inverse ?? nextEdit(tab.items.get(id), mayDelete, random, value);
+  tab.edit({ id, edit, fields: [], isAcknowledged: false }, false);
 }
 
 function nextEdit(
