@@ -19,7 +19,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a hint for two is deleted after the first',
     file: 'repair/hints.ts',
-    find: 'if (rest.length > 0) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key);',
+    find: 'if (rest.length > 0) this.#replica.setHintFor(key, rest);\n    else this.#replica.drop(key, this.#env.holds(key));',
     replace: 'if (rest.length >= 0) this.#replica.drop(key);',
     seed: 6,
   },
@@ -83,7 +83,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a key is handed over before it is on disk',
     file: 'repair/hand-off.ts',
-    find: 'if (keys.some((key) => this.#replica.uncommitted(key) !== undefined)) continue;',
+    find: '|| keys.some((key) => this.#replica.uncommitted(key) !== undefined)',
     replace: '',
     test: 'sim/scenarios/transfer.test.ts',
   },
@@ -154,7 +154,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a key stays in the Merkle tree while the disk removes it',
     file: 'replica/key-index.ts',
-    find: 'if (after === undefined) this.#updateForest(key, undefined);',
+    find: 'if (isGivenUp(after)) this.#updateForest(key, undefined);',
     replace: '',
     test: 'sim/scenarios/changing-owners.test.ts',
   },
@@ -175,7 +175,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a comparison asks only for keys that are missing',
     file: 'repair/sync.ts',
-    find: 'listed.stored && this.#needs(this.#replica.state(listed.key), listed)',
+    find: 'listed.stored && this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed)',
     replace: 'listed.stored && this.#replica.held(listed.key) === undefined',
     seed: 2,
   },

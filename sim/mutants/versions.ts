@@ -65,8 +65,8 @@ export const versions: readonly Mutant[] = [
   {
     name: 'deleted keys are left out of the Merkle trees',
     file: 'replica/key-index.ts',
-    find: 'entry?.hintFor.length === 0 ? textOf(entry)',
-    replace: 'entry?.hintFor.length === 0 && entry.live.length > 0 ? textOf(entry)',
+    find: '!entry.heldOnly ? textOf(entry)',
+    replace: '!entry.heldOnly && entry.live.length > 0 ? textOf(entry)',
   },
   {
     name: 'a writer has one name for all its lives',
