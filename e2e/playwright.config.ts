@@ -1,5 +1,6 @@
 /**
- * Real tabs in a real Chromium. Two tests run at a time, since they mostly wait.
+ * Real tabs in a real Chromium. Three tests run at a time, since those of the store mostly wait. At most two of them are
+ * tests of the page, which keep a core busy, or short tests, which get no second try.
  *
  * Each test is in exactly one of three projects. `short` is part of `npm test`: the tests of network partitions, and those
  * with the tag `@short`. Of all others, `long-page` has those in page/, and `long-store` the rest.
@@ -17,20 +18,20 @@ export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.ts',
   projects: [
-    { name: 'short', grep: short, retries: 0 },
-    { ...long, name: 'long-page', testMatch: ofThePage },
+    { name: 'short', grep: short, retries: 0, workers: 2 },
+    { ...long, name: 'long-page', testMatch: ofThePage, workers: 2 },
     {
       ...long,
       name: 'long-store',
       testIgnore: ofThePage,
-      // Opening tabs takes most of the time. These tests need neither the page's animations nor its offline copy.
+      // If one of these tests opens the shop, it needs neither its animations nor its offline copy.
       use: { ...long.use, serviceWorkers: 'block', contextOptions: { reducedMotion: 'reduce' } },
     },
   ],
   snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
   outputDir: '../test-results/e2e',
   globalSetup: './support/build-page.ts',
-  workers: 2,
+  workers: 3,
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: patienceMs },
