@@ -12,6 +12,7 @@ export const recent = [
   'Array.prototype.toReversed',
   'Array.prototype.toSorted',
   'Array.prototype.toSpliced',
+  'Array.prototype.with',
   'Object.hasOwn',
   'structuredClone',
 ];
