@@ -12,7 +12,7 @@ export interface Orphans {
   free(): Promise<readonly NodeId[]>;
   /** Whether this page has closed the node itself: then no reload is about to open it again. */
   isClosedHere(node: NodeId): boolean;
-  /** The ms since the node's last contact with its room, by its database; Infinity if that does not tell. Never rejects. */
+  /** The ms since the node's last contact with its room, by its database; 0 if that does not tell. Never rejects. */
   silentFor(node: NodeId): Promise<number>;
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;

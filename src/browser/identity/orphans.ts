@@ -11,12 +11,12 @@ import type { Namespace } from './namespace.ts';
 export const abandoned = async (namespace: Namespace, apis: IdentityApis = browserApis): Promise<readonly NodeId[]> =>
   (await freeDatabases(namespace, apis)).map(nodeOf);
 
-/** The ms since a free node had contact with its room; Infinity if that is unknown. */
+/** The ms since a free node had contact with its room; 0 if that is unknown. */
 export async function silentFor(namespace: Namespace, node: NodeId): Promise<number> {
   const database = await freeDatabaseOf(namespace, node, browserApis).catch(() => undefined);
-  if (database === undefined) return 0;
+  const contactAt = database === undefined ? undefined : await lastContactOf(database);
   // The wall clock may have been set back since.
-  return Math.abs(Date.now() - ((await lastContactOf(database)) ?? Number.NEGATIVE_INFINITY));
+  return contactAt === undefined ? 0 : Math.abs(Date.now() - contactAt);
 }
 
 const freeDatabaseOf = async (namespace: Namespace, node: NodeId, apis: IdentityApis): Promise<string | undefined> =>

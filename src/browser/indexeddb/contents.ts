@@ -29,7 +29,9 @@ export async function contentsOf(name: string): Promise<Contents> {
 export async function lastContactOf(name: string): Promise<number | undefined> {
   const database = await openExisting(name).catch(() => undefined);
   try {
-    return soundAlive(await database?.get('meta', 'alive'))?.at;
+    // The records of another version may mean something else.
+    if (database?.version !== databaseVersion) return undefined;
+    return soundAlive(await database.get('meta', 'alive'))?.at;
   } catch {
     return undefined;
   } finally {
