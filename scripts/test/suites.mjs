@@ -73,6 +73,7 @@ export const suites = {
     'simulation of collections': {
       run: () => simulation('--collections', '--churn', '--seeds', '8', '--nodes', '5', '--events', '2000'),
     },
+    'simulation of everyday rooms': { run: () => simulation('--everyday', '--seeds', '24') },
     'planted bugs': { run: plantedBugs },
   },
 };

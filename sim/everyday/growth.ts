@@ -1,7 +1,7 @@
 /**
  * What must not grow with the age of a room.
  * - `members`: a ring keeps only a few guests. A *guest* is a node that was opened once, and whose storage is gone.
- * - `metadata`: a key's writers have a fixed bound, and an item grows only with the nodes that have edited it.
+ * - `metadata`: an item and the writers of its key grow only with the nodes that have edited it.
  * - `traffic`: the bytes of an occasion depend on its nodes, its length, and the keys that differed.
  */
 import type { NodeId } from '../../src/core/ids.ts';
@@ -16,7 +16,8 @@ import { dayOf } from './editors.ts';
 
 export const bounds = {
   guests: 12,
-  writers: 100,
+  /** Above `writersMax`: each node that edits apart from the others can have so many writers within the grace ([VER-26]). */
+  writersPerEditor: 32,
   itemBytes: { fixed: 3000, perEditor: 600 },
   /** What one node may send to one other node. `copies`: how often it may send a key that has changed. */
   linkBytes: { fixed: 10_000, perPartition: 100, perSecond: 500, copies: 6 },
@@ -68,7 +69,7 @@ export class MetadataChecker implements Observer {
       const has = `${key} on node ${shortName(host.id)} has ${count} ${what}`;
       world.report('metadata', `${dayOf(world)}: ${has} after edits by ${editors} nodes (at most ${most})`);
     };
-    check(seen.length, 'writers', bounds.writers);
+    check(seen.length, 'writers', world.plan.node.limits.writersMax + editors * bounds.writersPerEditor);
     for (const { size } of live) check(size, 'bytes', bounds.itemBytes.fixed + editors * bounds.itemBytes.perEditor);
   }
 }

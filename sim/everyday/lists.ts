@@ -11,7 +11,7 @@ const within = {
   /** From the last edit or arrival until all lists are equal. */
   equal: 5000,
   /** From the opening of a list until it shows what earlier tabs of its device have shown. */
-  inherited: 10_000,
+  inherited: 4000,
 };
 
 export interface OpenPage extends Page {
@@ -47,9 +47,9 @@ export class Lists {
   }
 
   /** `keeper`: the keeper's node, if it runs. */
-  look(pages: readonly OpenPage[], keeper: Host | undefined, isOffline: boolean): void {
+  look(pages: readonly OpenPage[], keeper: Host | undefined): void {
     const { now } = this.#world;
-    const [first, ...others] = pages.map((page) => this.#lookAt(page, isOffline));
+    const [first, ...others] = pages.map((page) => this.#lookAt(page));
     if (first === undefined || now - this.#changedAt < within.equal) return;
     for (const other of others) checkSameList(first, other, this.#report);
     if (others.length > 0) this.#world.mark('lists compared');
@@ -70,12 +70,12 @@ export class Lists {
     this.#pages.clear();
   }
 
-  #lookAt(page: OpenPage, isOffline: boolean): ShownList {
+  #lookAt(page: OpenPage): ShownList {
     const list = this.#editors.read(page);
     this.#pages.add(page);
     checkCounter(list, this.#report);
     this.#witness(page.tab.host, 'this node', list);
-    if (!isOffline && this.#world.now - page.openedAt >= within.inherited)
+    if (this.#world.now - page.openedAt >= within.inherited)
       this.#ofDevices.get(page.device)?.check(list, this.#report);
     return list;
   }

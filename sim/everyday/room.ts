@@ -36,7 +36,6 @@ export class Room {
   readonly #devices = new Map<number, Device>();
   readonly #pages = new Map<Host, OpenPage>();
   #itemsToAdd: number;
-  #isOffline = false;
 
   constructor(world: World, clients: Clients, firstItems: number) {
     this.#world = world;
@@ -51,7 +50,6 @@ export class Room {
     const world = this.#world;
     world.pass(gapMs);
     world.note(`${dayOf(world)}${isOffline ? ', offline' : ''}`);
-    this.#isOffline = isOffline;
     for (const event of before) this.#befall(event);
     const lastsMs = Math.max(...visits.map(({ until }) => until));
     if (keeperAt !== undefined && keeperAt < lastsMs) world.after(keeperAt, () => this.#open(this.#keeper));
@@ -157,6 +155,6 @@ export class Room {
 
   #look(): void {
     const keeper = this.#keeper.nodes.find(({ lives }) => lives);
-    this.#lists.look([...this.#pages.values()], keeper, this.#isOffline);
+    this.#lists.look([...this.#pages.values()], keeper);
   }
 }

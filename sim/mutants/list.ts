@@ -3,6 +3,7 @@ import { batching } from './batching.ts';
 import { claims } from './claims.ts';
 import { collections } from './collections.ts';
 import { crowd } from './crowd.ts';
+import { everyday } from './everyday.ts';
 import { forgetting } from './forgetting.ts';
 import { kept } from './kept.ts';
 import type { Mutant } from './mutant.ts';
@@ -40,4 +41,5 @@ export const mutants: readonly Mutant[] = [
   ...batching,
   ...pages,
   ...collections,
+  ...everyday,
 ];

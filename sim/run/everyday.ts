@@ -7,6 +7,7 @@ import { DropsChecker } from '../checkers/drops.ts';
 import { ForgottenChecker } from '../checkers/forgotten.ts';
 import { ValuesChecker } from '../checkers/values.ts';
 import { VersionsChecker } from '../checkers/versions.ts';
+import { WritersChecker } from '../checkers/writers.ts';
 import type { Calendar } from '../everyday/calendar.ts';
 import { MembersChecker, MetadataChecker, TrafficChecker } from '../everyday/growth.ts';
 import { Room } from '../everyday/room.ts';
@@ -23,6 +24,7 @@ export function simulateEveryday(calendar: Calendar, create: CreateCore, trace?:
   if (story) world.observe(story);
   const clients = new Clients(world);
   world.observe(
+    new WritersChecker(world),
     clients,
     new Coverage(world),
     new VersionsChecker(world),
