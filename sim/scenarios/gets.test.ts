@@ -120,9 +120,9 @@ describe('the answer to a get', () => {
     cluster.put(second, 'cart', 'pear', { w: 3 });
     cluster.crash(first);
     cluster.restart(first);
-    for (let i = 0; i < 50 && !first.disk.hasLost('cart'); i++) cluster.world.damage(first, 'rotten');
-    const left = (first.core?.state('cart').live ?? []).filter(({ dot }) => first.disk.value('cart', dot));
-    expect(left).toHaveLength(1);
+    const dots = (first.core?.state('cart').live ?? []).map(({ dot }) => dot);
+    cluster.world.damage(first, 'rotten', dots.slice(0, 1));
+    expect(dots.filter((dot) => first.disk.value('cart', dot))).toHaveLength(1);
     for (let i = 0; i < 3; i++) {
       const { siblings, quorum } = cluster.get(outsider, 'cart', 1);
       expect([quorum, ...valuesOf(siblings).toSorted()]).toEqual(['met', 'apple', 'pear']);

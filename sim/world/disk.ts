@@ -227,11 +227,12 @@ export class Disk {
     }
   }
 
-  /** Makes some values unreadable, but not the records that name them. Returns how many. */
-  rot(): number {
+  /** Makes some values unreadable, but not the records that name them. Returns how many. `only` names their dots; else chance decides. */
+  rot(only?: readonly Dot[]): number {
+    const rots = (name: string): boolean => only?.some((dot) => dotName(dot) === name) ?? this.#random.chance(0.3);
     let count = 0;
     for (const [key, { entry, values }] of [...this.#completed.keys]) {
-      const left = new Map([...values].filter(() => !this.#random.chance(0.3)));
+      const left = new Map([...values].filter(([name]) => !rots(name)));
       if (left.size === values.size) continue;
       count += values.size - left.size;
       for (const name of values.keys()) if (!left.has(name)) this.#decayed.add(`${name}/${key}`);

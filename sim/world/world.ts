@@ -4,7 +4,7 @@
  */
 
 import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
-import type { NodeId } from '../../src/core/ids.ts';
+import type { Dot, NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { Opened } from '../../src/core/storage.ts';
@@ -307,12 +307,12 @@ export class World {
     this.tell((observer) => observer.stopped?.(host));
   }
 
-  /** Takes data from the disk of a running node: `wiped` all, `vanished` some keys, `rotten` some values. */
-  damage(host: Host, loss: 'wiped' | 'vanished' | 'rotten'): void {
+  /** Takes data from the disk of a running node: `wiped` all, `vanished` some keys, `rotten` some values, or `only` these. */
+  damage(host: Host, loss: 'wiped' | 'vanished' | 'rotten', only?: readonly Dot[]): void {
     this.note(`${loss} ${shortName(host.id)}`);
     this.#losing(host, loss, () => {
       if (loss !== 'rotten') host.loseDisk(loss);
-      else if (host.disk.rot() > 0) this.mark('values rotted');
+      else if (host.disk.rot(only) > 0) this.mark('values rotted');
     });
   }
 
