@@ -23,7 +23,7 @@ const entries = {
 /** Differences that docs/COMPATIBILITY.md leaves open, or that no program notices. */
 const unnoticed = [
   // A storage keeps the core's entries as plain data and never reads their fields, so the core may change them.
-  /\b(?:entry|rest\.1)\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
+  /\b(?:entry|(?:entries|rest)\.1)\.|\b(?:writes|apply\(write\)) is never \{ readonly kind: "key"/,
   // A simulation gets the core's own times and limits from `makePlan`.
   /^sim\..*\.node\.(?:times|limits)\.\w+ (?:is gone|must be given)$/,
   // A test hands back a tab whose store `openStore` has made, with all that stores and their results have gained.
