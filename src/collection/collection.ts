@@ -25,6 +25,7 @@ import { minVersionId } from './markers.ts';
 import { type Change, checkPending } from './model.ts';
 import { laterId, newIdAfter } from './new-id.ts';
 import { andThen, type Eventually } from './schema.ts';
+import type { LazyMap } from './sorted-items.ts';
 import type { KeyVersions } from './stored-item.ts';
 import { Subscribers } from './subscribers.ts';
 import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
@@ -64,7 +65,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   /** The last of the ids that `newId` has made, in any tab. */
   #latestId = '';
   #snapshot: FullCollectionSnapshot<T> | undefined;
-  /** The invalid items at the time of the snapshot. */
+  /** The valid and the invalid items at the time of the snapshot. */
+  #items: LazyMap<T> | undefined;
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
   #stopUnloadListener: (() => void) | undefined;
   /** Why edits are refused. */
@@ -120,8 +122,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
 
   snapshot(): FullCollectionSnapshot<T> {
     const invalid = this.#list.invalid();
-    const now = {
-      items: this.#typed.over(this.#list.items()),
+    const items = this.#typed.over(this.#list.items());
+    const counts = {
       status: this.#status,
       pending: this.#pending.size,
       leftOut: invalid.size,
@@ -129,11 +131,17 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       canUndo: this.#history.has('undo'),
       canRedo: this.#history.has('redo'),
     };
-    const last = invalid === this.#invalid ? this.#snapshot : undefined;
-    if (last && Object.entries(now).every(([name, value]) => Reflect.get(last, name) === value)) return last;
+    const last = invalid === this.#invalid && items === this.#items ? this.#snapshot : undefined;
+    if (last && Object.entries(counts).every(([name, value]) => Reflect.get(last, name) === value)) return last;
     this.#invalid = invalid;
-    this.#snapshot = Object.freeze(now);
-    return now;
+    this.#items = items;
+    this.#snapshot = Object.freeze({
+      get items() {
+        return items();
+      },
+      ...counts,
+    });
+    return this.#snapshot;
   }
 
   subscribe(listener: (snapshot: FullCollectionSnapshot<T>) => void): () => void {

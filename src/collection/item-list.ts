@@ -1,8 +1,9 @@
 /** The items as the application sees them: checked by the schema, and sorted. The invariant: an item is checked once for each change. */
 import { leftOutErrors } from './console-report.ts';
 import { InvalidItemError } from './errors.ts';
-import { compareTexts, type Fields } from './json.ts';
+import type { Fields } from './json.ts';
 import type { Checked, ItemSchema } from './schema.ts';
+import { type LazyMap, SortedItems } from './sorted-items.ts';
 
 export interface ItemListEvents {
   invalid(error: InvalidItemError): void;
@@ -16,11 +17,8 @@ export class ItemList<T> {
   /** The latest content of each key. Its check may be under way: the item shows as it was until then. */
   readonly #given = new Map<string, Fields | 'unreadable'>();
   readonly #checks = new Set<Promise<void>>();
-  #valid = new Map<string, T>();
+  readonly #valid = new SortedItems<T>();
   readonly #invalid = new Map<string, InvalidItemError>();
-  /** Whether `#valid` is in the order of its ids. A change of an item keeps its place. */
-  #isSorted = true;
-  #itemsView: ReadonlyMap<string, T> | undefined;
   #invalidView: ReadonlyMap<string, InvalidItemError> | undefined;
 
   constructor(schema: Pick<ItemSchema<T>, 'check'>, events: ItemListEvents) {
@@ -37,13 +35,9 @@ export class ItemList<T> {
     return this.#valid.get(id);
   }
 
-  /** The same map until an item changes. */
-  items(): ReadonlyMap<string, T> {
-    // A list that is nearly sorted takes linear time.
-    if (!this.#isSorted) this.#valid = new Map([...this.#valid].sort((one, other) => compareTexts(one[0], other[0])));
-    this.#isSorted = true;
-    this.#itemsView ??= new Map(this.#valid);
-    return this.#itemsView;
+  /** The same function until an item changes. */
+  items(): LazyMap<T> {
+    return this.#valid.version();
   }
 
   /** The same map until an invalid item comes, changes or goes. */
@@ -77,12 +71,10 @@ export class ItemList<T> {
   #show(id: string, checked: Checked<T> | undefined): void {
     if (this.#invalid.delete(id)) this.#invalidView = undefined;
     if (checked !== undefined && checked.error === undefined) {
-      if (!this.#valid.has(id)) this.#isSorted = false;
       this.#valid.set(id, checked.item);
-      this.#itemsView = undefined;
       return;
     }
-    if (this.#valid.delete(id)) this.#itemsView = undefined;
+    this.#valid.delete(id);
     if (checked === undefined) return;
     this.#invalid.set(id, checked.error);
     this.#invalidView = undefined;

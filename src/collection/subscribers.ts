@@ -2,7 +2,7 @@
 import { callListener } from '../async/call-listener.ts';
 
 /**
- * How many edits in a row are announced at once. A snapshot takes time for each item, so a loop of thousands of edits is announced when
+ * How many edits in a row are announced at once. A listener takes time for each item, so a loop of thousands of edits is announced when
  * it has ended.
  */
 const immediateMax = 10;

@@ -6,6 +6,7 @@
 import type { Edit } from './edit.ts';
 import { fieldOf, frozen, isRecord } from './json.ts';
 import { isSameOutput } from './same-output.ts';
+import { type LazyMap, lazyMap } from './sorted-items.ts';
 import { listenToPage } from './surroundings.ts';
 
 interface Control {
@@ -29,7 +30,7 @@ export class TypedField<T> {
   #input: { readonly event: Event; readonly control: Control } | undefined;
   #typing: Typing | undefined;
   #item: { readonly of: T | undefined; readonly shown: T | undefined } | undefined;
-  #items: { readonly of: ReadonlyMap<string, T>; readonly shown: ReadonlyMap<string, T> } | undefined;
+  #items: { readonly of: LazyMap<T>; readonly item: T; readonly shown: LazyMap<T> } | undefined;
 
   /** `listed`: an item as the schema gives it. `ended` is called when the user has left the control. */
   constructor(listed: (id: string) => T | undefined, signal: AbortSignal, ended: () => void) {
@@ -84,13 +85,13 @@ export class TypedField<T> {
     return this.#item.shown;
   }
 
-  /** The same map until an item changes. */
-  over(items: ReadonlyMap<string, T>): ReadonlyMap<string, T> {
+  /** `items`: the list as it is now. Returns the same function until an item changes. */
+  over(items: LazyMap<T>): LazyMap<T> {
     const id = this.#typing?.id;
     const item = id === undefined ? undefined : this.get(id);
-    if (id === undefined || item === undefined || item === items.get(id)) return items;
-    if (this.#items?.of !== items || this.#items.shown.get(id) !== item)
-      this.#items = { of: items, shown: new Map(items).set(id, item) };
+    if (id === undefined || item === undefined || item === this.#listed(id)) return items;
+    if (this.#items?.of !== items || this.#items.item !== item)
+      this.#items = { of: items, item, shown: lazyMap(() => new Map(items()).set(id, item)) };
     return this.#items.shown;
   }
 
