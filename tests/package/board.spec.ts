@@ -1,14 +1,13 @@
 /** examples/board in real tabs, used only through its page. */
-import { cp, mkdtemp, rm, symlink } from 'node:fs/promises';
+import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
-import { Tabring } from '../servers/keeper.fixture.ts';
-import { buildBoard } from './board.ts';
-import { project, root } from './pack.ts';
+import { add, buildBoard, cardsOf, commandIn } from './board.ts';
+import { project } from './pack.ts';
 import { serveFolder } from './serve.ts';
 
 let board: string;
@@ -16,15 +15,9 @@ test.beforeAll(async () => {
   board = await buildBoard();
 });
 
-const cardsOf = (page: Page): Locator => page.getByRole('list', { name: 'Cards' });
 const peopleOf = (page: Page): Locator => page.getByRole('list', { name: 'Who is here' }).getByRole('listitem');
 const cardAt = ({ page }: RingTab, at: number): Locator => cardsOf(page).getByRole('listitem').nth(at);
 const press = (tab: RingTab, at: number, name: string) => cardAt(tab, at).getByRole('button', { name }).click();
-
-async function add({ page }: RingTab, title: string): Promise<void> {
-  await page.getByLabel('New card').fill(title);
-  await page.getByRole('button', { name: 'Add' }).click();
-}
 
 /** Each card as a line: its check mark, its title, and its likes. Runs in the page. */
 const linesIn = (list: Element): string[] =>
@@ -166,14 +159,6 @@ test('[HOLD-3] cards, likes and a delete travel along a chain of five devices th
   }
   await expectCards([carrier], linesWith(4));
 });
-
-/** The command of the packed package, beside the package for WebRTC that a keeper needs. */
-async function commandIn(folder: string, node: string): Promise<Tabring> {
-  const installed = join(folder, 'node_modules/tabring');
-  await cp(join(project(), 'node_modules/tabring'), installed, { recursive: true });
-  await symlink(join(root, 'node_modules/node-datachannel'), join(folder, 'node_modules/node-datachannel'));
-  return new Tabring(node, join(installed, 'lib/cli/main.js'));
-}
 
 for (const fate of ['deleted', 'restored from a backup'])
   test(`[HOLD-3] [KEEP-4] a keeper whose folder was ${fate} is whole after one visit of one tab`, async ({ ring }) => {

@@ -1,8 +1,11 @@
-/** examples/board, built against the packed package. */
+/** examples/board, built against the packed package; its page, and its server. */
 import { execFile } from 'node:child_process';
-import { cp, mkdtemp } from 'node:fs/promises';
+import { cp, mkdtemp, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import type { Locator, Page } from '@playwright/test';
+import type { RingTab } from '../../src/testing/playwright.ts';
+import { Tabring } from '../servers/keeper.fixture.ts';
 import { project, root } from './pack.ts';
 
 /** The example's folder within the project of all consumers, where it finds `tabring` and React. */
@@ -21,4 +24,19 @@ export async function buildBoard(signaling: string | false = ''): Promise<string
   const vite = join(root, 'node_modules/vite/bin/vite.js');
   await promisify(execFile)(process.execPath, [vite, 'build'], { cwd: folder, env });
   return join(folder, 'dist');
+}
+
+/** The command of the packed package, beside the package for WebRTC that a keeper needs. */
+export async function commandIn(folder: string, node: string): Promise<Tabring> {
+  const installed = join(folder, 'node_modules/tabring');
+  await cp(join(project(), 'node_modules/tabring'), installed, { recursive: true });
+  await symlink(join(root, 'node_modules/node-datachannel'), join(folder, 'node_modules/node-datachannel'));
+  return new Tabring(node, join(installed, 'lib/cli/main.js'));
+}
+
+export const cardsOf = (page: Page): Locator => page.getByRole('list', { name: 'Cards' });
+
+export async function add({ page }: RingTab, title: string): Promise<void> {
+  await page.getByLabel('New card').fill(title);
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
 }
