@@ -77,6 +77,7 @@ export type { FileSource } from './room-file/lines.ts';
 export { OtherFileError } from './room-file/other-file.ts';
 export { timerClock } from './runtime/timer-clock.ts';
 export { createSecret } from './secret/keys.ts';
+export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { createEditor } from './store/editor.ts';
 export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';

@@ -88,6 +88,8 @@ export interface TransportPort {
    * time for that. Missing where there is none.
    */
   rotate?(secret: string): Promise<void>;
+  /** The room's present secret, from which a sealed room makes the next one. Missing where there is none. */
+  secret?(): string;
   /** The keeper of the room's signaling server ([KEEP-4]). Missing, or undefined, where there can be none. */
   keeper?(): KeeperLink | undefined;
   /** Says goodbye and ends all links ([NET-2]); without a word if it is to look as if the tab had died. */

@@ -4,6 +4,7 @@ import { callListener } from '../async/call-listener.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { SecretGate } from '../secret/gate.ts';
 import { keysOf } from '../secret/keys.ts';
+import { admissionOf } from '../secret/sealed-secret.ts';
 import {
   announceNamespace,
   findNamespace,
@@ -57,7 +58,7 @@ export class SecretRooms implements Rooms {
     const make: MakeSecretTransport = (secret, replaced) => {
       const keys = keysOf(secret, options.app ?? '', options.room);
       const gateOf = (self: string) => new SecretGate(self, keys);
-      const named = { app: options.app ?? '', room: options.room, secret };
+      const named = { app: options.app ?? '', room: options.room, secret: admissionOf(secret) };
       return new WebRtcTransport({ ...options, room: keys.room, named, gateOf, token, replaced });
     };
     return new RotatingTransport(secretOf(options), make, hooks);

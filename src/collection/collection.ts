@@ -93,6 +93,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#driver = new CollectionDriver(store.bytes, prefix, newEditorOf(store), {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
+      siblingLeftOut: (error, id) => this.#report(error, id),
     });
     const { model } = this.#driver;
     this.#lens = new ItemLens(model, options.schema, options.migrate);

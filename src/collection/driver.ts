@@ -21,6 +21,8 @@ export interface DriverEvents {
   /** These items, or the status, may have changed. */
   changed(ids: ReadonlySet<string>): void;
   watchFailed(error: unknown): void;
+  /** A sibling of this item does not decrypt, and the item shows without it ([SEAL-5]). */
+  siblingLeftOut(error: Error, id: string): void;
 }
 
 export class CollectionDriver {
@@ -121,6 +123,8 @@ export class CollectionDriver {
         if (signal.aborted) return;
         for (const [key, versions] of changes) this.model.watched(key, versions);
         this.#setStatus(status);
+        for (const [key, { error, values }] of changes)
+          if (error && values.length > 0) this.#events.siblingLeftOut(error, key.slice(this.#prefix.length));
       }
     } catch (error) {
       if (signal.aborted) return;

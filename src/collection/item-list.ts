@@ -84,5 +84,7 @@ export class ItemList<T> {
 }
 
 const unreadable = (id: string): Checked<never> => ({
-  error: new InvalidItemError(id, [{ message: 'its value is no JSON object, or is nested too deeply', path: [] }]),
+  error: new InvalidItemError(id, [
+    { message: 'its value is no JSON object, is nested too deeply, or does not decrypt', path: [] },
+  ]),
 });

@@ -57,7 +57,7 @@ export class MarkerWriter {
 
   /** Takes the result of a get of a seeded key. Returns whether the key was ever written. */
   read(id: string, versions: KeyVersions): boolean {
-    const stored = storedItemOf(versions);
+    const stored = storedItemOf(this.#prefix + id, versions);
     if (this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone, stored);
     return !isForgotten(this.#prefix + id, stored);
   }

@@ -140,7 +140,7 @@ export class CollectionModel<Ticket> {
   /** The latest state of a key, from the watch of the prefix. It has all puts of this tab that have a receipt ([PREFIX-8]). */
   watched(key: string, versions: KeyVersions): void {
     const id = key.slice(this.#prefix.length);
-    const stored = storedItemOf(versions);
+    const stored = storedItemOf(key, versions);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
     this.#show(id);

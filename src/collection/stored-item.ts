@@ -1,4 +1,5 @@
 /** What a tab knows of an item's key: the siblings, and the context that replaces them. Two such states merge as replicas do ([VER-2]). */
+import type { DecodeError } from '../api/errors.ts';
 import type { Context } from '../api/request-options.ts';
 import { dotName } from '../core/ids.ts';
 import { includes, without } from '../core/version/seen.ts';
@@ -17,6 +18,8 @@ export interface KeyVersions {
   readonly values: readonly Uint8Array[];
   readonly dots: readonly string[];
   readonly context: Context;
+  /** Set if `values` lacks some, since they do not decrypt. */
+  readonly error?: DecodeError;
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true });
@@ -30,11 +33,11 @@ function textIn(bytes: Uint8Array): string {
   }
 }
 
-export const storedItemOf = ({ values, dots, context }: KeyVersions): StoredItem => ({
-  texts: values.map(textIn),
-  dots,
-  context,
-});
+/** A value that does not decrypt is the empty text too, so that its key does not count as deleted ([SEAL-5]). */
+export function storedItemOf(key: string, { values, dots, context, error }: KeyVersions): StoredItem {
+  const stored = { texts: values.map(textIn), dots, context };
+  return error === undefined ? stored : storedItemIn(key, stateOf(key, stored));
+}
 
 /** The state after a put or a delete of this tab. The only live version of a receipt's context is the put's own. */
 export function storedByReceipt(key: string, text: string | undefined, context: Context): StoredItem {
@@ -61,7 +64,9 @@ export function hasObsoleteWrites(key: string, { context }: StoredItem): boolean
   );
 }
 
-function stateOf(key: string, { texts, dots, context }: StoredItem): KeyState<Dotted & { readonly text: string }> {
+type TextVersion = Dotted & { readonly text: string };
+
+function stateOf(key: string, { texts, dots, context }: StoredItem): KeyState<TextVersion> {
   const { seen, live } = decodeToken(context, key) ?? nothing;
   const textByDot = new Map(dots.map((dot, at) => [dot, texts[at]]));
   return { seen, live: live.map(({ dot }) => ({ dot, text: textByDot.get(dotName(dot)) ?? '' })) };
@@ -71,7 +76,10 @@ function stateOf(key: string, { texts, dots, context }: StoredItem): KeyState<Do
 export function joinStored(key: string, known: StoredItem, other: StoredItem): StoredItem {
   const [knownState, otherState] = [stateOf(key, known), stateOf(key, other)];
   if (includes(knownState.seen, otherState.seen)) return known;
-  const state = merge(knownState, otherState);
+  return storedItemIn(key, merge(knownState, otherState));
+}
+
+function storedItemIn(key: string, state: KeyState<TextVersion>): StoredItem {
   return {
     texts: state.live.map(({ text }) => text),
     dots: state.live.map(({ dot }) => dotName(dot)),

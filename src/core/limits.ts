@@ -4,6 +4,8 @@ export const limits = {
   keyBytes: 1024,
   /** [KEY-4] */
   valueBytes: 1_048_576,
+  /** [SEAL-2] Nonce and tag of a sealed value or presence. Messages and disks take this much beyond `valueBytes` and `presenceBytes`. */
+  sealBytes: 40,
   /** [VER-16] A key with this many siblings raises an alarm. */
   siblingsAlarm: 25,
   /** [VER-6] Beside this many siblings, or this many bytes of them on the wire, a writer that has one of them cannot add another. */

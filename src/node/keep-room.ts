@@ -5,6 +5,8 @@
 import { basename } from 'node:path';
 import type { Store } from '../api/api.ts';
 import { callListener } from '../async/call-listener.ts';
+import { withAdmission } from '../secret/rotation.ts';
+import { admissionOf } from '../secret/sealed-secret.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import { addAlias, findFile, nameFor } from './kept-files.ts';
 import { type OpenNodeOptions, openNode } from './open-node.ts';
@@ -33,6 +35,10 @@ export function fileOf(link: string | Invitation, { folder, app = '' }: Pick<Kee
   return findFile(folder, nameFor(readInvitation(link), app));
 }
 
+/** A file notes only the admission of a secret. In a sealed room, the link has the rest ([SEAL-3]). */
+const newestSecret = (given: string | undefined, noted: string | undefined): string | undefined =>
+  given === undefined || noted === undefined ? (noted ?? given) : (withAdmission(given, noted) ?? given);
+
 /** Rejects as `openNode` does, and with a StorageFailure if the file cannot be used. */
 export async function keepRoom<T = Uint8Array>(
   link: string | Invitation,
@@ -42,13 +48,13 @@ export async function keepRoom<T = Uint8Array>(
   const { app = '' } = options;
   const file = fileOf(link, { folder, app });
   const storage = new SqliteStorage(file, sqliteOfNode());
-  let secret = storage.note('secret') ?? invitation.secret;
+  let secret = newestSecret(invitation.secret, storage.note('secret'));
   let isSaved = true;
 
   function onSecret(successor: string): void {
     secret = successor;
     try {
-      storage.setNote('secret', successor);
+      storage.setNote('secret', admissionOf(successor));
       addAlias(nameFor({ ...invitation, secret: successor }, app), file);
       isSaved = true;
     } catch {
@@ -86,7 +92,7 @@ export async function keepRoom<T = Uint8Array>(
     },
     async takeOver(predecessor) {
       // An earlier link that leads here must find the present secret.
-      if (secret !== undefined) storage.setNote('secret', secret);
+      if (secret !== undefined) storage.setNote('secret', admissionOf(secret));
       addAlias(basename(predecessor.file), file);
       const quietly = { signal: store.closed, onWaiting: () => undefined };
       await using earlier = await open(new SqliteStorage(predecessor.file, sqliteOfNode()), quietly);

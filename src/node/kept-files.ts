@@ -10,6 +10,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { nameOfRoom } from '../invitations/invitation-url.ts';
+import { admissionOf } from '../secret/sealed-secret.ts';
 import type { Invitation } from './invitation.ts';
 
 /** The end of a name, after the words of the room. */
@@ -20,7 +21,7 @@ const hopsMax = 100;
 
 /** The name that belongs to this link. A room with a secret is the same one at every server. */
 export function nameFor({ room, secret, page }: Invitation, app: string): string {
-  const place = secret === undefined ? [app, room, page.host + page.pathname] : [app, room, secret];
+  const place = secret === undefined ? [app, room, page.host + page.pathname] : [app, room, admissionOf(secret)];
   const digest = createHash('sha256').update(JSON.stringify(place)).digest('hex').slice(0, 8);
   const words = nameOfRoom(room).match(/[\p{L}\p{N}]+/gu) ?? [];
   return `${[...words, digest].join('-').slice(-60)}.sqlite`;

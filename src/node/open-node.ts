@@ -9,6 +9,7 @@ import type { StoragePort, TransportPort } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { roomsOf } from '../browser/rooms.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
+import { isSealed } from '../secret/sealed-secret.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import type { PortRange } from './ice-config.ts';
@@ -78,7 +79,8 @@ async function open<T>(
   const natives = await nativesOf(from, udpPorts, followed?.redirect);
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
-  // The store takes no secret beside a transport, which has it.
+  // Beside a transport, the store takes a secret only to encrypt with it.
+  const sealed = secret !== undefined && isSealed(secret) && { secret };
   const linked = { ...room, ...(secret !== undefined && { secret }), natives };
   const transport = roomsOf(linked).transportOf(linked, token);
   let timer: NodeJS.Timeout | undefined;
@@ -91,7 +93,7 @@ async function open<T>(
     rest.onWaiting?.(what);
   };
   try {
-    return await openStore<T>({ ...room, signal: ending.signal, onWaiting, ports: { transport, storage } });
+    return await openStore<T>({ ...room, ...sealed, signal: ending.signal, onWaiting, ports: { transport, storage } });
   } catch (error) {
     transport.stop();
     throw error;

@@ -5,6 +5,7 @@
 import type { Store } from '../api/api.ts';
 import type { NodeId } from '../core/ids.ts';
 import { PresencePort, presencePort } from '../runtime/presence-port.ts';
+import { plain } from '../sealed/sealing.ts';
 import { decodeStates, encodeStates, type States } from './states.ts';
 
 /** An open presence. */
@@ -23,12 +24,13 @@ export class TabPresence {
   #participants = new Map<Participant, unknown>();
   #own: States = new Map();
   #ownBytes: Uint8Array | undefined;
+  #ownSealed: Uint8Array | undefined;
   #others = new Map<NodeId, { readonly bytes: Uint8Array; readonly states: States }>();
   #isSendDue = false;
 
   /** A made-up store, as in a test, has no port. Its tab is alone. */
   static of(store: Pick<Store<unknown>, 'view'> & { readonly [presencePort]?: PresencePort }): TabPresence {
-    const port = store[presencePort] ?? new PresencePort(() => undefined);
+    const port = store[presencePort] ?? new PresencePort(plain, () => undefined);
     const tab = byPort.get(port) ?? new TabPresence(store.view().self.id, port);
     byPort.set(port, tab);
     return tab;
@@ -52,7 +54,7 @@ export class TabPresence {
     if (this.#participants.size === 1) this.#sendSoon();
   }
 
-  /** Throws a ValueTooLargeError, and changes nothing then. */
+  /** Throws a ValueTooLargeError or a TypeError, and changes nothing then. */
   set(participant: Participant, state: unknown): void {
     this.#take(this.#without(participant).set(participant, state));
   }
@@ -77,7 +79,10 @@ export class TabPresence {
     const own = new Map(withState.map(([{ name }, state]) => [name, state]));
     const bytes = encodeStates(own);
     // A component may set the same state at each render.
-    if (participants.size === 0 || String(bytes) !== String(this.#ownBytes)) this.#sendSoon();
+    if (participants.size === 0 || String(bytes) !== String(this.#ownBytes)) {
+      this.#ownSealed = bytes && this.#port.seal(this.self, bytes);
+      this.#sendSoon();
+    }
     this.#ownBytes = bytes;
     this.#own = own;
     this.#participants = participants;
@@ -90,7 +95,7 @@ export class TabPresence {
     this.#isSendDue = true;
     queueMicrotask(() => {
       this.#isSendDue = false;
-      if (this.#participants.size > 0) return this.#port.set(this.#ownBytes);
+      if (this.#participants.size > 0) return this.#port.set(this.#ownSealed);
       this.#others = new Map();
       this.#port.close();
     });

@@ -25,7 +25,7 @@ export type LineEffect = 'added' | 'replaced' | 'sibling' | 'deleted' | 'same' |
 /** A key as the room has it. */
 export interface Present {
   readonly context: KeyContext;
-  /** Undefined if they are too large to read. */
+  /** Undefined if they are too large to read, or do not decrypt. */
   readonly values: Uint8Array[] | undefined;
 }
 

@@ -13,7 +13,7 @@ import { type LineEffect, mergeLine, type Present, restoreLine } from './changes
 import type { FileSource } from './lines.ts';
 import { type ParsedLine, parseFile } from './parse.ts';
 import type { KeyLine } from './record.ts';
-import { isClosedError, isSiblingsTooLargeError } from './store-errors.ts';
+import { isClosedError, isHalfReadError } from './store-errors.ts';
 
 /** The options of `importRoom`. */
 export interface ImportOptions extends RequestOptions {
@@ -125,7 +125,7 @@ async function read<T>(store: Target<T>, key: string, signal: AbortSignal): Prom
     const { context, values } = await store.getCopy(key, { signal });
     return { context: decodeToken(context, key) ?? nothing, values };
   } catch (error) {
-    if (!isSiblingsTooLargeError(error)) throw error;
+    if (!isHalfReadError(error)) throw error;
     return { context: decodeToken(error.context, key) ?? nothing, values: undefined };
   }
 }

@@ -1,6 +1,7 @@
 /** The presence of a node as bytes: the way from `openPresence` to the core, and back. It is not public. */
 import type { NodeId } from '../core/ids.ts';
 import type { OwnPresence } from '../core/ready.ts';
+import type { Cipher } from '../sealed/sealing.ts';
 
 /** The key under which a store has its port. A copy of the store, such as a component's, has the same port. */
 export const presencePort: unique symbol = Symbol.for('tabring.presence');
@@ -8,15 +9,43 @@ export const presencePort: unique symbol = Symbol.for('tabring.presence');
 export class PresencePort {
   /** Called with the states of all other nodes, whenever one has changed. */
   heard: (states: ReadonlyMap<NodeId, Uint8Array>) => void = () => undefined;
+  readonly #cipher: Cipher;
   readonly #feed: (own: OwnPresence | undefined) => void;
+  /** The plaintext of each state, which stays the same object while the state does. Undefined if it does not decrypt. */
+  readonly #opened = new WeakMap<Uint8Array, Uint8Array | undefined>();
 
-  constructor(feed: (own: OwnPresence | undefined) => void) {
+  constructor(cipher: Cipher, feed: (own: OwnPresence | undefined) => void) {
+    this.#cipher = cipher;
     this.#feed = feed;
   }
 
-  /** Opens presence if it is closed. Without a state, this node sees the others and is not seen. */
+  /** Throws a TypeError if the store has only a keeper's secret. */
+  seal(self: NodeId, state: Uint8Array): Uint8Array {
+    return this.#cipher.seal(self, state);
+  }
+
+  /** Opens presence if it is closed. `state` is a result of `seal`. Without it, this node sees the others and is not seen. */
   set(state: Uint8Array | undefined): void {
     this.#feed({ state, time: Date.now() });
+  }
+
+  /** Takes the states from the core. A node whose state does not decrypt is left out ([SEAL-5]). */
+  receive(states: ReadonlyMap<NodeId, Uint8Array>): void {
+    const opened = new Map<NodeId, Uint8Array>();
+    for (const [node, stored] of states) {
+      if (!this.#opened.has(stored)) this.#opened.set(stored, this.#open(node, stored));
+      const state = this.#opened.get(stored);
+      if (state !== undefined) opened.set(node, state);
+    }
+    this.heard(opened);
+  }
+
+  #open(node: NodeId, stored: Uint8Array): Uint8Array | undefined {
+    try {
+      return this.#cipher.open(node, stored);
+    } catch {
+      return undefined;
+    }
   }
 
   close(): void {

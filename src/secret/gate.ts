@@ -14,7 +14,8 @@ import type { NodeId } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
-import { listBytes, type RoomKeys, randomBytes } from './keys.ts';
+import { listBytes, randomBytes } from './derive.ts';
+import type { RoomKeys } from './keys.ts';
 import { fingerprintOf, LinkProof } from './link-proof.ts';
 import { type Gate, nameLength, newName } from './open-gate.ts';
 

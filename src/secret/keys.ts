@@ -4,10 +4,10 @@
  *
  *   HKDF-SHA-256 (RFC 5869): salt 'tabring/1', info: the list [use, app, room]
  */
-import { hkdf } from '@noble/hashes/hkdf.js';
-import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Of } from '../core/utf8.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
+import { deriveKey, randomBytes } from './derive.ts';
+import { admissionOf, isSealed } from './sealed-secret.ts';
 
 export interface RoomKeys {
   /** The room's name at the introducer, 22 characters. */
@@ -22,22 +22,20 @@ export interface RoomKeys {
 
 const secretBytes = 32;
 
-export const randomBytes = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length));
-
 /**
  * Makes a secret for a room: 256 random bits, as 43 characters that are safe in an address. Everybody who has it can join the room, so do not
  * send it through a server that should not read the data.
  */
 export const createSecret = (): string => toBase64Url(randomBytes(secretBytes));
 
+/** Whether this is a result of `createSecret`, or a secret of a sealed room. */
 export const isSecret = (text: unknown): text is string =>
-  typeof text === 'string' && /^[\w-]{43}$/.test(text) && fromBase64Url(text)?.length === secretBytes;
+  typeof text === 'string' && (/^[\w-]{43}$/.test(text) || isSealed(text));
 
-/** `secret` must pass `isSecret`. */
+/** `secret` must pass `isSecret`. Both secrets of a sealed room have the same keys. */
 export function keysOf(secret: string, app: string, room: string): RoomKeys {
-  const material = fromBase64Url(secret) ?? new Uint8Array();
-  const derive = (use: string, length: number): Uint8Array =>
-    hkdf(sha256, material, utf8Of('tabring/1'), listBytes(use, app, room), length);
+  const material = isSealed(secret) ? utf8Of(admissionOf(secret)) : (fromBase64Url(secret) ?? new Uint8Array());
+  const derive = (use: string, length: number): Uint8Array => deriveKey(material, length, use, app, room);
   return {
     room: toBase64Url(derive('room', 16)),
     presence: derive('presence', 32),
@@ -45,6 +43,3 @@ export function keysOf(secret: string, app: string, room: string): RoomKeys {
     link: derive('link', 32),
   };
 }
-
-/** Different lists give different bytes, wherever one text ends and the next begins. */
-export const listBytes = (...list: readonly unknown[]): Uint8Array => utf8Of(JSON.stringify(list));

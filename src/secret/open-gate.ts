@@ -2,7 +2,7 @@
 import type { NodeId } from '../core/ids.ts';
 import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { toBase64Url } from '../wire/base64-url.ts';
-import { randomBytes } from './keys.ts';
+import { randomBytes } from './derive.ts';
 import type { LinkProof } from './link-proof.ts';
 
 export interface Gate {

@@ -67,23 +67,23 @@ test('[VER-2] an inspection says which writes a replica has seen', () => {
     seen: { a: 3, b: 2 },
     apart: ['a:7', 'c:4', 'c:5'],
   };
-  const brief = replicaStateOf({ ...replica, seen, versions: versions.map(metadataOf) }, raw);
+  const brief = replicaStateOf('k', { ...replica, seen, versions: versions.map(metadataOf) }, raw);
   expect(brief).toEqual({ ...replica, versions: [told] });
-  expect(replicaStateOf({ ...replica, seen, versions }, raw).versions).toEqual([
+  expect(replicaStateOf('k', { ...replica, seen, versions }, raw).versions).toEqual([
     { ...told, value: new Uint8Array([7]) },
   ]);
 });
 
 test('[DEL-1] an inspection shows a deleted key as one deletion', () => {
-  expect(replicaStateOf({ ...replica, seen, versions: [] }, raw).versions).toMatchObject([
+  expect(replicaStateOf('k', { ...replica, seen, versions: [] }, raw).versions).toMatchObject([
     { dot: 'b:2', seen: { a: 3, b: 2 }, deleted: true, bytes: 0 },
   ]);
-  expect(replicaStateOf({ ...replica, seen: [], versions: [] }, raw).versions).toEqual([]);
+  expect(replicaStateOf('k', { ...replica, seen: [], versions: [] }, raw).versions).toEqual([]);
 });
 
 test('[VER-8] an inspection lists a bounded number of seen writes', () => {
   const absurd: Seen = [['a', 0, [2, 2 ** 53 - 1]]];
-  expect(replicaStateOf({ ...replica, seen: absurd, versions: [] }, raw).versions[0]?.apart).toHaveLength(1000);
+  expect(replicaStateOf('k', { ...replica, seen: absurd, versions: [] }, raw).versions[0]?.apart).toHaveLength(1000);
 });
 
 test('[API-2] a get rejects if the codec refuses a value', () => {

@@ -18,6 +18,7 @@ import { includes, joinSeen, type Seen } from '../core/version/seen.ts';
 import { type KeyContext, merge, nothing, type Version } from '../core/version/state.ts';
 import { withLastWriters } from '../core/version/writer-limit.ts';
 import { failure } from '../runtime/pending-requests.ts';
+import { type Cipher, DecryptionError, plain } from '../sealed/sealing.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
 import { checkSettled } from './validation.ts';
 
@@ -25,10 +26,10 @@ import { checkSettled } from './validation.ts';
 export const contextOf = (key: string, { context }: GetOutcome, seen: KeyContext = nothing): Context =>
   encodeToken(key, merge(context, seen));
 
-export function versionsOf<T>(key: string, outcome: GetOutcome, codec: Codec<T>): Versions<T> {
+export function versionsOf<T>(key: string, outcome: GetOutcome, codec: Codec<T>, cipher = plain): Versions<T> {
   const { siblings, context, replicas, quorum, lacksSiblings } = outcome;
   const token = contextOf(key, outcome);
-  const values = decoded(key, siblings, codec, token);
+  const values = decoded(key, siblings, codec, token, cipher);
   if (lacksSiblings) {
     const message = `${JSON.stringify(key)} has more siblings than could be read: put with the context of this error to replace them`;
     throw new SiblingsTooLargeError(message, token, values);
@@ -43,25 +44,26 @@ export function versionsOf<T>(key: string, outcome: GetOutcome, codec: Codec<T>)
   };
 }
 
-/** Decodes a copy, since the store keeps the bytes. Throws what the codec throws, and a TypeError for a promise. */
-export function decodedValue<T>(bytes: Uint8Array, codec: Codec<T>): T {
-  const value = codec.decode(new Uint8Array(bytes));
+/** Decodes a copy, since the store keeps the bytes. Throws what the cipher or the codec throws, and a TypeError for a promise. */
+export function decodedValue<T>(key: string, stored: Uint8Array, codec: Codec<T>, cipher: Cipher): T {
+  const value = codec.decode(cipher.open(key, stored));
   checkSettled(value);
   return value;
 }
 
-/** Decodes the values. Throws a DecodeError if the codec fails for one. */
+/** Decodes the values. Throws a DecodeError if that fails for one. */
 export function decoded<T>(
   key: string,
   siblings: readonly Pick<Version, 'value'>[],
   codec: Codec<T>,
   context: Context,
+  cipher = plain,
 ): T[] {
   const values: T[] = [];
   const causes: unknown[] = [];
   for (const { value } of siblings) {
     try {
-      values.push(decodedValue(value, codec));
+      values.push(decodedValue(key, value, codec, cipher));
     } catch (cause) {
       causes.push(cause);
     }
@@ -70,7 +72,7 @@ export function decoded<T>(
   return values;
 }
 
-/** `causes`: what the codec has thrown, one for each value that is not among `values`. */
+/** `causes`: what the cipher or the codec has thrown, one for each value that is not among `values`. */
 export function decodeErrorOf(
   key: string,
   context: Context,
@@ -78,8 +80,12 @@ export function decodeErrorOf(
   causes: readonly unknown[],
 ): DecodeError {
   const what = `${causes.length} of ${values.length + causes.length} values of ${JSON.stringify(key)}`;
-  const message = `the codec cannot decode ${what}: put with the context of this error to replace them`;
-  return new DecodeError(message, context, values, { cause: causes[0] });
+  const [cause] = causes;
+  const message =
+    cause instanceof DecryptionError
+      ? `${what} cannot be decrypted. ${cause.message}`
+      : `the codec cannot decode ${what}: put with the context of this error to replace them`;
+  return new DecodeError(message, context, values, { cause });
 }
 
 /** The owners have refused a put for the key's siblings ([VER-6]). To a caller, it is an OverloadedError like any other. */
@@ -124,14 +130,19 @@ function refusal(key: string, outcome: Extract<PutOutcome, { ok: false }>): Erro
   }
 }
 
-export function replicaStateOf<T>(replica: ReplicaVersions, codec: Codec<T>): ReplicaState<T> {
+export function replicaStateOf<T>(
+  key: string,
+  replica: ReplicaVersions,
+  codec: Codec<T>,
+  cipher = plain,
+): ReplicaState<T> {
   const { node, role, reachable, hintFor, seen } = replica;
   const versions = replica.versions.map((version) => ({
     dot: dotName(version.dot),
     ...seenAs(seen),
     deleted: false,
-    bytes: version.size,
-    ...('value' in version && readable(version, codec)),
+    bytes: Math.max(0, version.size - cipher.overhead),
+    ...('value' in version && readable(key, version, codec, cipher)),
   }));
   const last = versions.length === 0 ? lastOf(seen) : undefined;
   if (last) versions.push({ dot: last, ...seenAs(seen), deleted: true, bytes: 0 });
@@ -165,9 +176,9 @@ function lastOf(seen: Seen): string | undefined {
 }
 
 /** `inspect` shows the values that can be decoded. `get` says what is wrong with the others. */
-function readable<T>({ value }: Version, codec: Codec<T>): { value: T } | undefined {
+function readable<T>(key: string, { value }: Version, codec: Codec<T>, cipher: Cipher): { value: T } | undefined {
   try {
-    return { value: decodedValue(value, codec) };
+    return { value: decodedValue(key, value, codec, cipher) };
   } catch {
     return undefined;
   }

@@ -9,6 +9,7 @@ import type { GetOutcome } from '../core/client-requests.ts';
 import type { Times } from '../core/config.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
 import type { Driver } from '../runtime/driver.ts';
+import type { Cipher } from '../sealed/sealing.ts';
 import { contextOf, expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { Session } from './session.ts';
 import { type CallOptions, checkKey, encodedBy, type Given } from './validation.ts';
@@ -22,11 +23,13 @@ const updateAttempts = 20;
 export class KeyRequests {
   readonly session: Session;
   readonly #driver: Driver;
+  readonly #cipher: Cipher;
   readonly #times: () => Times;
 
   /** `times`: those of the ring. */
-  constructor(driver: Driver, times: () => Times) {
+  constructor(driver: Driver, cipher: Cipher, times: () => Times) {
     this.#driver = driver;
+    this.#cipher = cipher;
     this.#times = times;
     this.session = new Session(
       () => driver.deadlines.now(),
@@ -39,7 +42,7 @@ export class KeyRequests {
     checkKey(key);
     const outcome = await this.read(key, options);
     came?.(outcome.siblings.reduce((sum, { value }) => sum + value.length, 0));
-    return versionsOf(key, outcome, codec);
+    return versionsOf(key, outcome, codec, this.#cipher);
   }
 
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
@@ -64,7 +67,7 @@ export class KeyRequests {
     const request = {
       kind: 'put',
       key,
-      value,
+      value: deleted ? value : this.#cipher.seal(key, value),
       deleted,
       w: w ?? 0,
       time: Date.now(),

@@ -11,6 +11,7 @@ import { nextTask } from '../async/next-task.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { browserHost } from '../browser/ports.ts';
 import { givenHost, type StoreHost } from '../runtime/host.ts';
+import { sealingOf } from '../sealed/sealing.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { checkBrowser } from './required-features.ts';
 import { asGiven, checkPorts, type StoreSettings, settingsOf } from './settings.ts';
@@ -57,7 +58,10 @@ async function open(options: StoreOptions<unknown>, settings: StoreSettings): Pr
   const { signal } = options;
   const onWaiting = (what: WaitsFor): void => callListener(options.onWaiting, what);
   onWaiting('storage');
-  const creating = hostOf(options).then((host) => ({ host, store: new NodeStore(options.codec ?? raw, host) }));
+  const creating = hostOf(options).then((host) => ({
+    host,
+    store: new NodeStore(options.codec ?? raw, host, sealingOf(options)),
+  }));
   const { host, store } = await abortable(creating, signal).catch((error: unknown) => {
     // If the store comes later, it has no user, and is closed.
     creating.then(({ store }) => store.close()).catch(() => undefined);

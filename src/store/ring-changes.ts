@@ -4,6 +4,7 @@ import { MemberError, StorageError } from '../api/errors.ts';
 import type { TransportPort } from '../api/ports.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { createSecret } from '../secret/keys.ts';
+import { isSealed, withNextEpoch } from '../secret/sealed-secret.ts';
 import { expectReply } from './answers.ts';
 import { changed } from './ring-config.ts';
 import { describeValue } from './validation.ts';
@@ -28,10 +29,12 @@ export async function removeMember(driver: Driver, { members }: NodeView, node: 
   expectReply(await driver.request({ kind: 'remove', node }), 'done');
 }
 
-/** Resolves with the new secret of the room. TypeError if the room has none. */
+/** Resolves with the new secret of the room. TypeError if the room has none, or the store has only a keeper's. */
 export async function rotateSecret(transport: TransportPort): Promise<string> {
   if (transport.rotate === undefined) throw new TypeError('this room has no secret that could be replaced');
-  const secret = createSecret();
+  const present = transport.secret?.() ?? '';
+  const secret = isSealed(present) ? withNextEpoch(present) : createSecret();
   await transport.rotate(secret);
-  return secret;
+  // Of several rotations at once, a sealed room skips those that are not the greatest ([SEAL-4]).
+  return isSealed(present) ? (transport.secret?.() ?? secret) : secret;
 }

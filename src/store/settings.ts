@@ -11,6 +11,7 @@ import { RingNode } from '../core/node.ts';
 import type { StoreHost } from '../runtime/host.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { isSecret } from '../secret/keys.ts';
+import { isSealed } from '../secret/sealed-secret.ts';
 import { isWellFormed } from '../wire/text.ts';
 import { lacking, missingOf } from './required-features.ts';
 import { checkNames, checkQuorums, isObject, optionOf } from './validation.ts';
@@ -71,7 +72,10 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
       (ports?.transport && ports.storage) !== undefined || given === false || isSocketAddress(given),
     'a ws:// or wss:// address, or false for a room without a server',
   ],
-  secret: [isSecret, 'a result of createSecret(), 43 characters: a password would be guessed'],
+  secret: [
+    isSecret,
+    'a result of createSecret(), 43 characters, or of createSealedSecret(): a password would be guessed',
+  ],
   onSecret: callable,
   replication: [isObject, 'an object with n, r and w'],
   weight: [
@@ -132,7 +136,8 @@ function copied(value: unknown): unknown {
 export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
   const { iceServers, secret, ports, zone, replication = {} } = options;
   // To take the secret, and let strangers in all the same, would be worse than an error ([SEC-1]).
-  if (secret !== undefined && ports?.transport !== undefined)
+  // A sealed room's secret has a use beside any transport: it encrypts.
+  if (secret !== undefined && !isSealed(secret) && ports?.transport !== undefined)
     throw wrong('secret', 'left out: ports.transport decides which nodes it links');
   const refusal = Array.isArray(iceServers) ? iceRefusal(iceServers) : undefined;
   if (refusal !== undefined) throw wrong('iceServers', `a list that this browser accepts, and it says: ${refusal}`);

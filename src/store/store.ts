@@ -43,6 +43,7 @@ import { OrphanHandoff } from '../runtime/orphan-handoff.ts';
 import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { PresencePort, presencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
+import type { Cipher, Sealing } from '../sealed/sealing.ts';
 import { AlarmTimes } from './alarm-times.ts';
 import { expectReply, replicaStateOf, versionsOf } from './answers.ts';
 import { type Attachments, attachments, createAttachments } from './attachments.ts';
@@ -85,6 +86,7 @@ const aloneWaitMs = 1000;
  */
 export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;
+  readonly #cipher: Cipher;
   readonly #host: StoreHost;
   readonly #driver: Driver;
   readonly #requests: KeyRequests;
@@ -98,14 +100,15 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
   readonly [attachments]: Attachments;
   readonly [holdPort]: HoldPort = async (request) => void expectReply(await this.#driver.request(request), 'done');
-  readonly [presencePort] = new PresencePort((own) => this.#driver.presence(own));
+  readonly [presencePort]: PresencePort;
   #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
   #storeId = '';
 
-  constructor(codec: Codec<T>, host: StoreHost) {
+  constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing) {
     super();
     this.#codec = codec;
+    this.#cipher = sealing.values;
     this.#host = host;
     this.#driver = new Driver(host, {
       notice: (notice) => this.#notice(notice),
@@ -115,7 +118,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.#shutdown.close(reason).catch(() => undefined),
     });
-    this.#requests = new KeyRequests(this.#driver, () => this.#requireNode().env.times);
+    this.#requests = new KeyRequests(this.#driver, this.#cipher, () => this.#requireNode().env.times);
+    this[presencePort] = new PresencePort(sealing.presence, (own) => this.#driver.presence(own));
     this.#shutdown = new Shutdown(this.#driver, host);
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
@@ -283,7 +287,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const read = (signal: AbortSignal) => this.#requests.read(key, { signal });
     const versions = (outcome: GetOutcome) => {
       this.#requests.session.saw(key, outcome.context);
-      return versionsOf(key, outcome, codec);
+      return versionsOf(key, outcome, codec, this.#cipher);
     };
     const source = { driver: this.#driver, read, versions, session: () => this.#requests.session.seen(key) };
     return { [Symbol.asyncIterator]: () => watchValues(source, key, signals) };
@@ -295,6 +299,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const source: PrefixSource<T> = {
       driver: this.#driver,
       codec,
+      cipher: this.#cipher,
       saw: (key, context) => this.#requests.session.saw(key, context),
     };
     return { [Symbol.asyncIterator]: () => watchPrefix(source, watch, [this.closed, given.signal]) };
@@ -322,7 +327,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     checkKey(key);
     const { values = false, signal } = this.#checkOptions(options);
     const { replicas } = expectReply(await this.#driver.request({ kind: 'inspect', key, values }, signal), 'inspect');
-    return replicas.map((replica) => replicaStateOf(replica, codec));
+    return replicas.map((replica) => replicaStateOf(key, replica, codec, this.#cipher));
   }
 
   async *held(): AsyncIterable<{ key: string; role: HeldRole }> {
@@ -407,7 +412,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   #notice(notice: Notice): void {
     if (notice.kind === 'changed') this.emit('change', { key: notice.key });
-    else if (notice.kind === 'presence') this[presencePort].heard(notice.states);
+    else if (notice.kind === 'presence') this[presencePort].receive(notice.states);
     else if (notice.kind === 'membership') this.#changeEvents.membership();
   }
 }

@@ -11,6 +11,7 @@ import { dotName } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import { contextOf, type KeyContext, type KeyState, type Version } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
+import type { Cipher } from '../sealed/sealing.ts';
 import { encodeToken } from '../wire/token.ts';
 import { decodedValue, decodeErrorOf, expectReply, seenIn } from './answers.ts';
 import { Latest, type Signals } from './latest.ts';
@@ -21,6 +22,7 @@ type KnownEntry = readonly [key: string, context: Context];
 export interface PrefixSource<T> {
   readonly driver: Pick<Driver, 'watchPrefix' | 'deadlines'>;
   readonly codec: Codec<T>;
+  readonly cipher: Cipher;
   /** Tells the store's session ([GET-4]). */
   saw(key: string, context: KeyContext): void;
 }
@@ -89,7 +91,7 @@ export function watchPrefix<T>(
     last = { changes: waiting?.changes ?? new Map(), status };
     for (const [key, state] of changes) {
       source.saw(key, contextOf(state));
-      last.changes.set(key, changeOf(key, state, source.codec));
+      last.changes.set(key, changeOf(key, state, source));
     }
     if (isReading) return;
     hasYielded = true;
@@ -114,13 +116,13 @@ export function watchPrefix<T>(
   return latest;
 }
 
-function changeOf<T>(key: string, state: KeyState<Version>, codec: Codec<T>): KeyChange<T> {
+function changeOf<T>(key: string, state: KeyState<Version>, { codec, cipher }: PrefixSource<T>): KeyChange<T> {
   const context = encodeToken(key, state);
   const change: KeyChange<T> = { values: [], dots: [], context };
   const causes: unknown[] = [];
   for (const version of state.live) {
     try {
-      change.values.push(decodedValue(version.value, codec));
+      change.values.push(decodedValue(key, version.value, codec, cipher));
       change.dots.push(dotName(version.dot));
     } catch (cause) {
       causes.push(cause);

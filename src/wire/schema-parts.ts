@@ -51,7 +51,7 @@ export const key = v.pipe(v.string(), v.check(isKey));
 /** A part of something longer is copied, so that a small value does not keep a whole frame in memory. */
 export const value = v.pipe(
   v.instance(Uint8Array),
-  v.maxLength(limits.valueBytes),
+  v.maxLength(limits.valueBytes + limits.sealBytes),
   v.transform((bytes): Uint8Array => (bytes.length < bytes.buffer.byteLength ? new Uint8Array(bytes) : bytes)),
 );
 
@@ -131,7 +131,7 @@ export const reapedRecords = v.pipe(
   v.check((records) => ascending(records, (a, b) => a[0] < b[0])),
 );
 
-export const metadataEntries = { dot, size: below(limits.valueBytes + 1), time: wallTime };
+export const metadataEntries = { dot, size: below(limits.valueBytes + limits.sealBytes + 1), time: wallTime };
 
 export const inDotOrder = (versions: readonly { dot: WireDot }[]): boolean =>
   ascending(versions, (a, b) => dotBefore(a.dot, b.dot));

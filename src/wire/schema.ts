@@ -49,7 +49,11 @@ const keyOrNone = v.union([v.literal(''), key]);
 const links = v.pipe(counter, v.maxValue(4096));
 const hosted = v.strictTuple([nodeId, links, links]);
 
-const presenceEntry = v.strictTuple([nodeId, counter, v.pipe(value, v.maxLength(limits.presenceBytes))]);
+const presenceEntry = v.strictTuple([
+  nodeId,
+  counter,
+  v.pipe(value, v.maxLength(limits.presenceBytes + limits.sealBytes)),
+]);
 
 const pagedStates = listOf(
   v.pipe(

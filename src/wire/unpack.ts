@@ -70,7 +70,7 @@ function read(depth: number): unknown {
   if (head >= 0xd9) return readText(readUint(1 << (head - 0xd9)));
   if (head >= 0xca && head <= 0xd3) return readNumber(head);
   if (head >= 0xc4 && head <= 0xc6) {
-    const from = take(readUint(1 << (head - 0xc4)), limits.valueBytes);
+    const from = take(readUint(1 << (head - 0xc4)), limits.valueBytes + limits.sealBytes);
     return bytes.subarray(from, at);
   }
   if (head === 0xc2 || head === 0xc3) return head === 0xc3;

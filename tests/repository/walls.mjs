@@ -58,6 +58,7 @@ export const walls = {
       core,
       'src/wire/{text,token}.ts',
       'src/runtime',
+      'src/sealed',
       'src/secret',
       'src/browser/ports.ts',
     ],
@@ -72,7 +73,7 @@ export const walls = {
   },
   'src/presence': {
     is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
-    imports: ['src/api', 'src/async', 'src/core', 'src/runtime/presence-port.ts'],
+    imports: ['src/api', 'src/async', 'src/core', 'src/runtime/presence-port.ts', 'src/sealed'],
     tests: ['src/store/store.fixture.ts', 'src/room-file'],
   },
   'src/bindings': {
@@ -110,7 +111,7 @@ export const walls = {
   },
   'src/runtime': {
     is: 'what keeps a node running between the core and its ports, whether or not the application calls a method',
-    imports: ['src/api', 'src/async', core, 'src/wire'],
+    imports: ['src/api', 'src/async', core, 'src/sealed', 'src/wire'],
     tests: ['src/testing', '@msgpack/msgpack'],
   },
   'src/async': { is: 'abort signals, timeouts and tasks: it knows nothing of the store', imports: [] },
@@ -201,6 +202,11 @@ export const walls = {
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
   'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },
   'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['src/schema'] },
+  'src/sealed': {
+    is: 'the encryption of values and presence in a sealed room',
+    imports: ['src/core', 'src/secret', '@noble/ciphers'],
+    tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing', 'node:crypto'],
+  },
   'src/secret': {
     is: 'admission by a secret: keys, sealed signals, and the proof on a link',
     imports: ['src/core', 'src/signaling', 'src/wire/base64-url.ts', hashes, '@noble/ciphers'],
@@ -261,6 +267,7 @@ export const walls = {
   'src/node': {
     is: 'a node outside of a browser: the entry `tabring/node`, and ports that Node lacks',
     imports: [
+      'src/secret',
       'src/index.ts',
       'src/async',
       'src/invitations',

@@ -11,6 +11,8 @@
 import type { StoreOptions } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';
 import { withTimeout } from '../../async/timeout.ts';
+import { withAdmission } from '../../secret/rotation.ts';
+import { admissionOf } from '../../secret/sealed-secret.ts';
 import { changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
 import { isServerless, type Namespace, namespaceOf } from './namespace.ts';
 import { type Notes, recall } from './web-storage.ts';
@@ -42,8 +44,9 @@ export async function findNamespace(given: StoreOptions<unknown>, local: Notes =
     seen.add(options.secret);
     // If a database fails at once, there is no record. The node's own database then says what is wrong.
     const reading = recordOf(namespace.prefix).catch(() => undefined);
-    const { former = [], successor } =
+    const { former = [], successor: noted } =
       (await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent)) ?? {};
+    const successor = noted === undefined ? undefined : withAdmission(options.secret, noted);
     if (successor === undefined || seen.has(successor)) {
       if (isReplacedIn(local, namespace)) throw replaced();
       return { namespace: withFormer(namespace, [...former, ...formerIn(local, namespace)]), options };
@@ -87,7 +90,7 @@ export async function noteNamespace({ prefix, prefixes }: Namespace, secret: str
   // A secret that is replaced at a server says nothing about the room without one.
   const moved = prefixes.filter((each) => isServerless(each) === isServerless(prefix));
   await changeRecords(moved, (record, at) =>
-    at === prefix ? { ...record, former: union(record.former, former) } : { ...record, successor: secret },
+    at === prefix ? { ...record, former: union(record.former, former) } : { ...record, successor: admissionOf(secret) },
   );
 }
 

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TransportHandlers } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { createSecret } from '../../secret/keys.ts';
+import { admissionOf, createSealedSecret, withNextEpoch } from '../../secret/sealed-secret.ts';
 import { RotatingTransport, type SecretTransport } from './rotating-transport.ts';
 
 const linkMs = 50;
@@ -43,7 +45,7 @@ class FakeTransport implements SecretTransport {
 
   constructor(rooms: Rooms, secret: string, replaced: (successor: string) => void) {
     this.#rooms = rooms;
-    this.secret = secret;
+    this.secret = admissionOf(secret);
     this.#replaced = replaced;
   }
 
@@ -72,7 +74,7 @@ class FakeTransport implements SecretTransport {
   }
 
   announceSecret(secret: string): void {
-    for (const peer of this.linked.values()) setTimeout(() => peer.isDeaf || peer.#replaced(secret), 1);
+    for (const peer of this.linked.values()) setTimeout(() => peer.isDeaf || peer.#replaced(admissionOf(secret)), 1);
   }
 
   stop(): void {
@@ -250,5 +252,45 @@ describe('[SEC-3] links of a room whose secret is replaced', () => {
     expect([x, y, z].map(({ secrets, transport }) => [secrets, transport.links().length])).toEqual(
       [x, y, z].map(() => [['c', 'b'], 2]),
     );
+  });
+});
+
+describe('[SEAL-4] in a sealed room', () => {
+  function sealedRoom() {
+    const [rooms, secret] = [new Rooms(), createSealedSecret()];
+    const [x, y, keeper] = [tab(rooms, 'x', secret), tab(rooms, 'y', secret), tab(rooms, 'k', admissionOf(secret))];
+    vi.advanceTimersByTime(linkMs);
+    return { secret, x, y, keeper };
+  }
+
+  test('tabs get the whole new secret, also through the keeper, which gets the admission', async () => {
+    const { secret, x, y, keeper } = sealedRoom();
+    x.stages[0]?.unlink('y', false);
+    const next = withNextEpoch(secret);
+    await Promise.all([x.transport.rotate(next), vi.advanceTimersByTimeAsync(2 * linkMs)]);
+    expect([x.secrets, y.secrets, keeper.secrets]).toEqual([[next], [next], [admissionOf(next)]]);
+  });
+
+  test('two rotations at once end with the same secret everywhere', async () => {
+    const { secret, x, y, keeper } = sealedRoom();
+    const [lesser = '', greater = ''] = [withNextEpoch(secret), withNextEpoch(secret)].sort();
+    await Promise.all([
+      x.transport.rotate(lesser),
+      y.transport.rotate(greater),
+      vi.advanceTimersByTimeAsync(4 * linkMs),
+    ]);
+    expect([x, y, keeper].map(({ transport }) => transport.secret())).toEqual([greater, greater, admissionOf(greater)]);
+  });
+
+  test('tabs follow no secret that the keeper makes up or repeats', async () => {
+    const { secret, x, y, keeper } = sealedRoom();
+    const next = withNextEpoch(secret);
+    await Promise.all([x.transport.rotate(next), vi.advanceTimersByTimeAsync(2 * linkMs)]);
+    const ofAnotherRoot = withNextEpoch(withNextEpoch(createSealedSecret()));
+    const withLaterEpoch = admissionOf(next).replace('.0001', '.0002');
+    for (const announced of [createSecret(), ofAnotherRoot, withLaterEpoch, secret, next])
+      keeper.stages.at(-1)?.announceSecret(announced);
+    vi.advanceTimersByTime(2 * linkMs);
+    expect([x.secrets, y.secrets]).toEqual([[next], [next]]);
   });
 });

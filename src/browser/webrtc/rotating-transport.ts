@@ -18,17 +18,18 @@ import {
   type TransportPort,
 } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { mayReplace, withAdmission } from '../../secret/rotation.ts';
 
 /** The transport of one secret. */
 export interface SecretTransport
-  extends Required<Omit<TransportPort, 'rotate' | 'keeper'>>,
+  extends Required<Omit<TransportPort, 'rotate' | 'secret' | 'keeper'>>,
     Pick<TransportPort, 'keeper'> {
   /** Tells all linked peers that this secret replaces the transport's own. */
   announceSecret(secret: string): void;
 }
 
-/** `replaced`: a peer says that this secret replaces the transport's own. */
-export type MakeSecretTransport = (secret: string, replaced: (successor: string) => void) => SecretTransport;
+/** `replaced`: a peer says that the secret with this admission replaces the transport's own. */
+export type MakeSecretTransport = (secret: string, replaced: (admission: string) => void) => SecretTransport;
 
 /** Stores a new secret on this device, so that the room's data is found under it. */
 export interface RotationHooks {
@@ -40,6 +41,7 @@ export interface RotationHooks {
 
 /** The transport of one secret, and the secret that has replaced that one. */
 interface Stage {
+  readonly secret: string;
   readonly transport: SecretTransport;
   successor: string | undefined;
 }
@@ -96,6 +98,10 @@ export class RotatingTransport implements TransportPort {
     this.#replaceSecret(this.#newest, secret);
     if (this.#isRotating) await this.#rotationDone();
     await this.#stored;
+  }
+
+  secret(): string {
+    return this.#newest.secret;
   }
 
   get #isRotating(): boolean {
@@ -183,8 +189,11 @@ export class RotatingTransport implements TransportPort {
   }
 
   #addStage(secret: string): Stage {
-    const transport = this.#make(secret, (successor) => this.#replaceSecret(stage, successor));
-    const stage: Stage = { transport, successor: undefined };
+    const transport = this.#make(secret, (admission) => {
+      const successor = withAdmission(secret, admission);
+      if (successor !== undefined) this.#replaceSecret(stage, successor);
+    });
+    const stage: Stage = { secret, transport, successor: undefined };
     this.#stages = [...this.#stages, stage];
     this.#resolveIntroduced(transport.introduced());
     return stage;
@@ -193,6 +202,7 @@ export class RotatingTransport implements TransportPort {
   /** If several secrets were made at the same moment, all tabs take the greatest. */
   #replaceSecret(stage: Stage, secret: string): void {
     if (this.#isStopped || !this.#stages.includes(stage) || (stage.successor ?? '') >= secret) return;
+    if (!mayReplace(stage.secret, secret)) return;
     stage.successor = secret;
     stage.transport.announceSecret(secret);
     const later = this.#stages[this.#stages.indexOf(stage) + 1];
