@@ -109,6 +109,24 @@ export const walls = {
       'lit',
     ],
   },
+  'src/files': {
+    is: 'the entry `tabring/files`: files as chunks and a manifest, on the public API alone',
+    imports: ['src/index.ts', hashes],
+    tests: [
+      'src/files/{react,lit}.ts',
+      'src/bindings/react.fixture.ts',
+      'src/store/store.fixture.ts',
+      'src/testing',
+      'esbuild',
+      'lit',
+      'react',
+      'node:crypto',
+    ],
+  },
+  'src/files/{react,lit}.ts': {
+    is: 'the entries that show a file in React and Lit',
+    imports: ['src/index.ts', 'src/files', 'react', 'lit'],
+  },
   'src/runtime': {
     is: 'what keeps a node running between the core and its ports, whether or not the application calls a method',
     imports: ['src/api', 'src/async', core, 'src/sealed', 'src/wire'],

@@ -1,0 +1,46 @@
+/** The records of all files, as this node holds them. */
+import type { PrefixChanges, Store } from '../index.ts';
+import type { ListedFile } from './api.ts';
+import { allRecords, isId } from './keys.ts';
+import { recordIn } from './record.ts';
+import type { Transfer } from './transfer.ts';
+
+/** `hasSiblings`: the record has several values, such as a manifest beside its deletion. */
+export type Entry = ListedFile | { state: 'deleted'; hasSiblings: boolean };
+
+/** Yields one map, by id, after each change. The first one comes when the node has compared with the nodes within reach. */
+export async function* catalogOf(
+  store: Store<unknown>,
+  signal: AbortSignal,
+): AsyncGenerator<{ entries: ReadonlyMap<string, Entry>; hasOnlyNewFiles: boolean }, undefined> {
+  const entries = new Map<string, Entry>();
+  let lastStatus: PrefixChanges<unknown>['status'] = 'loading';
+  for await (const { changes, status } of store.bytes.watchPrefix(allRecords, { hold: true, signal })) {
+    let hasOnlyNewFiles = status === lastStatus;
+    lastStatus = status;
+    for (const [key, { values }] of changes) {
+      const id = key.slice(allRecords.length);
+      const entry = isId(id) ? entryOf(id, values) : undefined;
+      if (entry === undefined) entries.delete(id);
+      else entries.set(id, entry);
+      hasOnlyNewFiles &&= entry?.state === 'whole';
+    }
+    if (status !== 'loading') yield { entries, hasOnlyNewFiles };
+  }
+}
+
+function entryOf(id: string, values: readonly Uint8Array[]): Entry | undefined {
+  const record = recordIn(values);
+  if (record === undefined) return undefined;
+  if (record.state === 'deleted') return { state: 'deleted', hasSiblings: values.length > 1 };
+  const { name, type, size, state, time } = record;
+  return { id, name, type, size, state, time };
+}
+
+export async function listFiles({ store, signal }: Transfer): Promise<ListedFile[]> {
+  for await (const { entries } of catalogOf(store, signal)) {
+    const files = [...entries.values()].filter((entry) => entry.state !== 'deleted');
+    return files.sort((one, other) => one.time - other.time);
+  }
+  throw signal.reason ?? store.closed.reason;
+}

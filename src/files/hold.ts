@@ -1,0 +1,57 @@
+/** Files on this device's disk, for offline use ([BLOB-3]). The store's held prefixes do the work. */
+import { holdPrefix, type Store } from '../index.ts';
+import type { FileReference } from './api.ts';
+import { manifestOf, whyMissing } from './download.ts';
+import { problemOf } from './errors.ts';
+import { chunkKey, chunksOf } from './keys.ts';
+import { listed } from './reach.ts';
+import { pause, type Transfer } from './transfer.ts';
+
+/** How often `hold` looks at the disk, in ms. */
+const lookEveryMs = 100;
+/** After so many looks without a new chunk, it checks that a node within reach has one. */
+const looksBetweenChecks = 20;
+/** If nodes list a chunk and send none during so many looks, the file counts as out of reach. */
+const mostIdleLooks = 600;
+
+export const isDiskFull = (store: Store<unknown>): boolean =>
+  store.view().alarms.some(({ code }) => code === 'storage-full');
+
+/** The keys of a file's chunks that this node does not store. */
+export async function missingHere(store: Store<unknown>, id: string, chunks: number): Promise<string[]> {
+  const missing = new Set(Array.from({ length: chunks }, (_, index) => chunkKey(id, index)));
+  for await (const { key } of store.held()) missing.delete(key);
+  return [...missing];
+}
+
+export async function hold(transfer: Transfer, file: FileReference): Promise<void> {
+  const { store, signal } = transfer;
+  const { size, chunks } = await manifestOf(transfer, file);
+  await holdPrefix(store, chunksOf(file.id));
+  let fewest = Number.POSITIVE_INFINITY;
+  for (let idleLooks = 1; idleLooks <= mostIdleLooks; idleLooks++) {
+    const missing = await missingHere(store, file.id, chunks.length);
+    if (missing.length < fewest) {
+      fewest = missing.length;
+      idleLooks = 1;
+      transfer.progress(Math.floor(size * (1 - fewest / Math.max(1, chunks.length))), size);
+    }
+    if (missing.length === 0 && (await isCommitted(store, chunksOf(file.id), file.id, chunks.length))) return;
+    if (isDiskFull(store)) throw problemOf(file, 'disk-full');
+    if (idleLooks % looksBetweenChecks === 0) await checkReach(transfer, file, missing);
+    await pause(lookEveryMs, signal);
+  }
+  throw problemOf(file, 'unreachable');
+}
+
+/** Whether the disk has all chunks. `holdPrefix` resolves after all writes that are under way; `prefix` is held already. */
+export async function isCommitted(store: Store<unknown>, prefix: string, id: string, chunks: number): Promise<boolean> {
+  await holdPrefix(store, prefix);
+  return (await missingHere(store, id, chunks)).length === 0;
+}
+
+async function checkReach(transfer: Transfer, file: FileReference, missing: readonly string[]): Promise<void> {
+  const { keys } = await listed(transfer, chunksOf(file.id));
+  const absent = missing.find((key) => !keys.includes(key));
+  if (absent !== undefined) throw await whyMissing(transfer, file, absent);
+}

@@ -1,0 +1,48 @@
+/**
+ * The record of a file, as JSON. Its state only moves forward, so of several siblings the furthest one holds.
+ *
+ *   uploading ─► whole (the manifest) ─► deleted
+ */
+import { maxFileBytes } from './limits.ts';
+
+export interface About {
+  name: string;
+  type: string;
+  size: number;
+  time: number;
+}
+
+export interface Chunk {
+  sha256: string;
+  /** Of the chunk's put. With it, a device deletes the chunk without fetching it. */
+  context: string;
+}
+
+export type Manifest = About & { state: 'whole'; chunks: Chunk[] };
+export type FileRecord = (About & { state: 'uploading' }) | Manifest | { state: 'deleted' };
+
+export const encodeRecord = (record: FileRecord): Uint8Array => new TextEncoder().encode(JSON.stringify(record));
+
+/** Undefined if no value is a record. */
+export function recordIn(values: readonly Uint8Array[]): FileRecord | undefined {
+  const records = values.flatMap((value) => decode(value) ?? []);
+  const inState = (state: FileRecord['state']) => records.find((record) => record.state === state);
+  return inState('deleted') ?? inState('whole') ?? inState('uploading');
+}
+
+function decode(bytes: Uint8Array): FileRecord | undefined {
+  try {
+    const { state, name, type, size, time, chunks } = JSON.parse(new TextDecoder().decode(bytes));
+    if (state === 'deleted') return { state };
+    if (typeof name !== 'string' || typeof type !== 'string' || typeof time !== 'number') return undefined;
+    if (!Number.isInteger(size) || size < 0 || size > maxFileBytes) return undefined;
+    if (state === 'uploading') return { state, name, type, size, time };
+    const isWhole = state === 'whole' && Array.isArray(chunks) && chunks.every(isChunk);
+    return isWhole ? { state, name, type, size, time, chunks } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const isChunk = (chunk: Partial<Chunk> | null): boolean =>
+  typeof chunk?.sha256 === 'string' && typeof chunk.context === 'string';

@@ -1,0 +1,118 @@
+/**
+ * Frees the chunks of deleted files and of abandoned uploads, while the store is open ([BLOB-4], [BLOB-5]).
+ *
+ * The invariant: only the uploader's own device declares an upload abandoned. To any other device, an upload that has ended halfway
+ * looks like one that was finished offline, however long ago it began.
+ */
+import type { NodeView, Store } from '../index.ts';
+import { catalogOf, type Entry } from './catalog.ts';
+import { deleteFile, freeChunks } from './delete.ts';
+import { allChunks, idOfChunk, uploaderOf } from './keys.ts';
+import { listed } from './reach.ts';
+import { type Transfer, withTransfer } from './transfer.ts';
+
+/** In ms. A sweep waits from this long to twice as long, so that the deleting tab, or one other tab, does the work. */
+const sweepAfterMs = 2000;
+const retryAfterMs = 30_000;
+/** In ms. A closed tab that was opened again has had this long to pass on its manifests. */
+const inheritedAfterMs = 5000;
+
+export class Sweeper {
+  /** The uploads of this store that are under way or have succeeded. The catalog may show their manifests later. */
+  readonly uploads = new Set<string>();
+  readonly #store: Store<unknown>;
+  #entries: ReadonlyMap<string, Entry> = new Map();
+  /** The uploads of closed tabs of this browser profile, and when their node was last seen to wait for an heir. */
+  readonly #orphans = new Map<string, number>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #lastSweep = Promise.resolve();
+
+  constructor(store: Store<unknown>) {
+    this.#store = store;
+    store.closed.addEventListener('abort', () => clearTimeout(this.#timer));
+    store.addEventListener('membership', () => this.#noteOrphans());
+    store.addEventListener('change', ({ detail: { key } }) => {
+      if (key.startsWith(allChunks) && this.#isDeleted(key)) this.#sweepIn(sweepAfterMs);
+    });
+    this.#follow().catch((error: unknown) => {
+      if (!store.closed.aborted) console.warn('This tab does not free the chunks of deleted files.', error);
+    });
+  }
+
+  async #follow(): Promise<void> {
+    for await (const { entries, hasOnlyNewFiles } of catalogOf(this.#store, this.#store.closed)) {
+      this.#entries = entries;
+      if (hasOnlyNewFiles) continue;
+      this.#noteOrphans();
+      this.#sweepIn(sweepAfterMs);
+    }
+  }
+
+  /** The upload has failed. Its chunks go at once, since they may be what has filled a disk. */
+  abandon(id: string): void {
+    this.uploads.delete(id);
+    this.#sweep([id]);
+  }
+
+  #noteOrphans(): void {
+    const unfinished = [...this.#entries].filter(([, { state }]) => state === 'uploading');
+    if (unfinished.length === 0 || this.#store.closed.aborted) return;
+    const { heirOf } = this.#store.view();
+    for (const [id] of unfinished) {
+      if (!heirOf.some(({ node }) => node === uploaderOf(id))) continue;
+      this.#orphans.set(id, performance.now());
+      this.#sweepIn(sweepAfterMs);
+    }
+  }
+
+  #sweepIn(ms: number): void {
+    if (this.#timer !== undefined || this.#store.closed.aborted) return;
+    const sweep = (): void => {
+      this.#timer = undefined;
+      this.#sweep([]);
+    };
+    this.#timer = setTimeout(sweep, ms * (1 + Math.random()));
+  }
+
+  #sweep(failed: readonly string[]): void {
+    this.#lastSweep = this.#lastSweep
+      .then(() => withTransfer(this.#store, {}, (transfer) => this.#free(transfer, failed)))
+      .catch(() => this.#sweepIn(retryAfterMs));
+  }
+
+  async #free(transfer: Transfer, failed: readonly string[]): Promise<void> {
+    this.#noteOrphans();
+    const view = this.#store.view();
+    const due = new Set(failed);
+    let hasDeleted = false;
+    for (const [id, entry] of this.#entries) {
+      hasDeleted ||= entry.state === 'deleted';
+      if (entry.state === 'deleted' ? entry.hasSiblings : entry.state === 'uploading' && this.#isAbandoned(id, view))
+        due.add(id);
+    }
+    for (const id of due) await deleteFile(transfer, id);
+    if (hasDeleted || due.size > 0) {
+      const { keys } = await listed(transfer, allChunks);
+      await freeChunks(
+        transfer,
+        keys.filter((key) => this.#isDeleted(key) || due.has(idOfChunk(key))),
+      );
+    }
+  }
+
+  #isDeleted(chunkKey: string): boolean {
+    return this.#entries.get(idOfChunk(chunkKey))?.state === 'deleted';
+  }
+
+  #isAbandoned(id: string, { self, members, visitors }: NodeView): boolean {
+    const uploader = uploaderOf(id);
+    if (uploader === self.id) return !this.uploads.has(id);
+    const seenAt = this.#orphans.get(id);
+    if (seenAt === undefined) return false;
+    // An heir removes the node from the ring after it has taken over all its data.
+    const isInRing = members.some((member) => member.id === uploader && member.status !== 'left');
+    if (performance.now() - seenAt >= inheritedAfterMs) return !isInRing && !visitors.includes(uploader);
+    this.#sweepIn(sweepAfterMs);
+    return false;
+  }
+}
