@@ -65,6 +65,15 @@ export type {
 } from './collection/api.ts';
 export { InvalidItemError, type ItemIssue, MissingItemError, OutdatedError } from './collection/errors.ts';
 export { openCollection } from './collection/open-collection.ts';
+export {
+  createInvitation,
+  formatInvitation,
+  type Invitation,
+  InvitationError,
+  type InvitationOptions,
+  readInvitation,
+} from './invitations/invitation.ts';
+export { pageInvitation } from './invitations/page-invitation.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';

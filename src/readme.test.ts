@@ -283,6 +283,32 @@ test('the recipes for collections in the guide run, and print what they say', as
   await store.close();
 });
 
+test('the examples of invitations in the guide run, and a guest waits', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const { createInvitation, formatInvitation, pageInvitation, readInvitation } = tabring;
+  const openStore = (options: tabring.Invitation) => openAlone({ ...options, signaling: 'ws://127.0.0.1:7420' });
+
+  // example begins
+  const made = createInvitation('list'); // { room: '~list', secret, invited: false }
+  const link = formatInvitation(made, 'https://list.example/');
+  const read = readInvitation(`Join our list: <${link}>`); // { room: '~list', secret, invited: true }
+  // example ends
+
+  expect(read).toEqual({ ...made, invited: true });
+  vi.stubGlobal('location', new URL(link));
+  vi.stubGlobal('history', { replaceState: () => undefined });
+
+  // example begins
+  const options = pageInvitation('list'); // the room of the address, else this browser's last room, else a new one
+  const store = await openStore(options);
+  if (store.view().waiting) console.log('Waiting for somebody who has this room');
+  // example ends
+
+  vi.unstubAllGlobals();
+  expect(log).toHaveBeenCalledOnce();
+  await store.close();
+});
+
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));

@@ -66,6 +66,11 @@ export interface StoreOptions<T> {
   /** Called with the new secret after a tab has replaced it ([SEC-3]). Keep it for the next `openStore`. */
   onSecret?: (secret: string) => void;
   /**
+   * Set this if the room comes from somebody's invitation; default false. Until a new device has met somebody who has the room,
+   * `view().waiting` is set, no list is `live`, and a get that finds nothing is `under`. The tab can write meanwhile ([INV-3]).
+   */
+  invited?: boolean;
+  /**
    * How many replicas a key has (`n`), and how many nodes must answer a get (`r`) and commit a put (`w`); default 3, 2 and 2. Only
    * the node that founds the ring sets them. `configure` changes them later.
    */
@@ -306,7 +311,8 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   keep(options?: KeepOptions): Promise<void>;
   /**
    * Leaves the ring for good: hands all data over, closes the store and deletes its database. The last node takes all data with it. If
-   * data belongs to owners out of reach, it waits for them, and the alarm `leave-waits` names them; `remove` or `close` ends the wait.
+   * data belongs to owners out of reach, and no kept node takes it, it waits for them. The alarm `leave-waits` names them; `remove` or `close`
+   * ends the wait.
    */
   leave(): Promise<void>;
   /** Aborts when the store has ended: after `close` or `leave`, or because it had to stop, as its alarms say ([ID-6]). */

@@ -56,6 +56,8 @@ export interface NodeView {
    * a visitor, which owns nothing ([MEM-23]).
    */
   self: { id: NodeId; actor: string; epoch: number; zone: string; weight: number; visits: boolean };
+  /** Set while this device came by an invitation, and has met nobody who has the room ([INV-3]). */
+  waiting?: true;
   /** Linked nodes that own nothing: visitors, and nodes that are about to join. */
   visitors: NodeId[];
   /** Set while the room is a crowd, in which each visitor links to a few members only ([CROWD-1]). */

@@ -7,6 +7,8 @@ export interface NodeOptions {
   readonly self: NodeId;
   /** `auto`: the node visits while there are enough members, until it has stayed for long; `visit`: while there are any ([MEM-7], [MEM-26]). */
   readonly join: 'now' | 'auto' | 'visit';
+  /** Whether the node came by an invitation, so that a ring that it founds is a guest ring ([INV-3]). */
+  readonly invited?: boolean;
   /** Seeds the node's own generator: gossip partners, probes, jitter. */
   readonly seed: number;
   readonly weight: number;

@@ -19,6 +19,7 @@ import { Timers } from './timers.ts';
 export interface Sources {
   readonly membership: {
     readonly ring: Ring;
+    readonly isWaiting: boolean;
     isLeaving(peer: NodeId): boolean | undefined;
     readonly partitionHolders: {
       mayHold(node: NodeId, partition: Partition): boolean;
@@ -163,9 +164,12 @@ export class Environment {
     return Math.max(1, Math.min(n, new Set([...members.keys(), ...this.unlinked]).size));
   }
 
-  /** Whether this small ring may be only a part of the room: without the introducer, a node cannot tell that it is alone ([PUT-15]). */
+  /**
+   * Whether this ring may be only a part of the room. Without the introducer, a node of a small ring cannot tell that it is alone
+   * ([PUT-15]). A guest knows that it is not ([INV-3]).
+   */
   get mayBeApart(): boolean {
-    return !this.isIntroduced && this.ring.members.size < this.ring.n;
+    return this.#sources.membership.isWaiting || (!this.isIntroduced && this.ring.members.size < this.ring.n);
   }
 
   /**

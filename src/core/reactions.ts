@@ -7,6 +7,7 @@ import type { Subsystems } from './compose.ts';
 import type { NodeId } from './ids.ts';
 import type { MessageOf } from './message.ts';
 import { foundedAt } from './ring/history.ts';
+import { keptNodesOf } from './ring/kept.ts';
 import type { SlicedWork } from './slices.ts';
 import type { Opened, StoredEntries } from './storage.ts';
 
@@ -433,6 +434,7 @@ export class Reactions {
     const isAway = (node: NodeId) => !env.isUsable(node);
     // The last member keeps its data for the nodes that are out, unless a node that stays is there to take it.
     if (members.size === 0) return replica.size > 0 && !this.#meetsStayingNode ? [...out].filter(isAway) : [];
+    if (keptNodesOf(env.ring).some((node) => !isAway(node))) return [];
     const takers = env.extras().map((partition) => env.preference(partition).primaries);
     const lacking = takers.filter((nodes) => nodes.length - nodes.filter(isAway).length < Math.min(w, nodes.length));
     if (env.linked().length < Math.min(2, members.size)) lacking.push([...members.keys()]);
@@ -444,7 +446,7 @@ export class Reactions {
     return env.linked().some((peer) => env.isLeaving(peer) === false);
   }
 
-  /** Replies once nothing is left here, and two other nodes have on disk that this node has left. */
+  /** Replies once nothing is left here, and two other nodes or a kept one have on disk that this node has left. */
   #tryLeave(): void {
     const { env, membership, replica, handOff } = this.#parts;
     if (this.#leaving.length === 0 || membership.isMember || !replica.isOpen) return;

@@ -22,6 +22,8 @@ export interface CoreView {
     /** Whether the node is a visitor ([MEM-7]). */
     readonly visits: boolean;
   };
+  /** Whether the node has met nobody who has the room ([INV-3]). */
+  readonly isWaiting: boolean;
   /** The linked nodes that are no members: they own nothing. */
   readonly visitors: readonly NodeId[];
   /** The peers that this node reaches through a member ([RELAY-8]). */
@@ -96,6 +98,7 @@ export function viewOf(parts: Subsystems): CoreView {
       weight,
       visits: lifecycle.isVisiting,
     },
+    isWaiting: membership.isWaiting,
     members: [...ring.known].map((id) => memberOf(parts, id)),
     visitors: env.linked().filter((node) => !ring.members.has(node)),
     relayed: relayedOf(parts),

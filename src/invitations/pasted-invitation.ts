@@ -5,6 +5,8 @@
 import { decode, decodeAll, withoutInvisible } from './room-names.ts';
 
 const secretLength = 43;
+/** The secrets of a sealed room are a word, a dot, and so many characters (src/secret/sealed-secret.ts). */
+const lengthAfter = { sealed: 69, keeper: 48 };
 
 /** The page's own part, without the `#`, as path and query. */
 export function ownPartOf(link: string): readonly [path: string, query: string] {
@@ -16,7 +18,7 @@ export function ownPartOf(link: string): readonly [path: string, query: string] 
   const text = decodeAll(own, (decoded) => !/^\/?\w*%(?:25)*2F/i.test(decoded));
   const [path, query] = splitAt(text, text.search(/\?/));
   // A room with a secret whose question mark was encoded.
-  const encoded = path.search(/%(?:25)*3Fs(?:=|%(?:25)*3D)[\w-]{43}/i);
+  const encoded = path.search(/%(?:25)*3Fs(?:=|%(?:25)*3D)[\w.-]{43}/i);
   if (query === '' && encoded > 0 && /^\/?r\/(?:~|:7e|%(?:25)*7E)/i.test(path))
     return [path.slice(0, encoded), path.slice(encoded).replace(/^%(?:25)*3F/i, '')];
   return [path.replace(/&[\w.-]+=.*$/, ''), query];
@@ -36,15 +38,27 @@ export function secretIn(query: string): string | number | undefined {
 }
 
 function wholeSecret(text: string): string | number {
+  const dot = text.indexOf('.');
   // Mail, as it is sent, has `=3D` for `=`.
-  const [, whole] = /^[^\w-]*(?:3D(?=[\w-]{43}(?![\w-])))?([\w-]{43})/.exec(text) ?? [];
+  const word = text
+    .slice(0, Math.max(0, dot))
+    .replace(/[^\w-]+/g, '')
+    .replace(/^3D/, '');
+  if (word !== 'sealed' && word !== 'keeper') return charactersIn(text, secretLength);
+  const rest = charactersIn(text.slice(dot + 1).replace(/^[\s+=>]+/, ''), lengthAfter[word]);
+  return typeof rest === 'string' ? `${word}.${rest}` : Math.min(rest, secretLength - 1);
+}
+
+/** The first `length` characters of a secret, or how many of them are there. */
+function charactersIn(text: string, length: number): string | number {
+  const [, whole] = new RegExp(`^[^\\w-]*(?:3D(?=[\\w-]{${length}}(?![\\w-])))?([\\w-]{${length}})`).exec(text) ?? [];
   if (whole !== undefined) return whole;
   const [lines = ''] = /^[\w\s+=>-]*/.exec(text) ?? [];
   let secret = '';
   for (const piece of lines.split(/[\s+=>]+/)) {
     secret += piece;
     // Words after a secret that was cut hardly ever end just here.
-    if (secret.length === secretLength) return secret;
+    if (secret.length === length) return secret;
   }
-  return Math.min(secret.length, secretLength - 1);
+  return Math.min(secret.length, length - 1);
 }

@@ -22,6 +22,7 @@ export function nodeView(
     hints,
     repair,
     keys,
+    ...(core.isWaiting && { waiting: true }),
     visitors: [...core.visitors],
     ...(core.relayed.length > 0 && { relayed: [...core.relayed] }),
     ...(core.crowd && { crowd: crowdView(core.crowd) }),

@@ -17,7 +17,10 @@ import { lacking, missingOf } from './required-features.ts';
 import { checkNames, checkQuorums, isObject, optionOf } from './validation.ts';
 
 /** `zone` is undefined if none is asked for. */
-export type StoreSettings = Pick<NodeOptions, 'weight' | 'replication' | 'durability' | 'underQuorum' | 'join'> & {
+export type StoreSettings = Pick<
+  NodeOptions,
+  'weight' | 'replication' | 'durability' | 'underQuorum' | 'join' | 'invited'
+> & {
   readonly zone: string | undefined;
 };
 
@@ -77,6 +80,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
     'a result of createSecret(), 43 characters, or of createSealedSecret(): a password would be guessed',
   ],
   onSecret: callable,
+  invited: oneOf(true, false),
   replication: [isObject, 'an object with n, r and w'],
   weight: [
     (given) => typeof given === 'number' && given >= weightMin && given <= weightMax,
@@ -142,7 +146,9 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
   const refusal = Array.isArray(iceServers) ? iceRefusal(iceServers) : undefined;
   if (refusal !== undefined) throw wrong('iceServers', `a list that this browser accepts, and it says: ${refusal}`);
   const { weight, durability, underQuorum, join } = { ...defaultOptions, ...options };
-  return { weight, replication: replicationOf(replication), durability, underQuorum, join, zone };
+  // Without a server, no other device can come.
+  const invited = options.invited === true && options.signaling !== false;
+  return { weight, replication: replicationOf(replication), durability, underQuorum, join, invited, zone };
 }
 
 function replicationOf(given: { n?: number; r?: number; w?: number }): StoreSettings['replication'] {

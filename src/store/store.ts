@@ -377,7 +377,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     };
   }
 
-  readonly leave: Store<T>['leave'] = () => this[attachments].flushThen(() => this.#shutdown.leave());
+  /** The nodes of this profile's closed tabs leave with this one, so that no database stays behind ([XFER-11]). */
+  readonly leave: Store<T>['leave'] = () =>
+    this[attachments].flushThen(async () => {
+      if (this.#orphanHandoff !== undefined) await this.#orphanHandoff.takeOverAll();
+      return this.#shutdown.leave();
+    });
 
   close(): Promise<void> {
     return this[attachments].flushThen(() => this.#shutdown.close());

@@ -41,6 +41,7 @@ export const walls = {
       'src/runtime',
       'src/reconcile',
       'src/presence',
+      'src/invitations',
       'src/secret',
     ],
     tests: ['src/testing', 'node:fs', 'valibot'],
@@ -281,7 +282,11 @@ export const walls = {
     ],
     tests: browserTests,
   },
-  'src/invitations': { is: 'invitations as people pass them on, and the room of a link', imports: [] },
+  'src/invitations': {
+    is: 'invitations as people pass them on, and the room of a link',
+    imports: ['src/secret'],
+    tests: ['fast-check'],
+  },
   'src/node': {
     is: 'a node outside of a browser: the entry `tabring/node`, and ports that Node lacks',
     imports: [

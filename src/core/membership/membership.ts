@@ -10,6 +10,7 @@ import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { droppedFacts } from '../ring/dropped-events.ts';
 import { checkpoint, foldHistory, type Ring } from '../ring/fold.ts';
+import { isGuestRing } from '../ring/guest-ring.ts';
 import { digestOf, type Fact, hasRoomFor, type MembershipHistory, nextStamp, unite } from '../ring/history.ts';
 import { movesBetween } from '../ring/preference.ts';
 import { DeltaLog, newIn } from './delta-log.ts';
@@ -91,6 +92,11 @@ export class Membership {
     return this.#digest;
   }
 
+  /** Whether this node has met nobody who has the room ([INV-3]). */
+  get isWaiting(): boolean {
+    return isGuestRing(this.#history);
+  }
+
   get isMember(): boolean {
     return this.#ring.members.has(this.#env.self);
   }
@@ -144,7 +150,8 @@ export class Membership {
       // Messages that waited for the refused write were not sent.
       for (const peer of this.#env.linked()) this.greet(peer);
     }
-    const isLong = this.#history.length > this.#env.limits.historyLength;
+    // A checkpoint does not tell a guest ring from another.
+    const isLong = this.isWaiting ? this.#isHalfFull : this.#history.length > this.#env.limits.historyLength;
     if (!isLong || this.#disk.kind !== 'stored' || this.#isLeaverHere || !this.#isEverywhere()) return;
     this.#learn(checkpoint(this.#history));
     this.#env.out.mark('checkpoint');
@@ -237,9 +244,10 @@ export class Membership {
   /** Adds events of this node, unless the history would get too long for its peers ([RING-9]). */
   say(facts: readonly Fact[]): void {
     if (!hasRoomFor(this.#history, facts)) return;
+    const { self, options } = this.#env;
     let history = this.#history;
     for (const fact of facts) {
-      history = unite(history, [{ ...fact, stamp: nextStamp(history, this.#env.self, this.joinTime) }]);
+      history = unite(history, [{ ...fact, stamp: nextStamp(history, self, this.joinTime, options.invited) }]);
     }
     this.#learn(history);
   }
@@ -276,12 +284,13 @@ export class Membership {
   }
 
   /**
-   * Whether enough linked peers are known to have this node's history on disk: two, or one in a ring of one member. If all
+   * Whether enough linked peers are known to have this node's history on disk: two, a kept node, or one in a ring of one member. If all
    * of them leave as well, none may pass it on. Then each usable peer must have it ([XFER-8]).
    */
   get isTold(): boolean {
     const told = this.#env.linked().filter((peer) => this.#hasStored(peer));
-    if (told.length < (this.ring.members.size > 1 ? 2 : 1)) return false;
+    const isKept = told.some((peer) => this.#env.isKept(peer));
+    if (!isKept && told.length < (this.ring.members.size > 1 ? 2 : 1)) return false;
     const isUntold = (peer: NodeId): boolean => this.#env.isUsable(peer) && !this.agrees(peer);
     return told.some((peer) => !this.isLeaving(peer)) || !this.#env.peers().some(isUntold);
   }

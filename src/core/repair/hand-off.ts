@@ -6,7 +6,7 @@
  *                                 any node here can know
  *
  * The invariant: a node drops its copies of a partition that it does not own only when every primary has
- * committed all of it. If the node is leaving, every primary within reach is enough, and at least W of them.
+ * committed all of it. If the node is leaving, every primary within reach is enough, and at least W of them or a kept node.
  *
  * A kept node is whole once it has learnt all from the nodes within reach, and stays so while it is away ([KEEP-3]). It is in a
  * room for the time when its tabs are gone for good, so it does not wait for them.
@@ -384,8 +384,9 @@ export class HandOff {
     const { primaries } = this.#env.preference(partition);
     const missing = primaries.filter((peer) => this.#isUncovered(peer, partition));
     if (!leaves) return primaries.length > 0 && missing.length === 0;
-    // A leaving node does not wait for dead peers: an acked write is promised W copies.
-    const enough = primaries.length - missing.length >= Math.min(ring.w, primaries.length);
+    // A leaving node does not wait for dead peers: an acked write is promised W copies, or one that outlives all tabs ([XFER-11]).
+    const isKept = primaries.some((peer) => this.#env.isKept(peer) && !missing.includes(peer));
+    const enough = isKept || primaries.length - missing.length >= Math.min(ring.w, primaries.length);
     const takesNothing = (peer: NodeId) => !this.#env.isUsable(peer) || this.#refusing.isPaused(peer);
     return primaries.length > 0 && enough && missing.every(takesNothing);
   }

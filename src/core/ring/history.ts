@@ -112,16 +112,23 @@ export function compareStamps(a: Stamp, b: Stamp): number {
   return a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0;
 }
 
+/** Wall times take the lamports up to this one. Above it, only guest rings begin (guest-ring.ts). */
+export const lastTime = limits.lamportMax / 2;
+
+/** The lamport before the first event of a new ring. A clock that is wrong by millennia must still leave room for later events. */
+function foundingLamport(time: number, isInvited: boolean): number {
+  const since1970 = Math.max(0, Math.trunc(time));
+  return isInvited ? lastTime + 1 + Math.min(since1970, lastTime / 8) : Math.min(since1970, lastTime);
+}
+
 /**
  * The stamp of this node's next event, which is after all that it knows.
  *
  * A ring's first stamp is its wall time in ms. So if a node founds a second ring in the same room, its events sort after
  * those of the first ring. When both rings merge, they move no more data than any other join.
  */
-export function nextStamp(history: MembershipHistory, by: NodeId, time: number): Stamp {
-  // A clock that is wrong by millennia must still leave room for later events.
-  const first = Math.min(Math.max(0, Math.trunc(time)), limits.lamportMax / 2);
-  return [(history.at(-1)?.stamp[0] ?? first) + 1, by];
+export function nextStamp(history: MembershipHistory, by: NodeId, time: number, isInvited = false): Stamp {
+  return [(history.at(-1)?.stamp[0] ?? foundingLamport(time, isInvited)) + 1, by];
 }
 
 /**
