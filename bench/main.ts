@@ -4,7 +4,7 @@
  * beside other stores, see peers/contest.ts.
  *
  *   --only NAMES     some of: requests; the works seen, arrive, bulk, cut, outage, edit, items-500, items-1000,
- *                    items-10000; the stores floor, y-webrtc, tabring, beside
+ *                    items-10000, keystroke, text-100k, text-5m, keystrokes-100k; the stores floor, y-webrtc, tabring, beside
  *   --times N        how often each store does each work
  *   --built          takes the packages in lib/ as they are, instead of building them
  *   --page FOLDER    measures the requests of the page that was built there, instead of building it

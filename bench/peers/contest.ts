@@ -12,6 +12,7 @@ import { quantiles, row } from '../figures.ts';
 import { Devices } from './devices.ts';
 import { listWorks } from './list-works.ts';
 import { servePages, serveTopics } from './servers.ts';
+import { textWorks } from './text-works.ts';
 import { type Work, works } from './works.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
@@ -43,14 +44,19 @@ export interface ContestOptions {
 
 function tabringIn(name: string, checkout: string): Store {
   const hasCollections = existsSync(join(checkout, 'src/collection'));
-  const scripts = { keys: 'tabring.ts', ...(hasCollections && { list: 'tabring-list.ts' }) };
+  const hasProvider = existsSync(join(checkout, 'src/yjs'));
+  const scripts = {
+    keys: 'tabring.ts',
+    ...(hasCollections && { list: 'tabring-list.ts' }),
+    ...(hasProvider && { text: 'tabring-text.ts' }),
+  };
   return { name, scripts, checkout, keys: 1000 };
 }
 
 const storesOf = (beside: string | undefined): Store[] => [
   { name: 'floor', scripts: { keys: 'floor.ts' }, keys: 1000 },
   // It sends a newcomer all keys in one message, and 1,000 of them are more than a channel takes.
-  { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts' }, keys: 500 },
+  { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts', text: 'y-webrtc-text.ts' }, keys: 500 },
   tabringIn('tabring', resolve(here, '../..')),
   ...(beside === undefined ? [] : [tabringIn('beside', resolve(beside))]),
 ];
@@ -60,7 +66,10 @@ async function filesOf({ name, scripts, checkout }: Store): Promise<[string, Uin
   const built = (file: string): string => join(checkout ?? '', 'lib/src', file);
   const ofCheckout: Plugin = {
     name: 'checkout',
-    setup: ({ onResolve }) => onResolve({ filter: /\/src\/index\.ts$/ }, () => ({ path: built('index.js') })),
+    setup: ({ onResolve }) =>
+      onResolve({ filter: /\/src\/(yjs\/)?index\.ts$/ }, ({ path }) => ({
+        path: built(path.includes('/yjs/') ? 'yjs/index.js' : 'index.js'),
+      })),
   };
   const files: [string, Uint8Array][] = [];
   for (const [page, script] of Object.entries(scripts)) {
@@ -100,7 +109,7 @@ export async function contest(folder: string, options: ContestOptions): Promise<
   const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
   try {
-    for (const [, work] of chosen(Object.entries({ ...works, ...listWorks }), ([name]) => name, only)) {
+    for (const [, work] of chosen(Object.entries({ ...works, ...listWorks, ...textWorks }), ([name]) => name, only)) {
       const round = stores.filter((store) => takesPart(store, work));
       for (const { name, checkout, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);

@@ -218,6 +218,11 @@ export const walls = {
     ],
     tests: ['src/index.ts', 'src/store', 'src/browser/page.fixture.ts', 'arktype', 'esbuild', 'valibot', 'zod'],
   },
+  'src/yjs': {
+    is: 'the entry `tabring/yjs`: a provider for Yjs, on the public API alone',
+    imports: ['src/index.ts', 'yjs', 'y-protocols'],
+    tests: ['src/store/store.fixture.ts', 'src/testing', 'esbuild', 'node:fs'],
+  },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
   'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },
   'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['src/schema'] },

@@ -1,0 +1,22 @@
+import { defaultKeymap } from '@codemirror/commands';
+import { EditorView, keymap, placeholder } from '@codemirror/view';
+import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next';
+
+const colours = ['#2757c9', '#17753b', '#b3361c', '#7b3fb5', '#8a5a00', '#0b7285'];
+
+/** Shows a Y.Text in CodeMirror, with the cursors of other tabs. Undo takes back only the edits of this tab. */
+export function showEditor(parent, text, awareness) {
+  const color = colours[awareness.clientID % colours.length];
+  awareness.setLocalStateField('user', { name: `Guest ${awareness.clientID % 100}`, color, colorLight: `${color}33` });
+  return new EditorView({
+    parent,
+    doc: text.toString(),
+    extensions: [
+      yCollab(text, awareness),
+      keymap.of([...yUndoManagerKeymap, ...defaultKeymap]),
+      placeholder('Write here, and open this page in another tab.'),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': 'Notes', spellcheck: 'true', autocapitalize: 'sentences' }),
+    ],
+  });
+}

@@ -1,0 +1,110 @@
+/** Awareness as presence: each tab publishes the awareness update of its own client, and the store says who is here ([YJS-8]). */
+import {
+  type Awareness,
+  applyAwarenessUpdate,
+  encodeAwarenessUpdate,
+  removeAwarenessStates,
+} from 'y-protocols/awareness';
+import { openPresence, type Presence, ValueTooLargeError } from '../index.ts';
+
+interface State {
+  readonly client: number;
+  /** In base64. */
+  readonly update: string;
+}
+
+export class SharedAwareness {
+  readonly #awareness: Awareness;
+  readonly #presence: Presence<State>;
+  readonly #origin: unknown;
+  readonly #report: (error: unknown) => void;
+  /** The states of other tabs that the awareness has got. */
+  #applied = new Set<State>();
+  #isCutShort = false;
+
+  constructor(
+    store: Parameters<typeof openPresence>[0],
+    name: string,
+    awareness: Awareness,
+    origin: unknown,
+    report: (error: unknown) => void,
+  ) {
+    this.#awareness = awareness;
+    this.#origin = origin;
+    this.#report = report;
+    const accepts = ({ client, update }: State): boolean =>
+      Number.isInteger(client) && client !== awareness.clientID && typeof update === 'string';
+    this.#presence = openPresence<State>(store, { name, accepts });
+    this.#presence.subscribe((states) => this.#apply(new Set(states.values())));
+    awareness.on('update', this.#updated);
+    // The caller can listen to errors first.
+    queueMicrotask(() => this.#publish());
+  }
+
+  /** Removes this tab for the others, and the others here. */
+  close(): void {
+    this.#awareness.off('update', this.#updated);
+    this.#presence.close();
+  }
+
+  readonly #updated = (clients: Record<'added' | 'updated' | 'removed', number[]>): void => {
+    if (Object.values(clients).flat().includes(this.#awareness.clientID)) this.#publish();
+  };
+
+  /** If the state is too large, its longest fields stay behind. So a picture of the user does not stop the cursor. */
+  #publish(): void {
+    const state = this.#awareness.getLocalState();
+    try {
+      if (this.#fits(state)) {
+        this.#isCutShort = false;
+        return;
+      }
+      const fields = Object.entries(state ?? {}).sort(([, a], [, b]) => lengthOf(b) - lengthOf(a));
+      const left: string[] = [];
+      for (const [name] of fields)
+        if (this.#fits(Object.fromEntries(fields.slice(left.push(JSON.stringify(name)))))) break;
+      if (this.#isCutShort) return;
+      this.#isCutShort = true;
+      throw new ValueTooLargeError(
+        `the awareness state is too large for this tab's presence, so other tabs get it without ${left.join(', ')}: ` +
+          'keep it below 3,000 bytes of JSON, and put large values into the document',
+      );
+    } catch (error) {
+      this.#report(error);
+    }
+  }
+
+  #fits(state: object | null): boolean {
+    const client = this.#awareness.clientID;
+    const bytes = state && encodeAwarenessUpdate(this.#awareness, [client], new Map([[client, state]]));
+    try {
+      this.#presence.set(bytes ? { client, update: base64Of(bytes) } : undefined);
+      return true;
+    } catch (error) {
+      if (error instanceof ValueTooLargeError) return false;
+      // The presence has closed with its store.
+      return true;
+    }
+  }
+
+  #apply(states: Set<State>): void {
+    const before = this.#applied;
+    this.#applied = states;
+    const here = new Set([...states].map(({ client }) => client));
+    const gone = [...before].map(({ client }) => client).filter((client) => !here.has(client));
+    removeAwarenessStates(this.#awareness, gone, this.#origin);
+    // A tab that returns after a partition has its old clock, which the awareness would ignore.
+    for (const client of gone) this.#awareness.meta.delete(client);
+    for (const state of states) {
+      try {
+        if (!before.has(state)) applyAwarenessUpdate(this.#awareness, bytesOf(state.update), this.#origin);
+      } catch (error) {
+        this.#report(error);
+      }
+    }
+  }
+}
+
+const lengthOf = (value: unknown): number => JSON.stringify(value)?.length ?? 0;
+const base64Of = (bytes: Uint8Array): string => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+const bytesOf = (base64: string): Uint8Array => Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));

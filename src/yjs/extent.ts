@@ -1,0 +1,71 @@
+/**
+ * Which changes a Yjs update has. Each insertion and each deletion has a client and a clock, so an update is a set of ranges of clocks.
+ * An update adds nothing to others whose extents contain its own.
+ */
+import { decodeUpdateV2, Skip } from 'yjs';
+
+type Range = readonly [from: number, to: number];
+
+/** By `+client` for insertions, and `-client` for deletions. The ranges are in order, and do not touch. It is plain JSON. */
+export type Extent = Readonly<Record<string, readonly Range[]>>;
+
+/** Throws if the bytes are no update. */
+export function extentOf(update: Uint8Array): Extent {
+  const { structs, ds } = decodeUpdateV2(update);
+  const ranges = new Ranges();
+  for (const struct of structs) {
+    // A merged update has a Skip where clocks are missing.
+    if (!(struct instanceof Skip))
+      ranges.add(`+${struct.id.client}`, [struct.id.clock, struct.id.clock + struct.length]);
+  }
+  for (const [client, deletions] of ds.clients)
+    for (const { clock, len } of deletions) ranges.add(`-${client}`, [clock, clock + len]);
+  return ranges.joined();
+}
+
+export function unionOf(extents: readonly Extent[]): Extent {
+  const ranges = new Ranges();
+  for (const [name, list] of extents.flatMap((extent) => Object.entries(extent)))
+    for (const range of list) ranges.add(name, range);
+  return ranges.joined();
+}
+
+export function contains(whole: Extent, part: Extent): boolean {
+  return Object.entries(part).every(([name, ranges]) => {
+    const around = whole[name] ?? [];
+    let at = 0;
+    return ranges.every(([from, to]) => {
+      while ((around[at]?.[1] ?? to) < to) at++;
+      return (around[at]?.[0] ?? to) <= from;
+    });
+  });
+}
+
+/** The number of deleted characters and elements. */
+export const deletedIn = (extent: Extent): number =>
+  Object.entries(extent)
+    .flatMap(([name, ranges]) => (name.startsWith('-') ? ranges : []))
+    .reduce((sum, [from, to]) => sum + to - from, 0);
+
+class Ranges {
+  readonly #byName: Record<string, Range[]> = {};
+
+  add(name: string, range: Range): void {
+    this.#byName[name] ??= [];
+    this.#byName[name].push(range);
+  }
+
+  joined(): Extent {
+    return Object.fromEntries(Object.entries(this.#byName).map(([name, ranges]) => [name, joined(ranges)]));
+  }
+}
+
+function joined(ranges: Range[]): Range[] {
+  const result: [number, number][] = [];
+  for (const [from, to] of ranges.sort(([a], [b]) => a - b)) {
+    const last = result.at(-1);
+    if (last !== undefined && from <= last[1]) last[1] = Math.max(last[1], to);
+    else result.push([from, to]);
+  }
+  return result;
+}

@@ -1,0 +1,8 @@
+/**
+ * A provider for Yjs: it stores a document in a room, and brings its edits and cursors to the other tabs. It needs the packages `yjs`
+ * and `y-protocols`.
+ *
+ * @module
+ */
+// biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
+export { type ProviderEvents, type ProviderOptions, type ProviderStatus, TabringProvider } from './provider.ts';

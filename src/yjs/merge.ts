@@ -1,0 +1,14 @@
+import { mergeUpdatesV2 } from 'yjs';
+
+/** Yjs sorts its inputs again for each change, so merging many at once takes quadratic time. */
+const atOnce = 16;
+
+/** One update with the changes of all. */
+export function merged(updates: readonly Uint8Array[]): Uint8Array {
+  if (updates.length <= atOnce) return mergeUpdatesV2([...updates]);
+  const size = Math.ceil(updates.length / atOnce);
+  const groups = Array.from({ length: Math.ceil(updates.length / size) }, (_, at) =>
+    updates.slice(at * size, (at + 1) * size),
+  );
+  return mergeUpdatesV2(groups.map(merged));
+}

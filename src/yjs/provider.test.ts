@@ -1,0 +1,206 @@
+import { build } from 'esbuild';
+import { expect, test, vi } from 'vitest';
+import { applyUpdate, encodeStateAsUpdate, UndoManager } from 'yjs';
+import { ClosedError, createSealedSecret, exportRoom, importRoom, StorageError, ValueTooLargeError } from '../index.ts';
+import { heal, isolate, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
+import { MemoryHub } from '../testing/memory-transport.ts';
+import { editorOf, longText, newDoc, textOn } from './provider.fixture.ts';
+import { TabringProvider } from './provider.ts';
+
+test('[YJS-1] edits from both sides of a partition merge, and each disk has them', async () => {
+  const { a, b, opened, disks } = await ring(2);
+  const [ada, ben] = [await editorOf(a), await editorOf(b)];
+  await ada.type('tea');
+  await until(() => ben.read() === 'tea');
+  isolate(opened, a);
+  await until(() => ada.provider.status === 'disconnected');
+  await ada.type('green ', 0);
+  await ben.type(' with milk');
+  heal(opened);
+  await until(() => ada.read() === 'green tea with milk' && ben.read() === ada.read());
+  await within(Promise.all([a.close(), b.close()]));
+  for (const disk of disks) expect(await textOn(disk)).toBe('green tea with milk');
+  expect([ada.errors, ben.errors]).toEqual([[], []]);
+});
+
+test('[YJS-1] a provider tells its status, and ends with its store', async () => {
+  const { a, opened } = await ring(2);
+  const provider = new TabringProvider(a, 'notes', newDoc());
+  const events: unknown[] = [];
+  provider.on('status', ({ status, connected }) => events.push([status, connected]));
+  provider.on('synced', ({ synced }) => events.push(synced));
+  expect([provider.status, provider.synced]).toEqual(['connecting', false]);
+  await within(provider.whenSynced);
+  isolate(opened, a);
+  await until(() => provider.status === 'disconnected');
+  expect(events).toEqual([['connected', true], true, ['disconnected', false]]);
+  expect(provider.synced).toBe(true);
+  heal(opened);
+  await until(() => provider.connected);
+  await within(a.close());
+  expect(events.slice(-2)).toEqual([['disconnected', false], false]);
+  expect(() => new TabringProvider(a, 'notes', newDoc())).toThrow(ClosedError);
+});
+
+test('[YJS-1] two of five devices that meet are connected', async () => {
+  const { a, b, opened } = await ring(5);
+  await within(Promise.all(opened.slice(2).map((store) => store.close())));
+  const [ada, ben] = [await editorOf(a), await editorOf(b)];
+  await ada.type('tea');
+  await until(() => ben.read() === 'tea');
+  expect([ada.provider.status, ben.provider.status]).toEqual(['connected', 'connected']);
+});
+
+test('[YJS-1] destroy() stores the last edits, and takes no later ones', async () => {
+  const disk = newDisk();
+  const store = await open(new MemoryHub(), disk);
+  const doc = newDoc();
+  const provider = new TabringProvider(store, 'notes', doc);
+  doc.getText().insert(0, 'tea');
+  const destroyed = provider.destroy();
+  doc.getText().insert(0, 'no ');
+  await within(destroyed);
+  await expect(provider.whenSynced).rejects.toThrow('the provider was destroyed');
+  await within(store.close());
+  expect(await textOn(disk)).toBe('tea');
+});
+
+test('[YJS-1] content from elsewhere is stored once', async () => {
+  const { a } = await ring(1);
+  const source = newDoc();
+  source.getText().insert(0, 'tea');
+  const put = vi.fn(a.bytes.put);
+  for (const isBefore of [true, false, true]) {
+    const doc = newDoc();
+    if (isBefore) applyUpdate(doc, encodeStateAsUpdate(source));
+    const opening = editorOf(a, { put }, doc);
+    applyUpdate(doc, encodeStateAsUpdate(source), 'another provider');
+    await within((await opening).provider.destroy());
+  }
+  expect(put).toHaveBeenCalledTimes(1);
+  expect((await editorOf(a)).read()).toBe('tea');
+});
+
+test('[YJS-1] documents whose names begin alike stay apart', async () => {
+  const { a } = await ring(1);
+  const names = ['a', 'a/1', 'a%2F1', 'a/', '🫖'.repeat(128)];
+  for (const name of names) {
+    const provider = new TabringProvider(a, name, newDoc());
+    provider.doc.getText().insert(0, name);
+    await within(provider.flush());
+  }
+  for (const name of names) {
+    const { doc, whenSynced } = new TabringProvider(a, name, newDoc());
+    await within(whenSynced);
+    expect(doc.getText().toString()).toBe(name);
+  }
+});
+
+test('[YJS-1] undo takes back only the edits of its tab, also after compactions', async () => {
+  const { a, b } = await ring(2);
+  const [ada, ben] = [await editorOf(a), await editorOf(b)];
+  await ben.type('tea');
+  await until(() => ada.read() === 'tea');
+  const undo = new UndoManager(ada.text);
+  ada.text.delete(0, 3);
+  await until(() => ben.read() === '');
+  await ben.type('!'.repeat(50));
+  await until(() => ada.text.length === 50);
+  undo.undo();
+  await until(() => ben.read().replaceAll('!', '') === 'tea' && ben.text.length === 53);
+});
+
+test('[YJS-1] wrong arguments are refused with the right ones named', async () => {
+  const { a } = await ring(1);
+  const make = (...given: unknown[]) => expect(() => Reflect.construct(TabringProvider, given));
+  make('room', newDoc()).toThrow('the first argument is no store');
+  make(Promise.resolve(a), 'notes', newDoc()).toThrow('the first argument is no store');
+  for (const name of [newDoc(), '', 'x'.repeat(257)]) make(a, name, newDoc()).toThrow('the second argument is no name');
+  make(a, 'notes', newDoc().getText()).toThrow('the third argument is no Y.Doc');
+  const { provider } = await editorOf(a);
+  expect(() => provider.on('peers' as never, () => undefined)).toThrow('its events are synced, status and error');
+});
+
+test('[YJS-4] an update of 3 MB reaches the other tabs of a sealed room, and outlasts export and import', async () => {
+  const { a, b, disks } = await ring(2, { secret: createSealedSecret() });
+  const [ada, ben] = [await editorOf(a), await editorOf(b)];
+  ada.text.insert(0, longText(3_000_000));
+  ada.text.insert(3_000_000, 'the end');
+  await until(() => ben.text.length === ada.text.length);
+  expect(ben.read() === ada.read()).toBe(true);
+
+  const values = disks.flatMap(({ keys }) => [...keys.values()].flatMap(({ values }) => [...values.values()]));
+  expect(Buffer.concat(values).includes('the end')).toBe(false);
+
+  const { a: other } = await ring(1, { secret: createSealedSecret() });
+  const move = async (): Promise<void> => {
+    const lines: string[] = [];
+    for await (const line of exportRoom(b)) lines.push(line);
+    for await (const { status } of importRoom(other, lines.join(''))) expect(status).toBe('fulfilled');
+  };
+  await within(move());
+  expect((await editorOf(other)).read() === ada.read()).toBe(true);
+});
+
+test('[YJS-4] an update above the limit of a document is refused, and the stored text stays', async () => {
+  const { a } = await ring(1);
+  const ada = await editorOf(a);
+  await ada.type('tea');
+  ada.doc.getMap('files').set('film', new Uint8Array(50_000_001));
+  await expect(within(ada.provider.flush())).rejects.toThrow(ValueTooLargeError);
+  expect(ada.errors[0]?.message).toContain('the limit is 50000000');
+  expect((await editorOf(a)).read()).toBe('tea');
+});
+
+test('[YJS-7] edits that a full disk refuses are stored when it has room', async () => {
+  const disk = newDisk();
+  const store = await open(new MemoryHub(), disk);
+  const ada = await editorOf(store);
+  disk.fill();
+  ada.text.insert(0, 'tea');
+  await expect(within(ada.provider.flush())).rejects.toThrow(StorageError);
+  ada.text.insert(3, longText(600_000));
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(ada.errors.length).toBeGreaterThan(1);
+  expect(ada.errors.length).toBeLessThan(6);
+  disk.free();
+  await vi.advanceTimersByTimeAsync(30_000);
+  await within(store.close());
+  expect((await textOn(disk)) === ada.read()).toBe(true);
+});
+
+test('[YJS-7] a value that is no update is reported, and neither stops the document nor is deleted', async () => {
+  const { a } = await ring(1);
+  const ada = await editorOf(a);
+  await within(a.put('yjs/notes/3', ['no update']));
+  await within(a.put('yjs/notes/title', ['of the application']));
+  await ada.type('x'.repeat(100));
+  expect(ada.errors.map(({ message }) => message)).toEqual([expect.stringContaining('leaves out "yjs/notes/3"')]);
+  expect((await editorOf(a)).read()).toBe(ada.read());
+  for (const key of ['3', 'title']) expect((await within(a.get(`yjs/notes/${key}`))).values).toHaveLength(1);
+});
+
+test('[YJS-7] an observer that throws stops no later update', async () => {
+  const { a, b } = await ring(2);
+  const [ada, ben] = [await editorOf(a), await editorOf(b)];
+  ben.text.observe(nobody);
+  await ada.type('tea');
+  await until(() => ben.read() === 'tea');
+  expect(ben.errors).not.toEqual([]);
+});
+
+test('[YJS-9] a page that does not import the provider loads none of it, nor Yjs', async () => {
+  const filesOf = async (entry: string): Promise<string[]> => {
+    const { metafile } = await build({
+      entryPoints: [`${import.meta.dirname}/${entry}`],
+      bundle: true,
+      format: 'esm',
+      external: ['simple-peer'],
+      write: false,
+      metafile: true,
+    });
+    return Object.keys(metafile.inputs).filter((path) => /\/(yjs|y-protocols|lib0)\//.test(path));
+  };
+  expect(await filesOf('../index.ts')).toEqual([]);
+  expect(await filesOf('index.ts')).not.toEqual([]);
+});
