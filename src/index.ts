@@ -90,3 +90,5 @@ export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { createEditor } from './store/editor.ts';
 export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';
+export type { Sync, SyncDevice, SyncState } from './sync/api.ts';
+export { openSync } from './sync/open-sync.ts';

@@ -70,6 +70,31 @@ test('the example of a collection in the guide runs, and prints what it says', a
   await store.close();
 });
 
+test('the example of the sync state in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const hub = new MemoryHub();
+  const openDevice = () =>
+    tabring.openStore({ room: 'kitchen', ports: { transport: hub.transport(), storage: new MemoryStorage() } });
+  const store = await openDevice();
+  const todos = await openCollection(store, 'todo/');
+  const { openSync } = tabring;
+  const { signal } = new AbortController();
+  const other = vi.waitFor(() => expect(log.mock.calls).toContainEqual([new Set(['tea'])])).then(openDevice);
+
+  // example begins
+  const sync = openSync(store);
+  const words = { checking: '', device: 'On this device only', devices: 'Synced', server: 'Saved on the server' };
+  sync.subscribe(({ saved }) => console.log(words[saved])); // now, and after each change
+
+  await todos.set('tea', { title: 'Buy tea' });
+  console.log(todos.snapshot().unsynced); // Set { 'tea' } while only this device has the edit
+  await sync.whenSynced({ signal }); // resolves when another device has it
+  // example ends
+
+  expect([log.mock.calls[0], log.mock.lastCall]).toEqual([['On this device only'], ['Synced']]);
+  await Promise.all([store.close(), (await other).close()]);
+});
+
 test('the example of presence in the guide runs, and prints what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });

@@ -9,6 +9,7 @@ import { nativesOf } from '../../src/node/natives.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { isSecret } from '../../src/secret/keys.ts';
 import type { KeepAnswer, KeepRequest } from '../../src/signaling/protocol.ts';
+import { refusalError } from '../../src/store/keeper-errors.ts';
 import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
@@ -21,6 +22,8 @@ const tickMs = 1000;
 const lockMs = 2000;
 /** In ms. No room expires so soon after a start: its users may have been waiting for the server. */
 const graceMs = 3_600_000;
+/** In ms, between two lines of the log about refusals for one reason. */
+const refusalLogMs = 60_000;
 
 export class Keeper implements KeeperPort {
   readonly #folder: KeeperFolder;
@@ -37,6 +40,7 @@ export class Keeper implements KeeperPort {
   readonly #deleting = new Map<string, Promise<void>>();
   readonly #damaged = new Set<string>();
   readonly #refused = new Map<string, number>();
+  readonly #loggedAt = new Map<string, number>();
   readonly #startedAt = Date.now();
   readonly #timer: NodeJS.Timeout;
   #server: KeeperServer | undefined;
@@ -107,8 +111,18 @@ export class Keeper implements KeeperPort {
 
   keep(name: string, request: KeepRequest, address: string): KeepAnswer {
     const answer = this.#keep(name, request, address);
-    if (answer.refusal !== undefined) this.#countRefusal(answer.refusal);
+    if (answer.refusal === undefined) return answer;
+    this.#countRefusal(answer.refusal);
+    this.#logRefusal(answer.refusal);
     return answer;
+  }
+
+  /** Tabs ask again and again, so each reason gets a line only now and then ([SYNC-9]). */
+  #logRefusal(reason: string): void {
+    if (Date.now() - (this.#loggedAt.get(reason) ?? 0) < refusalLogMs) return;
+    this.#loggedAt.set(reason, Date.now());
+    const line = `the keeper has refused a room (${reason}): ${refusalError(reason).message}`;
+    console.log(printable(`${new Date().toISOString()} ${line}`));
   }
 
   #countRefusal(reason: string): void {

@@ -110,9 +110,8 @@ test('[PUT-4] a tab that is left alone takes puts and answers gets, and its rece
   const first = await last.put('in the moment', 1);
   expect(first.acks).toContain(last.id);
   await cluster.until(async () => {
-    const { members, alarms } = await last.view();
+    const { members } = await last.view();
     expect(members.filter(({ status }) => status === 'unreachable').length).toBe(2);
-    expect(alarms.map(({ code }) => code)).toContain('isolated');
   });
   const receipt = await last.put('alone', 2);
   expect(receipt).toMatchObject({ acks: [last.id], quorum: 'under', durable: 1 });

@@ -78,7 +78,7 @@ export function drawCalendar(seed: number, devices = drawnDevices(seed)): Calend
   const keptFrom = pick(random, 0, 0, random.int(1, count - 1), count, count, count);
   const occasions = Array.from({ length: count }, (_, at) => drawOccasion(random, habits, meanGapMs, at >= keptFrom));
   return {
-    plan: drawPlan(random, seed, devices),
+    plan: drawPlan(random, seed, devices, keptFrom === 0 && seed % 2 === 0),
     firstItems: pick(random, 0, 3, 3, 8, 8, 30),
     occasions: [...occasions, reunion(random, devices, keptFrom < count)],
   };
@@ -103,12 +103,12 @@ function drawHabits(random: SeededRandom, devices: number, hasManyLoads: boolean
  * Nodes have the default options, with two exceptions. Most rings have fewer partitions, which is cheaper. In one room of four,
  * deletes are reaped after a minute: short visits never add up to the default week.
  */
-function drawPlan(random: SeededRandom, seed: number, devices: number): Plan {
+function drawPlan(random: SeededRandom, seed: number, devices: number, asksForKeeper: boolean): Plan {
   const partitions = random.chance(0.05) ? defaultOptions.partitions : 16;
   const times = { ...defaultTimes, ...(random.chance(0.25) && memoryOf(60_000)) };
   return {
     ...makePlan(seed, devices, 0),
-    node: { ...defaultOptions, partitions, times },
+    node: { ...defaultOptions, partitions, times, syncedBy: asksForKeeper ? 'keeper' : 'devices' },
     weights: [1],
     faults: [],
     workloads: [],

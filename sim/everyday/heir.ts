@@ -1,5 +1,6 @@
 /** An open tab takes over the node of a closed one, by the requests of src/runtime/inherit.ts ([ID-2]). */
 import type { ClientRequest } from '../../src/core/client-requests.ts';
+import { isUnsynced } from '../../src/core/sync-note.ts';
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
 
@@ -25,9 +26,11 @@ export function inherit(world: World, heir: Host, orphan: Host, done: () => void
 function requestsFor({ id, disk }: Host): ClientRequest[] {
   const { alive, reaped = [], entries, history } = disk.open();
   disk.crash();
-  const states = entries.map(([key, { seen, live, heldOnly = false }]) => {
+  const states = entries.map(([key, entry]) => {
+    const { seen, live, heldOnly = false } = entry;
+    const syncedBy = isUnsynced(entry, alive?.synced) ? undefined : alive?.synced?.by;
     const versions = live.map((version) => ({ ...version, value: disk.value(key, version.dot) ?? new Uint8Array() }));
-    return { key, seen, live: versions, heldOnly };
+    return { key, seen, live: versions, heldOnly, syncedBy };
   });
   return [
     ...(alive?.holds ?? []).map((prefix) => ({ kind: 'hold', prefix }) as const),

@@ -5,6 +5,7 @@ import { AvailableChecker } from '../checkers/available.ts';
 import { BoundsChecker } from '../checkers/bounds.ts';
 import { DropsChecker } from '../checkers/drops.ts';
 import { ForgottenChecker } from '../checkers/forgotten.ts';
+import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import { ValuesChecker } from '../checkers/values.ts';
 import { VersionsChecker } from '../checkers/versions.ts';
 import { WritersChecker } from '../checkers/writers.ts';
@@ -35,6 +36,7 @@ export function simulateEveryday(calendar: Calendar, create: CreateCore, trace?:
     new BoundsChecker(world),
     new AvailableChecker(world, clients),
     new ValuesChecker(world),
+    new UnsyncedChecker(world),
     new MembersChecker(world),
     new MetadataChecker(world),
     new TrafficChecker(world),

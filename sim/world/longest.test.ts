@@ -52,6 +52,8 @@ const entries = all(32, (at) => ({ key: `${key.slice(0, -2)}${at + 10}`, seen, l
 /** A page ends with the bucket in which it gets full. */
 const states = [{ key, seen, live: part }, ...entries.slice(0, 8).map(({ key, seen, live }) => ({ key, seen, live }))];
 
+const seenKeys = all(limits.pageKeys, () => ({ key, seen: seen.slice(0, limits.writersMax) }));
+
 /** The longest message that a node sends of each type. */
 const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
   store: {
@@ -189,6 +191,8 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     digests: all(16, () => digest),
     records: all(limits.reapedMax / 16, (at): Sighting => [at.toString(16).padStart(16, '0'), longest, [1, longest]]),
   },
+  unsynced: { type: 'unsynced', states: seenKeys, copies: seenKeys },
+  confirmed: { type: 'confirmed', states: seenKeys, by: 'aaaaaaaaaaaa' },
   'reaped-ack': { type: 'reaped-ack', id: longest, differ: all(16, (at) => at) },
 };
 

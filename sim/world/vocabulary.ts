@@ -109,7 +109,10 @@ export class Vocabulary {
         return 'end the watch';
       case 'join':
       case 'leave':
+      case 'keeper-lost':
         return request.kind;
+      case 'unsynced':
+        return `a closed tab has ${many(request.states.length, 'unsynced key')}`;
       case 'remove':
         return `remove ${this.node(request.node)}`;
       case 'inherit':
@@ -315,6 +318,10 @@ export class Vocabulary {
         return message.records.length === 0
           ? 'the digests of my reaped set'
           : `${message.records.length} of my reaped records`;
+      case 'unsynced':
+        return `do you have ${many(message.states.length + message.copies.length, 'unsynced key')}?`;
+      case 'confirmed':
+        return `I confirm ${many(message.states.length, 'key')}`;
       case 'reaped-ack':
         return message.differ.length === 0 ? 'my reaped set is the same' : 'my reaped set differs';
       default:

@@ -85,6 +85,13 @@ export interface StoreOptions<T> {
   join?: 'now' | 'auto' | 'visit';
   /** The failure domain, at most 256 characters. Replicas of a key prefer different zones. Default: this browser profile. */
   zone?: string;
+  /**
+   * Asks the server's keeper to keep the room, at each connection until it does ([SYNC-8]). Only the keeper then makes a write synced. If
+   * the keeper needs a token, pass that, or a function that gets one for each request. `openSync` says how it goes.
+   *
+   * 'auto' is like true if the server has a keeper. If it has none, other devices make a write synced.
+   */
+  keep?: boolean | 'auto' | (string & {}) | (() => string | undefined | Promise<string | undefined>) | undefined;
   /** How values become bytes; default: values are bytes. `json<T>()` is a codec for JSON. */
   codec?: Codec<T>;
   /**

@@ -10,7 +10,7 @@ import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { delayMessages } from './latency.fixture.ts';
-import { CollectionController, KeyController, PresenceController, StoreController } from './lit.ts';
+import { CollectionController, KeyController, PresenceController, StoreController, SyncController } from './lit.ts';
 
 const signaling = 'ws://127.0.0.1:7420';
 const portsOf = (hub = new MemoryHub()) => ({ transport: hub.transport(), storage: new MemoryStorage() });
@@ -171,6 +171,7 @@ class Board extends LitElement {
     'card/',
   ]);
   readonly people = new PresenceController(this, () => [this.opening.store, { name: this.name }]);
+  readonly sync = new SyncController(this, () => this.opening.store);
 
   constructor(hub: MemoryHub) {
     super();
@@ -217,6 +218,16 @@ test('[BIND-8] a collection controller has seeds, sets, undo and redo', async ()
   await cards.redo();
   expect(cards.items.get('a')?.tags).toEqual(['green']);
   expect(cards).toMatchObject({ canUndo: true, canRedo: false, leftOut: 0, outdated: false });
+});
+
+test('[SYNC-10] controllers show what is unsynced, until another device has it', async () => {
+  const hub = new MemoryHub();
+  const board = new Board(hub);
+  expect(board.sync.state.saved).toBe('checking');
+  await document.body.appendChild(board).cards.set('a', { title: 'tea' });
+  await until(() => expect([board.sync.state.unsynced, [...board.cards.unsynced]]).toEqual([1, ['a']]));
+  document.body.append(new Board(hub));
+  await until(() => expect([board.sync.state.saved, board.cards.unsynced.size]).toEqual(['devices', 0]));
 });
 
 test('[BIND-6] a key controller has its own edit at once', async () => {

@@ -8,12 +8,14 @@ import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
+import type { SyncState } from '../sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
+import { checking, type SyncUse, syncUseOf } from './sync-use.ts';
 import { type KeyValues, WatchedKey } from './watched-key.ts';
 
 export type {
@@ -26,6 +28,7 @@ export type {
   Opening,
   PresenceValues,
   SharedStoreOptions,
+  SyncState,
 };
 
 /** Follows an object while its host is connected. Each update of the host names the object. */
@@ -207,6 +210,11 @@ export class CollectionController<T = Record<string, unknown>, Input = T>
     return this.#now.pending;
   }
 
+  /** The ids with a write or delete of this device that is not synced yet. */
+  get unsynced(): ReadonlySet<string> {
+    return this.#now.unsynced;
+  }
+
   /** The items that `items` leaves out, each with the reason. */
   get invalid(): CollectionValues<T>['invalid'] {
     return this.#now.invalid;
@@ -329,5 +337,17 @@ export class PresenceController<T extends object = Record<string, unknown>>
 
   get #now(): PresenceValues<T> {
     return this.followed?.now() ?? nobody;
+  }
+}
+
+/** Follows the sync state while its host is connected. `store` is called at each update of the host, and returns undefined while the store opens. */
+export class SyncController extends Following<SyncUse> {
+  constructor(host: ReactiveControllerHost, store: () => Store<unknown> | undefined) {
+    super(host, () => syncUseOf(store()));
+  }
+
+  /** The snapshot of `openSync`. While the store opens, `saved` is 'checking'. */
+  get state(): SyncState {
+    return this.followed?.now() ?? checking;
   }
 }

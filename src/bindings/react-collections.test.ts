@@ -14,7 +14,7 @@ import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { delayMessages } from './latency.fixture.ts';
 import { render, using } from './react.fixture.ts';
-import { useCollection, usePresence, useStore } from './react.ts';
+import { useCollection, usePresence, useStore, useSync } from './react.ts';
 
 const todo = () => v.object({ title: v.pipe(v.string(), v.maxLength(10)), likes: v.optional(v.number(), 0) });
 
@@ -61,6 +61,23 @@ test('[BIND-8] components share a collection, and an edit of one shows in the ot
   expect(row.now().set).toBe(set);
   await unmount();
   await until(() => expect(watchPrefix.mock.calls.map(([, options]) => options?.signal?.aborted)).toEqual([true]));
+});
+
+test('[SYNC-10] hooks show what is unsynced, until another device has it', async () => {
+  const { other: store, options } = await room();
+  const app = using((props: Pick<Props, 'store'>) => ({
+    sync: useSync(props.store),
+    todos: useCollection(props.store, 'todo/'),
+  }));
+  const { show } = await render<Pick<Props, 'store'>>(app.component, { store: undefined });
+  expect(app.now().sync.saved).toBe('checking');
+  await show({ store });
+  act(() => void app.now().todos.set('a', { title: 'tea' }));
+  await until(() => expect([app.now().todos.items.size, app.now().todos.pending]).toEqual([1, 0]));
+  expect([app.now().sync.unsynced, [...app.now().todos.unsynced]]).toEqual([1, ['a']]);
+  const device = await act(() => openStore(options));
+  onTestFinished(() => device.close());
+  await until(() => expect([app.now().sync.saved, app.now().todos.unsynced.size]).toEqual(['devices', 0]));
 });
 
 test('[BIND-8] a schema may be written within a component, which follows its store and its prefix', async () => {

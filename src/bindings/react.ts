@@ -9,12 +9,14 @@ import { useEffect, useInsertionEffect, useState, useSyncExternalStore } from 'r
 import type { Store } from '../api/api.ts';
 import type { CollectionOptions } from '../collection/api.ts';
 import type { PresenceOptions } from '../presence/open-presence.ts';
+import type { SyncState } from '../sync/api.ts';
 import { type CollectionMethods, CollectionUse, type FullCollectionMethods } from './collection-use.ts';
 import type { KeyStore } from './key-store.ts';
 import { nobody, PresenceUse, type PresenceValues } from './presence-use.ts';
 import { type CollectionValues, type FullCollectionValues, notOpen } from './shared-collection.ts';
 import { notYet, type Opening, type SharedStoreOptions } from './shared-store.ts';
 import { StoreUse } from './store-use.ts';
+import { checking, syncUseOf } from './sync-use.ts';
 import { type KeyValues, loading, WatchedKey } from './watched-key.ts';
 
 export type {
@@ -27,6 +29,7 @@ export type {
   Opening,
   PresenceValues,
   SharedStoreOptions,
+  SyncState,
 };
 
 /**
@@ -120,4 +123,10 @@ export function usePresence<T extends object = Record<string, unknown>>(
   useEffect(() => use.commit(state, options));
   const now = useSyncExternalStore(use.follow, use.now, () => nobody);
   return { ...now, set: use.set };
+}
+
+/** Follows the sync state, as `openSync` gives it. `store` is undefined while the store opens, and `saved` is 'checking' then. */
+export function useSync(store: Store<unknown> | undefined): SyncState {
+  const { follow, now } = syncUseOf(store);
+  return useSyncExternalStore(follow, now, () => checking);
 }

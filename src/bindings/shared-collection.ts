@@ -28,6 +28,7 @@ export const notOpen: FullCollectionValues<never> = {
   items: new Map<string, never>(),
   status: 'loading',
   pending: 0,
+  unsynced: new Set<string>(),
   leftOut: 0,
   outdated: false,
   canUndo: false,

@@ -154,6 +154,13 @@ export class SharedStore {
         return latest();
       };
     }
+    const { keep } = options;
+    if (typeof keep === 'function') {
+      options.keep = () => {
+        const given = [...this.#users].map((user) => user.options.keep);
+        return (given.find((latest) => typeof latest === 'function') ?? keep)();
+      };
+    }
     return options;
   }
 

@@ -2,6 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../api/ports.ts';
 import { openStore } from '../store/open-store.ts';
+import { openSync } from '../sync/open-sync.ts';
 import { namespaceOf } from './identity/namespace.ts';
 import { silentFor } from './identity/orphans.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -33,6 +34,27 @@ test('[ID-2] an heir without any link takes over all keys and deletions, and rem
   expect(found.map(({ values }) => values[0]?.length)).toEqual(entries.map(([, { length }]) => length));
   expect((await again.get('deleted')).found).toBe('deleted');
   expect(again.view().members.find(({ id }) => id === closed.view().self.id)?.status).toBe('left');
+  await again.close();
+});
+
+test('[SYNC-5] a write in the database of a closed tab is unsynced, before and after an heir merges it', async () => {
+  const options = { room: 'both', signaling };
+  const [first, second] = [await openStore(options), await openStore(options)];
+  await first.put('first', Uint8Array.of(1));
+  await second.put('second', Uint8Array.of(2));
+  await Promise.all([first.close(), second.close()]);
+
+  const heir = await openStore(options);
+  const sync = openSync(heir);
+  const storedWhenCounted = new Promise((resolve) =>
+    sync.subscribe(({ unsynced }) => unsynced === 2 && resolve(heir.view().keys)),
+  );
+  expect(await storedWhenCounted).toBe(1);
+  await expect.poll(() => heir.view().keys, patient).toBe(2);
+  await expect.poll(() => nodesOf('both'), patient).toBe(1);
+  await heir.close();
+  const again = await openStore(options);
+  expect([...openSync(again).keys()]).toEqual(['first', 'second']);
   await again.close();
 });
 

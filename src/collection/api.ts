@@ -42,6 +42,8 @@ export interface CollectionSnapshot<T> {
 
 /** The snapshot of a `FullCollection`. */
 export interface FullCollectionSnapshot<T> extends CollectionSnapshot<T> {
+  /** The ids with a write or delete of this device that no other device has, or not the keeper if the room asks for one ([SYNC-10]). */
+  readonly unsynced: ReadonlySet<string>;
   /** The number of invalid items that `items` leaves out. */
   readonly leftOut: number;
   /** Whether a newer page has declared this one outdated. Ask the user to reload. */

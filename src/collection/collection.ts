@@ -9,6 +9,8 @@ import type { Receipt } from '../api/api.ts';
 import { bindMethods } from '../api/bind-methods.ts';
 import { ClosedError, KeyError } from '../api/errors.ts';
 import { callListener } from '../async/call-listener.ts';
+import { Subscribers } from '../async/subscribers.ts';
+import { attachmentsOf } from '../store/attachments.ts';
 import { checkKey, describeValue } from '../store/validation.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollection, FullCollectionSnapshot } from './api.ts';
 import { consoleReport } from './console-report.ts';
@@ -27,10 +29,10 @@ import { laterId, newIdAfter } from './new-id.ts';
 import { andThen, type Eventually } from './schema.ts';
 import type { LazyMap } from './sorted-items.ts';
 import type { KeyVersions } from './stored-item.ts';
-import { Subscribers } from './subscribers.ts';
 import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
 import { TypedField } from './typed-field.ts';
 import { inverseOf } from './undo.ts';
+import { UnsyncedIds } from './unsynced-ids.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 
@@ -51,6 +53,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   readonly #list: ItemList<T>;
   readonly #markers: MarkerWriter;
   readonly #typed: TypedField<T>;
+  readonly #unsynced: UnsyncedIds;
   readonly #history = new History();
   readonly #log: (error: unknown) => void;
   readonly #subscribers = new Subscribers(() => this.snapshot());
@@ -110,6 +113,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
       this.#ender.signal,
       () => this.#subscribers.announceSoon(),
     );
+    this.#unsynced = new UnsyncedIds(attachmentsOf(store)?.unsynced(), prefix, () => this.#subscribers.announceSoon());
     followSurroundings(store, this.#ender.signal, {
       storeClosing: () => this.#flush(),
       pageMayEnd: () => this.#driver.flush(),
@@ -127,6 +131,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     const counts = {
       status: this.#status,
       pending: this.#pending.size,
+      unsynced: this.#unsynced.snapshot(),
       leftOut: invalid.size,
       outdated: this.#markers.outdated !== undefined,
       canUndo: this.#history.has('undo'),
@@ -245,6 +250,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#closedBy ??= reason;
     this.#ender.abort();
     this.#driver.stop(reason);
+    this.#unsynced.stop();
   }
 
   /** Sends what waits. Resolves when the edits made so far have ended; undefined if there are none. */
@@ -326,8 +332,9 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     const ended = withResolvers<void>();
     if (this.#pending.size === 0) this.#stopUnloadListener = beforeUnload(() => this.#driver.flush());
     this.#pending.add(ended.promise);
+    this.#unsynced.count(id, 1);
     const end = (): void => {
-      this.#pending.delete(ended.promise);
+      if (this.#pending.delete(ended.promise)) this.#unsynced.count(id, -1);
       if (this.#pending.size === 0) this.#stopUnloadListener?.();
       this.#subscribers.announceSoon();
       ended.resolve();

@@ -27,6 +27,7 @@ export type AlarmCode =
   | 'history-unsound'
   | 'message-unsent'
   | 'signaling'
+  | 'keeper'
   | 'no-links'
   | 'no-web-locks'
   // Slow requests, and a node that stands still or has stopped.

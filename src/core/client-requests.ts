@@ -2,9 +2,10 @@
 
 import type { RingSettings } from './config.ts';
 import type { Dot, NodeId } from './ids.ts';
-import type { MessageOf, PagedState, PutOutcome } from './message.ts';
+import type { MessageOf, PagedState, PutOutcome, SeenKey } from './message.ts';
 import type { PrefixStatus } from './prefix-messages.ts';
 import type { MembershipHistory } from './ring/history.ts';
+import type { SyncedBy } from './sync-note.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
@@ -65,12 +66,16 @@ export type ClientRequest =
   | { readonly kind: 'inherit'; readonly states: readonly InheritedState[]; readonly reaped: Seen }
   /** The heir has all parts. It merges the history of the closed node, and takes that node out of the ring. */
   | { readonly kind: 'inherited'; readonly node: NodeId; readonly history: MembershipHistory }
+  /** The unsynced keys in the database of a closed tab that has no heir yet ([SYNC-5]). */
+  | { readonly kind: 'unsynced'; readonly states: readonly SeenKey[] }
+  /** The signaling server says that its keeper does not have the room ([SYNC-6]). `isWanted`: the client asks it to. */
+  | { readonly kind: 'keeper-lost'; readonly isWanted: boolean }
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
 export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }>;
-/** `heldOnly`: the closed node owed the key to no owner. */
-export type InheritedState = PagedState & { readonly heldOnly: boolean };
+/** `heldOnly`: the closed node owed the key to no owner. `syncedBy`: set if the key was synced there. */
+export type InheritedState = PagedState & { readonly heldOnly: boolean; readonly syncedBy?: SyncedBy | undefined };
 
 export type HoldRequest = Extract<ClientRequest, { kind: 'hold' }>;
 export type PutRequest = Extract<ClientRequest, { kind: 'put' }>;

@@ -54,6 +54,9 @@ import { Replica } from './replica/replica.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { StateSender } from './replica/state-sender.ts';
 import { ValueReader } from './replica/value-reader.ts';
+import { Confirmations } from './unsynced/confirmations.ts';
+import { Devices } from './unsynced/devices.ts';
+import { Unsynced } from './unsynced/unsynced.ts';
 import { Uptime } from './uptime.ts';
 
 export type Subsystems = ReturnType<typeof compose>;
@@ -65,10 +68,14 @@ export function compose(options: NodeOptions) {
   const env = new Environment(options, sources);
   const peers = composePeers(env, uptime);
   const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
+  const devices = new Devices(env);
+  const unsynced = new Unsynced({ env, replica, devices, note: () => noteAlive(), wall: () => uptime.wall(env.now) });
+  replica.serials = unsynced;
   Object.assign(sources, {
     ...peers,
     uptime,
     replica,
+    unsynced,
     holds: { prefixOf: (key) => holds.prefixOf(key), isHandedOver: () => holds.isHandedOver },
   } satisfies Sources);
   const loader = new EntryLoader(env, replica);
@@ -98,25 +105,27 @@ export function compose(options: NodeOptions) {
     },
     note: () => noteAlive(),
   });
-  const noteAlive = (): void => {
+  const noteAlive = (): number | undefined => {
     const alive = uptime.note(env.now);
-    if (!alive || !replica.isOpen) return;
-    env.out.write(
-      { kind: 'alive', alive: { ...alive, ...handOff.toStore(), ...holds.toStore(), ...peers.attendance.toStore() } },
-      false,
-    );
+    if (!alive || !replica.isOpen) return undefined;
+    const notes = { ...handOff.toStore(), ...holds.toStore(), ...peers.attendance.toStore(), ...unsynced.toStore() };
+    return env.out.write({ kind: 'alive', alive: { ...alive, ...notes } }, false);
   };
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
   const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget);
   const seenHere = (key: string) => replica.state(key).seen;
-  const puts = new Puts(env, writer, budget, seenHere, (key, write, reply) =>
-    holds.wrote(key, write, () => {
-      prefixClients.wrote(key, write);
-      reply();
-    }),
-  );
+  const puts = new Puts(env, writer, budget, seenHere, (key, write, acks, reply) => {
+    const isSynced = acks.some((node) => devices.isWitness(node));
+    unsynced.merging(key, write.seen, isSynced, () => {
+      if (unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => answers.merge(key, write));
+      holds.wrote(key, write, () => {
+        prefixClients.wrote(key, write);
+        reply();
+      });
+    });
+  });
   const gets = new Gets(env, writer, loads, budget, replica);
   const takesPages = (node: NodeId) =>
     node === env.self || (peers.directLinks.knows(node, 'requestPages') && peers.detector.via(node) === undefined);
@@ -180,6 +189,16 @@ export function compose(options: NodeOptions) {
     holds,
     refills,
     noteAlive,
+    devices,
+    unsynced,
+    confirmations: new Confirmations({
+      env,
+      replica,
+      loader,
+      devices,
+      unsynced,
+      refill: (owner, key) => refills.add(owner, key, []),
+    }),
     feeds,
     subscriptions,
     topics: new Topics(env, watches, replica),
@@ -191,9 +210,10 @@ export function compose(options: NodeOptions) {
     syncAnswers,
     pulls,
     pullAnswers: new PullAnswers(env, replica, values, knowsPages),
-    inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, ...state }) => {
+    inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, syncedBy, ...state }) => {
       writer.hears(key, state.seen);
-      return heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state);
+      const merge = () => (heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state));
+      return unsynced.inheriting(key, state.seen, syncedBy, merge);
     }),
     scrub: new Scrub(env, replica, values),
   };

@@ -13,6 +13,8 @@ export interface NodeOptions {
   readonly seed: number;
   readonly weight: number;
   readonly zone: string;
+  /** What makes a write synced while the ring has no keeper ([SYNC-3]). Without it, the node keeps no sync state. */
+  readonly syncedBy?: 'devices' | 'keeper';
   /** Used only if this node founds the ring; else the ring's own values hold. */
   readonly replication: { readonly n: number; readonly r: number; readonly w: number };
   readonly partitions: number;

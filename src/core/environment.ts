@@ -14,6 +14,7 @@ import { type Preference, preferenceOf } from './ring/preference.ts';
 import { Slices } from './slices.ts';
 import type { Found, Read } from './storage.ts';
 import { Timers } from './timers.ts';
+import type { Seen } from './version/seen.ts';
 
 /** The parts that the environment asks. */
 export interface Sources {
@@ -39,6 +40,7 @@ export interface Sources {
     partitionsOutsideTrees(): Iterable<Partition>;
   };
   readonly holds: { prefixOf(key: string): string | undefined; isHandedOver(): boolean };
+  readonly unsynced: { committed(node: NodeId, key: string, seen: Seen): void };
   readonly crowd: {
     readonly isOn: boolean;
     readonly isVisitor: boolean;
@@ -58,6 +60,8 @@ export interface Sources {
 export class Environment {
   readonly options: NodeOptions;
   readonly self: NodeId;
+  /** A node without a zone is its own. */
+  readonly zone: string;
   readonly limits: Limits;
   readonly out: Outbox;
   readonly timers = new Timers();
@@ -82,6 +86,7 @@ export class Environment {
   constructor(options: NodeOptions, sources: Sources) {
     this.options = options;
     this.self = options.self;
+    this.zone = options.zone || options.self;
     this.limits = options.limits;
     this.out = new Outbox(options.self);
     this.random = new Random(options.seed);
@@ -102,6 +107,11 @@ export class Environment {
     const then = this.#reads.get(id);
     this.#reads.delete(id);
     then?.(found);
+  }
+
+  /** A node has acked these writes of the key, which may make them synced ([SYNC-4]). */
+  committed(node: NodeId, key: string, seen: Seen): void {
+    this.#sources.unsynced.committed(node, key, seen);
   }
 
   get ring(): Ring {

@@ -5,6 +5,7 @@
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { KeyedState, PrefixMessage } from './prefix-messages.ts';
 import type { RingEvent } from './ring/history.ts';
+import type { SyncedBy } from './sync-note.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
@@ -55,6 +56,12 @@ export type ListedRun = readonly [first: string, last: string, digest: string];
 /** One key in a `page` or a `store-page` message. */
 export interface PagedState extends KeyState<Version> {
   readonly key: string;
+}
+
+/** Some writes of a key. */
+export interface SeenKey {
+  readonly key: string;
+  readonly seen: Seen;
 }
 
 /** A member of a crowd, its links to visitors, and how many visitors have it as their home. */
@@ -250,6 +257,8 @@ export type Relayed =
       readonly uptime: number;
       /** Set if the sender has more keys than one page takes. A new owner then pulls without a comparison first ([AE-7]). */
       readonly hasManyKeys?: true;
+      /** The sender's zone, which the ring does not know of a visitor. Only a node that names it gets `unsynced`. */
+      readonly zone?: string;
       readonly census?: GatewayStatus;
       readonly visit?: VisitorStatus;
     }
@@ -352,6 +361,11 @@ export type Relayed =
       /** The last key that the sender has looked at in the partition after those; '' if none. */
       readonly after: string;
     }
+  // The sync state [SYNC-4]
+  /** The sender does not know these writes to be synced. It has the `copies` from the receiver, a tab of its own device. */
+  | { readonly type: 'unsynced'; readonly states: readonly SeenKey[]; readonly copies: readonly SeenKey[] }
+  /** From another device: these writes are on its disk. From a tab of the same device: they are synced, by the rule `by`. `at`: as in the note. */
+  | { readonly type: 'confirmed'; readonly states: readonly SeenKey[]; readonly by: SyncedBy; readonly at?: number }
   // The reaped set [REAP-3]
   /** The digest of each of the sender's shards, some records, and the digests of some ranges of fingerprints. */
   | {

@@ -13,7 +13,16 @@ import { Reactions } from './reactions.ts';
 import type { Input, Ready } from './ready.ts';
 import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
-import { type CoreView, type Explanation, explanationOf, type Held, heldBy, viewOf } from './view.ts';
+import {
+  type CoreView,
+  type Explanation,
+  explanationOf,
+  type Held,
+  heldBy,
+  type SyncView,
+  syncViewOf,
+  viewOf,
+} from './view.ts';
 
 /**
  * In ms. A node that is only busy is late by less. After a longer stall, deadlines are
@@ -50,6 +59,7 @@ export class RingNode {
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(said.from, said.message);
+    this.#parts.confirmations.stepped();
     const taken = out.take(timers.next);
     for (const { to, message } of taken.sends) detector.sent(to, message);
     if (!relay.isUsed) return taken;
@@ -99,8 +109,10 @@ export class RingNode {
         return this.#parts.presence.setOwn(input.own);
       case 'hidden':
         membership.announce(input.hidden);
+        this.#parts.unsynced.mayEnd();
         return;
       case 'wake':
+        if (input.isLast) this.#parts.unsynced.mayEnd();
         return this.#reactions.wallIs(input.wall);
       default:
         input satisfies never;
@@ -141,6 +153,10 @@ export class RingNode {
       case 'inherited':
         membership.inherited(id, request.node, request.history);
         return this.#reactions.inherited();
+      case 'unsynced':
+        return this.#parts.loader.whenAllKnown(() => this.#parts.confirmations.ofClosedTab(id, request.states));
+      case 'keeper-lost':
+        return this.#reactions.keeperLost(id, request.isWanted);
       case 'configure':
         membership.configure(id, request.config);
         return this.#reactions.ringMayHaveChanged();
@@ -156,11 +172,14 @@ export class RingNode {
   }
 
   #message(from: NodeId, message: Message): void {
+    const { env, unsynced } = this.#parts;
+    unsynced.source = from;
     if (isAnswer(message)) this.#answer(from, message);
     else if (message.type === 'relay') this.#relayed(from, message);
     else if (message.type === 'relay-request') this.#parts.relayRole.requested(from, message.nodes);
     else if (message.type === 'relay-offer') this.#reactions.relayOffered(from, message);
     else if (!this.#parts.topics.takes(from, message)) this.#asked(from, message);
+    unsynced.source = env.self;
   }
 
   #relayed(peer: NodeId, { to, from, message }: MessageOf<'relay'>): void {
@@ -226,6 +245,9 @@ export class RingNode {
         return this.#parts.pullAnswers.receive(from, message);
       case 'page':
         return this.#parts.pulls.receive(from, message);
+      case 'unsynced':
+      case 'confirmed':
+        return this.#parts.confirmations.receive(from, message);
       case 'reaped':
       case 'reaped-ack':
         return this.#parts.reapedSync.receive(from, message);
@@ -309,6 +331,9 @@ export class RingNode {
         return this.#reactions.noteAlive();
       case 'scrub':
         return env.timers.at(scrub.tick(), timer);
+      // The end of each step does this work.
+      case 'unsynced':
+        return;
       case 'slice':
         return env.slices.due();
       default:
@@ -333,6 +358,11 @@ export class RingNode {
     return this.#parts.holds.isCatchingUp;
   }
 
+  /** Whether the disk knows of all keys that have become synced ([SYNC-2]). */
+  get hasNotedSynced(): boolean {
+    return this.#parts.unsynced.isNoted;
+  }
+
   view(): CoreView {
     return viewOf(this.#parts);
   }
@@ -340,6 +370,10 @@ export class RingNode {
   /** As in `view`, without the work for all else: a store looks each second. */
   get alarms(): CoreView['alarms'] {
     return this.#parts.alarms.raised;
+  }
+
+  syncView(): SyncView {
+    return syncViewOf(this.#parts);
   }
 
   explain(key: string): Explanation {

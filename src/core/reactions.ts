@@ -70,6 +70,7 @@ export class Reactions {
     replica.open(opened.epoch, env.ring.partitions);
     replica.reaped.open(opened.reaped ?? []);
     writer.open(opened);
+    this.#parts.unsynced.opened(opened.alive);
     loader.begin(opened, more);
     for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
     this.#parts.inheritance.clear();
@@ -120,7 +121,9 @@ export class Reactions {
     answers.ended(write, complete);
     this.#parts.inheritance.writeEnded(write, complete);
     const changes = complete ? replica.changesOf(write) : [];
+    const undone = complete ? [] : replica.changesOf(write);
     replica.ended(write, complete, env.now);
+    this.#parts.unsynced.writeEnded(write, undone);
     this.#parts.feeds.stored(changes);
     this.#parts.holds.writeEnded(write, complete);
     // After the replica: the comparison that follows a pull needs the trees with this write.
@@ -133,6 +136,7 @@ export class Reactions {
     membership.greet(peer);
     env.out.notice({ kind: 'membership' });
     this.#parts.presence.check();
+    this.#parts.confirmations.peerChanged(peer);
     if (env.crowd.isGuest(peer)) return;
     this.#linksMayHaveChanged();
     this.#parts.reapedSync.offer();
@@ -188,6 +192,8 @@ export class Reactions {
     this.#parts.reapedSync.peerDown(peer);
     this.#parts.forgetting.peerDown(peer);
     for (const part of [membership, crowd, topics]) part.lost(peer);
+    this.#parts.devices.lost(peer);
+    this.#parts.confirmations.peerChanged(peer);
     this.#parts.subscriptions.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);
     this.#peerSuspected(peer);
@@ -234,9 +240,25 @@ export class Reactions {
   /** A peer's `status` says whether the room is a crowd, and which role the peer has in it. */
   status(from: NodeId, status: MessageOf<'status'>): void {
     const { env, links } = this.#parts;
+    if (this.#parts.unsynced.isOn || status.zone !== undefined) this.#zoneSaid(from, status.zone);
     links.receive(from, status);
     if (!env.crowd.isGuest(from)) this.#linksMayHaveChanged();
     links.confirm(from, status);
+  }
+
+  #zoneSaid(peer: NodeId, zone: string | undefined): void {
+    const { env, devices, unsynced, confirmations } = this.#parts;
+    if (!devices.said(peer, zone)) return;
+    unsynced.witnessesMayHaveChanged();
+    confirmations.peerChanged(peer);
+    env.out.notice({ kind: 'membership' });
+  }
+
+  keeperLost(request: number, isWanted: boolean): void {
+    const { env, devices, unsynced } = this.#parts;
+    devices.keeperLost(isWanted);
+    unsynced.witnessesMayHaveChanged();
+    env.out.reply(request, { kind: 'done' });
   }
 
   /** In a crowd, a visitor may have other gateways now, and they may reach other members ([CROWD-3]). */
@@ -286,6 +308,7 @@ export class Reactions {
     this.#digest = membership.digest;
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
+    this.#parts.unsynced.witnessesMayHaveChanged();
     handOff.ringChanged();
     sync.ringChanged();
     this.#parts.pulls.ringChanged(membership.withManyKeys());
@@ -328,6 +351,9 @@ export class Reactions {
     watches.remind();
     this.#parts.holds.tick();
     this.#parts.refills.tick();
+    this.#parts.unsynced.witnessesMayHaveChanged();
+    this.#parts.confirmations.tick();
+    if (!this.#parts.holds.isCatchingUp) this.#parts.unsynced.mayBeInStep();
     this.#parts.subscriptions.tick();
     this.#parts.feeds.update();
     this.#parts.prefixWatches.update();

@@ -59,8 +59,8 @@ export type Input =
   | { readonly type: 'presence'; readonly own: OwnPresence | undefined }
   /** The page was hidden, or was shown ([MEM-4]). */
   | { readonly type: 'hidden'; readonly hidden: boolean }
-  /** `wall`: the wall time in ms. The node's clock may stand still while its machine sleeps ([DEL-3]). */
-  | { readonly type: 'wake'; readonly wall?: number };
+  /** `wall`: the wall time in ms. The node's clock may stand still while its machine sleeps ([DEL-3]). `isLast`: the node closes after this step. */
+  | { readonly type: 'wake'; readonly wall?: number; readonly isLast?: true };
 
 /** A message, and the write that must be complete before it leaves. */
 export interface Send {
@@ -73,6 +73,8 @@ export interface Send {
 export type Notice =
   | { readonly kind: 'changed'; readonly key: string }
   | { readonly kind: 'membership' }
+  /** The key has become unsynced, or synced ([SYNC-1]). */
+  | { readonly kind: 'unsynced'; readonly key: string; readonly isUnsynced: boolean }
   /** The node reaches all members that are present, some of them only through a relay. It says so once ([MEM-27]). */
   | { readonly kind: 'members-reached' }
   /** The states of all other nodes, while the client's presence is open. */

@@ -29,6 +29,7 @@ import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
 import { PageAnswers } from './replica/page-answers.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
+import { Confirmations } from './unsynced/confirmations.ts';
 
 const peer = 'bbbbbbbbbbbb';
 const store = { type: 'store', id: 1, key: 'k', seen: [], live: [], hintFor: [], reason: 'put', strict: true } as const;
@@ -75,6 +76,8 @@ const receivers: {
   page: [{ type: 'page', id: 1, states: [], done: 0, after: '' }, 'Pulls'],
   reaped: [{ type: 'reaped', id: 1, digests: [], records: [] }, 'ReapedSync'],
   'reaped-ack': [{ type: 'reaped-ack', id: 1, differ: [] }, 'ReapedSync'],
+  unsynced: [{ type: 'unsynced', states: [], copies: [] }, 'Confirmations'],
+  confirmed: [{ type: 'confirmed', states: [], by: 'devices' }, 'Confirmations'],
   compared: [{ type: 'compared', id: 1, differ: [], foreign: [] }, 'Sync'],
   leaves: [{ type: 'leaves', id: 1, partition: 0, leaves: [] }, 'Sync'],
   listed: [{ type: 'listed', id: 1, partition: 0, entries: [], more: false }, 'Sync'],
@@ -113,6 +116,7 @@ const messageParts = [
   PullAnswers,
   Pulls,
   ReapedSync,
+  Confirmations,
 ];
 
 /** The names of the parts that were offered a message since the last check. */

@@ -4,6 +4,7 @@
  */
 import type { Dot, NodeId, Partition } from './ids.ts';
 import type { MembershipHistory } from './ring/history.ts';
+import type { SyncNote } from './sync-note.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyState } from './version/state.ts';
 
@@ -16,6 +17,8 @@ export interface Entry extends KeyState {
   readonly hintFor: readonly NodeId[];
   /** Set if the node keeps the key only because it holds its prefix ([HOLD-4]). Without it, the node hands the key over first. */
   readonly heldOnly?: true;
+  /** Set once a write of this device has changed the entry. The node's note says whether that write is synced ([SYNC-2]). */
+  readonly serial?: number;
 }
 
 /** One change of the database. */
@@ -88,6 +91,8 @@ export interface Alive {
   readonly holds?: readonly string[];
   /** The last roll call, with its wall time in ms ([MEM-34]). Earlier builds leave it out. */
   readonly roll?: { readonly at: number; readonly nodes: readonly Absence[] };
+  /** Which entries are synced ([SYNC-2]). Earlier builds leave it out. */
+  readonly synced?: SyncNote;
 }
 
 /** How long another node of the ring has stayed away. */

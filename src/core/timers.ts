@@ -27,6 +27,7 @@ export type Timer =
   | { readonly kind: 'presence' }
   | { readonly kind: 'sync' }
   | { readonly kind: 'alive' }
+  | { readonly kind: 'unsynced' }
   | { readonly kind: 'scrub' }
   | { readonly kind: 'slice' };
 

@@ -7,6 +7,7 @@ import type { GatewayLoad } from './message.ts';
 import { lengthOf } from './ring/history.ts';
 import { positionOf } from './ring/position.ts';
 import { primariesOf, type WalkStep, walk } from './ring/preference.ts';
+import type { SyncedBy } from './sync-note.ts';
 
 /** How this node sees a member. */
 export type MemberStatus = 'up' | 'suspect' | 'unreachable' | 'hidden' | 'out' | 'left';
@@ -152,6 +153,34 @@ function statusOf({ env, membership, detector }: Subsystems, id: NodeId): Member
   if (env.ring.out.has(id)) return 'out';
   const verdict = env.isUsable(id) ? 'up' : detector.verdict(id);
   return verdict === 'up' && membership.isHidden(id) ? 'hidden' : verdict;
+}
+
+/** The other nodes as the sync state needs them ([SYNC-7]). */
+export interface SyncView {
+  readonly by: SyncedBy;
+  readonly isWaiting: boolean;
+  /** Wall time in ms. */
+  readonly syncedAt: number | undefined;
+  /** The nodes that are not known to be on this device, and have not left. `unseenMs` is Infinity if this node has never met one. */
+  readonly others: readonly {
+    readonly id: NodeId;
+    readonly zone: string | undefined;
+    readonly isReached: boolean;
+    readonly unseenMs: number;
+  }[];
+}
+
+export function syncViewOf({ env, devices, unsynced, attendance, detector, membership }: Subsystems): SyncView {
+  const nodes = new Set([...env.ring.members.keys(), ...env.ring.out, ...env.reached()]);
+  const others = [...nodes]
+    .filter((id) => !devices.mayBeHere(id))
+    .map((id) => ({
+      id,
+      zone: devices.zoneOf(id),
+      isReached: env.isUsable(id),
+      unseenMs: Math.min(attendance.unmetFor(id), env.now - (detector.heardAt(id) ?? Number.NEGATIVE_INFINITY)),
+    }));
+  return { by: devices.by, isWaiting: membership.isWaiting, syncedAt: unsynced.syncedAt, others };
 }
 
 export function explanationOf({ env, replica }: Pick<Subsystems, 'env' | 'replica'>, key: string): Explanation {

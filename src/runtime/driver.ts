@@ -304,6 +304,11 @@ export class Driver {
 
   readonly alarms = (): readonly Alarm[] => this.#alarms.list();
 
+  /** Lets the node write what it has put off, right before `close`. */
+  lastStep(): void {
+    this.#inputs.stepNow({ type: 'wake', isLast: true });
+  }
+
   /** Settles all promises and ends all links at once. Writes that the disk has already got are still completed. */
   close(reason: ClosedError): Promise<void> {
     this.#closing ??= this.#close(reason);

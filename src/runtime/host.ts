@@ -3,7 +3,7 @@
 import type { Ports, StoragePort } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
-import type { PagedState } from '../core/message.ts';
+import type { PagedState, SeenKey } from '../core/message.ts';
 import type { Bucket } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
 
@@ -14,6 +14,8 @@ export interface Orphans {
   isClosedHere(node: NodeId): boolean;
   /** The ms since the node's last contact with its room, by its database; 0 if that does not tell. Never rejects. */
   silentFor(node: NodeId): Promise<number>;
+  /** The unsynced keys in the node's database ([SYNC-5]). */
+  unsynced?(node: NodeId): Promise<readonly SeenKey[]>;
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;
 }

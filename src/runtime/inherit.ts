@@ -7,6 +7,7 @@ import type { ClientRequest, InheritedState } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { Entry, StoredEntries } from '../core/storage.ts';
+import { isUnsynced, type SyncNote } from '../core/sync-note.ts';
 import { partOf, sizeOf } from '../core/version/state.ts';
 import { readInPieces, soundFound, soundStored } from './damaged-records.ts';
 import type { Orphan } from './host.ts';
@@ -41,7 +42,7 @@ async function* requestsFor(node: NodeId, storage: StoragePort, stored: Stored):
   for (const prefix of stored.alive?.holds ?? []) yield { kind: 'hold', prefix };
   for (const { records } of stored.reaped ?? []) yield { kind: 'inherit', states: [], reaped: records };
   for await (const page of pagesOf(stored)) {
-    const states = page.map(([key, entry]) => withValues(storage, key, entry));
+    const states = page.map(([key, entry]) => withValues(storage, key, entry, stored.alive?.synced));
     yield { kind: 'inherit', states: await Promise.all(states), reaped: [] };
   }
   yield { kind: 'inherited', node, history: stored.history };
@@ -67,12 +68,18 @@ function* split(entries: StoredEntries): Generator<StoredEntries> {
 }
 
 /** Leaves out the versions whose values the disk has lost, so that other replicas keep theirs. */
-async function withValues(storage: StoragePort, key: string, entry: Entry): Promise<InheritedState> {
+async function withValues(
+  storage: StoragePort,
+  key: string,
+  entry: Entry,
+  note: SyncNote | undefined,
+): Promise<InheritedState> {
   const read = { id: 0, key, dots: entry.live.map(({ dot }) => dot), withEntry: false };
   const { values } = soundFound(await storage.read(read).catch(() => readInPieces(storage, read)));
   const versions = entry.live.flatMap((version, at) => {
     const value = values[at] ?? new Uint8Array();
     return value.length === version.size ? [{ ...version, value }] : [];
   });
-  return { key, ...partOf(entry, versions), heldOnly: entry.heldOnly === true };
+  const syncedBy = isUnsynced(entry, note) ? undefined : note?.by;
+  return { key, ...partOf(entry, versions), heldOnly: entry.heldOnly === true, syncedBy };
 }

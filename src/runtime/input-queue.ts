@@ -57,6 +57,11 @@ export class InputQueue {
     this.#schedule();
   }
 
+  /** Steps at once, before all inputs that wait. It does nothing within a turn, or while the node is paused. */
+  stepNow(input: Input): void {
+    if ((this.#state === 'idle' || this.#state === 'due') && !this.#isPaused) this.#handlers.step(input);
+  }
+
   /** From now on all inputs wait, as in a tab that its browser has frozen. */
   pause(): void {
     this.#isPaused = true;

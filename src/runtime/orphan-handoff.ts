@@ -24,6 +24,8 @@ export interface OrphanHandoffHost {
   /** Resolves when the heir has the node's data, and the node's database is gone. */
   inherit(node: NodeId, orphan: Orphan): Promise<void>;
   changed(): void;
+  /** Gets the free nodes of each scan. */
+  found?(free: readonly NodeId[]): Promise<void>;
 }
 
 export class OrphanHandoff {
@@ -66,6 +68,7 @@ export class OrphanHandoff {
   async #scan(patience: number): Promise<void> {
     const { deadlines, orphans, closed } = this.#host;
     const free = this.#host.after() > 0 ? await orphans.free().catch(() => []) : [];
+    await this.#host.found?.(free);
     const freeSince = new Map<NodeId, number>();
     for (const node of free) freeSince.set(node, this.#freeSince?.get(node) ?? (await this.#closedAt(node)));
     const hadAny = (this.#freeSince?.size ?? 0) > 0;

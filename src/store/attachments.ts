@@ -1,5 +1,6 @@
 /** What a store offers to the collections that are built on it, beside its public methods. */
 import { abortable } from '../async/abortable.ts';
+import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 
 /** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
 export const attachments: unique symbol = Symbol.for('tabring.attachments');
@@ -13,6 +14,7 @@ type Flush = () => Promise<unknown> | undefined;
 export interface Attachments {
   /** The id of the storage, as it was when the store opened. */
   storeId(): string;
+  unsynced(): UnsyncedKeys;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
   /** The number of collections that are open: each has one flush. */
@@ -25,8 +27,10 @@ export const attachmentsOf = (store: object): Attachments | undefined => Reflect
 
 export function createAttachments(storeId: () => string, closed: AbortSignal): Attachments {
   const flushes = new Set<Flush>();
+  const unsynced = new UnsyncedKeys();
   return {
     storeId,
+    unsynced: () => unsynced,
     beforeClose(flush) {
       flushes.add(flush);
       return () => void flushes.delete(flush);

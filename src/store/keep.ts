@@ -37,6 +37,8 @@ const wait = {
 
 const tokenLength = 256;
 
+export const isToken = (given: unknown): given is string => typeof given === 'string' && given.length <= tokenLength;
+
 export interface KeepHost {
   readonly driver: Driver;
   readonly transport: TransportPort;
@@ -51,7 +53,7 @@ export async function keepRoom(host: KeepHost, options: KeepOptions): Promise<vo
   const token = optionOf(options, 'token');
   const signal = optionOf(options, 'signal');
   checkSignal(signal);
-  if (token !== undefined && (typeof token !== 'string' || token.length > tokenLength))
+  if (token !== undefined && !isToken(token))
     throw new TypeError(`keep: token must be the text that your backend has made, not ${describeValue(token)}`);
   // A token often comes as the body of a response, with a line break.
   await new Keeping(host, token?.trim(), signal).run();

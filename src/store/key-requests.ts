@@ -10,6 +10,7 @@ import type { Times } from '../core/config.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { Cipher } from '../sealed/sealing.ts';
+import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { contextOf, expectReply, receiptOf, seenIn, TooManySiblingsError, versionsOf } from './answers.ts';
 import { Session } from './session.ts';
 import { type CallOptions, checkKey, encodedBy, type Given } from './validation.ts';
@@ -25,9 +26,11 @@ export class KeyRequests {
   readonly #driver: Driver;
   readonly #cipher: Cipher;
   readonly #times: () => Times;
+  readonly #unsynced: UnsyncedKeys;
 
   /** `times`: those of the ring. */
-  constructor(driver: Driver, cipher: Cipher, times: () => Times) {
+  constructor(driver: Driver, cipher: Cipher, times: () => Times, unsynced: UnsyncedKeys) {
+    this.#unsynced = unsynced;
     this.#driver = driver;
     this.#cipher = cipher;
     this.#times = times;
@@ -74,7 +77,8 @@ export class KeyRequests {
       context: seenIn(context, key),
       ...copied,
     } as const;
-    const { outcome } = expectReply(await this.#driver.request(request, signal, undefined, isBulk), 'put');
+    const replied = this.#unsynced.during(key, () => this.#driver.request(request, signal, undefined, isBulk));
+    const { outcome } = expectReply(await replied, 'put');
     const receipt = receiptOf(key, outcome);
     if (outcome.ok) this.session.saw(key, outcome.context);
     return receipt;

@@ -13,6 +13,8 @@ import { nodeIdOf } from '../runtime/random-id.ts';
 import { isSecret } from '../secret/keys.ts';
 import { isSealed } from '../secret/sealed-secret.ts';
 import { isWellFormed } from '../wire/text.ts';
+import { isToken } from './keep.ts';
+import { isWished, type KeepWish } from './keeper-care.ts';
 import { lacking, missingOf } from './required-features.ts';
 import { checkNames, checkQuorums, isObject, optionOf } from './validation.ts';
 
@@ -22,18 +24,20 @@ export type StoreSettings = Pick<
   'weight' | 'replication' | 'durability' | 'underQuorum' | 'join' | 'invited'
 > & {
   readonly zone: string | undefined;
+  readonly keep: KeepWish;
 };
 
 /** Makes the node of a store that was opened. StorageError for an invalid store id. */
 export function createNode(
   storeId: string,
   { node, ports }: StoreHost,
-  settings: StoreSettings & { zone: string },
+  { keep, ...settings }: StoreSettings & { zone: string },
 ): { readonly self: NodeId; readonly node: RingNode } {
   // The node's writes would be named after this id, and no other node would take them ([VER-1]).
   if (!isStoreId(storeId)) throw new StorageError('the storage must give a store id of 12 characters a-z2-7');
   const self = node ?? nodeIdOf(storeId);
-  return { self, node: new RingNode({ ...defaultOptions, ...settings, self, seed: seedOf(ports.random) }) };
+  const syncedBy = isWished(keep) && keep !== 'auto' ? 'keeper' : 'devices';
+  return { self, node: new RingNode({ ...defaultOptions, ...settings, syncedBy, self, seed: seedOf(ports.random) }) };
 }
 
 /** A fraction, as Math.random gives it, would become 0: every run would use the same names. */
@@ -88,6 +92,10 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   ],
   join: oneOf('now', 'auto', 'visit'),
   zone: text(0, zoneLength),
+  keep: [
+    (given) => typeof given === 'boolean' || typeof given === 'function' || isToken(given),
+    'true, "auto", the token that your backend has made, or a function that gets one',
+  ],
   codec: [isCodec, 'an object with encode and decode'],
   durability: oneOf('strict', 'one-strict', 'relaxed'),
   underQuorum: oneOf('accept', 'reject'),
@@ -148,7 +156,16 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
   const { weight, durability, underQuorum, join } = { ...defaultOptions, ...options };
   // Without a server, no other device can come.
   const invited = options.invited === true && options.signaling !== false;
-  return { weight, replication: replicationOf(replication), durability, underQuorum, join, invited, zone };
+  return {
+    weight,
+    replication: replicationOf(replication),
+    durability,
+    underQuorum,
+    join,
+    invited,
+    zone,
+    keep: options.keep,
+  };
 }
 
 function replicationOf(given: { n?: number; r?: number; w?: number }): StoreSettings['replication'] {

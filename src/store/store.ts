@@ -17,6 +17,7 @@ import { bindMethods } from '../api/bind-methods.ts';
 import { raw } from '../api/codec.ts';
 import { ClosedError } from '../api/errors.ts';
 import type { FaultInjection } from '../api/faults.ts';
+import { reachesRoom } from '../api/ports.ts';
 import type { PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { ReplicaState } from '../api/replica-state.ts';
 import type {
@@ -34,7 +35,8 @@ import type { GetOutcome } from '../core/client-requests.ts';
 import { limits } from '../core/limits.ts';
 import type { RingNode } from '../core/node.ts';
 import type { Notice } from '../core/ready.ts';
-import type { HeldRole } from '../core/view.ts';
+import { keeperZone } from '../core/ring/kept.ts';
+import type { HeldRole, SyncView } from '../core/view.ts';
 import { DigestExchange } from '../runtime/digest-exchange.ts';
 import { Driver } from '../runtime/driver.ts';
 import type { StoreHost } from '../runtime/host.ts';
@@ -44,15 +46,19 @@ import { sizeOfRequest, waitingBytesMax } from '../runtime/pending-requests.ts';
 import { PresencePort, presencePort } from '../runtime/presence-port.ts';
 import { RecentCommits } from '../runtime/recent-commits.ts';
 import type { Cipher, Sealing } from '../sealed/sealing.ts';
+import { syncPort } from '../sync/open-sync.ts';
+import { StoreSync } from '../sync/store-sync.ts';
 import { AlarmTimes } from './alarm-times.ts';
 import { expectReply, replicaStateOf, versionsOf } from './answers.ts';
 import { type Attachments, attachments, createAttachments } from './attachments.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-requests.ts';
 import { ChangeEvents } from './change-events.ts';
+import { ClosedTabs } from './closed-tabs.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
 import { type HoldPort, holdPort } from './hold-prefix.ts';
 import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
+import { KeeperCare, type KeepWish } from './keeper-care.ts';
 import { KeyRequests } from './key-requests.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
@@ -101,6 +107,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly [attachments]: Attachments;
   readonly [holdPort]: HoldPort = async (request) => void expectReply(await this.#driver.request(request), 'done');
   readonly [presencePort]: PresencePort;
+  readonly [syncPort] = () => this.#sync.api;
+  readonly #sync: StoreSync;
+  #keeperCare: KeeperCare | undefined;
   #orphanHandoff: OrphanHandoff | undefined;
   #node: RingNode | undefined;
   #storeId = '';
@@ -118,13 +127,24 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.#shutdown.close(reason).catch(() => undefined),
     });
-    this.#requests = new KeyRequests(this.#driver, this.#cipher, () => this.#requireNode().env.times);
     this[presencePort] = new PresencePort(sealing.presence, (own) => this.#driver.presence(own));
     this.#shutdown = new Shutdown(this.#driver, host);
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
     this[attachments] = createAttachments(() => this.#storeId, closed);
+    const keys = this[attachments].unsynced();
+    this.#requests = new KeyRequests(this.#driver, this.#cipher, () => this.#requireNode().env.times, keys);
+    this.#sync = new StoreSync({
+      keys,
+      closed,
+      transport: host.ports.transport,
+      view: () => this.#requireNode().syncView(),
+      noted: () =>
+        this.#driver.until(() => this.#requireNode().hasNotedSynced, this.#requireNode().env.times.requestTimeout),
+      keeperTrouble: () => this.#keeperCare?.trouble?.kind,
+      now: () => deadlines.now(),
+    });
     const commits = new RecentCommits(this.#driver.traces, deadlines);
     this.#digests = new DigestExchange(deadlines, host.ports.transport, () => {
       const now = () => ({ at: deadlines.now(), commits: commits.list() });
@@ -134,10 +154,15 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#changeEvents = new ChangeEvents(deadlines, {
       membership: () => {
         if (!this.closed.aborted) this.emit('membership');
+        this.#lookAround();
       },
       alarm: (alarm) => this.emit('alarm', alarm),
-      alarms: () => this.#alarms(),
+      alarms: () => {
+        this.#lookAround();
+        return this.#alarms();
+      },
     });
+    closed.addEventListener('abort', () => this.#sync.changed());
     bindMethods(this);
   }
 
@@ -163,6 +188,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     if (stored === 'history' && this.#requireNode().env.ring.members.size === 1)
       await this.#driver.introducedWithin(aloneWaitMs);
     this.closed.throwIfAborted();
+    this.#keeperCare = this.#careFor(settings.keep);
     this.#changeEvents.alarms();
     return true;
   }
@@ -182,9 +208,33 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     return stored;
   }
 
+  #careFor(wish: KeepWish): KeeperCare {
+    const isKeeper = ({ zone, isReached }: SyncView['others'][number]): boolean => isReached && zone === keeperZone;
+    const host = {
+      transport: this.#host.ports.transport,
+      now: () => this.#driver.deadlines.now(),
+      reachesKeeper: () => this.#requireNode().syncView().others.some(isKeeper),
+      unsynced: () => this[attachments].unsynced().size,
+      lost: (isWanted: boolean) => void this.#driver.request({ kind: 'keeper-lost', isWanted }).catch(() => undefined),
+      changed: () => this.#sync.changed(),
+    };
+    return new KeeperCare(host, wish);
+  }
+
+  /** Runs when links change, and once a second. */
+  #lookAround(): void {
+    if (!this.closed.aborted) this.#keeperCare?.look();
+    this.#sync.changed();
+  }
+
   /** Makes this store the heir of closed tabs of its profile, if its host knows of any ([ID-2]). */
   becomeHeir(): void {
     const { orphans } = this.#host;
+    const closedTabs = new ClosedTabs(this.#driver, orphans);
+    // The node answers this request when it has read all its entries.
+    const read = this.#requireNode().isReading && this.#driver.request({ kind: 'unsynced', states: [] });
+    if (!read && !orphans) this.#sync.checked();
+    else void Promise.allSettled([read, closedTabs.look()]).then(() => this.#sync.checked());
     this.#orphanHandoff =
       orphans &&
       new OrphanHandoff({
@@ -194,6 +244,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
         after: () => this.#requireNode().env.times.heirAfter,
         inherit: (node, orphan) => inherit(node, orphan, (request) => this.#driver.request(request)),
         changed: () => this.#changeEvents.membership(),
+        found: (free) => closedTabs.look(free),
       });
   }
 
@@ -210,8 +261,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const given = this.#checkOptions(options);
     checkKey(key);
     // A context that was lost on its way here, such as null, is refused: it must not delete versions that nobody has seen.
-    const { context = await this.#requests.contextToDelete(key, given.signal) } = given;
-    return this.#requests.write(key, new Uint8Array(), true, { ...given, context });
+    return this[attachments].unsynced().during(key, async () => {
+      const { context = await this.#requests.contextToDelete(key, given.signal) } = given;
+      return this.#requests.write(key, new Uint8Array(), true, { ...given, context });
+    });
   }
 
   putMany(
@@ -278,7 +331,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     if (typeof change !== 'function')
       throw new TypeError(`update: change must be a function, not ${describeValue(change)}`);
     const task = () => this.#requests.update(key, change, { signal, w }, codec);
-    return this.#updates.run(key, task, { size: sizeOfRequest(key), signal });
+    return this[attachments]
+      .unsynced()
+      .during(key, () => this.#updates.run(key, task, { size: sizeOfRequest(key), signal }));
   }
 
   watch(key: string, options: RequestOptions = {}, codec = this.#codec): AsyncIterable<Versions<T>> {
@@ -385,7 +440,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     });
 
   close(): Promise<void> {
-    return this[attachments].flushThen(() => this.#shutdown.close());
+    return this[attachments].flushThen(() => {
+      if (this.#node?.hasNotedSynced === false) this.#driver.lastStep();
+      return this.#shutdown.close();
+    });
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -407,7 +465,17 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   }
 
   #alarms(): NodeView['alarms'] {
-    return this.#node ? this.#alarmTimes.onWall([...this.#driver.alarms(), ...this.#node.alarms]) : [];
+    if (this.#node === undefined) return [];
+    const ofNode = this.#node.alarms.filter(({ code }) => code !== 'isolated' || !this.#isAloneOnline());
+    const ofKeeper = this.#keeperCare?.trouble?.alarm ?? [];
+    return this.#alarmTimes.onWall(this.#driver.alarms().concat(ofNode, ofKeeper));
+  }
+
+  /** The other devices are closed, as they mostly are. That is no error ([SYNC-11]). */
+  #isAloneOnline(): boolean {
+    const { transport } = this.#host.ports;
+    const isLinked = transport.links().some(({ state }) => state === 'open' || state === 'cut');
+    return reachesRoom(transport) && !isLinked && !transport.unlinked?.().length;
   }
 
   #requireNode(): RingNode {
@@ -418,6 +486,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   #notice(notice: Notice): void {
     if (notice.kind === 'changed') this.emit('change', { key: notice.key });
     else if (notice.kind === 'presence') this[presencePort].receive(notice.states);
+    else if (notice.kind === 'unsynced') this[attachments].unsynced().count(notice.key, notice.isUnsynced ? 1 : -1);
     else if (notice.kind === 'membership') this.#changeEvents.membership();
   }
 }

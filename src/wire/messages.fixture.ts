@@ -169,6 +169,8 @@ const prefixQuery = fc.oneof(
   }),
 );
 
+const seenKeys = keyedStates.map((states) => states.map(({ key, seen }) => ({ key, seen })));
+
 const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   store: both(
     state,
@@ -288,6 +290,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       leaves: fc.boolean(),
       uptime: ms,
       hasManyKeys: fc.constant(true as const),
+      zone,
       census: fc.record(
         {
           members: fc.array(fc.tuple(name, partition, partition)),
@@ -404,6 +407,8 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       .map(([dots, at]) => seenOf(dots, at)),
     ranges: fc.array(fc.tuple(fingerprint, fingerprint), { maxLength: 1 }),
   }),
+  unsynced: fc.record({ type: type('unsynced'), states: seenKeys, copies: seenKeys }),
+  confirmed: fc.record({ type: type('confirmed'), states: seenKeys, by: fc.oneof(fc.constant('devices'), name) }),
   'reaped-ack': fc.record({
     type: type('reaped-ack'),
     id: counter,

@@ -37,6 +37,7 @@ export const actor = v.pipe(v.string(), v.regex(/^(?:[a-z2-7]{10}|[a-z2-7]{12}[0
 export const hash = v.pipe(v.string(), v.regex(/^[0-9a-f]{0,32}$/));
 export const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{0,64}$/));
 
+export const syncedBy = v.union([v.picklist(['devices', 'keeper']), nodeId]);
 export const zone = v.pipe(v.string(), v.maxLength(limits.zoneLength), v.check(isWellFormed));
 
 /** [KEY-1] 1–1024 bytes of well-formed UTF-8. Most keys need not be encoded to know that. */

@@ -30,10 +30,13 @@ import {
   seen,
   shard,
   siblings,
+  syncedBy,
   told,
   uptime,
   value,
   versions,
+  wallTime,
+  zone,
 } from './schema-parts.ts';
 
 const message = <T extends MessageType, const E extends v.ObjectEntries>(type: T, entries: E) =>
@@ -54,6 +57,8 @@ const presenceEntry = v.strictTuple([
   counter,
   v.pipe(value, v.maxLength(limits.presenceBytes + limits.sealBytes)),
 ]);
+
+const seenKeys = listOf(v.object({ key, seen }), limits.pageKeys);
 
 const pagedStates = listOf(
   v.pipe(
@@ -165,6 +170,7 @@ const direct = {
     leaves: v.boolean(),
     uptime,
     hasManyKeys: v.exactOptional(v.literal(true)),
+    zone: v.exactOptional(zone),
     census: v.exactOptional(
       v.object({
         members: listOf(hosted, limits.partitionsMax),
@@ -246,6 +252,8 @@ const direct = {
     records: reapedRecords,
     ranges: v.exactOptional(reapedRanges),
   }),
+  unsynced: message('unsynced', { states: seenKeys, copies: seenKeys }),
+  confirmed: message('confirmed', { states: seenKeys, by: syncedBy, at: v.exactOptional(wallTime) }),
   'reaped-ack': message('reaped-ack', {
     id,
     differ: listOf(shard, REAPED_SHARDS),

@@ -18,6 +18,7 @@ import {
   reapedRecords,
   seen,
   shard,
+  syncedBy,
   uptime,
   versions,
   wallTime,
@@ -43,6 +44,9 @@ export const storedSchemas = {
           nodes: v.array(v.object({ node: nodeId, metAt: v.exactOptional(wallTime), missed: counter, ms: uptime })),
         }),
       ),
+      synced: v.exactOptional(
+        v.object({ by: syncedBy, upTo: counter, except: v.array(counter), at: v.exactOptional(wallTime) }),
+      ),
     }),
     reaped: v.pipe(
       v.object({ shard, records: reapedRecords }),
@@ -50,7 +54,13 @@ export const storedSchemas = {
     ),
   },
   entry: v.pipe(
-    v.object({ seen, live: versions, hintFor: nodeIds, heldOnly: v.exactOptional(v.literal(true)) }),
+    v.object({
+      seen,
+      live: versions,
+      hintFor: nodeIds,
+      heldOnly: v.exactOptional(v.literal(true)),
+      serial: v.exactOptional(counter),
+    }),
     v.check((state) => isSound(state)),
   ),
   value: v.instance(Uint8Array),

@@ -17,7 +17,8 @@
  *       Lists without the keys that the asker has, which an earlier node sends all the same.
  *       Reaped sets are compared in ranges, and entries have fewer writers. Beside an earlier node, they have as many as there.
  *       Checkpoints name the regulars, which an earlier node ignores.
- *       Values and presence may be longer by a nonce and a tag, in sealed rooms, which no earlier node can enter
+ *       Values and presence may be longer by a nonce and a tag, in sealed rooms, which no earlier node can enter.
+ *       Nodes name their zones, and confirm unsynced keys. An earlier owner gets such a key once more, and its ack confirms it
  */
 import type { Protocols } from '../core/protocol.ts';
 
@@ -32,5 +33,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   5: '44bc6fb4d2c2a39a',
   6: 'b41f2eee3459fb67',
   7: '84b77df1576d8224',
-  8: '78a7028fb09bf9ca',
+  8: '5b4dae22fd52d9c5',
 };

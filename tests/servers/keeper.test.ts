@@ -11,7 +11,7 @@ import { recordedFamily, restoreFolder } from '../../e2e/builds/family.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { startServer } from '../../signaling-server/server.ts';
-import { createSecret, json, openCollection, type Store } from '../../src/index.ts';
+import { createSecret, json, openCollection, openSync, type Store } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
@@ -195,6 +195,29 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await large.keep();
     expect(await refusal({ room: 'third' }, tokenFor('third'))).toMatchObject({ reason: 'full' });
     expect(await server.metric('tabring_keep_refused_total{reason="full"}')).toBe(1);
+  });
+
+  test('[SYNC-8] [SYNC-9] the option keep shows a refusal and a full room, and saves once the keeper takes it', async () => {
+    const key = 'the secret of the backend';
+    await using server = await serve({ TABRING_KEEPER_SECRET: key, TABRING_KEEPER_ROOM_BYTES: '100000' });
+    let token = 'none yet';
+    await using tab = await openNode(
+      { page: new URL(server.url), room: 'kitchen' },
+      { codec: json(), keep: () => token },
+    );
+    const sync = openSync(tab);
+    await tab.put('name', 'kitchen');
+    await expect.poll(sync.snapshot, patience).toMatchObject({ saved: 'device', unsynced: 1, keeper: 'refused' });
+    expect(tab.view().alarms).toMatchObject([{ code: 'keeper', message: expect.stringContaining('token') }]);
+    await expect.poll(() => server.log, patience).toMatch(/has refused a room \(token/);
+
+    token = `9999999999.${createHmac('sha256', key).update('9999999999\n\nkitchen').digest('hex')}`;
+    await sync.whenSynced();
+    expect(sync.snapshot()).toMatchObject({ saved: 'server', reach: 'keeper' });
+    await tab.put('film', 'x'.repeat(200_000));
+    await expect.poll(sync.snapshot, patience).toMatchObject({ saved: 'device', unsynced: 1, keeper: 'full' });
+    await tab.delete('film');
+    await expect.poll(sync.snapshot, patience).toMatchObject({ saved: 'server', keeper: 'connected' });
   });
 
   test('[KEEP-11] forgets a room by a command, while it runs or not, and when it is unused', async () => {

@@ -25,6 +25,7 @@ const titles = (): Readonly<Record<Alarm['code'], string>> => ({
   'history-unsound': msg('A tab reports invalid members'),
   'message-unsent': msg('A bug in Tabring'),
   signaling: msg('The server does not let this tab in'),
+  keeper: msg('The server does not save this room'),
   'no-web-locks': msg('This page is served by plain http'),
   slow: msg('Requests are slow'),
   paused: msg('This tab is paused'),
@@ -101,6 +102,7 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
   'no-links': msg(
     'Other tabs are there, but this tab cannot connect to them directly. The cause is often a firewall or a VPN. Try another network, or set up a TURN server.',
   ),
+  keeper: msg('The server does not save this room, so changes stay on the devices. Tell the operator of the server.'),
   'no-web-locks': msg(
     'This page came by plain http: everybody in this network can read and change it. Serve it by https; the server of Tabring does that with “npm start -- --https”.',
   ),

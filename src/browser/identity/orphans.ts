@@ -3,7 +3,9 @@
  * invariant: only one tab hands over a node. It holds the node's lock, which the browser frees when that tab ends.
  */
 import type { NodeId } from '../../core/ids.ts';
+import type { SeenKey } from '../../core/message.ts';
 import { lastContactOf } from '../indexeddb/contents.ts';
+import { unsyncedIn } from '../indexeddb/unsynced.ts';
 import { browserApis, type ClaimedNode, freeDatabases, type IdentityApis, lockNode, nodeOf } from './identity.ts';
 import type { Namespace } from './namespace.ts';
 
@@ -17,6 +19,11 @@ export async function silentFor(namespace: Namespace, node: NodeId): Promise<num
   const contactAt = database === undefined ? undefined : await lastContactOf(database);
   // The wall clock may have been set back since.
   return contactAt === undefined ? 0 : Math.abs(Date.now() - contactAt);
+}
+
+export async function unsyncedOf(namespace: Namespace, node: NodeId): Promise<readonly SeenKey[]> {
+  const database = await freeDatabaseOf(namespace, node, browserApis);
+  return database === undefined ? [] : (await unsyncedIn(database)).states;
 }
 
 const freeDatabaseOf = async (namespace: Namespace, node: NodeId, apis: IdentityApis): Promise<string | undefined> =>

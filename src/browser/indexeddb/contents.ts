@@ -40,7 +40,7 @@ export async function lastContactOf(name: string): Promise<number | undefined> {
 }
 
 /** Calls `onMissing`, and rejects, if there is no such database. */
-const openExisting = (name: string, onMissing?: () => void) =>
+export const openExisting = (name: string, onMissing?: () => void) =>
   openDB(name, undefined, {
     upgrade(_, __, ___, transaction) {
       onMissing?.();

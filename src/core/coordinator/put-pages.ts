@@ -122,6 +122,7 @@ export class PutPages implements CallOwner {
     acks.set(from, strict);
     const hasAcked = (node: NodeId): boolean => acks.has(node);
     for (const put of shares.get(from) ?? []) {
+      this.#env.committed(from, put.key, put.write.seen);
       if (put.isReplied || put.counted.filter(hasAcked).length < put.needed || !put.kept.every(hasAcked)) continue;
       put.isReplied = true;
       const owners = [...acks.keys()].filter((node) => put.preference.primaries.includes(node));

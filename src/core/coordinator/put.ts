@@ -64,7 +64,7 @@ export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isRepli
 }
 
 /** Takes each new write that a node has committed. It calls `reply` when the client may have its receipt. */
-type Acknowledged = (key: string, write: KeyState<Version>, reply: () => void) => void;
+type Acknowledged = (key: string, write: KeyState<Version>, acks: readonly NodeId[], reply: () => void) => void;
 
 /** A new put has met no fault yet. */
 const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
@@ -177,7 +177,7 @@ export class Puts implements CallOwner {
 
   /** A node has committed the put, and its receipt is due. */
   succeed({ client, key, write }: Pick<Put, 'client' | 'key' | 'write'>, outcome: PutOutcome): void {
-    this.#acknowledged(key, write, () => this.#reply(client, outcome));
+    this.#acknowledged(key, write, outcome.acks, () => this.#reply(client, outcome));
   }
 
   /** A visitor is in no preference list, but stands in for its own writes, unless it is to hold no data ([PUT-13]). */
@@ -220,6 +220,7 @@ export class Puts implements CallOwner {
       return this.#ship(put, put.fanout.again(from), true);
     if (answer.type === 'refused' && answer.why !== 'siblings') return this.#failed(put, from);
     const target = put.fanout.answered(from);
+    if (answer.type === 'stored' && target) this.#env.committed(from, put.key, put.write.seen);
     if (answer.type === 'refused') put.hasTooManySiblings = true;
     else if (answer.type === 'stored' && target)
       put.tally.acked(from, { primary: target.primary, strict: answer.strict });

@@ -269,6 +269,7 @@ export class Membership {
       hints,
       uptime: Math.round(env.uptime),
       ...(env.hasManyKeys && { hasManyKeys: true }),
+      ...(env.options.syncedBy && { zone: env.zone }),
       ...this.#ofCrowd(peer),
     });
   }

@@ -148,6 +148,7 @@ export class WindowedSender {
     if (copy?.to !== from) return undefined;
     this.#over(answer.id);
     if (copy.left.size > 0 && answer.type === 'stored') return undefined;
+    if (answer.type === 'stored' && !copy.lacksValue) this.#env.committed(from, copy.key, copy.state.seen);
     this.#end(copy);
     if (!this.#windows.has(from)) this.#slowdowns.delete(from);
     return copy;

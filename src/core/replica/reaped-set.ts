@@ -141,6 +141,12 @@ export class ReapedSet {
     return result;
   }
 
+  /** Whether the set has all writes of this sighting of the key. */
+  includes(key: string, [writer, at, spans]: Sighting): boolean {
+    const fingerprint = fingerprintOf(key, writer);
+    return includes(this.recordsOf(shardOf(fingerprint)), [[fingerprint, at, spans]]);
+  }
+
   #has(key: string, [writer, seq]: Dot): boolean {
     const fingerprint = fingerprintOf(key, writer);
     return covers(this.recordsOf(shardOf(fingerprint)), [fingerprint, seq]);

@@ -24,7 +24,17 @@ const onlyHeld: Role = { hintFor: [], heldOnly: true };
 const hasRole = (entry: Entry, { hintFor, heldOnly }: Role): boolean =>
   entry.heldOnly ? heldOnly === true : entry.hintFor === hintFor;
 
+/** The part that numbers the entries with writes of this device ([SYNC-2]). */
+export interface Serials {
+  loaded(key: string, entry: Entry): void;
+  /** The serial of an entry that has seen `after`, once the state `arriving` is merged into it. */
+  serialAfter(key: string, before: Entry | undefined, after: Seen, arriving: Seen): number | undefined;
+}
+
+const withSerial = (entry: Entry, serial: number | undefined): Entry => (serial ? { ...entry, serial } : entry);
+
 export class Replica extends KeyIndex {
+  serials: Serials | undefined;
   readonly losses = new Losses();
   readonly reaped: ReapedSet;
   /** Whether the disk has refused the last write. */
@@ -57,6 +67,11 @@ export class Replica extends KeyIndex {
     this.empty(partitions);
     this.losses.clear();
     this.refused.clear();
+  }
+
+  override load(key: string, entry: Entry): void {
+    super.load(key, entry);
+    this.serials?.loaded(key, entry);
   }
 
   /** All entries are loaded. */
@@ -128,7 +143,8 @@ export class Replica extends KeyIndex {
     }
     const isSame = before?.live === merged.live;
     const own = isSame ? before.live : merged.live.map((version) => ownOf(before, version));
-    return this.apply(key, { seen: merged.seen, live: own, ...role }, live, strict);
+    const serial = this.serials?.serialAfter(key, before, merged.seen, seen);
+    return this.apply(key, withSerial({ seen: merged.seen, live: own, ...role }, serial), live, strict);
   }
 
   /** Removes the `suspects` that were replaced or deleted so long ago that only the reaped set knows it ([REAP-2]). */
@@ -204,7 +220,12 @@ export class Replica extends KeyIndex {
   /** A hint or a held key becomes a plain copy, or a hint loses some of its owners. */
   setHintFor(key: string, hintFor: readonly NodeId[]): void {
     const before = this.entryOf(key);
-    if (before) this.apply(key, { seen: before.seen, live: before.live, hintFor }, [], true);
+    if (before) this.apply(key, withSerial({ seen: before.seen, live: before.live, hintFor }, before.serial), [], true);
+  }
+
+  setSerial(key: string, serial: number): void {
+    const before = this.entryOf(key);
+    if (before && before.serial !== serial) this.apply(key, { ...before, serial }, [], true);
   }
 
   /** Removes the versions of the key that are in the reaped set ([REAP-2]). Returns whether there were any. */

@@ -1,5 +1,5 @@
-/** The listeners of a collection. The invariant: each gets the latest snapshot within the task that made it, and none twice. */
-import { callListener } from '../async/call-listener.ts';
+/** The listeners of a collection or of the sync state. The invariant: each gets the latest snapshot within the task that made it, and none twice. */
+import { callListener } from './call-listener.ts';
 
 /**
  * How many edits in a row are announced at once. A listener takes time for each item, so a loop of thousands of edits is announced when

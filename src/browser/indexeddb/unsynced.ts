@@ -1,0 +1,42 @@
+/** Reads the unsynced keys of a node's database, without its lock ([SYNC-2]). The invariant: this changes nothing in the database. */
+import type { SeenKey } from '../../core/message.ts';
+import { isUnsynced } from '../../core/sync-note.ts';
+import { isKey, soundAlive, soundEntry } from '../../wire/stored.ts';
+import { openExisting } from './contents.ts';
+
+/** Entries that one request to IndexedDB reads. */
+const pageLength = 500;
+
+/** The tab of the database may be open. There are no states if there is no such database. Rejects if it cannot be read. */
+export async function unsyncedIn(name: string): Promise<{ states: SeenKey[] }> {
+  let isThere = true;
+  const missing = (): void => {
+    isThere = false;
+  };
+  const database = await openExisting(name, missing).catch((error: unknown) => {
+    if (isThere) throw error;
+  });
+  const states: SeenKey[] = [];
+  try {
+    if (!database?.objectStoreNames.contains('entries')) return { states };
+    // One transaction, so that the note and the entries are of the same moment.
+    const transaction = database.transaction(['meta', 'entries']);
+    transaction.done.catch(() => undefined);
+    const note = soundAlive(await transaction.objectStore('meta').get('alive'))?.synced;
+    const entries = transaction.objectStore('entries');
+    for (let range: IDBKeyRange | undefined; ; ) {
+      const [keys, records] = await Promise.all([
+        entries.getAllKeys(range, pageLength),
+        entries.getAll(range, pageLength),
+      ]);
+      for (const [at, key] of keys.entries()) {
+        const entry = isUnsynced(Object(records[at]), note) ? soundEntry(records[at]) : undefined;
+        if (entry && isKey(key)) states.push({ key, seen: entry.seen });
+      }
+      if (keys.length < pageLength) return { states };
+      range = IDBKeyRange.lowerBound(keys.at(-1), true);
+    }
+  } finally {
+    database?.close();
+  }
+}

@@ -1,0 +1,202 @@
+/**
+ * Asks about the unsynced keys that no ack has confirmed ([SYNC-4]). So it does not matter by which way a write has travelled.
+ *
+ *   `unsynced` ─► a witness          names the writes that are on its disk
+ *              ─► another tab here   names the writes that it knows to be synced, and counts the others as well ([SYNC-5])
+ *
+ * The invariant: `confirmed` states a fact, so it may be lost, late or repeated.
+ * Scenarios: sim/scenarios/unsynced.test.ts.
+ */
+import { backoff } from '../backoff.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf, SeenKey } from '../message.ts';
+import type { EntryLoader } from '../replica/entry-loader.ts';
+import type { Replica } from '../replica/replica.ts';
+import { includes } from '../version/seen.ts';
+import type { Devices } from './devices.ts';
+import type { Unsynced } from './unsynced.ts';
+
+/** In ms. Most puts have their acks by then, and cost no message. */
+const GRACE_MS = 100;
+/** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
+const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
+/** In ms. A witness of an earlier build gets the values in each round. */
+const REFILL_PAUSE_MS = 10_000;
+
+interface Parts {
+  readonly env: Environment;
+  readonly replica: Replica;
+  readonly loader: Pick<EntryLoader, 'whenAllKnown'>;
+  readonly devices: Devices;
+  readonly unsynced: Unsynced;
+  /** Sends the key's state to an owner. Its ack confirms the key. */
+  refill(owner: NodeId, key: string): void;
+}
+
+/** The questions to one peer. One page of them is under way at a time. */
+interface Asking {
+  readonly queue: Set<string>;
+  /** When the page under way is given up; 0 if there is none. */
+  until: number;
+  /** When all keys are queued again, and how many rounds in a row have confirmed none. */
+  roundAt: number;
+  rounds: number;
+}
+
+export class Confirmations {
+  readonly #parts: Parts;
+  readonly #peers = new Map<NodeId, Asking>();
+  #askAt = Number.POSITIVE_INFINITY;
+  #timerAt = Number.POSITIVE_INFINITY;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** The peer has come within reach, has named its zone, or has gone. It is asked about all keys anew. */
+  peerChanged(peer: NodeId): void {
+    const { env, unsynced } = this.#parts;
+    this.#peers.delete(peer);
+    if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, env.now + GRACE_MS);
+  }
+
+  /** A peer may have become a witness by a change of the ring, or reachable through a gateway. */
+  tick(): void {
+    const { env, unsynced } = this.#parts;
+    if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, env.now);
+  }
+
+  /** Runs at the end of each step. */
+  stepped(): void {
+    const { env, unsynced } = this.#parts;
+    if (!unsynced.isOn) return;
+    const { grown, confirmed } = unsynced.news;
+    if (grown.size + confirmed.length > 0) this.#askAt = Math.min(this.#askAt, env.now + GRACE_MS);
+    if (env.now >= this.#askAt) this.#askAll();
+    const dueAt = Math.min(this.#askAt, unsynced.note());
+    if (env.now >= this.#timerAt) this.#timerAt = Number.POSITIVE_INFINITY;
+    if (dueAt >= this.#timerAt) return;
+    this.#timerAt = dueAt;
+    env.timers.at(dueAt, { kind: 'unsynced' });
+  }
+
+  #askAll(): void {
+    const { env, devices, unsynced } = this.#parts;
+    const { grown, confirmed } = unsynced.news;
+    this.#askAt = Number.POSITIVE_INFINITY;
+    for (const peer of env.reached()) {
+      const isTab = devices.isHere(peer) && devices.answers(peer);
+      if (!env.isUsable(peer) || !(isTab || (devices.isWitness(peer) && !env.crowd.isGuest(peer)))) continue;
+      for (let at = 0; isTab && at < confirmed.length; at += env.limits.pageKeys)
+        this.#answer(peer, confirmed.slice(at, at + env.limits.pageKeys));
+      const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), until: 0, roundAt: 0, rounds: 0 };
+      this.#peers.set(peer, asking);
+      if (devices.answers(peer)) for (const key of grown) asking.queue.add(key);
+      this.#ask(peer, asking);
+    }
+    grown.clear();
+    confirmed.length = 0;
+  }
+
+  #ask(peer: NodeId, asking: Asking): void {
+    const { env, devices, unsynced } = this.#parts;
+    if (asking.until > 0 && env.now >= asking.until) Object.assign(asking, { until: 0, roundAt: 0 });
+    if (asking.until === 0 && env.now >= asking.roundAt) this.#beginRound(peer, asking);
+    if (asking.until === 0 && devices.answers(peer)) this.#sendPage(peer, asking);
+    if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, asking.until || asking.roundAt);
+  }
+
+  /** Another tab says by itself when it learns more, so it gets one round. */
+  #beginRound(peer: NodeId, asking: Asking): void {
+    const { env, devices, replica, unsynced, refill } = this.#parts;
+    const { keys } = unsynced;
+    if (!devices.answers(peer)) {
+      asking.roundAt = env.now + (asking.rounds++ === 0 ? PAUSE.most : REFILL_PAUSE_MS);
+      for (const key of keys.keys())
+        if (replica.entryOf(key) && env.preferenceOf(key).primaries.includes(peer)) refill(peer, key);
+      return;
+    }
+    const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
+    asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
+    for (const key of keys.keys()) asking.queue.add(key);
+  }
+
+  #sendPage(peer: NodeId, asking: Asking): void {
+    const { env, devices, unsynced } = this.#parts;
+    const isTab = devices.isHere(peer);
+    const states: SeenKey[] = [];
+    const copies: SeenKey[] = [];
+    for (const key of asking.queue) {
+      if (states.length + copies.length === env.limits.pageKeys) break;
+      asking.queue.delete(key);
+      const known = unsynced.keys.get(key);
+      if (known === undefined) continue;
+      // A third tab would count a copy that may be synced.
+      if (isTab && known.copyOf !== undefined && known.copyOf !== peer && env.isUsable(known.copyOf)) continue;
+      known.isShared ||= isTab;
+      (known.copyOf === peer ? copies : states).push({ key, seen: known.seen });
+    }
+    if (states.length + copies.length === 0) return;
+    asking.until = env.now + env.times.requestTimeout;
+    env.out.send(peer, { type: 'unsynced', states, copies });
+  }
+
+  receive(from: NodeId, message: MessageOf<'unsynced' | 'confirmed'>): void {
+    if (message.type === 'confirmed') this.#confirmed(from, message);
+    else this.#parts.loader.whenAllKnown(() => this.#asked(from, message));
+  }
+
+  #asked(from: NodeId, { states, copies }: MessageOf<'unsynced'>): void {
+    const { devices, unsynced } = this.#parts;
+    // Without an answer, the peer asks again.
+    if (!devices.answers(from)) return;
+    if (!unsynced.isOn || !devices.isHere(from))
+      return this.#answer(from, [...states, ...copies].filter(this.#isStored));
+    // A write may have come here by another device, which says nothing about the keeper. A copy that left here had been synced.
+    const synced = [...this.#adopt(states, devices.by === 'devices'), ...this.#adopt(copies, true)];
+    this.#answer(from, synced);
+  }
+
+  ofClosedTab(request: number, states: readonly SeenKey[]): void {
+    const { env, devices, unsynced } = this.#parts;
+    if (unsynced.isOn) this.#adopt(states, devices.by === 'devices');
+    env.out.reply(request, { kind: 'done' });
+  }
+
+  /** Counts the unsynced keys of another tab of this device. Returns the others: with `mayVouch`, those that are synced here. */
+  #adopt(states: readonly SeenKey[], mayVouch: boolean): SeenKey[] {
+    const { unsynced } = this.#parts;
+    return states.filter((state) => {
+      if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state)) return true;
+      unsynced.add(state.key, state.seen).isShared = true;
+      return false;
+    });
+  }
+
+  /** Whether this disk has the writes, or knows that they were replaced long ago. */
+  readonly #isStored = ({ key, seen }: SeenKey): boolean => {
+    const { replica } = this.#parts;
+    const stored = replica.storedEntry(key)?.seen ?? [];
+    return includes(stored, seen) || seen.every((one) => includes(stored, [one]) || replica.reaped.includes(key, one));
+  };
+
+  #answer(peer: NodeId, states: readonly SeenKey[]): void {
+    const { env, devices, unsynced } = this.#parts;
+    const at = devices.isHere(peer) && unsynced.syncedAt !== undefined && { at: unsynced.syncedAt };
+    env.out.send(peer, { type: 'confirmed', states, by: devices.by, ...at });
+  }
+
+  #confirmed(from: NodeId, { states, by, at }: MessageOf<'confirmed'>): void {
+    const { devices, unsynced } = this.#parts;
+    const counts = devices.isHere(from) ? devices.accepts(by) : devices.isWitness(from);
+    if (counts) for (const { key, seen } of states) unsynced.confirm(key, seen);
+    if (counts && at !== undefined) unsynced.syncedAt = Math.max(at, unsynced.syncedAt ?? at);
+    unsynced.mayBeInStep();
+    const asking = this.#peers.get(from);
+    if (asking === undefined) return;
+    asking.until = 0;
+    if (states.length > 0) asking.rounds = 0;
+    this.#ask(from, asking);
+  }
+}

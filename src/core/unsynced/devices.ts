@@ -1,0 +1,82 @@
+/**
+ * Which nodes are on this device, and which ones are *witnesses*: nodes whose commit makes a write synced ([SYNC-3]). A device is a zone.
+ * The invariant: a node of unknown zone is no witness.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import { keeperZone, keptNodesOf } from '../ring/kept.ts';
+import type { SyncedBy } from '../sync-note.ts';
+
+export class Devices {
+  readonly #env: Environment;
+  /** The zone in the last `status` of each linked peer. An earlier build names none. */
+  readonly #said = new Map<NodeId, string | undefined>();
+  /** A keeper that is still in the ring, though its server no longer has the room. */
+  #lostKeeper: NodeId | undefined;
+  #wantsKeeper: boolean;
+  by: SyncedBy = 'devices';
+
+  constructor(env: Environment) {
+    this.#env = env;
+    this.#wantsKeeper = env.options.syncedBy === 'keeper';
+  }
+
+  /** Returns whether that is news. */
+  said(peer: NodeId, zone: string | undefined): boolean {
+    const isNews = !this.#said.has(peer) || this.#said.get(peer) !== zone;
+    this.#said.set(peer, zone);
+    if (peer === this.#lostKeeper) this.#lostKeeper = undefined;
+    return isNews;
+  }
+
+  lost(peer: NodeId): void {
+    this.#said.delete(peer);
+  }
+
+  keeperLost(isWanted: boolean): void {
+    this.#wantsKeeper ||= isWanted;
+    if (this.by !== 'devices' && this.by !== 'keeper') this.#lostKeeper = this.by;
+  }
+
+  zoneOf(node: NodeId): string | undefined {
+    const { self, zone, ring } = this.#env;
+    return node === self ? zone : (this.#said.get(node) ?? ring.members.get(node)?.zone);
+  }
+
+  /** Whether the peer answers the message `unsynced`. */
+  answers(peer: NodeId): boolean {
+    return this.#said.get(peer) !== undefined;
+  }
+
+  isHere(node: NodeId): boolean {
+    return this.zoneOf(node) === this.#env.zone;
+  }
+
+  /** The first messages of a new tab may overtake its `status`. */
+  mayBeHere(node: NodeId): boolean {
+    if (this.zoneOf(node) !== undefined) return this.isHere(node);
+    return !this.#said.has(node) && this.#env.isUsable(node);
+  }
+
+  isWitness(node: NodeId): boolean {
+    if (this.by !== 'devices') return node === this.by;
+    return this.zoneOf(node) !== undefined && !this.isHere(node);
+  }
+
+  /** Whether a write that is synced by the rule of another node of this device is synced by this node's rule as well. */
+  accepts(by: SyncedBy): boolean {
+    return by === this.by || this.by === 'devices';
+  }
+
+  /** The rule that holds now. A keeper that has lost its folder returns as another node, so the one within reach comes first. */
+  choose(): SyncedBy {
+    const env = this.#env;
+    const { members, out } = env.ring;
+    const keepers = [...keptNodesOf(env.ring), ...this.#said.keys()].filter((node) => this.zoneOf(node) === keeperZone);
+    const reached = keepers.filter((node) => env.isUsable(node));
+    if (reached.includes(this.by)) return this.by;
+    const known = members.has(this.by) || out.has(this.by) ? [this.by, ...keepers] : keepers;
+    const keeper = reached[0] ?? known.find((node) => node !== this.#lostKeeper);
+    return keeper ?? (known.length > 0 || this.#wantsKeeper ? 'keeper' : 'devices');
+  }
+}

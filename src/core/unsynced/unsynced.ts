@@ -1,0 +1,264 @@
+/**
+ * The keys with writes of this device that no witness is known to have ([SYNC-1]). The set is derived from the entries and the note
+ * on disk (sync-note.ts). It sends no write anywhere: hints, anti-entropy and holds do that.
+ *
+ *   a write of this node, or a state from another tab ─► unsynced ─► a witness has committed it ─► synced ─► the note says so
+ *
+ * The invariant: a key leaves the set only when a witness has committed all writes for which it is in the set.
+ * Scenarios: sim/scenarios/unsynced.test.ts. docs/decisions/sync-state.md has the reasons.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { SeenKey } from '../message.ts';
+import type { Replica, Serials } from '../replica/replica.ts';
+import { keeperZone } from '../ring/kept.ts';
+import type { Alive, Entry } from '../storage.ts';
+import { isUnsynced, type SyncedBy, type SyncNote, spansOver } from '../sync-note.ts';
+import { includes, joinSeen, type Seen } from '../version/seen.ts';
+import type { Devices } from './devices.ts';
+
+/** The least ms between two notes that only confirm keys. */
+const NOTE_PAUSE_MS = 100;
+
+export interface UnsyncedKey {
+  /** Further changes keep it, so that the spans of the note stay few. */
+  serial: number;
+  /** The writes that a witness must have. */
+  seen: Seen;
+  /** Set if all of them came from this other tab. They may have been synced there long ago. */
+  copyOf: NodeId | undefined;
+  /** Whether some are known to be on a disk. If not, a refusal of this node's disk ends them. */
+  isStored: boolean;
+  /** Whether another tab of this device may count the key too. */
+  isShared: boolean;
+}
+
+interface Parts {
+  readonly env: Environment;
+  readonly replica: Replica;
+  readonly devices: Devices;
+  /** Writes the node's note, with `toStore`. Returns the write, unless the node cannot write a note yet. */
+  note(): number | undefined;
+  wall(): number | undefined;
+}
+
+export class Unsynced implements Serials {
+  readonly #parts: Parts;
+  readonly #keys = new Map<string, UnsyncedKey>();
+  /** The note that the entries are judged by as they are loaded. */
+  #opened: SyncNote | undefined;
+  #lastSerial = 0;
+  #spans: readonly number[] | undefined;
+  /** Whether keys were confirmed since the last note, and the write of that note while it is under way. */
+  #isNoteDue = false;
+  #noteWrite: number | undefined;
+  #mayNoteAt = 0;
+  /** A keeper waits for no other node. */
+  readonly isOn: boolean;
+  /** The node from which the states come that are merged now. Undefined if they are known to be synced. */
+  source: NodeId | undefined;
+  /** For confirmations.ts: the keys that have further writes, and the shared keys that were confirmed. */
+  readonly news = { grown: new Set<string>(), confirmed: [] as SeenKey[] };
+  /** Wall time in ms. */
+  syncedAt: number | undefined;
+
+  constructor(parts: Parts) {
+    const { options, self } = parts.env;
+    this.#parts = parts;
+    this.isOn = options.syncedBy !== undefined && options.zone !== keeperZone;
+    this.source = self;
+  }
+
+  get keys(): ReadonlyMap<string, UnsyncedKey> {
+    return this.#keys;
+  }
+
+  /** Whether the disk says of no synced key that it is unsynced. */
+  get isNoted(): boolean {
+    return !this.#isNoteDue && this.#noteWrite === undefined;
+  }
+
+  // The disk
+
+  /** Storage was opened. Its entries follow. */
+  opened(alive: Alive | undefined): void {
+    if (!this.isOn) return;
+    for (const key of this.#keys.keys()) this.#remove(key);
+    this.#noteWrite = undefined;
+    this.#opened = alive?.synced;
+    this.#lastSerial = this.#opened?.upTo ?? 0;
+    this.syncedAt = this.#opened?.at;
+    this.#parts.devices.by = this.#opened?.by ?? 'devices';
+    this.witnessesMayHaveChanged();
+  }
+
+  loaded(key: string, entry: Entry): void {
+    if (!this.isOn) return;
+    this.#lastSerial = Math.max(this.#lastSerial, entry.serial ?? 0);
+    if (isUnsynced(entry, this.#opened)) this.#addEntry(key, entry);
+  }
+
+  toStore(): Pick<Alive, 'synced'> {
+    if (!this.isOn) return {};
+    this.#spans ??= spansOver(Array.from(this.#keys.values(), ({ serial }) => serial));
+    const at = this.syncedAt !== undefined && { at: this.syncedAt };
+    return { synced: { by: this.#parts.devices.by, upTo: this.#lastSerial, except: this.#spans, ...at } };
+  }
+
+  /** Writes the note if keys were confirmed. Returns when to call again. */
+  note(): number {
+    const { env, note } = this.#parts;
+    if (this.#isNoteDue && env.now >= this.#mayNoteAt) {
+      this.#mayNoteAt = env.now + NOTE_PAUSE_MS;
+      this.#noteWrite = note();
+      this.#isNoteDue = this.#noteWrite === undefined;
+    }
+    return this.#isNoteDue ? this.#mayNoteAt : Number.POSITIVE_INFINITY;
+  }
+
+  /** The node may end without another step. */
+  mayEnd(): void {
+    this.#mayNoteAt = 0;
+  }
+
+  /** A write has ended. `undone`: its keys, if the disk has refused it. A later note makes up for a refused one. */
+  writeEnded(write: number, undone: readonly { readonly key: string }[]): void {
+    for (const { key } of undone) this.#undone(key);
+    if (this.#noteWrite === write) this.#noteWrite = undefined;
+  }
+
+  #undone(key: string): void {
+    const unsynced = this.#keys.get(key);
+    const entry = this.#parts.replica.entryOf(key);
+    if (unsynced === undefined) return;
+    if (entry && (entry.serial ?? 0) === unsynced.serial) unsynced.seen = entry.seen;
+    else if (!unsynced.isStored) this.#remove(key);
+  }
+
+  // Writes of this device
+
+  serialAfter(key: string, before: Entry | undefined, after: Seen, arriving: Seen): number | undefined {
+    if (!this.isOn) return before?.serial;
+    const { env, devices } = this.#parts;
+    const { source } = this;
+    const isOfDevice = source !== undefined && devices.mayBeHere(source);
+    if (isOfDevice && !(before && includes(before.seen, after)))
+      this.#grow(key, arriving, source === env.self ? undefined : source).isStored ||= source !== env.self;
+    return this.#keys.get(key)?.serial || before?.serial;
+  }
+
+  /** Another tab of this device has these writes, and no witness is known to. This node need not store the key. */
+  add(key: string, seen: Seen): UnsyncedKey {
+    const unsynced = this.#grow(key, seen, undefined);
+    unsynced.isStored = true;
+    return unsynced;
+  }
+
+  /** Runs `merge` for writes of this device of which it is known whether they are synced: at a put's receipt, and for an heir. */
+  merging<T>(key: string, seen: Seen, isSynced: boolean, merge: () => T): T {
+    const { replica } = this.#parts;
+    if (this.isOn && !isSynced) {
+      const { serial } = this.add(key, seen);
+      // The writes may have reached the entry by way of another device.
+      if (includes(replica.state(key).seen, seen)) replica.setSerial(key, serial);
+    }
+    const { source } = this;
+    this.source = undefined;
+    const result = merge();
+    this.source = source;
+    return result;
+  }
+
+  /** `syncedBy`: set if the state was synced in the database of the closed tab. */
+  inheriting<T>(key: string, seen: Seen, syncedBy: SyncedBy | undefined, merge: () => T): T {
+    const { devices, replica } = this.#parts;
+    const isSyncedHere = devices.by === 'devices' && !this.#keys.has(key) && includes(replica.state(key).seen, seen);
+    return this.merging(key, seen, isSyncedHere || (syncedBy !== undefined && devices.accepts(syncedBy)), merge);
+  }
+
+  /** Whether a put with these acks waits for the keeper, and has left no entry on this device that would say so after a reload. */
+  needsCopy(key: string, acks: readonly NodeId[]): boolean {
+    const { env, devices } = this.#parts;
+    if (!this.isOn || devices.by === 'devices' || env.options.join === 'visit' || env.leaves) return false;
+    return !env.holds(key) && !acks.some((node) => devices.isWitness(node) || devices.isHere(node));
+  }
+
+  #grow(key: string, seen: Seen, copyOf: NodeId | undefined): UnsyncedKey {
+    const known = this.#keys.get(key);
+    const unsynced = known ?? this.#begin(key, { serial: 0, seen, copyOf, isStored: false, isShared: false });
+    if (unsynced.serial === 0) {
+      unsynced.serial = ++this.#lastSerial;
+      this.#spans = undefined;
+    }
+    if (known === undefined || includes(known.seen, seen)) return unsynced;
+    known.seen = joinSeen(known.seen, seen);
+    if (known.copyOf !== copyOf) known.copyOf = undefined;
+    this.news.grown.add(key);
+    return known;
+  }
+
+  #addEntry(key: string, { serial = 0, seen }: Entry): void {
+    const known = this.#keys.get(key);
+    if (known === undefined) this.#begin(key, { serial, seen, copyOf: undefined, isStored: true, isShared: false });
+    else Object.assign(known, { serial, seen: joinSeen(known.seen, seen), copyOf: undefined });
+    this.#spans = undefined;
+  }
+
+  #begin(key: string, unsynced: UnsyncedKey): UnsyncedKey {
+    this.#tell(key, true);
+    this.#keys.set(key, unsynced);
+    this.news.grown.add(key);
+    return unsynced;
+  }
+
+  // Witnesses
+
+  /** A node has committed these writes of the key. */
+  committed(node: NodeId, key: string, seen: Seen): void {
+    if (!this.#keys.has(key) || !this.#parts.devices.isWitness(node)) return;
+    this.confirm(key, seen);
+    this.mayBeInStep();
+  }
+
+  /** A witness has these writes of the key. */
+  confirm(key: string, seen: Seen): void {
+    const unsynced = this.#keys.get(key);
+    if (unsynced === undefined || !includes(seen, unsynced.seen)) return;
+    if (unsynced.isShared) this.news.confirmed.push({ key, seen });
+    this.#remove(key);
+  }
+
+  #remove(key: string): void {
+    this.#keys.delete(key);
+    this.news.grown.delete(key);
+    this.#tell(key, false);
+    this.#isNoteDue = true;
+    this.#spans = undefined;
+  }
+
+  /** If the room gets a keeper, another one, or none, earlier confirmations say nothing: all stored keys are unsynced ([SYNC-6]). */
+  witnessesMayHaveChanged(): void {
+    if (!this.isOn) return;
+    const { env, devices, replica, note } = this.#parts;
+    const before = devices.by;
+    devices.by = devices.choose();
+    if (devices.by === before) return;
+    env.out.notice({ kind: 'membership' });
+    if (before !== 'keeper') {
+      this.#opened = undefined;
+      for (const [key, { entry }] of replica.keys()) this.#addEntry(key, entry);
+    }
+    note();
+  }
+
+  /** Notes the time if a witness is within reach, and has all. */
+  mayBeInStep(): void {
+    const { env, devices, replica, wall } = this.#parts;
+    if (!this.isOn || this.#keys.size > 0 || !replica.isOpen) return;
+    if (env.reached().some((peer) => env.isUsable(peer) && devices.isWitness(peer))) this.syncedAt = wall();
+  }
+
+  #tell(key: string, isUnsynced: boolean): void {
+    this.#parts.env.out.notice({ kind: 'unsynced', key, isUnsynced });
+  }
+}

@@ -1,0 +1,58 @@
+/** The public types of the sync state. Ids such as [SYNC-1] are rules of docs/SPEC.md. */
+import type { NodeId } from '../api/api.ts';
+
+/** Where the writes of this device are, at one moment. A device is a browser profile with all its tabs, or a `zone`. */
+export interface SyncState {
+  /**
+   * 'device': some writes are unsynced, or this device has never been in step with another one. 'devices': other devices have all
+   * writes. 'server': the keeper has them. 'checking': the store still reads the disk, and has found no unsynced write yet.
+   */
+  readonly saved: 'checking' | 'device' | 'devices' | 'server';
+  /**
+   * The number of keys with a write or delete of this device that no other device is known to have ([SYNC-1]). If the room asks for a
+   * keeper, only the keeper counts ([SYNC-3]).
+   */
+  readonly unsynced: number;
+  /** Whom this tab reaches. 'nobody': it is online, and no other device is. 'offline': it does not reach the signaling server either. */
+  readonly reach: 'keeper' | 'devices' | 'nobody' | 'offline';
+  /**
+   * 'none': the room asks for no keeper. 'absent': the keeper is out of reach, or the server has none. For 'refused' and 'full', the
+   * alarm `keeper` says what to do ([SYNC-9]).
+   */
+  readonly keeper: 'none' | 'connecting' | 'connected' | 'absent' | 'refused' | 'full';
+  /** Whether this device came by an invitation, and has met nobody who has the room ([INV-3]). */
+  readonly waiting: boolean;
+  /**
+   * The wall time in ms at which this device last reached another one, or the keeper if the room asks for one, and had nothing unsynced.
+   * While that lasts, it advances once a minute. Undefined if it never has.
+   */
+  readonly syncedAt: number | undefined;
+}
+
+/** Another device of the room, or the keeper. */
+export interface SyncDevice {
+  /** Its zone; the id of its node if the zone is unknown. */
+  readonly id: string;
+  readonly nodes: readonly NodeId[];
+  readonly isKeeper: boolean;
+  readonly isReached: boolean;
+  /** The wall time in ms at which this tab's node last heard from it; undefined if it never has. */
+  readonly seenAt: number | undefined;
+}
+
+/** The result of `openSync`. It ends with its store. All methods also work apart from the object. */
+export interface Sync {
+  /** The present state. It is the same object until something changes. */
+  snapshot(): SyncState;
+  /** Calls the listener with the snapshot: at once, as Svelte expects, and after each change. Returns a function that ends this. */
+  subscribe(listener: (state: SyncState) => void): () => void;
+  /**
+   * Resolves when no write is unsynced, including the puts and edits that are under way. While this device is alone, that takes until it
+   * meets another one. Rejects with a ClosedError, or the signal's reason.
+   */
+  whenSynced(options?: { signal?: AbortSignal | undefined }): Promise<void>;
+  /** The unsynced keys, deleted ones too. The set does not change. */
+  keys(): ReadonlySet<string>;
+  /** The other devices that are members of the ring or within reach. */
+  devices(): SyncDevice[];
+}

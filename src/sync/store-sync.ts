@@ -1,0 +1,157 @@
+/** The sync state of one store ([SYNC-7]). The invariant: it stores nothing, and says only what its node and its transport know. */
+import type { TransportPort } from '../api/ports.ts';
+import { abortable } from '../async/abortable.ts';
+import { isSignal } from '../async/on-abort.ts';
+import { Subscribers } from '../async/subscribers.ts';
+import { keeperZone } from '../core/ring/kept.ts';
+import type { SyncView } from '../core/view.ts';
+import type { Sync, SyncDevice, SyncState } from './api.ts';
+import type { UnsyncedKeys } from './unsynced-keys.ts';
+
+/** In ms. */
+const wait = {
+  /** A tab that has just opened is not offline while it connects for the first time. */
+  server: 2000,
+  /** For the link to the keeper. */
+  keeper: 10_000,
+  /** Between two snapshots that differ only in `syncedAt`. */
+  syncedAt: 60_000,
+};
+
+export interface SyncHost {
+  readonly keys: UnsyncedKeys;
+  readonly transport: Pick<TransportPort, 'signaling' | 'keeper'>;
+  readonly closed: AbortSignal;
+  view(): SyncView;
+  /** Resolves when the disk knows of all keys that have become synced, or has stalled. */
+  noted(): Promise<void>;
+  keeperTrouble(): 'refused' | 'full' | undefined;
+  /** The node's clock, in ms. */
+  now(): number;
+}
+
+export class StoreSync {
+  readonly #host: SyncHost;
+  readonly #subscribers = new Subscribers(() => this.#snapshot());
+  #state: SyncState | undefined;
+  #keys: ReadonlySet<string> | undefined;
+  #isChecking = true;
+  #connectsUntil: number;
+  #keeperDueAt: number;
+
+  constructor(host: SyncHost) {
+    this.#host = host;
+    this.#connectsUntil = host.now() + wait.server;
+    this.#keeperDueAt = host.now() + wait.keeper;
+    host.keys.listen(() => {
+      this.#keys = undefined;
+      this.#subscribers.announceSoon();
+    });
+  }
+
+  /** Closures, so that they also work behind a Proxy such as Vue's. */
+  readonly api: Sync = {
+    snapshot: () => this.#snapshot(),
+    subscribe: (listener) => {
+      if (typeof listener !== 'function') throw new TypeError('subscribe: the listener must be a function');
+      return this.#subscribers.add(listener);
+    },
+    whenSynced: (options) => this.#whenSynced(options?.signal),
+    keys: () => (this.#keys ??= new Set(this.#host.keys.keys())),
+    devices: () => devicesOf(this.#host.view()),
+  };
+
+  /** The node has read its own database, and those of closed tabs. */
+  checked(): void {
+    this.#isChecking = false;
+    this.changed();
+  }
+
+  /** Links may have changed, or time has passed. */
+  changed(): void {
+    const { transport, now } = this.#host;
+    const signaling = transport.signaling();
+    if (signaling !== 'connecting') this.#connectsUntil = 0;
+    if (signaling !== 'open') this.#keeperDueAt = now() + wait.keeper;
+    this.#subscribers.announceSoon();
+  }
+
+  async #whenSynced(signal: AbortSignal | undefined): Promise<void> {
+    if (signal !== undefined && !isSignal(signal)) throw new TypeError('whenSynced: signal must be an AbortSignal');
+    const { closed } = this.#host;
+    signal?.throwIfAborted();
+    closed.throwIfAborted();
+    let stop = (): void => undefined;
+    const synced = new Promise<void>((resolve) => {
+      stop = this.#subscribers.add(({ unsynced, saved }) => {
+        if (unsynced === 0 && saved !== 'checking') resolve();
+      });
+    });
+    await abortable(synced, signal, closed).finally(stop);
+    await abortable(this.#host.noted(), signal);
+  }
+
+  #snapshot(): SyncState {
+    const view = this.#host.view();
+    const reach = this.#reach(view);
+    const now = {
+      saved: this.#saved(view),
+      unsynced: this.#host.keys.size,
+      reach,
+      keeper: this.#keeper(view, reach),
+      waiting: view.isWaiting,
+    };
+    const last = this.#state;
+    const isSame = last && Object.entries(now).every(([name, value]) => Reflect.get(last, name) === value);
+    if (isSame && Math.abs((view.syncedAt ?? 0) - (last.syncedAt ?? 0)) < wait.syncedAt) return last;
+    this.#state = Object.freeze({
+      ...now,
+      syncedAt: view.syncedAt === undefined ? undefined : Math.round(view.syncedAt),
+    });
+    return this.#state;
+  }
+
+  #saved({ by, syncedAt }: SyncView): SyncState['saved'] {
+    if (this.#host.keys.size > 0) return 'device';
+    if (this.#isChecking) return 'checking';
+    if (syncedAt === undefined || by === 'keeper') return 'device';
+    return by === 'devices' ? 'devices' : 'server';
+  }
+
+  #reach({ others }: SyncView): SyncState['reach'] {
+    const { transport, closed, now } = this.#host;
+    if (closed.aborted) return 'offline';
+    const reached = others.filter(({ isReached }) => isReached);
+    if (reached.length > 0) return reached.some(({ zone }) => zone === keeperZone) ? 'keeper' : 'devices';
+    const signaling = transport.signaling();
+    return signaling === 'closed' || (signaling === 'connecting' && now() >= this.#connectsUntil)
+      ? 'offline'
+      : 'nobody';
+  }
+
+  #keeper({ by }: SyncView, reach: SyncState['reach']): SyncState['keeper'] {
+    const { transport, keeperTrouble, now } = this.#host;
+    if (by === 'devices') return 'none';
+    const trouble = keeperTrouble();
+    if (trouble !== undefined) return trouble;
+    if (reach === 'keeper') return 'connected';
+    const mayHaveOne = (transport.keeper?.()?.state ?? 'none') !== 'none';
+    const isOnline = transport.signaling() === 'open' || now() < this.#connectsUntil;
+    return mayHaveOne && isOnline && now() < this.#keeperDueAt ? 'connecting' : 'absent';
+  }
+}
+
+function devicesOf({ others }: SyncView): SyncDevice[] {
+  const ids = new Set(others.map(({ id, zone = id }) => zone));
+  return [...ids].map((id) => {
+    const nodes = others.filter((node) => (node.zone ?? node.id) === id);
+    const unseenMs = Math.min(...nodes.map((node) => node.unseenMs));
+    return {
+      id,
+      nodes: nodes.map((node) => node.id),
+      isKeeper: id === keeperZone,
+      isReached: nodes.some((node) => node.isReached),
+      seenAt: Number.isFinite(unseenMs) ? Date.now() - Math.round(Math.max(0, unseenMs)) : undefined,
+    };
+  });
+}
