@@ -1,13 +1,16 @@
-/** Builds the page with a store and nothing else (alone.ts). */
+/** Builds the pages with a store and no interface, such as alone.ts. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import { simplePeerPlugin } from '../scripts/simple-peer/build.mjs';
 
 /** `checkout`: another checkout of Tabring, whose store the page gets. */
-export async function buildAlone(outDir: string, checkout?: string): Promise<void> {
+export const buildAlone = (outDir: string, checkout?: string): Promise<void> =>
+  buildPage('alone.html', outDir, checkout);
+
+export async function buildPage(page: string, outDir: string, checkout?: string): Promise<void> {
   const root = fileURLToPath(new URL('.', import.meta.url));
-  const input = join(root, 'alone.html');
+  const input = join(root, page);
   const options = { outDir, emptyOutDir: true, rolldownOptions: { input } };
   const plugins = [simplePeerPlugin(), ...(checkout === undefined ? [] : [storeOf(checkout)])];
   await build({ configFile: false, root, base: './', logLevel: 'warn', plugins, build: options });

@@ -16,7 +16,8 @@ export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [-
 
 Keeps a node in the room of each invitation link, with all of its data. Tabs may all close.
 Other users of this machine may see the arguments of a process. So a link can also come from
-the variable TABRING_LINK, or from standard input.
+the variable TABRING_LINK, or from standard input. For a sealed room, "tabring keeper-link"
+prints a link that cannot read.
 
   --data DIR        where the data goes: TABRING_DATA, or ${dataFolder()}
   --weight N        its share of the ring, from 0.1 to 100; a tab has 1. It has all keys at any weight

@@ -2,9 +2,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { type NodeView, SignalingError } from '../src/node/index.ts';
-import { readInvitation } from '../src/node/invitation.ts';
+import { type Invitation, readInvitation } from '../src/node/invitation.ts';
 import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/keep-room.ts';
 import { isOfSameRing, type Predecessor } from '../src/node/predecessors.ts';
+import { admissionOf, rootOf } from '../src/secret/sealed-secret.ts';
 import { everyMs, type KeptStatus, removeStatus, statusOf, writeStatus } from './kept-status.ts';
 import { messageOf, printable } from './output.ts';
 
@@ -22,11 +23,14 @@ const linkAlarms = {
     'No other member has come with this link. If tabs are open, the link may have been replaced while this node was away: start it with the new link, and it keeps its data.',
 };
 
+const wholeLink =
+  'This link can read the sealed room. The node does not use or store that part: keep it off this machine with "tabring keeper-link".';
+
 export type KeptRoomOptions = KeepOptions & { readonly signal: AbortSignal };
 
 export class KeptRoom {
   readonly #file: string;
-  readonly #link: string;
+  readonly #link: Invitation;
   readonly #hasSecret: boolean;
   readonly #options: KeptRoomOptions;
   #status: KeptStatus;
@@ -36,9 +40,11 @@ export class KeptRoom {
   #aloneSince: number | undefined;
 
   constructor(file: string, link: string, options: KeptRoomOptions) {
-    const { room, secret } = readInvitation(link);
+    const invitation = readInvitation(link);
+    const { room, secret } = invitation;
     this.#file = file;
-    this.#link = link;
+    // The node of a sealed room has no use for the part that can read ([SEAL-3]).
+    this.#link = secret === undefined ? invitation : { ...invitation, secret: admissionOf(secret) };
     this.#hasSecret = secret !== undefined;
     this.#options = options;
     this.#status = {
@@ -49,6 +55,7 @@ export class KeptRoom {
       holds: 'opens',
       alarms: [],
     };
+    if (rootOf(secret) !== undefined) this.#log(wholeLink);
   }
 
   /** Runs until the signal aborts. Rejects if the node cannot be opened at first, and waiting would not help. */

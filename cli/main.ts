@@ -22,6 +22,10 @@ const commands: Readonly<Record<string, { readonly does: string; readonly load: 
   export: { does: 'writes all keys of a room to a file', load: () => import('./export.ts') },
   import: { does: 'merges such a file into a room, or restores it', load: () => import('./import.ts') },
   keep: { does: 'keeps a node in a room, so that its data outlives all tabs', load: () => import('./keep.ts') },
+  'keeper-link': {
+    does: 'prints the link of a sealed room that can keep it, and cannot read it',
+    load: () => import('./keeper-link.ts'),
+  },
   status: { does: 'says what the kept nodes hold', load: () => import('./status.ts') },
   forget: { does: 'deletes a room that "tabring serve --keep" has', load: () => import('./forget.ts') },
 };

@@ -1,5 +1,7 @@
 /** Shared by `export` and `import`: a visit to the room of an invitation. */
 import { openStore, type Store, type WaitsFor } from '../src/node/index.ts';
+import { readInvitation } from '../src/node/invitation.ts';
+import { isKeeperSecret } from '../src/secret/sealed-secret.ts';
 import { iceServersOfEnvironment, unusedArgument } from './arguments.ts';
 
 export const visitHelp = `  --app NAME        the option "app" of your application's openStore, if it has one
@@ -39,6 +41,8 @@ export async function visit(
   { app, signaling }: { app?: string; signaling?: string },
   use: (store: Store<Uint8Array>) => Promise<void>,
 ): Promise<void> {
+  if (isKeeperSecret(readInvitation(link).secret))
+    throw new Error("this is a keeper's link, which cannot read or write values: give the room's whole link");
   // If another user lists the processes, this title is shown in place of the link.
   process.title = 'tabring';
   const room = {

@@ -334,6 +334,25 @@ test('the examples of invitations in the guide run, and a guest waits', async ()
   await store.close();
 });
 
+test('the example of a sealed room in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const { createSealedSecret, keeperSecretOf } = tabring;
+  const openStore = openAlone;
+
+  // example begins
+  const secret = createSealedSecret(); // createInvitation and pageInvitation make such secrets too
+  const store = await openStore({ room: '~diary', secret, signaling: 'ws://127.0.0.1:7420', codec: json<string>() });
+  await store.put('monday', 'a surprise party'); // other nodes and all disks get ciphertext
+  console.log((await store.get('monday')).values); // ['a surprise party']
+
+  const forKeeper = `https://shop.example/#/r/~diary?s=${keeperSecretOf(secret)}`; // for `tabring keep`
+  // example ends
+
+  expect(log.mock.calls).toEqual([[['a surprise party']]]);
+  expect(forKeeper).not.toContain(secret.slice(-43));
+  await store.close();
+});
+
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));

@@ -61,6 +61,8 @@ export interface StoreOptions<T> {
   /**
    * Admits only tabs that have the same secret ([SEC-1]). `createSecret()` makes one, 43 characters long. Without a secret, everybody
    * who knows the room's name can join. Each secret has a room of its own, with its own data.
+   *
+   * With a secret of `createSealedSecret()`, the store also encrypts values and presence, so that a keeper cannot read them ([SEAL-2]).
    */
   secret?: string;
   /** Called with the new secret after a tab has replaced it ([SEC-3]). Keep it for the next `openStore`. */
@@ -304,13 +306,15 @@ export interface Store<T> extends EventTarget, AsyncDisposable {
   /**
    * Replaces the room's secret, and resolves with the new one ([SEC-3]). Linked tabs get it by themselves. Give it to everybody else.
    *
-   * Rejects with a TypeError if the room has no secret, and with a StorageError, with nothing changed, if the disk refuses. If the
+   * A sealed room keeps its data key ([SEAL-4]).
+   *
+   * Rejects with a TypeError if the store has no secret or a keeper's, and with a StorageError, with nothing changed, if the disk refuses. If the
    * room's keeper is out of reach, it changes nothing and rejects with a KeepError.
    */
   rotate(): Promise<string>;
   /**
    * Asks the signaling server to keep this room, so that its data outlives all tabs ([KEEP-4]). The server must run as
-   * `tabring serve --keep`. It gets the room's secret, and can read the room from then on.
+   * `tabring serve --keep`. Unless the room is sealed, it gets the room's secret, and can read the room from then on.
    *
    * Resolves when the keeper has on its disk every value and deletion that a node within reach had at the call. Any tab may call it
    * again, for example at each opening. Rejects with a KeepError, whose `reason` names the cause.

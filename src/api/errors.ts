@@ -42,8 +42,8 @@ export class MemberError extends TabringError {
 }
 
 /**
- * The codec could not decode a value. Another application, or another version of this one, may have written it. A put with this
- * `context` replaces all versions that were read.
+ * The codec could not decode a value, or a value of a sealed room does not decrypt. Another application, or another version of this
+ * one, may have written it. A put with this `context` replaces all versions that were read.
  */
 export class DecodeError extends HalfReadError {
   override readonly name = 'DecodeError';

@@ -24,7 +24,7 @@ export interface KeyChange<T> {
   dots: string[];
   /** Names the versions that the watch has seen. Pass it to `put` to replace them. */
   context: Context;
-  /** Set if the codec has refused a value. `values` has the others, and `context` covers all. */
+  /** Set if the codec has refused a value, or if one does not decrypt. `values` has the others, and `context` covers all. */
   error?: DecodeError;
 }
 

@@ -19,9 +19,11 @@ export function decodeReading(key: string, reading: Reading, codec: Codec<unknow
 }
 
 function withValues(reading: Reading, values: unknown[]): Reading {
-  if (reading.state === 'ready' || !(reading.error instanceof SiblingsTooLargeError)) return { ...reading, values };
-  const { message, context } = reading.error;
-  return { state: 'failed', values, error: new SiblingsTooLargeError(message, context, values) };
+  const error = reading.state === 'failed' ? reading.error : undefined;
+  if (!(error instanceof SiblingsTooLargeError || error instanceof DecodeError)) return { ...reading, values };
+  // Without a codec, a DecodeError comes of a value that does not decrypt ([SEAL-5]).
+  const HalfRead = error instanceof DecodeError ? DecodeError : SiblingsTooLargeError;
+  return { state: 'failed', values, error: new HalfRead(error.message, error.context, values, { cause: error.cause }) };
 }
 
 /**

@@ -16,15 +16,17 @@ export const utf8Of = (text: string): Uint8Array<ArrayBuffer> => encoder.encode(
 /** Short texts are encoded into this buffer: a browser takes longer to allocate their bytes than to hash them. */
 const scratch = new Uint8Array(4096);
 
+/** The bytes are valid only until the next call of this function or of `md5Of`. */
+export function borrowedUtf8Of(text: string): Uint8Array {
+  const { read, written } = encoder.encodeInto(text, scratch);
+  return read === text.length ? scratch.subarray(0, written) : utf8Of(text);
+}
+
 /** For the same reason, all texts share one hash, which is reset to an unused one. */
 const unused = md5.create();
 const hash = md5.create();
 
-export function md5Of(text: string): Uint8Array {
-  const { read, written } = encoder.encodeInto(text, scratch);
-  const bytes = read === text.length ? scratch.subarray(0, written) : utf8Of(text);
-  return unused._cloneInto(hash).update(bytes).digest();
-}
+export const md5Of = (text: string): Uint8Array => unused._cloneInto(hash).update(borrowedUtf8Of(text)).digest();
 
 /** 16 hex digits. */
 export const digest = (text: string): string => bytesToHex(md5Of(text).subarray(0, 8));

@@ -9,7 +9,7 @@
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { limits } from '../core/limits.ts';
-import { utf8Of } from '../core/utf8.ts';
+import { borrowedUtf8Of, utf8Of } from '../core/utf8.ts';
 import { deriveKey } from '../secret/derive.ts';
 import { isSealed, rootOf } from '../secret/sealed-secret.ts';
 
@@ -56,12 +56,14 @@ const cipherOf = (key: Uint8Array): Cipher => ({
   seal(name, plaintext) {
     const sealed = new Uint8Array(plaintext.length + limits.sealBytes);
     const nonce = crypto.getRandomValues(sealed.subarray(0, nonceBytes));
-    xchacha20poly1305(key, nonce, utf8Of(name)).encrypt(plaintext, sealed.subarray(nonceBytes));
+    xchacha20poly1305(key, nonce, borrowedUtf8Of(name)).encrypt(plaintext, sealed.subarray(nonceBytes));
     return sealed;
   },
   open(name, stored) {
     try {
-      return xchacha20poly1305(key, stored.subarray(0, nonceBytes), utf8Of(name)).decrypt(stored.subarray(nonceBytes));
+      return xchacha20poly1305(key, stored.subarray(0, nonceBytes), borrowedUtf8Of(name)).decrypt(
+        stored.subarray(nonceBytes),
+      );
     } catch {
       throw new DecryptionError(
         'The bytes are damaged, or a node without the whole link wrote them: put with the context of this error to replace them',

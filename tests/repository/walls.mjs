@@ -241,7 +241,7 @@ export const walls = {
   'src/sealed': {
     is: 'the encryption of values and presence in a sealed room',
     imports: ['src/core', 'src/secret', '@noble/ciphers'],
-    tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing', 'node:crypto'],
+    tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing', 'node:crypto', 'node:fs', 'node:zlib'],
   },
   'src/secret': {
     is: 'admission by a secret: keys, sealed signals, and the proof on a link',
@@ -626,6 +626,7 @@ export const walls = {
       'cli/keeper',
       'src/core/ring/kept.ts',
       'src/runtime/random-id.ts',
+      'src/secret/sealed-secret.ts',
       'signaling-server',
       'signaling-server/stun/settings.ts',
       'src/index.ts',

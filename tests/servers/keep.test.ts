@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { createSecret, json } from '../../src/index.ts';
+import { createSealedSecret, createSecret, json } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 
 /** A folder in which the command finds the package for WebRTC. */
@@ -62,11 +62,13 @@ async function keep(link: string) {
   return { child, logs, stop };
 }
 
-async function status(): Promise<string> {
-  const child = spawn(node, [main, 'status', '--data', data], { stdio: ['ignore', 'pipe', 'ignore'] });
+async function tabring(...args: readonly string[]): Promise<string> {
+  const child = spawn(node, [main, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
   const [said, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   return `${said}exit ${code}`;
 }
+
+const status = (): Promise<string> => tabring('status', '--data', data);
 
 const databases = async (): Promise<string[]> => (await readdir(data)).filter((name) => /\.sqlite(-wal)?$/.test(name));
 
@@ -101,6 +103,28 @@ describe('a kept node', { timeout: 180_000 }, () => {
     } finally {
       process.kill(pid, 'SIGKILL');
     }
+  });
+
+  test('[SEAL-3] keeps a sealed room through a rotation by a link that cannot read, and stores no more of a whole one', async () => {
+    const secret = createSealedSecret();
+    const [blind = ''] = (await tabring('keeper-link', linkWith(secret))).split('\n');
+    const first = await keep(blind);
+    await using tab = await openTab(linkWith(secret));
+    await expect.poll(async () => (await tab.put('list', 'a surprise party')).kept, patience).toBe(true);
+    await expect(tabring('export', blind)).resolves.toBe('exit 1');
+    await first.stop();
+
+    const second = await keep(linkWith(secret));
+    await second.logs('tabring keeper-link');
+    await expect.poll(() => tab.view().links.some(({ state }) => state === 'open'), patience).toBe(true);
+    const fresh = linkWith(await tab.rotate());
+    await second.logs('this node has followed');
+    await tab.close();
+    expect(await tabring('export', fresh)).toContain('a surprise party');
+    await second.stop();
+    const files = await Promise.all((await readdir(data)).map((name) => readFile(join(data, name), 'latin1')));
+    for (const hidden of ['a surprise party', secret.slice(-43)]) expect(files.join()).not.toContain(hidden);
+    expect(await databases()).toHaveLength(1);
   });
 
   test('[HOST-12] follows a new link while it runs, and starts with either one', async () => {

@@ -40,7 +40,7 @@ export const edges: readonly unknown[] = [
   Number.POSITIVE_INFINITY,
   limits.timeMax,
   limits.timeMax + 1,
-  limits.valueBytes + 1,
+  limits.valueBytes + limits.sealBytes + 1,
   true,
   false,
   null,
