@@ -130,6 +130,41 @@ test('[SIG-31] data without a server joins a room that exists at another host', 
   }
 });
 
+test('[SYNC-2] [SYNC-5] the writes of two tabs are unsynced until another browser has them, through reloads', async ({
+  browser,
+  context,
+  files,
+}) => {
+  const expectUnsynced = (page: Page, keys: readonly string[]) =>
+    expect.poll(() => page.evaluate(() => [...library.openSync(tabring).keys()].sort())).toEqual(keys);
+  const saved = (page: Page) => page.evaluate(() => library.openSync(tabring).snapshot().saved);
+  const [one, two] = [await newTab(context, files.url), await newTab(context, files.url)];
+  for (const page of [one, two]) await open(page, { signaling: false });
+  await agreed([one, two]);
+  await put(one, 'list', 'tea');
+  await expectUnsynced(two, ['list']);
+  await one.close();
+  await put(two, 'cart', 'rum');
+  await open(await load(two, files.url), { signaling: false });
+  await expectUnsynced(two, ['cart', 'list']);
+
+  const server = await startServer({ origins: [files.origin] });
+  const signaling = server.url.replace('http', 'ws');
+  const elsewhere = await browser.newContext();
+  try {
+    await open(await load(two, files.url), { signaling });
+    await expectUnsynced(two, ['cart', 'list']);
+    await open(await newTab(elsewhere, files.url), { signaling });
+    await two.evaluate(() => library.openSync(tabring).whenSynced());
+    await elsewhere.close();
+    await open(await load(two, files.url), { signaling });
+    await expect.poll(() => saved(two)).toBe('devices');
+  } finally {
+    await elsewhere.close();
+    await server.close();
+  }
+});
+
 test('[SIG-32] a host without a signaling server is named, but not one whose server is away', async ({
   context,
   files,

@@ -110,8 +110,8 @@ export const claims: readonly Mutant[] = [
   {
     name: 'a node without the introducer believes that it is alone',
     file: 'environment.ts',
-    find: 'return !this.isIntroduced &&',
-    replace: 'return false &&',
+    find: '(!this.isIntroduced &&',
+    replace: '(false &&',
     test: 'src/store/store-claims.test.ts',
   },
 ];

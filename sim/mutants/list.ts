@@ -18,6 +18,7 @@ import { repair } from './repair.ts';
 import { ring } from './ring.ts';
 import { shortVisits } from './short-visits.ts';
 import { storage } from './storage.ts';
+import { unsynced } from './unsynced.ts';
 import { versions } from './versions.ts';
 import { writers } from './writers.ts';
 
@@ -42,4 +43,5 @@ export const mutants: readonly Mutant[] = [
   ...pages,
   ...collections,
   ...everyday,
+  ...unsynced,
 ];

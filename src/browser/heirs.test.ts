@@ -58,6 +58,17 @@ test('[SYNC-5] a write in the database of a closed tab is unsynced, before and a
   await again.close();
 });
 
+test('[SYNC-5] a tab that opens counts the writes of a tab that it cannot reach, as if that were frozen', async () => {
+  const options = { room: 'frozen', signaling };
+  const frozen = await openStore(options);
+  await frozen.put('k', Uint8Array.of(1));
+  const tab = await openStore(options);
+  const states: string[] = [];
+  openSync(tab).subscribe(({ saved, unsynced }) => states.push(`${saved} ${unsynced}`));
+  await expect.poll(() => [...new Set(states)], patient).toEqual(['checking 0', 'device 1']);
+  await Promise.all([tab.close(), frozen.close()]);
+});
+
 test('[ID-2] the database of a closed tab stays if the disk of its heir refuses the keys', async () => {
   const options = { room: 'full', signaling };
   const closed = await openStore(options);

@@ -18,7 +18,7 @@ import {
   profileOf,
 } from './identity/identity.ts';
 import { namespaceOf } from './identity/namespace.ts';
-import { abandoned, inherit, silentFor, unsyncedOf } from './identity/orphans.ts';
+import { abandoned, inherit, nodesOf, silentFor, unsyncedOf } from './identity/orphans.ts';
 import { remember } from './identity/web-storage.ts';
 import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -124,6 +124,7 @@ function orphansOf(room: Room): Orphans {
     free: () => abandoned(room.namespace),
     isClosedHere: (node) => closedHere.has(node),
     silentFor: (node) => silentFor(room.namespace, node),
+    all: () => nodesOf(room.namespace),
     unsynced: (node) => unsyncedOf(room.namespace, node),
     lock: async (node) => {
       // If that fails, the next try is in no hurry.

@@ -66,7 +66,7 @@ export type ClientRequest =
   | { readonly kind: 'inherit'; readonly states: readonly InheritedState[]; readonly reaped: Seen }
   /** The heir has all parts. It merges the history of the closed node, and takes that node out of the ring. */
   | { readonly kind: 'inherited'; readonly node: NodeId; readonly history: MembershipHistory }
-  /** The unsynced keys in the database of a closed tab that has no heir yet ([SYNC-5]). */
+  /** The unsynced keys in the database of another tab, which is closed or frozen ([SYNC-5]). */
   | { readonly kind: 'unsynced'; readonly states: readonly SeenKey[] }
   /** The signaling server says that its keeper does not have the room ([SYNC-6]). `isWanted`: the client asks it to. */
   | { readonly kind: 'keeper-lost'; readonly isWanted: boolean }

@@ -154,7 +154,7 @@ export class RingNode {
         membership.inherited(id, request.node, request.history);
         return this.#reactions.inherited();
       case 'unsynced':
-        return this.#parts.loader.whenAllKnown(() => this.#parts.confirmations.ofClosedTab(id, request.states));
+        return this.#parts.loader.whenAllKnown(() => this.#parts.confirmations.ofOtherTab(id, request.states));
       case 'keeper-lost':
         return this.#reactions.keeperLost(id, request.isWanted);
       case 'configure':
@@ -344,7 +344,7 @@ export class RingNode {
   // For observers
 
   /** The ring and its times, as this node knows them. */
-  get env(): Pick<Environment, 'ring' | 'times' | 'holds'> {
+  get env(): Pick<Environment, 'self' | 'ring' | 'times' | 'holds' | 'isUsable'> {
     return this.#parts.env;
   }
 

@@ -14,6 +14,8 @@ export interface Orphans {
   isClosedHere(node: NodeId): boolean;
   /** The ms since the node's last contact with its room, by its database; 0 if that does not tell. Never rejects. */
   silentFor(node: NodeId): Promise<number>;
+  /** All nodes of the room in this profile, also those of open tabs. */
+  all?(): Promise<readonly NodeId[]>;
   /** The unsynced keys in the node's database ([SYNC-5]). */
   unsynced?(node: NodeId): Promise<readonly SeenKey[]>;
   /** Undefined if the node is not free. */

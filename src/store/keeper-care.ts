@@ -43,6 +43,8 @@ export class KeeperCare {
   #askAt = 0;
   #refusals = 0;
   #hasToldLoss = false;
+  /** The keeper's count of refused writes: its last one, and that at the last time when it had all keys. */
+  readonly #overflows = { last: 0, past: 0 };
   /** Since when the keeper has been linked, or not, without a key becoming synced. */
   #standstill = { since: 0, isReached: false, unsynced: 0 };
   trouble: { readonly kind: 'refused' | 'full'; readonly alarm: Alarm } | undefined;
@@ -64,11 +66,18 @@ export class KeeperCare {
     const isUnkept = keeper.state === 'offered' && !isReached;
     if (isUnkept && !this.#hasToldLoss) host.lost(isWished(this.#wish));
     this.#hasToldLoss = isUnkept;
-    if (isReached && host.unsynced() === 0) return this.#report(undefined);
+    if (isReached && host.unsynced() === 0) return this.#allIsKept();
     const isDue = isReached
       ? keeper.state === 'kept' && stillMs >= wait.progress
       : isWished(this.#wish) && (isUnkept || stillMs >= wait.link);
     if (isDue && host.now() >= this.#askAt) void this.#ask(keeper, isReached);
+  }
+
+  #allIsKept(): void {
+    this.#askAt = 0;
+    this.#refusals = 0;
+    this.#overflows.past = this.#overflows.last;
+    this.#report(undefined);
   }
 
   #disconnected({ state }: KeeperLink): void {
@@ -98,9 +107,12 @@ export class KeeperCare {
       return;
     }
     const { refusal, overflows = 0 } = answer;
+    // A keeper that has opened the room again counts from 0.
+    const hasOverflowed = overflows > 0 && overflows !== this.#overflows.past;
+    this.#overflows.last = overflows;
     let error = 'error' in answer ? answer.error : undefined;
     if (refusal !== undefined) error = refusalError(refusal);
-    else if (isReached && overflows > 0 && host.unsynced() > 0) error = keepError('too-large');
+    else if (isReached && hasOverflowed && host.unsynced() > 0) error = keepError('too-large');
     this.#askAt =
       refusal === 'replaced' ? Number.POSITIVE_INFINITY : host.now() + backoff(wait.again, this.#refusals++);
     this.#report(error);
@@ -117,7 +129,6 @@ export class KeeperCare {
 
   #report(error: KeepError | undefined): void {
     const message = error && `This room is not saved on the server: ${error.message}.`;
-    if (error === undefined && this.#host.unsynced() === 0) this.#refusals = 0;
     if (message === this.trouble?.alarm.message) return;
     const kind = error?.reason === 'full' || error?.reason === 'too-large' ? 'full' : 'refused';
     const since = this.trouble?.alarm.since ?? this.#host.now();

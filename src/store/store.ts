@@ -53,7 +53,6 @@ import { expectReply, replicaStateOf, versionsOf } from './answers.ts';
 import { type Attachments, attachments, createAttachments } from './attachments.ts';
 import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-requests.ts';
 import { ChangeEvents } from './change-events.ts';
-import { ClosedTabs } from './closed-tabs.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
 import { type HoldPort, holdPort } from './hold-prefix.ts';
@@ -63,6 +62,7 @@ import { KeyRequests } from './key-requests.ts';
 import { KeyedQueue } from './keyed-queue.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
 import { nodeView } from './node-view.ts';
+import { OtherTabs } from './other-tabs.ts';
 import { digestOf } from './own-digest.ts';
 import { configureRing, joinRing, removeMember, rotateSecret } from './ring-changes.ts';
 import { createNode, type StoreSettings } from './settings.ts';
@@ -230,11 +230,8 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   /** Makes this store the heir of closed tabs of its profile, if its host knows of any ([ID-2]). */
   becomeHeir(): void {
     const { orphans } = this.#host;
-    const closedTabs = new ClosedTabs(this.#driver, orphans);
-    // The node answers this request when it has read all its entries.
-    const read = this.#requireNode().isReading && this.#driver.request({ kind: 'unsynced', states: [] });
-    if (!read && !orphans) this.#sync.checked();
-    else void Promise.allSettled([read, closedTabs.look()]).then(() => this.#sync.checked());
+    const otherTabs = orphans && new OtherTabs(this.#driver, orphans);
+    this.#checkSync(otherTabs);
     this.#orphanHandoff =
       orphans &&
       new OrphanHandoff({
@@ -244,8 +241,17 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
         after: () => this.#requireNode().env.times.heirAfter,
         inherit: (node, orphan) => inherit(node, orphan, (request) => this.#driver.request(request)),
         changed: () => this.#changeEvents.membership(),
-        found: (free) => closedTabs.look(free),
+        found: async (free) => otherTabs?.found(free),
       });
+  }
+
+  #checkSync(otherTabs: OtherTabs | undefined): void {
+    const node = this.#requireNode();
+    // The node answers this request when it has read all its entries.
+    const read = node.isReading && this.#driver.request({ kind: 'unsynced', states: [] });
+    const told = otherTabs?.check(node.env.self, (tab) => node.env.isUsable(tab));
+    if (read || told) void Promise.allSettled([read, told]).then(() => this.#sync.checked());
+    else this.#sync.checked();
   }
 
   async get(key: string, options: RequestOptions & { r?: number } = {}, codec = this.#codec): Promise<Versions<T>> {

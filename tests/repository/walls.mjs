@@ -78,7 +78,7 @@ export const walls = {
   'src/sync': {
     is: '`openSync`: whether the writes of this device are saved elsewhere, from what the core knows',
     imports: ['src/api', 'src/async', core],
-    tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing'],
+    tests: ['src/index.ts', 'src/store/store.fixture.ts', 'src/testing', 'node:fs', 'node:zlib'],
   },
   'src/presence': {
     is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
@@ -360,7 +360,11 @@ export const walls = {
     is: 'runs of many seeds, and how they are reported, replayed and shrunk',
     imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'sim/everyday', 'valibot', 'node:*'],
   },
-  'sim/scenarios': { is: 'tests of one behaviour each, in a small ring', imports: [core, 'sim/world'] },
+  'sim/scenarios': {
+    is: 'tests of one behaviour each, in a small ring',
+    imports: [core, 'sim/world'],
+    tests: ['sim/checkers/unsynced.ts'],
+  },
   'sim/transcripts': {
     is: 'recorded messages between nodes',
     imports: [core, 'sim/world', 'sim/scenarios'],

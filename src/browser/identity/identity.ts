@@ -204,9 +204,13 @@ export async function isHistoryFree(
   return false;
 }
 
+/** The databases of all nodes of the room. */
+export const roomDatabases = async ({ prefixes }: Namespace, apis: IdentityApis): Promise<string[]> =>
+  nodesAmong(await allDatabases(prefixes, apis), prefixes);
+
 /** The databases of the room's nodes that no tab holds or waits for, as far as tabs say so. */
-export const freeDatabases = async ({ prefixes }: Namespace, apis: IdentityApis): Promise<string[]> =>
-  freeOf(nodesAmong(await allDatabases(prefixes, apis), prefixes), apis);
+export const freeDatabases = async (namespace: Namespace, apis: IdentityApis): Promise<string[]> =>
+  freeOf(await roomDatabases(namespace, apis), apis);
 
 async function freeOf(databases: readonly string[], apis: IdentityApis): Promise<string[]> {
   if (databases.length === 0) return [];

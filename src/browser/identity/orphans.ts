@@ -6,7 +6,15 @@ import type { NodeId } from '../../core/ids.ts';
 import type { SeenKey } from '../../core/message.ts';
 import { lastContactOf } from '../indexeddb/contents.ts';
 import { unsyncedIn } from '../indexeddb/unsynced.ts';
-import { browserApis, type ClaimedNode, freeDatabases, type IdentityApis, lockNode, nodeOf } from './identity.ts';
+import {
+  browserApis,
+  type ClaimedNode,
+  freeDatabases,
+  type IdentityApis,
+  lockNode,
+  nodeOf,
+  roomDatabases,
+} from './identity.ts';
 import type { Namespace } from './namespace.ts';
 
 /** The nodes of the room that no tab has. A frozen tab may have one of them all the same: see `inherit`. */
@@ -21,8 +29,12 @@ export async function silentFor(namespace: Namespace, node: NodeId): Promise<num
   return contactAt === undefined ? 0 : Math.abs(Date.now() - contactAt);
 }
 
+export const nodesOf = async (namespace: Namespace): Promise<readonly NodeId[]> =>
+  (await roomDatabases(namespace, browserApis)).map(nodeOf);
+
+/** The node need not be free. */
 export async function unsyncedOf(namespace: Namespace, node: NodeId): Promise<readonly SeenKey[]> {
-  const database = await freeDatabaseOf(namespace, node, browserApis);
+  const database = (await roomDatabases(namespace, browserApis)).find((name) => nodeOf(name) === node);
   return database === undefined ? [] : (await unsyncedIn(database)).states;
 }
 

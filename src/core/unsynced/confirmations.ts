@@ -86,8 +86,8 @@ export class Confirmations {
     const { grown, confirmed } = unsynced.news;
     this.#askAt = Number.POSITIVE_INFINITY;
     for (const peer of env.reached()) {
-      const isTab = devices.isHere(peer) && devices.answers(peer);
-      if (!env.isUsable(peer) || !(isTab || (devices.isWitness(peer) && !env.crowd.isGuest(peer)))) continue;
+      if (!this.#isAsked(peer)) continue;
+      const isTab = devices.isHere(peer);
       for (let at = 0; isTab && at < confirmed.length; at += env.limits.pageKeys)
         this.#answer(peer, confirmed.slice(at, at + env.limits.pageKeys));
       const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), until: 0, roundAt: 0, rounds: 0 };
@@ -97,6 +97,13 @@ export class Confirmations {
     }
     grown.clear();
     confirmed.length = 0;
+  }
+
+  #isAsked(peer: NodeId): boolean {
+    const { env, devices } = this.#parts;
+    if (!env.isUsable(peer)) return false;
+    if (devices.isHere(peer)) return devices.answers(peer);
+    return devices.isWitness(peer) && !env.crowd.isGuest(peer) && (devices.answers(peer) || devices.neverAnswers(peer));
   }
 
   #ask(peer: NodeId, asking: Asking): void {
@@ -158,7 +165,7 @@ export class Confirmations {
     this.#answer(from, synced);
   }
 
-  ofClosedTab(request: number, states: readonly SeenKey[]): void {
+  ofOtherTab(request: number, states: readonly SeenKey[]): void {
     const { env, devices, unsynced } = this.#parts;
     if (unsynced.isOn) this.#adopt(states, devices.by === 'devices');
     env.out.reply(request, { kind: 'done' });

@@ -48,6 +48,12 @@ export class Devices {
     return this.#said.get(peer) !== undefined;
   }
 
+  /** Whether the witness never will: it is of an earlier build, or the keeper behind a gateway. */
+  neverAnswers(witness: NodeId): boolean {
+    if (this.#said.has(witness)) return !this.answers(witness);
+    return witness === this.by && !this.#env.linked().includes(witness);
+  }
+
   isHere(node: NodeId): boolean {
     return this.zoneOf(node) === this.#env.zone;
   }

@@ -1,0 +1,37 @@
+/** Bugs of the sync state. */
+import type { Mutant } from './mutant.ts';
+
+const inSeeds: readonly Mutant[] = [
+  {
+    name: 'everyday: a node that opens takes all its entries for synced',
+    file: 'unsynced/unsynced.ts',
+    find: 'if (isUnsynced(entry, this.#opened)) this.#addEntry(key, entry);',
+    replace: '',
+  },
+];
+
+const inTest: readonly Mutant[] = [
+  {
+    name: 'everyday: another tab of the device makes a write synced',
+    file: 'unsynced/devices.ts',
+    find: 'return this.zoneOf(node) !== undefined && !this.isHere(node);',
+    replace: 'return node !== this.#env.self;',
+  },
+  {
+    name: 'everyday: a new keeper counts as having what the old one had',
+    file: 'unsynced/unsynced.ts',
+    find: "if (before !== 'keeper') {",
+    replace: "if (before === 'devices') {",
+  },
+  {
+    name: 'everyday: only an ack makes a write synced',
+    file: 'unsynced/confirmations.ts',
+    find: 'if (counts) for (const { key, seen } of states) unsynced.confirm(key, seen);',
+    replace: '',
+  },
+];
+
+export const unsynced: readonly Mutant[] = [
+  ...inSeeds.map((mutant) => ({ ...mutant, isEveryday: true })),
+  ...inTest.map((mutant) => ({ ...mutant, test: 'sim/run/everyday-sync.test.ts' })),
+];

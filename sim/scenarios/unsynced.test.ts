@@ -1,0 +1,133 @@
+/** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/everyday has the collections. */
+import { expect, test } from 'vitest';
+import { keeperZone } from '../../src/core/ring/kept.ts';
+import { isUnsynced } from '../../src/core/sync-note.ts';
+import { UnsyncedChecker } from '../checkers/unsynced.ts';
+import type { Host } from '../world/host.ts';
+import { Cluster, type Setup } from './cluster.ts';
+
+function room(nodes: number, setup: Setup = {}) {
+  const cluster = new Cluster(0, { syncedBy: 'devices', ...setup });
+  const { world } = cluster;
+  const said = new Map<Host, Set<string>>();
+  world.observe(new UnsyncedChecker(world), {
+    stopped: (host) => said.delete(host),
+    stepped(host, _, { notices }) {
+      const keys = said.get(host) ?? new Set<string>();
+      said.set(host, keys);
+      for (const notice of notices)
+        if (notice.kind === 'unsynced') keys[notice.isUnsynced ? 'add' : 'delete'](notice.key);
+    },
+  });
+  for (let at = 0; at < nodes; at++) cluster.join();
+  const unsynced = (host: Host): string[] => [...(said.get(host) ?? [])].sort();
+  const untilSynced = (host: Host, ms = 10_000) =>
+    cluster.until(() => unsynced(host).length === 0, 'all to be synced', ms);
+  const start = (host: Host): Host => {
+    world.start(host);
+    cluster.until(() => host.joined, 'the node to join');
+    cluster.wait(3000);
+    return host;
+  };
+  const reload = (host: Host): void => {
+    cluster.wait(200);
+    cluster.crash(host);
+    start(host);
+  };
+  return { cluster, world, unsynced, untilSynced, start, reload };
+}
+
+const keys = Array.from({ length: 12 }, (_, at) => `key ${at + 10}`);
+
+test.each([false, true])('[SYNC-4] a put with acks of other devices costs no message (in bulk: %s)', (isBulk) => {
+  const { cluster, unsynced } = room(4, { isBulk });
+  const writer = cluster.host(0);
+  for (const asked of keys.map((key) => cluster.begin(writer, key, 'tea'))) cluster.outcome(asked);
+  expect(unsynced(writer)).toEqual([]);
+  cluster.wait(3000);
+  expect([cluster.sends('unsynced'), cluster.hosts.flatMap(unsynced)]).toEqual([[], []]);
+});
+
+test.each([0, 4])(
+  '[SYNC-2] [SYNC-4] offline puts and deletes become synced as hints and by anti-entropy (read at once: %i)',
+  (keysAtOnce) => {
+    const { cluster, unsynced, untilSynced, reload } = room(5, { keysAtOnce });
+    const writer = cluster.host(0);
+    cluster.put(writer, 'synced', 'tea');
+    const { context } = cluster.put(writer, 'deleted', 'tea');
+    cluster.isolate(writer);
+    cluster.wait(4000);
+    for (const key of keys) cluster.put(writer, key, 'rum');
+    cluster.put(writer, 'deleted', undefined, { context });
+    expect(new Set(keys.map((key) => cluster.role(writer, key)))).toEqual(new Set(['primary', 'hint']));
+    reload(writer);
+    expect(unsynced(writer)).toEqual(['deleted', ...keys]);
+    cluster.heal();
+    untilSynced(writer, 30_000);
+    cluster.isolate(writer);
+    reload(writer);
+    expect(unsynced(writer)).toEqual([]);
+  },
+);
+
+test('[SYNC-5] a tab counts the writes that only other tabs of its device store, and a new tab counts no synced key', () => {
+  const { cluster, world, unsynced, untilSynced, start, reload } = room(5, { zones: 1 });
+  const laptop = start(world.addHost({ zone: 'laptop' }));
+  const tabs = cluster.except(laptop);
+  const old = cluster.keyOwnedBy((owners) => owners.includes(laptop));
+  cluster.put(cluster.host(0), old, 'tea');
+  cluster.wait(1000);
+  cluster.crash(laptop);
+  cluster.wait(4000);
+  const [writer = laptop] = cluster.others('cart').filter((host) => host !== laptop);
+  cluster.put(writer, 'cart', 'rum');
+  reload(writer);
+  tabs.push(start(world.addHost(writer)));
+  expect(tabs.map(unsynced)).toEqual(tabs.map(() => ['cart']));
+  start(laptop);
+  for (const tab of tabs) untilSynced(tab);
+});
+
+test('[SYNC-3] a put that other devices have waits for the keeper, also at a writer that does not own the key', () => {
+  const { cluster, world, unsynced, untilSynced, start, reload } = room(5);
+  const keeper = start(world.addKeptNode(keeperZone));
+  cluster.crash(keeper);
+  cluster.wait(4000);
+  const writer = cluster.host(0);
+  for (const key of keys) cluster.put(writer, key, 'rum');
+  cluster.wait(10_000);
+  reload(writer);
+  expect([unsynced(writer), unsynced(cluster.host(1))]).toEqual([keys, []]);
+  start(keeper);
+  untilSynced(writer, 30_000);
+});
+
+test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets another one', () => {
+  const { cluster, world, unsynced, untilSynced, start } = room(1, { syncedBy: 'keeper' });
+  const tab = cluster.host(0);
+  const first = start(world.addKeptNode(keeperZone));
+  cluster.put(tab, 'cart', 'tea');
+  untilSynced(tab);
+  world.destroy(first, 'removed');
+  cluster.wait(4000);
+  const second = world.addKeptNode(keeperZone);
+  world.start(second);
+  cluster.until(() => unsynced(tab).length === 1, 'the key to be unsynced');
+  untilSynced(tab);
+  expect(cluster.onDisk(second, 'cart')).toEqual(cluster.dots(tab, 'cart'));
+});
+
+test('[SYNC-1] a put that no disk has taken is not unsynced', () => {
+  const { cluster, unsynced } = room(1);
+  const tab = cluster.host(0);
+  tab.disk.full = true;
+  expect(cluster.outcome(cluster.begin(tab, 'cart', 'tea')).ok).toBe(false);
+  expect(unsynced(tab)).toEqual([]);
+});
+
+test('[SYNC-2] a note names the unsynced serials, and all later ones', () => {
+  const note = { by: 'devices', upTo: 9, except: [2, 4, 7, 7] };
+  const serials = Array.from({ length: 11 }, (_, serial) => serial);
+  expect(serials.filter((serial) => isUnsynced({ serial }, note))).toEqual([2, 3, 4, 7, 10]);
+  expect([isUnsynced({}, note), isUnsynced({}, undefined)]).toEqual([false, true]);
+});

@@ -1,0 +1,58 @@
+/** The recorded build of 1.0.0 beside this one. It names no zone, and does not answer questions about unsynced keys. */
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { keeperZone } from '../core/ring/kept.ts';
+import * as tabring from '../index.ts';
+import { newDisk, open, optionsOn, within } from '../store/store.fixture.ts';
+import type { MemoryDisk } from '../testing/memory-storage.ts';
+import { MemoryHub } from '../testing/memory-transport.ts';
+
+const { openSync } = tabring;
+const code = gunzipSync(readFileSync(new URL('../../e2e/builds/tabring-1.0.0.js.gz', import.meta.url)));
+const earlier: typeof tabring = await import(
+  /* @vite-ignore */ `data:text/javascript;base64,${code.toString('base64')}`
+);
+
+async function openEarlier(hub: MemoryHub, disk: MemoryDisk, zone: string) {
+  const store = await within(earlier.openStore({ ...optionsOn(hub, disk), zone, join: 'now' }));
+  onTestFinished(() => void store.close());
+  return store;
+}
+
+test.each(['laptop', keeperZone])(
+  '[SYNC-4] an offline write becomes synced at a node of 1.0.0 in the zone %s',
+  async (zone) => {
+    const hub = new MemoryHub();
+    const disk = newDisk();
+    const other = await openEarlier(hub, disk, zone);
+    const store = await open(hub, undefined, { zone: 'phone' });
+    const sync = openSync(store);
+    await within(other.put('theirs', ['tea']));
+    await within(store.put('online', ['tea']));
+    await within(sync.whenSynced(), 5000);
+    await within(other.close());
+    await within(store.put('offline', ['rum']));
+    await vi.advanceTimersByTimeAsync(3000);
+    expect([...sync.keys()]).toEqual(['offline']);
+    await openEarlier(hub, disk, zone);
+    await within(sync.whenSynced(), 5000);
+    expect([sync.snapshot().saved, store.view().rejected]).toEqual([zone === keeperZone ? 'server' : 'devices', {}]);
+  },
+);
+
+test('[SYNC-2] 1.0.0 opens a database with serials, and its offline writes are unsynced after the update', async () => {
+  const hub = new MemoryHub();
+  const disk = newDisk();
+  const first = await open(hub, disk);
+  await within(first.put('new', ['tea']));
+  await within(first.close());
+  const old = await openEarlier(hub, disk, 'phone');
+  expect((await within(old.get('new'))).values).toEqual([['tea']]);
+  await within(old.put('old', ['rum']));
+  await within(old.close());
+  const sync = openSync(await open(hub, disk));
+  expect([...sync.keys()].sort()).toEqual(['new', 'old']);
+  await open(hub);
+  await within(sync.whenSynced(), 5000);
+});
