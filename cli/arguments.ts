@@ -1,5 +1,6 @@
 /** Reads the arguments of a command. The invariant: an argument is used or refused, and never ignored. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
+import { iceServersIn, iceServersRule } from '../src/api/ice-servers.ts';
 
 /** A mistake in the arguments. The message is followed by a pointer to `--help`. */
 export class UsageError extends Error {}
@@ -29,9 +30,13 @@ export function unusedArgument(argument: string, why: string): UsageError {
 /** STUN and TURN servers from the environment, as options of a node. */
 export function iceServersOfEnvironment(): { iceServers?: RTCIceServer[] } {
   const text = process.env.TABRING_ICE_SERVERS ?? '';
+  if (text === '') return {};
+  let iceServers: RTCIceServer[] | undefined;
   try {
-    return text === '' ? {} : { iceServers: JSON.parse(text) };
+    iceServers = iceServersIn(JSON.parse(text));
   } catch {
     throw new Error('TABRING_ICE_SERVERS must be JSON, such as [{"urls":"stun:stun.example"}]');
   }
+  if (iceServers === undefined) throw new Error(`TABRING_ICE_SERVERS: iceServers must be ${iceServersRule}`);
+  return { iceServers };
 }

@@ -8,9 +8,9 @@ import { nodeIdOf } from '../src/runtime/random-id.ts';
 import { iceServersOfEnvironment, readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
 import { dataFolder } from './kept-status.ts';
+import { readNetwork } from './network.ts';
 import { messageOf, printable } from './output.ts';
 import { onShutdown } from './shutdown.ts';
-import { usablePorts } from './udp-ports.ts';
 
 export const help = `Usage: tabring keep [LINK …] [--data DIR] [--weight N] [--udp-port PORT] [--app NAME] [--signaling URL]
 
@@ -27,7 +27,8 @@ prints a link that cannot read.
   --signaling URL   the signaling server, if it is not where the page is
 
 The node uses the STUN and TURN servers that the signaling server names. TABRING_ICE_SERVERS has
-others, in JSON as "iceServers" of openStore takes them.`;
+others, in JSON as "iceServers" of openStore takes them. Behind a NAT, as in most clouds,
+TABRING_PUBLIC_ADDRESS names the public address. TABRING_UDP_HOST binds UDP to one address.`;
 
 const options = {
   data: { type: 'string' },
@@ -39,7 +40,7 @@ const options = {
 
 export async function run(args: readonly string[]): Promise<void> {
   const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
-  const udpPorts = values['udp-port'] === undefined ? undefined : await usablePorts(values['udp-port']);
+  const { udpPorts, udpHost, publicAddress } = await readNetwork(values['udp-port'], process.env);
   const links = await givenLinks(positionals);
   // If another user lists the processes, this title is shown in place of the links.
   process.title = 'tabring keep';
@@ -50,7 +51,9 @@ export async function run(args: readonly string[]): Promise<void> {
     zone: keptZone(nodeIdOf(hostname())),
     signal: ending.signal,
     ...(values.weight !== undefined && { weight: Number(values.weight) }),
-    ...(udpPorts !== undefined && { udpPorts }),
+    udpPorts,
+    udpHost,
+    publicAddress,
     ...(values.app !== undefined && { app: values.app }),
     ...(values.signaling !== undefined && { signaling: values.signaling }),
     ...iceServersOfEnvironment(),

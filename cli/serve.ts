@@ -2,13 +2,13 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { serve } from '../signaling-server/command.ts';
-import { readArguments, UsageError } from './arguments.ts';
+import { iceServersOfEnvironment, readArguments, UsageError } from './arguments.ts';
 import { builtPage } from './built-page.ts';
 import type { Keeper } from './keeper/keeper.ts';
 import { keeperSettings } from './keeper/settings.ts';
+import { publicAddressNote, readNetwork } from './network.ts';
 import { counted } from './output.ts';
 import { onShutdown } from './shutdown.ts';
-import { usablePorts } from './udp-ports.ts';
 
 export const help = `Usage: tabring serve [OPTIONS]
 
@@ -28,11 +28,14 @@ Introduces the tabs of a page to each other. Without --keep, it never sees their
 The environment variables PORT, HOST and TABRING_ORIGINS do the same as these options. TABRING_CERT and
 TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server, TABRING_PROXIES the
 addresses of proxies in front of it, TABRING_TURN and TABRING_TURN_SECRET a TURN server for the tabs.
+A TURN server with a fixed password takes TABRING_TURN_USER and TABRING_TURN_PASSWORD instead of the secret.
 TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.
 
 If it listens on more than loopback, it answers STUN on the UDP port of the same number, so that tabs in
 different homes can link. Behind a proxy, TABRING_STUN_PORT=3478 switches that on. TABRING_STUN names other
-STUN servers, or is "off". "tabring check URL" tests the result from outside.
+STUN servers to use instead, or is "off". TABRING_UDP_HOST binds STUN and the keeper to one address.
+Behind a NAT, as in most clouds, the keeper needs TABRING_PUBLIC_ADDRESS. "tabring check URL" tests the
+result from outside.
 
 With --keep, TABRING_KEEPER_ROOMS, TABRING_KEEPER_OPEN_ROOMS, TABRING_KEEPER_ROOM_BYTES and
 TABRING_KEEPER_ROOMS_PER_HOUR set limits. With TABRING_KEEPER_SECRET, a new room needs a token. With
@@ -79,7 +82,8 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
     ? [`Tabring introduces tabs at ${sockets}`, ...(environment.TABRING_ORIGINS.trim() ? [] : [originNote])]
     : [`Tabring is at ${server.url}`];
   const kept = keeper === undefined ? [] : [`It keeps ${counted(keeper.size, 'room')} in ${values.keep}`];
-  console.log([...lines, ...kept, ...notes].join('\n'));
+  const unreachable = keeper && publicAddressNote(environment);
+  console.log([...lines, ...kept, ...(unreachable ? [unreachable] : []), ...notes].join('\n'));
   // The server stops admitting tabs at once, so none arrives in a room whose node has closed.
   onShutdown(() => Promise.all([server.close(), keeper?.close()]));
 }
@@ -95,10 +99,10 @@ async function openKeeper(values: ReturnType<typeof optionsIn>, page: string | u
   if (page !== undefined && isWithin(folder, page))
     throw new UsageError('--keep names a folder within the page, which would publish the secrets: choose another');
   const settings = keeperSettings(process.env);
-  const udpPorts = ports === undefined ? undefined : await usablePorts(ports);
+  const network = { ...(await readNetwork(ports, process.env)), ...iceServersOfEnvironment() };
   // A server without a keeper does not load the store.
   const { Keeper } = await import('./keeper/keeper.ts');
-  return Keeper.open(folder, settings, udpPorts);
+  return Keeper.open(folder, settings, network);
 }
 
 function isWithin(inner: string, outer: string): boolean {

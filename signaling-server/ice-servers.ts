@@ -7,7 +7,7 @@ export type IceServer = { readonly urls: readonly string[] } | TurnServer;
 export interface IceSettings {
   /** The UDP port on which this server answers STUN; undefined if it does not. */
   readonly stunPort: number | undefined;
-  /** Other STUN servers. */
+  /** STUN servers that are named instead of this one. */
   readonly stunUrls: readonly string[];
   readonly turn: TurnOptions | undefined;
 }
@@ -16,7 +16,7 @@ export interface IceSettings {
 export function iceServersFor(settings: IceSettings, node: string, hostHeader: string | undefined): IceServer[] {
   const { stunPort, stunUrls, turn } = settings;
   const own = stunPort === undefined ? undefined : ownStunUrl(hostHeader, stunPort);
-  const urls = own === undefined ? stunUrls : [...new Set([own, ...stunUrls])];
+  const urls = own === undefined || stunUrls.length > 0 ? stunUrls : [own];
   const servers: IceServer[] = [];
   if (urls.length > 0) servers.push({ urls });
   if (turn !== undefined) servers.push(credentialsOf(turn, node));

@@ -32,6 +32,8 @@ export function stunNote(stun: StunStatus, isForgotten: boolean): string | undef
       ? 'Without STUN, only tabs in one network can link. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
       : undefined;
   const { code }: { code?: unknown } = Object(stun.error);
+  if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN')
+    return 'This server answers no STUN, since TABRING_UDP_HOST is no address of this machine: correct it.';
   const reason = code === 'EADDRINUSE' ? 'is taken' : `cannot be opened (${String(code ?? stun.error)})`;
   return (
     `UDP port ${stun.port} ${reason}, so this server answers no STUN, and tabs in different homes may not link. ` +

@@ -98,6 +98,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   httpLimiter.attach(server, limits.connections);
   onWebSocket(server, (request, socket, head) => {
     httpLimiter.release(request.socket);
+    // The tab will ask STUN at the address that it has reached.
+    stunServer?.sockets.cover(request.socket.localAddress);
     signaling.upgrade(request, socket, head);
   });
   try {

@@ -30,6 +30,16 @@ it('[NET-6] each tab gets credentials with its welcome, if there is a TURN serve
   expect(await (await TestClient.join(server.url, 'room', node)).hear()).toEqual({ type: 'welcome', peers: [] });
 });
 
+it('[NET-6] passes a fixed user and password on to each tab', async () => {
+  const fixed = { TABRING_TURN: urls.join(), TABRING_TURN_USER: 'shop', TABRING_TURN_PASSWORD: 'p@ss:word' };
+  server = await startServer({ turn: turnFromEnvironment(fixed) });
+  expect(await (await TestClient.join(server.url, 'room', node)).hear()).toMatchObject({
+    iceServers: [{ urls, username: 'shop', credential: 'p@ss:word' }],
+  });
+  for (const wrong of [{ TABRING_TURN_USER: '' }, { TABRING_TURN_PASSWORD: '' }, { TABRING_TURN_SECRET: 'secret' }])
+    expect(() => turnFromEnvironment({ ...fixed, ...wrong })).toThrow('set either TABRING_TURN_SECRET, or both');
+});
+
 it('reads the addresses and the secret from the environment, and says what is wrong', () => {
   const secret = 'secret';
   expect(turnFromEnvironment({})).toBeUndefined();

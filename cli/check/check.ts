@@ -4,13 +4,15 @@ import { findServer } from '../../src/node/server-search.ts';
 import { readArguments, UsageError } from '../arguments.ts';
 import { answerTimeoutMs, type Finding, lineOf } from './finding.ts';
 import { checkIce } from './ice.ts';
+import { checkKeeper } from './keeper.ts';
 import { checkPage } from './page.ts';
 import { checkSignaling } from './signaling.ts';
 
 export const help = `Usage: tabring check URL [OPTIONS]
 
-Tests a deployment from outside: the page, the WebSocket, the origin, STUN and TURN. Prints a line for
-each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
+Tests a deployment from outside: the page, the WebSocket, the origin, STUN, TURN and the keeper. Prints
+a line for each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
+To link to a keeper, it needs the package node-datachannel. It leaves no room there.
 
   URL              the address that your users open, such as https://shop.example
   --signaling URL  the signaling server, if the page names one of its own in openStore`;
@@ -37,10 +39,11 @@ export async function* check(address: URL, signaling?: URL): AsyncGenerator<Find
   const found = signaling ?? (await findServer(page, { origin: page.origin, timeoutMs: answerTimeoutMs }));
   const server = new URL(found ?? new URL('.', page));
   server.protocol = server.protocol.replace('http', 'ws');
-  const { findings, iceServers } = await checkSignaling(server, page);
+  const { findings, iceServers, hasKeeper } = await checkSignaling(server, page);
   yield* findings;
   if (iceServers !== undefined) {
     yield* await checkIce(iceServers, page);
+    if (hasKeeper) yield await checkKeeper(server, page, iceServers);
     return;
   }
   for (const subject of ['origin', 'STUN', 'TURN'] as const) {

@@ -1,6 +1,5 @@
 /** Asks each STUN and TURN server that the signaling server names, as a browser does when it gathers candidates. */
 import { createHash, randomBytes } from 'node:crypto';
-import ipaddr from 'ipaddr.js';
 import { isLoopback } from '../../signaling-server/loopback.ts';
 import {
   type Attribute,
@@ -12,6 +11,7 @@ import {
   serialize,
   withIntegrity,
 } from '../../signaling-server/stun/message.ts';
+import { isPrivate } from '../../src/node/addresses.ts';
 import { type IceUrl, parseIceUrl } from '../../src/signaling/ice-url.ts';
 import { explainConnectionError, type Finding } from './finding.ts';
 import { StunClient } from './stun-client.ts';
@@ -83,9 +83,6 @@ function explain(error: unknown, { transport, port }: IceUrl, isNameKnown: boole
 const request = (type: number, attributes: readonly Attribute[] = []): Buffer =>
   serialize({ type, transactionId: randomBytes(12), attributes });
 
-const privateRanges = ['private', 'uniqueLocal', 'carrierGradeNat', 'linkLocal', 'loopback'];
-const isPrivate = (address: string): boolean => privateRanges.includes(ipaddr.process(address).range());
-
 /** Whether a server on the internet has named an address that is valid only within its own network. */
 const isHidden = (named: string, server: string): boolean => isPrivate(named) && !isPrivate(server);
 
@@ -126,7 +123,7 @@ async function allocate(client: StunClient, { username = '', credential = '' }: 
   if (code === 401)
     return {
       verdict: 'FAIL',
-      text: "refuses the credentials: set TABRING_TURN_SECRET to coturn's static-auth-secret, and compare both clocks",
+      text: "refuses the credentials: set TABRING_TURN_SECRET to coturn's static-auth-secret, and compare both clocks. Or correct TABRING_TURN_USER and TABRING_TURN_PASSWORD",
     };
   if (relay === undefined)
     return { verdict: 'FAIL', text: `gives no relay (error ${code}): see the TURN server's log` };

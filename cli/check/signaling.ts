@@ -7,6 +7,7 @@ export interface SignalingResult {
   readonly findings: readonly Finding[];
   /** Undefined if the server has not let the check in. */
   readonly iceServers?: readonly RTCIceServer[];
+  readonly hasKeeper?: boolean;
 }
 
 export async function checkSignaling(server: URL, page: URL): Promise<SignalingResult> {
@@ -14,7 +15,8 @@ export async function checkSignaling(server: URL, page: URL): Promise<SignalingR
   const reached: Finding = { verdict: 'ok', subject: 'WebSocket', text: `${server.href} is reached` };
   if (outcome.kind === 'welcome') {
     const allowed: Finding = { verdict: 'ok', subject: 'origin', text: `pages of ${page.origin} may connect` };
-    return { findings: [reached, allowed], iceServers: isIceServers(outcome.iceServers) ? outcome.iceServers : [] };
+    const iceServers = isIceServers(outcome.iceServers) ? outcome.iceServers : [];
+    return { findings: [reached, allowed], iceServers, hasKeeper: outcome.hasKeeper === true };
   }
   if (outcome.kind === 'refused' && outcome.status === 403) {
     const fix =

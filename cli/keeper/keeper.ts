@@ -4,9 +4,10 @@
  */
 import type { KeeperPort, KeeperServer } from '../../signaling-server/keeper-port.ts';
 import type { Natives } from '../../src/browser/webrtc/connection.ts';
-import type { PortRange } from '../../src/node/ice-config.ts';
+import type { NodeNetwork } from '../../src/node/ice-config.ts';
 import { nativesOf } from '../../src/node/natives.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
+import { isTrialRoom } from '../../src/node/trial-link.ts';
 import { isSecret } from '../../src/secret/keys.ts';
 import type { KeepAnswer, KeepRequest } from '../../src/signaling/protocol.ts';
 import { refusalError } from '../../src/store/keeper-errors.ts';
@@ -15,6 +16,7 @@ import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
 import { KeeperRoom, nameAtServer, type RoomHost } from './keeper-room.ts';
 import type { KeeperSettings } from './settings.ts';
+import { Trials } from './trials.ts';
 
 /** In ms. */
 const tickMs = 1000;
@@ -29,6 +31,7 @@ export class Keeper implements KeeperPort {
   readonly #folder: KeeperFolder;
   readonly #settings: KeeperSettings;
   readonly #admission: Admission;
+  readonly #trials: Trials;
   readonly #unlock: () => void;
   readonly #host: RoomHost;
   readonly #rooms = new Map<string, KeeperRoom>();
@@ -47,9 +50,9 @@ export class Keeper implements KeeperPort {
   #tickProblem: string | undefined;
 
   /** Rejects with an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
-  static async open(path: string, settings: KeeperSettings, udpPorts: PortRange | undefined): Promise<Keeper> {
+  static async open(path: string, settings: KeeperSettings, network: NodeNetwork): Promise<Keeper> {
     sqliteOfNode();
-    const natives = await nativesOf(new URL('http://keeper.invalid/'), udpPorts);
+    const natives = await nativesOf(new URL('http://keeper.invalid/'), network);
     try {
       return new Keeper(new KeeperFolder(path), settings, natives);
     } catch (error) {
@@ -65,6 +68,7 @@ export class Keeper implements KeeperPort {
     this.#folder = folder;
     this.#settings = settings;
     this.#admission = new Admission(settings);
+    this.#trials = new Trials(natives);
     this.#host = {
       folder,
       natives,
@@ -95,6 +99,7 @@ export class Keeper implements KeeperPort {
   }
 
   wake(name: string): Promise<boolean> | undefined {
+    if (isTrialRoom(name)) return this.#trials.begin(name, this.#requireServer());
     const rooms = this.#named.get(name) ?? [];
     // A tab that was let in without the kept node would take the room for empty.
     if (!rooms.every((room) => this.#mayOpen(room))) {
@@ -270,6 +275,7 @@ export class Keeper implements KeeperPort {
   /** Closes all nodes, and releases the folder. The server must admit no further tabs. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
+    this.#trials.close();
     const asleep = [...this.#rooms.values()].map((room) => room.sleep());
     await Promise.all([...asleep, ...this.#deleting.values()]);
     try {

@@ -1,6 +1,6 @@
 /**
  * Browsers that differ from a current Chromium or lack something, and pages that forbid something. WebKitGTK has
- * Safari's engine without WebRTC, so its nodes are alone.
+ * Safari's engine without WebRTC, so its nodes are alone, or meet without a server.
  */
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
@@ -104,6 +104,47 @@ test('[ID-1] in a room with a long name in another script, a reloaded tab is the
   await webkit.newTab();
   await webkit.goto(address);
   expect(await webkit.evaluate(open, room)).not.toBe(id);
+});
+
+/** Runs in the page: opens a store that meets the other tabs of this browser. */
+async function openWithoutServer(room: string): Promise<void> {
+  for (let tries = 0; !('library' in globalThis) && tries < 500; tries++)
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  globalThis.tabring = await library.openStore({ room, signaling: false, join: 'now', codec: library.json() });
+}
+
+test('[SIG-30] two WebKit tabs share a room without a server', async ({ webkit, address }) => {
+  await webkit.goto(address);
+  await webkit.evaluate(openWithoutServer, 'two');
+  await webkit.evaluate(put, 'first');
+  const first = await webkit.newTab();
+  await webkit.goto(address);
+  await webkit.evaluate(openWithoutServer, 'two');
+  await expect.poll(() => webkit.evaluate(get)).toEqual(['first']);
+  await webkit.evaluate(put, 'second');
+  await webkit.toTab(first);
+  await expect.poll(() => webkit.evaluate(get)).toEqual(['second']);
+  expect(await webkit.evaluate(() => tabring.view().links.map(({ state }) => state))).toEqual(['open']);
+});
+
+test('[STO-17] after its network process has died, a WebKit tab stores again or asks for a reload, and loses nothing', async ({
+  webkit,
+  address,
+}) => {
+  await webkit.goto(address);
+  await webkit.evaluate(open, 'crash');
+  await webkit.evaluate(put, 'before');
+  webkit.killNetworkProcess();
+  /** A newer WebKit opens the database again by itself. */
+  async function outcome(): Promise<string> {
+    const receipt = await tabring.put('other', 1, { signal: AbortSignal.timeout(1000) }).catch(() => undefined);
+    return tabring.view().alarms.find(({ code }) => code === 'storage-lost')?.message ?? `${receipt?.quorum}`;
+  }
+  await expect.poll(() => webkit.evaluate(outcome)).toMatch(/^met$|server lost.*: reload the page$/);
+  await webkit.goto(`${address}&reloaded`);
+  await webkit.evaluate(open, 'crash');
+  expect(await webkit.evaluate(get)).toEqual(['before']);
+  expect(await webkit.evaluate(put, 'after')).toBe('met');
 });
 
 test('[API-4] a WebKit without WebRTC says so on the page, and what to do', async ({ webkit, address }) => {

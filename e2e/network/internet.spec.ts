@@ -1,11 +1,8 @@
 /** Browsers behind real NATs and firewalls, with `tabring serve`, `tabring keep` and coturn as docs/OPERATION.md sets them up. */
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
-import { getCertificate } from '@vitejs/plugin-basic-ssl';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { Cluster, nth } from '../support/cluster.ts';
-import { fileInManual, withChanges } from '../support/documented-configs.ts';
+import { startCoturn } from '../support/coturn.ts';
 import { Carts } from '../support/faults/cart-workload.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
 import { figure, pageFolder, skip } from '../support/fixtures.ts';
@@ -60,23 +57,7 @@ async function keep(internet: Internet, cluster: Cluster): Promise<void> {
 async function startTurn(internet: Internet, hasExternalIp = true): Promise<Record<string, string>> {
   const reason = Turn.unavailable();
   if (reason !== undefined) skip(reason);
-  const { namespace, subnet, router } = await internet.addCloudHost();
-  const inFolder = (name: string): string => join(internet.folder, name);
-  await writeFile(inFolder('pem'), await getCertificate(internet.folder, 'Tabring'));
-  const config = withChanges(fileInManual('/etc/turnserver.conf'), {
-    '/etc/coturn/fullchain.pem': inFolder('pem'),
-    '/etc/coturn/privkey.pem': inFolder('pem'),
-    '#external-ip=203.0.113.7/10.0.0.5': hasExternalIp ? `external-ip=${router.address}/${subnet}.2` : '',
-  });
-  await writeFile(inFolder('turnserver.conf'), config);
-  const files = ['-c', inFolder('turnserver.conf'), '--userdb', inFolder('users'), '--pidfile', inFolder('pid')];
-  await internet.start(
-    namespace,
-    ['turnserver', ...files, '--log-file', 'stdout', '--simple-log'],
-    /Total General servers/,
-  );
-  const settings = fileInManual('/etc/tabring.env, in addition').replaceAll('shop.example', router.address);
-  return Object.fromEntries([...settings.matchAll(/^(\w+)=(.*)$/gm)].map(([, name, value]) => [name, value]));
+  return startCoturn(internet, await internet.addCloudHost(), hasExternalIp);
 }
 
 async function twoHomes(internet: Internet, options?: RouterOptions): Promise<[Host, Host]> {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { Cluster } from '../support/cluster.ts';
+import { settingsInManual } from '../support/documented-configs.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
 import { pageFolder, skip } from '../support/fixtures.ts';
 import { type Host, Internet, serverAddress } from '../support/internet.ts';
@@ -54,15 +55,12 @@ test('[KEEP-8] tabs reach a keeper in a network that has only private addresses'
   await keepAndFind(internet, host, `${host.subnet}.1`);
 });
 
-test('[KEEP-8] tabs reach a keeper in a cloud, whose machine does not have its public address', async ({
+test('[KEEP-8] [HOST-21] tabs reach a keeper in a cloud, whose machine does not have its public address', async ({
   internet,
 }) => {
   const cloud = await internet.addCloudHost();
-  const stun = [process.execPath, '--import', 'tsx', 'cli/main.ts', 'serve', '--host', '0.0.0.0', '--port', `${port}`];
-  await internet.start(internet.server, stun, /Tabring introduces/);
-  await serve(internet, cloud.namespace, ['--udp-port', `${udpPort}`], {
-    TABRING_STUN: `stun:${serverAddress}:${port}`,
-  });
+  const settings = settingsInManual('in a cloud', { '203.0.113.7': cloud.router.address });
+  await serve(internet, cloud.namespace, ['--udp-port', `${udpPort}`], settings);
   await keepAndFind(
     internet,
     await internet.addHost(await internet.addRouter({ nat: 'symmetric' })),

@@ -18,3 +18,9 @@ export function withChanges(text: string, changes: Readonly<Record<string, strin
     return changed.replaceAll(from, to);
   }, text);
 }
+
+/** The variables of one of the blocks for /etc/tabring.env, by the rest of its first line. */
+export function settingsInManual(title: string, changes: Readonly<Record<string, string>>): Record<string, string> {
+  const text = withChanges(fileInManual(`/etc/tabring.env, ${title}`), changes);
+  return Object.fromEntries([...text.matchAll(/^(\w+)=(.*)$/gm)].map(([, name, value]) => [name, value]));
+}

@@ -70,12 +70,17 @@ export class Internet implements AsyncDisposable {
   }
 
   /** From now on, the server's firewall passes UDP only to these ports, and answers to its own packets. */
-  async allowUdpPorts(...ports: readonly number[]): Promise<void> {
+  allowUdpPorts(...ports: readonly number[]): Promise<void> {
+    return this.allowUdpPortsIn(this.server, ...ports);
+  }
+
+  /** The same for any machine. */
+  async allowUdpPortsIn(namespace: string, ...ports: readonly number[]): Promise<void> {
     await nft(
-      this.server,
+      namespace,
       'add table ip firewall',
       'add chain ip firewall input { type filter hook input priority 0; }',
-      `add rule ip firewall input iifname public ct state new udp dport != { ${ports.join(', ')} } drop`,
+      `add rule ip firewall input iifname != lo ct state new udp dport != { ${ports.join(', ')} } drop`,
     );
   }
 
@@ -130,6 +135,13 @@ export class Internet implements AsyncDisposable {
     return host;
   }
 
+  /** The server's machine gets a further public address, which is not the one that it sends from. */
+  async addServerAddress(): Promise<string> {
+    const address = '198.51.100.2';
+    await ip(this.server, `address add ${address}/24 dev public`);
+    return address;
+  }
+
   /** The router gets another public address, and forgets its mappings. Its devices notice nothing. */
   async renumber({ namespace, address }: Router): Promise<void> {
     const next = address.replace(/\d+$/, (last) => String(Number(last) + 100));
@@ -170,12 +182,12 @@ export class Internet implements AsyncDisposable {
     });
   }
 
-  /** Runs a program in a namespace to its end, and returns what it has printed. */
+  /** Runs a program in a namespace to its end, and returns what it has printed, and the exit code if it fails. */
   output(namespace: string, command: readonly string[], environment = {}): Promise<string> {
     return new Promise((resolve) => {
       const options = { env: { ...process.env, ...environment } };
-      execFile('ip', ['netns', 'exec', namespace, ...command], options, (_, stdout, stderr) =>
-        resolve(stdout + stderr),
+      execFile('ip', ['netns', 'exec', namespace, ...command], options, (error, stdout, stderr) =>
+        resolve(stdout + stderr + (error ? `exit ${error.code}` : '')),
       );
     });
   }

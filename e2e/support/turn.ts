@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getCertificate } from '@vitejs/plugin-basic-ssl';
-import { credentialsOf, type TurnOptions } from '../../signaling-server/turn.ts';
+import { credentialsOf, type TurnWithSecret } from '../../signaling-server/turn.ts';
 import { fileInManual, withChanges } from './documented-configs.ts';
 import { freePort } from './free-port.ts';
 
@@ -14,8 +14,8 @@ const secret = 'known to both servers';
 
 export class Turn {
   /** For a signaling server that gives credentials to tabs: by UDP alone, and by UDP, TCP and TLS. */
-  readonly options: TurnOptions;
-  readonly byAllTransports: TurnOptions;
+  readonly options: TurnWithSecret;
+  readonly byAllTransports: TurnWithSecret;
   /** The file of the relay's self-signed certificate. */
   readonly certificate: string;
   readonly #process: ChildProcess;

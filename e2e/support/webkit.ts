@@ -2,7 +2,7 @@
  * A WebKitGTK, which has Safari's engine, driven by the WebDriver protocol. It has no WebRTC, and no display is needed: it
  * gets one in memory.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -20,6 +20,19 @@ export const lackingPrograms = (): string[] =>
 async function displayOf(server: ChildProcess): Promise<string> {
   const [text] = await once(server.stdio[3] ?? server, 'data');
   return `:${String(text).trim()}`;
+}
+
+/** The processes that this one has started, directly or not. */
+function descendantsOf(ancestor: number): { pid: number; name: string }[] {
+  const listing = execFileSync('ps', ['-e', '-o', 'pid=,ppid=,comm='], { encoding: 'utf8' });
+  const all = [...listing.matchAll(/(\d+) +(\d+) (.*)/g)].map(([, pid, parent, name = '']) => ({
+    pid: Number(pid),
+    parent: Number(parent),
+    name,
+  }));
+  const below = (of: number): typeof all =>
+    all.filter(({ parent }) => parent === of).flatMap((child) => [child, ...below(child.pid)]);
+  return below(ancestor);
 }
 
 export class WebKit implements AsyncDisposable {
@@ -85,6 +98,14 @@ export class WebKit implements AsyncDisposable {
 
   toTab(handle: string): Promise<void> {
     return this.#call('POST', '/window', { handle });
+  }
+
+  /** Ends this browser's network process, which also serves IndexedDB, as iOS may do while a page is in the background. */
+  killNetworkProcess(): void {
+    const own = this.#processes.flatMap(({ pid }) => (pid === undefined ? [] : descendantsOf(pid)));
+    const found = own.find(({ name }) => name.includes('WebKitNetwork'));
+    if (found === undefined) throw new Error('this WebKit has no network process');
+    process.kill(found.pid, 'SIGKILL');
   }
 
   /** Calls the function in the page. It may use nothing from outside except these arguments. */

@@ -60,8 +60,30 @@ test('[SIG-14] a server on loopback names no STUN server, and warns if it is beh
   expect((await start({ TABRING_PROXIES: '127.0.0.1' })).notes).toContain('Set TABRING_STUN_PORT=3478');
 });
 
-test('[SIG-14] TABRING_STUN names other servers in place of this one', async () => {
-  const { url } = await start({ HOST: '0.0.0.0', TABRING_STUN: 'stun:stun.shop.example' });
+/** Linux takes all of 127.0.0.0/8 as its own, and lists only 127.0.0.1. */
+const onLinux = test.runIf(process.platform === 'linux');
+
+async function answererAt(address: string, port: number): Promise<string> {
+  const socket = await udpSocket('127.0.0.1');
+  socket.send(request(), port, address);
+  const [, sender] = await once(socket, 'message');
+  return sender.address;
+}
+
+onLinux('[SIG-19] the answer comes from the address by which the tab has reached the server', async () => {
+  const { server, stunPort } = await start({ HOST: '0.0.0.0' });
+  await welcomeOf(`http://127.0.0.2:${server.port}`);
+  for (const address of ['127.0.0.1', '127.0.0.2']) expect(await answererAt(address, stunPort)).toBe(address);
+});
+
+onLinux('[SIG-19] TABRING_UDP_HOST binds STUN to another address than HTTP', async () => {
+  const { stunPort } = await start({ TABRING_STUN_PORT: '0', TABRING_UDP_HOST: '127.0.0.3' });
+  expect(await answererAt('127.0.0.3', stunPort)).toBe('127.0.0.3');
+  expect((await start({ TABRING_STUN_PORT: '0', TABRING_UDP_HOST: '192.0.2.77' })).notes).toContain('TABRING_UDP_HOST');
+});
+
+test.for(['', '0'])('[SIG-14] TABRING_STUN replaces this server, with TABRING_STUN_PORT="%s"', async (port) => {
+  const { url } = await start({ HOST: '0.0.0.0', TABRING_STUN: 'stun:stun.shop.example', TABRING_STUN_PORT: port });
   expect(await welcomeOf(url)).toMatchObject({ iceServers: [{ urls: ['stun:stun.shop.example'] }] });
 });
 

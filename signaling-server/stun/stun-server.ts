@@ -1,15 +1,14 @@
 /**
- * The UDP sockets on which the server answers STUN binding requests ([SIG-14]). A tab behind a NAT learns its public address
+ * The server's answers to STUN binding requests ([SIG-14]). A tab behind a NAT learns its public address
  * from them; no data of a room passes here. Invariant: answers to one address are limited in rate, and the table of
  * addresses in size, since the sender of a datagram can be forged.
  */
-import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
-import { once } from 'node:events';
-import { isIPv6 } from 'node:net';
+import type { RemoteInfo, Socket } from 'node:dgram';
 import { performance } from 'node:perf_hooks';
 import { TokenBucket } from '../../src/signaling/token-bucket.ts';
 import { blockOf } from '../proxies.ts';
 import { answerBinding } from './binding.ts';
+import { UdpSockets } from './udp-sockets.ts';
 
 export interface StunLimits {
   readonly stunPerSecond: number;
@@ -20,8 +19,8 @@ export interface StunLimits {
 const addressesMax = 50_000;
 
 export class StunServer {
+  readonly sockets = new UdpSockets((socket, datagram, sender) => this.#receive(socket, datagram, sender));
   readonly #limits: StunLimits;
-  readonly #sockets: Socket[] = [];
   readonly #buckets = new Map<string, TokenBucket>();
   #answered = 0;
   #limited = 0;
@@ -30,20 +29,15 @@ export class StunServer {
     this.#limits = limits;
   }
 
-  /**
-   * Listens on the same port of each address; port 0 takes a free one. Rejects with the system's error if the first
-   * address fails. The others are optional, since many machines have no IPv6.
-   */
+  /** Listens as `UdpSockets.open` does. */
   static async start(addresses: readonly [string, ...string[]], port: number, limits: StunLimits): Promise<StunServer> {
     const server = new StunServer(limits);
-    const [first, ...others] = addresses;
-    await server.#listen(first, port);
-    await Promise.allSettled(others.map((address) => server.#listen(address, server.port)));
+    await server.sockets.open(addresses, port);
     return server;
   }
 
   get port(): number {
-    return this.#sockets[0]?.address().port ?? 0;
+    return this.sockets.port;
   }
 
   /** Lines of Prometheus text. */
@@ -56,22 +50,8 @@ export class StunServer {
     ].join('\n');
   }
 
-  async close(): Promise<void> {
-    await Promise.all(this.#sockets.splice(0).map((socket) => once(socket.close(), 'close')));
-  }
-
-  async #listen(address: string, port: number): Promise<void> {
-    const socket = createSocket(isIPv6(address) ? { type: 'udp6', ipv6Only: true } : { type: 'udp4' });
-    try {
-      await once(socket.bind(port, address), 'listening');
-    } catch (error) {
-      socket.close();
-      throw error;
-    }
-    // An answer that cannot be sent is like one that is lost: the client asks again.
-    socket.on('error', () => undefined);
-    socket.on('message', (datagram, sender) => this.#receive(socket, datagram, sender));
-    this.#sockets.push(socket);
+  close(): Promise<void> {
+    return this.sockets.close();
   }
 
   #receive(socket: Socket, datagram: Buffer, sender: RemoteInfo): void {

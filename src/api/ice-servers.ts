@@ -7,6 +7,14 @@ export function isIceServers(given: unknown): given is RTCIceServer[] {
   return Array.isArray(given) && given.every(isIceServer);
 }
 
+/** A list, or the list in the reply of a hosted TURN service, which may have a single server. Undefined if there is no sound one. */
+export function iceServersIn(given: unknown): RTCIceServer[] | undefined {
+  if (Array.isArray(given)) return isIceServers(given) ? given : undefined;
+  const { iceServers, ice_servers }: { iceServers?: unknown; ice_servers?: unknown } = Object(given);
+  const list = [iceServers ?? ice_servers].flat();
+  return isIceServers(list) ? list : undefined;
+}
+
 /** The browser's objection to these servers, which it would raise for each link. Undefined if there is none. */
 export function iceRefusal(iceServers: RTCIceServer[]): string | undefined {
   if (iceServers.length === 0 || globalThis.RTCPeerConnection === undefined) return undefined;

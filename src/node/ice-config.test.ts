@@ -22,13 +22,19 @@ test('[HOST-20] only addresses that libdatachannel can use are passed on', () =>
     'stun:b.example',
   ];
   const config = { iceServers: [{ urls, username: '1:a', credential: 'x/y' }] };
-  const usable = (last: number) => nodeIceConfig(config, { first: 1, last }, () => undefined).iceServers;
+  const usable = (last: number) => nodeIceConfig(config, { udpPorts: { first: 1, last } }, () => undefined).iceServers;
   expect(usable(2)).toEqual([
     { urls: 'turn:a.example', username: '1%3Aa', credential: 'x%2Fy' },
     expect.objectContaining({ urls: 'stun:b.example' }),
   ]);
-  expect(usable(1)).toEqual([expect.objectContaining({ urls: 'stun:b.example' })]);
+  expect(usable(1)).toEqual([{ urls: 'stun:a.example:3478' }, { urls: 'stun:b.example' }]);
 });
+
+/** The system hands out ports from 32768 on, so no other socket takes this one by chance. */
+async function freePortFrom(first: number): Promise<number> {
+  for (let port = first; port < first + 100; port += 1) if (!(await isTaken(port))) return port;
+  throw new Error(`no free UDP port from ${first} on`);
+}
 
 async function isTaken(port: number): Promise<boolean> {
   const socket = createSocket('udp4');
@@ -44,9 +50,7 @@ test('[HOST-20] a node links to two others through one UDP port, and warns once 
   onTestFinished(() => server.close());
   const link = `${server.url}/#/r/kitchen`;
   const codec = json<number>();
-  // The system hands out ports from 32768 on, so no other socket takes this one by chance.
-  let port = 20_000;
-  while (await isTaken(port)) port += 1;
+  const port = await freePortFrom(20_000);
 
   const iceServers = [{ urls: ['stun:[::1]:3478', 'turns:127.0.0.1:5349'], username: 'u', credential: 'c' }];
   await using kept = await openNode(link, { codec, iceServers, udpPorts: { first: port, last: port } });
@@ -60,4 +64,17 @@ test('[HOST-20] a node links to two others through one UDP port, and warns once 
     [expect.stringContaining('stun:[::1]:3478')],
     [expect.stringContaining('only by UDP')],
   ]);
+});
+
+test('[HOST-23] two hosts with one UDP port each link in several rooms', async () => {
+  const server = await startServer();
+  onTestFinished(() => server.close());
+  const ports = [await freePortFrom(20_100), await freePortFrom(20_200)];
+  const openings = ['kitchen', 'garden', 'cellar'].flatMap((room) =>
+    ports.map((port) => openNode(`${server.url}/#/r/${room}`, { udpPorts: { first: port, last: port } })),
+  );
+  const nodes = await Promise.all(openings);
+  onTestFinished(async () => void (await Promise.allSettled(nodes.map((node) => node.close()))));
+  const states = () => nodes.flatMap((node) => node.view().links.map(({ state }) => state));
+  await expect.poll(states).toEqual(Array(6).fill('open'));
 });

@@ -5,7 +5,8 @@
 import { WebSocket } from 'ws';
 import { UnsupportedError } from '../api/errors.ts';
 import type { Natives } from '../browser/webrtc/connection.ts';
-import { nodeIceConfig, type PortRange } from './ice-config.ts';
+import { nodeConnections } from './connections.ts';
+import type { NodeNetwork } from './ice-config.ts';
 
 const library = 'node-datachannel';
 
@@ -14,20 +15,10 @@ const closeMs = 1000;
 
 const missing = `a node outside of a browser reaches tabs by the package ${library}: run "npm install ${library}" where Tabring is installed`;
 
-/** The addresses that this process has warned of. Each connection meets them again. */
-const warned = new Set<string>();
-
-function warnOnce(url: string, reason: string): void {
-  if (warned.has(url)) return;
-  warned.add(url);
-  // The address may come from the signaling server, so it is quoted.
-  console.warn(`tabring: the ICE server ${JSON.stringify(url)} is left out: ${reason}.`);
-}
-
 /** `redirect` may change the address of each socket. */
 export async function nativesOf(
   page: URL,
-  udpPorts?: PortRange,
+  network: NodeNetwork = {},
   redirect = (address: URL) => address,
 ): Promise<Natives> {
   const { RTCPeerConnection, RTCSessionDescription, RTCIceCandidate } = await import('node-datachannel/polyfill').catch(
@@ -43,10 +34,6 @@ export async function nativesOf(
 
   /** simple-peer writes into descriptions, and passes on candidates as browsers write them. */
   class Connection extends RTCPeerConnection {
-    constructor(config: RTCConfiguration = {}) {
-      super(nodeIceConfig(config, udpPorts, warnOnce));
-    }
-
     override async createOffer(): Promise<RTCSessionDescriptionInit> {
       return plain(await super.createOffer());
     }
@@ -79,7 +66,7 @@ export async function nativesOf(
   }
 
   const natives = { WebSocket: Socket, RTCPeerConnection: Connection, RTCSessionDescription, RTCIceCandidate };
-  return natives as unknown as Natives;
+  return { ...(natives as unknown as Natives), connections: nodeConnections(network) };
 }
 
 const plain = ({ type, sdp }: RTCSessionDescriptionInit): RTCSessionDescriptionInit => ({ type, sdp: sdp ?? '' });

@@ -12,22 +12,22 @@ import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { isSealed } from '../secret/sealed-secret.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
-import type { PortRange } from './ice-config.ts';
+import type { NodeNetwork } from './ice-config.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import { nativesOf, originOf } from './natives.ts';
 import { readServer } from './server-address.ts';
 import { followServer } from './server-search.ts';
 
 /** Room, secret and signaling server are those of the link, unless they are given. */
-export interface OpenNodeOptions<T> extends Partial<Omit<StoreOptions<T>, 'room' | 'ports' | 'signaling'>> {
+export interface OpenNodeOptions<T>
+  extends Partial<Omit<StoreOptions<T>, 'room' | 'ports' | 'signaling'>>,
+    Pick<NodeNetwork, 'udpPorts' | 'udpHost' | 'publicAddress'> {
   signaling?: string | URL;
   /** How long a new node waits for the signaling server; default: for ever. */
   signalingTimeoutMs?: number;
   /** The page that the node names to the signaling server; default: that of the link. */
   origin?: string;
   storage?: StoragePort;
-  /** The UDP ports of its links, for a firewall. By default, the system chooses a port for each link. */
-  udpPorts?: PortRange;
   /**
    * By this, the signaling server recognizes the node ([SIG-4]): a node that comes back
    * without its token is refused for ten minutes. Called when the storage is open.
@@ -70,13 +70,15 @@ async function open<T>(
     signalingTimeoutMs = Number.POSITIVE_INFINITY,
     origin,
     udpPorts,
+    udpHost,
+    publicAddress,
     ...rest
   } = options;
   const from = origin === undefined ? page : new URL(origin);
   const search = { origin: originOf(from), timeoutMs: Math.min(searchMs, signalingTimeoutMs), signal: ending.signal };
   const followed = rest.signaling === undefined ? await followServer(page, search) : undefined;
   const signaling = followed?.server ?? readServer(rest.signaling);
-  const natives = await nativesOf(from, udpPorts, followed?.redirect);
+  const natives = await nativesOf(from, { udpPorts, udpHost, publicAddress }, followed?.redirect);
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // Beside a transport, the store takes a secret only to encrypt with it.

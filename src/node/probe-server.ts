@@ -6,7 +6,7 @@ import { nodeIdOf } from '../runtime/random-id.ts';
 import { type ClientMessage, parseServerMessage } from '../signaling/protocol.ts';
 
 export type Outcome =
-  | { readonly kind: 'welcome'; readonly iceServers: unknown }
+  | { readonly kind: 'welcome'; readonly iceServers: unknown; readonly hasKeeper?: boolean }
   /** The server has answered the upgrade with this HTTP status. */
   | { readonly kind: 'refused'; readonly status: number }
   /** The socket has opened, and no welcome has come. */
@@ -38,7 +38,8 @@ export async function probeServer(server: URL, { origin, timeoutMs, signal }: Pr
       });
       socket.on('message', (data) => {
         const message = parseServerMessage(data.toString());
-        if (message?.type === 'welcome') resolve({ kind: 'welcome', iceServers: message.iceServers });
+        if (message?.type === 'welcome')
+          resolve({ kind: 'welcome', iceServers: message.iceServers, hasKeeper: message.keeper !== undefined });
       });
     });
   } finally {

@@ -279,7 +279,7 @@ test('[STO-2] an opening after a loss does not wait for ever either', async () =
   write();
   await vi.advanceTimersByTimeAsync(60_000);
   expect(storage.openings).toBeGreaterThan(2);
-  expect(alarms.list().map(({ code }) => code)).toEqual(['storage-lost']);
+  expect(alarms.list()).toMatchObject([{ code: 'storage-lost', message: expect.stringMatching(/reload the page$/) }]);
   storage.bad = 'none';
   await vi.advanceTimersByTimeAsync(31_000);
   write();

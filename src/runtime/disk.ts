@@ -292,8 +292,15 @@ export class DriverDisk {
       .then((opened) => this.#validate(opened))
       .then(
         (opened) => this.#reopened(opened),
-        () => {
-          if (this.#state === 'lost') this.#retry();
+        (error: unknown) => {
+          if (this.#state !== 'lost') return;
+          // After its network process has died, an older WebKit opens no database until the page is loaded again ([STO-17]).
+          const { message } = StorageFailure.of(error);
+          this.#alarms.raise(
+            'storage-lost',
+            `the database does not open again (${message}), and this tab refuses writes: reload the page`,
+          );
+          this.#retry();
         },
       );
   }

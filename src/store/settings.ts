@@ -1,7 +1,7 @@
 /** Checks the options of `openStore`, once. All other code trusts them. */
 import type { Codec, StoreOptions } from '../api/api.ts';
 import { StorageError } from '../api/errors.ts';
-import { iceRefusal, iceServersRule, isIceServers } from '../api/ice-servers.ts';
+import { iceRefusal, iceServersIn, iceServersRule } from '../api/ice-servers.ts';
 import { NoSignalingServer } from '../api/no-signaling-server.ts';
 import { isSignal } from '../async/on-abort.ts';
 import { defaultOptions, type NodeOptions } from '../core/config.ts';
@@ -100,7 +100,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   durability: oneOf('strict', 'one-strict', 'relaxed'),
   underQuorum: oneOf('accept', 'reject'),
   iceServers: [
-    (given) => typeof given === 'function' || isIceServers(given),
+    (given) => typeof given === 'function' || iceServersIn(given) !== undefined,
     `${iceServersRule}, or a function that returns one`,
   ],
   iceTransportPolicy: oneOf('all', 'relay'),
@@ -119,7 +119,9 @@ export function asGiven<T>(options: StoreOptions<T>): StoreOptions<T> {
   checkNames('openStore: options', options, optionNames);
   const entries = optionNames.flatMap((name) => {
     const value: unknown = optionOf(options, name as keyof StoreOptions<T>);
-    return value === undefined ? [] : [[name, name === 'signaling' && value !== false ? String(value) : copied(value)]];
+    if (value === undefined) return [];
+    if (name === 'iceServers') return [[name, copied(value)]];
+    return [[name, name === 'signaling' && value !== false ? String(value) : value]];
   });
   // Without a prototype, an option that was left out is undefined, whatever scripts have added to all objects.
   const given = { __proto__: null, room: '', signaling: serverOfPage(), ...Object.fromEntries(entries) };
@@ -140,8 +142,12 @@ const inNode = '. In Node.js, import openStore from "tabring/node" instead';
 
 /** The page may change its own list, or wipe the passwords in it. The list of a framework may not be one that can be cloned. */
 function copied(value: unknown): unknown {
-  if (!isIceServers(value)) return value;
-  return value.map((server) => ({ ...server, urls: typeof server.urls === 'string' ? server.urls : [...server.urls] }));
+  const servers = iceServersIn(value);
+  if (servers === undefined) return value;
+  return servers.map((server) => ({
+    ...server,
+    urls: typeof server.urls === 'string' ? server.urls : [...server.urls],
+  }));
 }
 
 /** Throws a TypeError, as `asGiven` does, for options that do not go together. */

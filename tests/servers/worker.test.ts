@@ -30,7 +30,7 @@ function runWith({ limits = {}, origins = [], allowNoOrigin = false, stun, turn 
     TABRING_ALLOW_NO_ORIGIN: allowNoOrigin,
     TABRING_STUN: stun?.urls ?? [],
     TABRING_TURN: turn?.urls ?? [],
-    TABRING_TURN_SECRET: turn?.secret ?? '',
+    TABRING_TURN_SECRET: turn && 'secret' in turn ? turn.secret : '',
   };
   return run({ variables });
 }

@@ -82,7 +82,9 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
     'The data of this tab was deleted in this browser. The tab goes on with an empty database, and gets back what other tabs have. Check whether something is missing that only this browser had.',
   ),
   'storage-failed': msg('The database of this tab does not work. Reload the page.'),
-  'storage-lost': msg('The database of this tab is gone. The tab accepts no changes, and keeps trying to open it.'),
+  'storage-lost': msg(
+    'The database of this tab is gone. The tab accepts no changes. If this message stays, reload the page.',
+  ),
   'records-lost': msg(
     'Some data of this tab is damaged, and is skipped. It comes back from other tabs that have copies.',
   ),

@@ -6,7 +6,12 @@ import * as v from '../../schema/valibot.ts';
 import { parseJson } from '../../signaling/protocol.ts';
 
 const step = v.variant('type', [
-  v.object({ type: v.picklist(['offer', 'answer']), sdp: v.pipe(v.string(), v.maxLength(32_768)) }),
+  v.object({
+    type: v.picklist(['offer', 'answer']),
+    sdp: v.pipe(v.string(), v.maxLength(32_768)),
+    /** Set by a node outside of a browser whose links share one UDP port ([HOST-23]). */
+    hasOnePort: v.optional(v.boolean()),
+  }),
   v.object({
     type: v.literal('candidate'),
     candidate: v.object({

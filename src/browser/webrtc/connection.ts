@@ -65,11 +65,15 @@ export function webRtcConnections(
     new WebRtcConnection({ initiator, wrtc }, ice(), events, (own, peers) => gate.proof(peer, initiator, own, peers));
 }
 
-/** The globals of a browser that are used. Another host has to provide them. */
+export type Connections = typeof webRtcConnections;
+
+/** The globals of a browser that are used. Another host has to provide them, and may make its connections in its own way. */
 export type Natives = Pick<
   typeof globalThis,
   'WebSocket' | 'RTCPeerConnection' | 'RTCSessionDescription' | 'RTCIceCandidate'
->;
+> & { readonly connections?: Connections };
+
+export const connectionsOf = (natives: Natives | undefined): Connections => natives?.connections ?? webRtcConnections;
 
 type Side = Pick<DataPeerOptions, 'initiator' | 'wrtc'>;
 

@@ -3,8 +3,11 @@ import { Connectivity } from './connectivity.ts';
 
 const turn = [{ urls: 'turn:example.org', username: 'u', credential: 'c' }];
 
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+});
+afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 /** The alarm after other tabs were there for this many ms, without a link to any of them. */
 async function alarmAfter(
@@ -19,7 +22,7 @@ async function alarmAfter(
   connectivity.update(present, 0);
   connectivity.sent('candidate:1 1 udp 1 a.local 9 typ host');
   if (isAwake) connectivity.heard('');
-  vi.advanceTimersByTime(ms);
+  await vi.advanceTimersByTimeAsync(ms);
   return connectivity.alarm;
 }
 
@@ -119,10 +122,55 @@ test('[NET-6] the alarm ends with the first link, and when all others have left'
   expect(connectivity.alarm).toBeUndefined();
 });
 
-test('[NET-6] a function for ICE servers is called for each attempt', async () => {
-  const iceServers = vi.fn(() => turn);
-  const connectivity = new Connectivity({ iceServers }, () => undefined);
-  expect(await connectivity.ice()).toEqual({ iceServers: turn, iceTransportPolicy: 'all' });
-  await connectivity.ice();
-  expect(iceServers).toHaveBeenCalledTimes(2);
+describe('[NET-16] hosted TURN', () => {
+  const stun = [{ urls: 'stun:shop.example' }];
+
+  function connectivityWith(options: ConstructorParameters<typeof Connectivity>[0]): Connectivity {
+    const connectivity = new Connectivity(options, () => undefined);
+    connectivity.offer(stun);
+    return connectivity;
+  }
+
+  test('all attempts of a minute share one call', async () => {
+    const iceServers = vi.fn(async () => turn);
+    const connectivity = connectivityWith({ iceServers });
+    const config = { iceServers: turn, iceTransportPolicy: 'all' };
+    expect(await Promise.all([connectivity.ice(), connectivity.ice()])).toEqual([config, config]);
+    vi.advanceTimersByTime(59_000);
+    await connectivity.ice();
+    expect(iceServers).toHaveBeenCalledTimes(1);
+    vi.advanceTimersByTime(1000);
+    await connectivity.ice();
+    expect(iceServers).toHaveBeenCalledTimes(2);
+  });
+
+  test('while the function fails, attempts use its last answer and the servers of the introducer', async () => {
+    const iceServers = vi.fn(async (): Promise<RTCIceServer[]> => Promise.reject(new Error('no token')));
+    const connectivity = connectivityWith({ iceServers, iceTransportPolicy: 'relay' });
+    expect(await connectivity.ice()).toEqual({ iceServers: stun, iceTransportPolicy: 'relay' });
+    iceServers.mockResolvedValueOnce(turn);
+    expect((await connectivity.ice()).iceServers).toEqual(stun);
+    vi.advanceTimersByTime(5000);
+    expect((await connectivity.ice()).iceServers).toEqual(turn);
+    vi.advanceTimersByTime(60_000);
+    expect((await connectivity.ice()).iceServers).toEqual([...turn, ...stun]);
+    expect(console.warn).toHaveBeenCalledWith(expect.stringContaining('no token'));
+  });
+
+  test('an attempt does not wait for a slow function, and the next one has its answer', async () => {
+    const iceServers = () => new Promise<RTCIceServer[]>((resolve) => setTimeout(resolve, 4000, turn));
+    const connectivity = connectivityWith({ iceServers });
+    const first = connectivity.ice();
+    await vi.advanceTimersByTimeAsync(4000);
+    expect([(await first).iceServers, (await connectivity.ice()).iceServers]).toEqual([stun, turn]);
+  });
+
+  test.each([{ iceServers: turn, ttl: 86_400 }, { iceServers: turn[0] }, { ice_servers: turn }])(
+    'the reply %j is taken as it comes',
+    async (given) => {
+      const reply = JSON.parse(JSON.stringify(given));
+      for (const iceServers of [reply, () => reply])
+        expect((await connectivityWith({ iceServers }).ice()).iceServers).toEqual(turn);
+    },
+  );
 });

@@ -4,15 +4,14 @@
  */
 
 import type { StoreOptions } from '../../api/api.ts';
-import { iceRefusal, iceServersRule, isIceServers } from '../../api/ice-servers.ts';
+import { iceServersIn, isIceServers } from '../../api/ice-servers.ts';
 import { candidateTypesIn, type Diagnosis, diagnose } from './diagnosis.ts';
+import { FetchedServers } from './fetched-servers.ts';
 
 export type IceOptions = Pick<StoreOptions<unknown>, 'iceServers' | 'iceTransportPolicy'>;
 
 /** In ms. A longer time without a link is more than a slow start. */
 const patienceMs = 10_000;
-/** In ms. An attempt to connect takes no longer. */
-const silentMs = 3500;
 
 export class Connectivity {
   readonly #options: IceOptions;
@@ -20,8 +19,8 @@ export class Connectivity {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #present = 0;
   #isRaised = false;
-  /** The problem with the page's own servers when they were last asked for. */
-  #trouble: string | undefined;
+  /** Undefined unless the page gives its servers by a function. */
+  readonly #fetched: FetchedServers | undefined;
   /** The configuration of the last attempt. */
   #config: RTCConfiguration = {};
   /** The types of the candidates that were exchanged since this tab is alone. */
@@ -34,6 +33,7 @@ export class Connectivity {
   constructor(options: IceOptions, changed: () => void) {
     this.#options = options;
     this.#changed = changed;
+    if (typeof options.iceServers === 'function') this.#fetched = new FetchedServers(options.iceServers);
   }
 
   /** Takes the introducer's servers. The last sound list counts, since its credentials are the newest. */
@@ -41,26 +41,14 @@ export class Connectivity {
     if (isIceServers(servers)) this.#offered = servers;
   }
 
-  /** The configuration for one attempt. Rejects if the page gives no servers that can be used. */
+  /** The configuration for one attempt. */
   async ice(): Promise<RTCConfiguration> {
-    const { iceServers = this.#offered, iceTransportPolicy = 'all' } = this.#options;
-    const late = setTimeout(() => {
-      this.#trouble = 'it has not answered';
-    }, silentMs);
-    try {
-      const servers: unknown = typeof iceServers === 'function' ? await iceServers() : iceServers;
-      if (!isIceServers(servers)) throw new TypeError(`it must return ${iceServersRule}`);
-      const refusal = typeof iceServers === 'function' ? iceRefusal(servers) : undefined;
-      if (refusal !== undefined) throw new TypeError(refusal);
-      this.#trouble = undefined;
-      this.#config = { iceServers: [...servers], iceTransportPolicy };
-      return this.#config;
-    } catch (error) {
-      this.#trouble = error instanceof Error ? error.message : String(error);
-      throw error;
-    } finally {
-      clearTimeout(late);
-    }
+    const { iceServers: given, iceTransportPolicy = 'all' } = this.#options;
+    const iceServers = this.#fetched
+      ? await this.#fetched.servers(() => this.#offered)
+      : (iceServersIn(given) ?? this.#offered);
+    this.#config = { iceServers: [...iceServers], iceTransportPolicy };
+    return this.#config;
   }
 
   /** `present`: how many peers the introducer lists that are not cut off on purpose. `open`: how many links are open. */
@@ -102,9 +90,10 @@ export class Connectivity {
   }
 
   #diagnosis(): Diagnosis {
-    if (this.#trouble !== undefined)
+    const trouble = this.#fetched?.trouble;
+    if (trouble !== undefined)
       return {
-        cause: `iceServers() has failed (${this.#trouble})`,
+        cause: `iceServers() has failed (${trouble})`,
         fix: 'Correct the function that returns the servers',
       };
     if (!this.#hasHeard)

@@ -38,7 +38,7 @@ export class LivenessProbe {
   challenge(instance: string): void {
     if (this.#challenger === undefined) {
       const deadline = this.ping();
-      this.#timer = setTimeout(this.#onSilence, deadline - performance.now());
+      this.#timer = setTimeout(this.#onSilence, Math.max(0, deadline - performance.now()));
     }
     this.#challenger = instance;
   }

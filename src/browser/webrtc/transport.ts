@@ -15,7 +15,7 @@ import { newSecretPayload } from '../../secret/rotation.ts';
 import type { PeerName } from '../../signaling/protocol.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './channel-connection.ts';
-import { webRtcConnections } from './connection.ts';
+import { connectionsOf } from './connection.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
 import { mayStart, resumeQueued } from './dial-queue.ts';
 import { LinkCuts } from './link-cuts.ts';
@@ -171,7 +171,7 @@ export class WebRtcTransport implements SecretTransport {
     return {
       self: gate.self,
       makeConnection: this.#rendezvous.hasServer
-        ? webRtcConnections(() => this.#connectivity.ice(), gate, this.#options.natives)
+        ? connectionsOf(this.#options.natives)(() => this.#connectivity.ice(), gate, this.#options.natives)
         : channelConnections,
       paths: (to, failures) => signals.router.paths(to, failures),
       post: (to, signal, paths) => signals.post(to, signal, paths),

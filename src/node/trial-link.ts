@@ -1,0 +1,102 @@
+/**
+ * A trial: one WebRTC connection between `tabring check` and a keeper ([SIG-18]). They meet in a room of their own, which has no node
+ * and no file. The check sends one message, and the keeper returns it.
+ */
+import { randomBytes, randomUUID } from 'node:crypto';
+import { isIceServers } from '../api/ice-servers.ts';
+import { onAbort } from '../async/on-abort.ts';
+import { parseSteps, type SignalStep } from '../browser/signaling/negotiation-steps.ts';
+import { type Connection, connectionsOf, type Natives } from '../browser/webrtc/connection.ts';
+import { nodeIdOf } from '../runtime/random-id.ts';
+import { openGate } from '../secret/open-gate.ts';
+import { type ClientMessage, type PeerName, parseServerMessage } from '../signaling/protocol.ts';
+
+export const newTrialRoom = (): string => `keeper-trial-${randomUUID()}`;
+export const isTrialRoom = (name: string): boolean => /^keeper-trial-[\da-f-]{36}$/.test(name);
+
+/** Enough for many full packets: some networks pass only the small ones of a handshake. */
+const messageBytes = 16_384;
+
+export interface TrialEnd {
+  readonly natives: Natives;
+  readonly server: URL;
+  readonly room: string;
+  /** `hidden check` names none of its own addresses, like a tab whose NAT admits only answers to its own packets. */
+  readonly role: 'keeper' | 'check' | 'hidden check';
+  /** Ends the trial. */
+  readonly signal: AbortSignal;
+}
+
+export interface Trial {
+  /** The last step that was reached. `joined`: the server has welcomed this end. `met`: the other end is in the room. */
+  reached: 'nothing' | 'joined' | 'met' | 'open' | 'returned';
+  /** The candidates that the other end has named. */
+  readonly candidates: string[];
+}
+
+/** Runs one end, until the message has returned, the other end has left or the signal aborts. Never rejects. */
+export async function runTrial({ natives, server, room, role, signal }: TrialEnd): Promise<Trial> {
+  const trial: Trial = { reached: 'nothing', candidates: [] };
+  const isKeeper = role === 'keeper';
+  const gate = openGate(nodeIdOf(randomUUID()));
+  const socket = new natives.WebSocket(server);
+  const say = (message: ClientMessage): void => socket.send(JSON.stringify(message));
+  const ended = new AbortController();
+  const end = (): void => ended.abort();
+  let iceServers: RTCIceServer[] = [];
+  let connection: Connection | undefined;
+
+  function connect(peer: PeerName): Connection {
+    trial.reached = 'met';
+    const make = connectionsOf(natives)(async () => ({ iceServers }), gate, natives);
+    const events = {
+      signal(step: unknown) {
+        if (role === 'hidden check' && (step as SignalStep).type === 'candidate') return;
+        const payload = { toInstance: peer.instance, attempt: '1', data: JSON.stringify([step]) };
+        say({ type: 'signal', to: peer.id, payload });
+      },
+      open() {
+        trial.reached = 'open';
+        if (!isKeeper) connection?.send(randomBytes(messageBytes), 'control');
+      },
+      message(bytes: Uint8Array) {
+        if (isKeeper && trial.reached === 'open') connection?.send(bytes, 'control');
+        trial.reached = 'returned';
+        if (!isKeeper) end();
+        return true;
+      },
+      payload: () => false,
+      interrupted: () => undefined,
+      rejected: () => undefined,
+      closed: end,
+    };
+    return make(!isKeeper, events, peer);
+  }
+
+  function hear(text: string): void {
+    const message = parseServerMessage(text);
+    if (message?.type === 'welcome') {
+      trial.reached = 'joined';
+      if (role !== 'hidden check' && isIceServers(message.iceServers)) iceServers = message.iceServers;
+      const [peer] = message.peers;
+      if (isKeeper) return;
+      if (peer === undefined) end();
+      else connection ??= connect(peer);
+    } else if (message?.type === 'signal') {
+      const steps = parseSteps(message.payload.data) ?? [];
+      if (!isKeeper)
+        for (const step of steps) if (step.type === 'candidate') trial.candidates.push(step.candidate.candidate);
+      connection ??= connect(message.from);
+      connection.signal(steps);
+    } else if (message?.type === 'left') end();
+  }
+
+  socket.addEventListener('open', () => say({ type: 'join', room, ...gate.self }));
+  socket.addEventListener('message', ({ data }) => ended.signal.aborted || hear(String(data)));
+  socket.addEventListener('close', end);
+  await new Promise((resolve) => onAbort([signal, ended.signal], resolve));
+  end();
+  connection?.close();
+  socket.close();
+  return trial;
+}
