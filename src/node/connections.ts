@@ -38,15 +38,25 @@ export function nodeConnections(network: NodeNetwork): Connections {
     return (initiator, events, peer) => {
       let givesWay = gaveWay.delete(peer.id);
       const named = new Set<string>();
+      /** The library may report candidates before the description, and the peer would drop those. Undefined after the description. */
+      let early: SignalStep[] | undefined = [];
 
       function send(step: SignalStep): void {
-        if (step.type !== 'candidate')
-          return events.signal(hasOnePort && !(initiator && givesWay) ? { ...step, hasOnePort } : step);
-        events.signal(step);
+        if (step.type !== 'candidate') {
+          const held = early ?? [];
+          early = undefined;
+          events.signal(hasOnePort && !(initiator && givesWay) ? { ...step, hasOnePort } : step);
+          for (const candidate of held) send(candidate);
+        } else if (early !== undefined) early.push(step);
+        else for (const each of withPublic(step)) events.signal(each);
+      }
+
+      /** All host candidates of a connection have one port, so the public one is named once. */
+      function withPublic(step: Extract<SignalStep, { type: 'candidate' }>): SignalStep[] {
         const candidate = publicCandidateOf(step.candidate.candidate, network.publicAddress);
-        if (candidate === undefined || named.has(candidate)) return;
+        if (candidate === undefined || named.has(candidate)) return [step];
         named.add(candidate);
-        events.signal({ ...step, candidate: { ...step.candidate, candidate } });
+        return [step, { ...step, candidate: { ...step.candidate, candidate } }];
       }
 
       function open(): void {

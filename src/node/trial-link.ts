@@ -51,8 +51,9 @@ export async function runTrial({ natives, server, room, role, signal }: TrialEnd
     const make = connectionsOf(natives)(async () => ({ iceServers }), gate, natives);
     const events = {
       signal(step: unknown) {
-        if (role === 'hidden check' && (step as SignalStep).type === 'candidate') return;
-        const payload = { toInstance: peer.instance, attempt: '1', data: JSON.stringify([step]) };
+        const steps = role === 'hidden check' ? withoutCandidates(step as SignalStep) : [step];
+        if (steps.length === 0) return;
+        const payload = { toInstance: peer.instance, attempt: '1', data: JSON.stringify(steps) };
         say({ type: 'signal', to: peer.id, payload });
       },
       open() {
@@ -100,3 +101,9 @@ export async function runTrial({ natives, server, room, role, signal }: TrialEnd
   socket.close();
   return trial;
 }
+
+/** An offer has the candidates that were known when it was sent. */
+const withoutCandidates = (step: SignalStep): SignalStep[] =>
+  step.type === 'candidate'
+    ? []
+    : [{ ...step, sdp: step.sdp.replaceAll(/^a=(candidate:.*|end-of-candidates)\r\n/gm, '') }];
