@@ -127,26 +127,6 @@ test('[SIG-30] two WebKit tabs share a room without a server', async ({ webkit, 
   expect(await webkit.evaluate(() => tabring.view().links.map(({ state }) => state))).toEqual(['open']);
 });
 
-test('[STO-17] after its network process has died, a WebKit tab stores again or asks for a reload, and loses nothing', async ({
-  webkit,
-  address,
-}) => {
-  await webkit.goto(address);
-  await webkit.evaluate(open, 'crash');
-  await webkit.evaluate(put, 'before');
-  webkit.killNetworkProcess();
-  /** A newer WebKit opens the database again by itself. */
-  async function outcome(): Promise<string> {
-    const receipt = await tabring.put('other', 1, { signal: AbortSignal.timeout(1000) }).catch(() => undefined);
-    return tabring.view().alarms.find(({ code }) => code === 'storage-lost')?.message ?? `${receipt?.quorum}`;
-  }
-  await expect.poll(() => webkit.evaluate(outcome)).toMatch(/^met$|server lost.*: reload the page$/);
-  await webkit.goto(`${address}&reloaded`);
-  await webkit.evaluate(open, 'crash');
-  expect(await webkit.evaluate(get)).toEqual(['before']);
-  expect(await webkit.evaluate(put, 'after')).toBe('met');
-});
-
 test('[API-4] a WebKit without WebRTC says so on the page, and what to do', async ({ webkit, address }) => {
   await webkit.goto(new URL('/', address).href);
   const text = (): Promise<string> =>

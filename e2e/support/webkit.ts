@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { freePort } from './free-port.ts';
 
@@ -50,11 +50,31 @@ export class WebKit implements AsyncDisposable {
     }
   }
 
-  async #start(): Promise<void> {
+  /**
+   * Shows the page in a browser without WebDriver, which would end its session with the network process. The page must act by itself.
+   * `home`: an empty folder for the browser's data.
+   */
+  static async show(url: string, home: string): Promise<WebKit> {
+    const places = readdirSync('/usr/lib').map((name) => join('/usr/lib', name, 'webkit2gtk-4.1/MiniBrowser'));
+    const program = places.find((path) => existsSync(path));
+    if (program === undefined) throw new Error("WebKitGTK's MiniBrowser is not below /usr/lib");
+    const browser = new WebKit();
+    const folders = { HOME: home, XDG_DATA_HOME: home, XDG_CACHE_HOME: home, XDG_CONFIG_HOME: home };
+    const env = { ...(await browser.#withDisplay()), ...folders };
+    browser.#processes.push(spawn(program, [url], { env, stdio: 'ignore' }));
+    return browser;
+  }
+
+  /** Starts a display, and returns the environment that names it. */
+  async #withDisplay(): Promise<NodeJS.ProcessEnv> {
     const parameters = ['-displayfd', '3', '-screen', '0', '1024x768x24', '-nolisten', 'tcp'];
     const screen = spawn('Xvfb', parameters, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
     this.#processes.push(screen);
-    const env = { ...process.env, DISPLAY: await displayOf(screen) };
+    return { ...process.env, DISPLAY: await displayOf(screen) };
+  }
+
+  async #start(): Promise<void> {
+    const env = await this.#withDisplay();
     const port = await freePort();
     const driver = spawn('WebKitWebDriver', [`--port=${port}`, '--host=127.0.0.1'], { env, stdio: 'ignore' });
     this.#processes.push(driver);
