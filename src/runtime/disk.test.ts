@@ -272,7 +272,7 @@ test('[API-4] an opening without an answer fails after 20 s, with a named cause'
   expect(await opening).toMatch(/does not open \(no answer for 20 s\): close other tabs/);
 });
 
-test('[STO-2] an opening after a loss does not wait for ever either', async () => {
+test('[STO-2] [STO-17] an opening after a loss does not wait for ever either', async () => {
   const { storage, disk, alarms, write, ended } = await overBad();
   storage.manner = 'hang';
   storage.bad = 'all';
