@@ -4,7 +4,7 @@ import { PAGES_ASKED, STREAMS } from '../../src/core/repair/pulls.ts';
 import type { Host } from '../world/host.ts';
 import { sizeOf } from '../world/pipe.ts';
 import { Cluster, type Setup } from './cluster.ts';
-import { PrefixWatcher } from './prefix.fixture.ts';
+import { fill, holder, PrefixWatcher, trafficOf, valuesIn } from './prefix.fixture.ts';
 
 const keys = Array.from({ length: 120 }, (_, at) => `key${at}`);
 
@@ -152,5 +152,22 @@ test('[AE-11] a pull asks for no page while a watch of its node loads, and goes 
   expect(cluster.sends('pull', since)).toEqual([]);
   cluster.settle();
   expect(cluster.sends('pull', since).length).toBeGreaterThan(0);
+  expect(singleCopies(cluster, since)).toEqual([]);
+});
+
+test('[AE-13] [HOLD-8] a new owner that holds a prefix gets its values once, and sends none back', () => {
+  const cluster = new Cluster(1, { limits: { pageKeys: 4 } });
+  fill(cluster, 120);
+  cluster.put(cluster.host(0), 'other', 'tea');
+  holder(cluster, cluster.host(0)).until('live');
+  const since = cluster.world.now;
+  const newcomer = pulling(cluster);
+  holder(cluster, newcomer).until('live');
+  cluster.settle();
+  // The first pages were asked for before the hold began.
+  const early = 4 * PAGES_ASKED;
+  expect(pagedKeys(cluster, newcomer, since).length).toBeLessThanOrEqual(early + 1);
+  expect(valuesIn(trafficOf(cluster, since))).toBeLessThanOrEqual(120 + early);
+  expect([...newcomer.disk.keys()]).toHaveLength(121);
   expect(singleCopies(cluster, since)).toEqual([]);
 });

@@ -145,6 +145,7 @@ export function compose(options: NodeOptions) {
     },
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
+    completeHolds: () => holds.complete(),
   });
   const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);

@@ -351,7 +351,14 @@ export type Relayed =
   | { readonly type: 'synced'; readonly partitions: readonly Partition[] }
   // A new owner copies partitions [AE-7]. Both messages go by direct links only, since an older relay would refuse them.
   /** Asks for the next keys of these partitions. Of the first partition, the keys up to `after` have come; '' if none has. */
-  | { readonly type: 'pull'; readonly id: number; readonly partitions: readonly Partition[]; readonly after: string }
+  | {
+      readonly type: 'pull';
+      readonly id: number;
+      readonly partitions: readonly Partition[];
+      readonly after: string;
+      /** The prefixes whose keys the sender has got as a holder ([AE-13]). An earlier build sends these keys all the same. */
+      readonly except?: readonly string[];
+    }
   | {
       readonly type: 'page';
       readonly id: number;

@@ -10,11 +10,12 @@
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
-import type { Feed, Feeds } from '../prefix/feed.ts';
+import type { Feed } from '../prefix/feed.ts';
 import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
 import type { PrefixWatches } from '../prefix/prefix-watches.ts';
-import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
+import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
+import { hasValue, missingValues, type Origin, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
 import { dotsInBoth, type KeyState, lacks, partOf, type Version } from '../version/state.ts';
@@ -24,7 +25,7 @@ import type { Refills } from './refills.ts';
 export interface HoldParts {
   readonly env: Environment;
   readonly replica: Replica;
-  readonly feeds: Feeds;
+  readonly feeds: Pick<ReplicaFeeds, 'open' | 'fetched'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
   /** Merges a state into the replica, which owes it to no other node. Returns the write that stores it, if any. */
@@ -121,12 +122,14 @@ export class Hold implements ReplicaSink {
     return this.#parts.replica.state(key);
   }
 
-  take(key: string, heard: KeyState<Told>): readonly Told[] {
-    const { replica, merge } = this.#parts;
+  take(key: string, heard: KeyState<Told>, origin?: Origin): readonly Told[] {
+    const { replica, feeds, merge } = this.#parts;
     const told = replica.withoutReaped(key, heard);
     const missing = missingValues(replica.state(key), told);
     if (missing.length > 0) return missing;
+    const hasOtherNews = replica.uncommitted(key) !== undefined;
     const write = merge(key, partOf(told, told.live.filter(hasValue)));
+    if (origin === 'fetched' && write !== undefined && !hasOtherNews) feeds.fetched(key);
     if (write === undefined || !this.isViewed) return [];
     const states = this.#unsaved.get(write) ?? [];
     states.push([key, withValuesOf(told, replica.atHand(key))]);

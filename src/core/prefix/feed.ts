@@ -19,7 +19,7 @@ export interface Feed {
 export interface FeedListener {
   /**
    * These keys have changed. With none, only `isReady` or the summary may have. `held`: further keys that have changed, and that the
-   * node only holds. Their owners tell the watchers.
+   * node only holds, or has fetched as a holder. The watchers get these from other sources.
    */
   changed(keys: readonly string[], held?: readonly string[]): void;
   /** The feed has ended at a limit. */

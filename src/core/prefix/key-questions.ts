@@ -2,17 +2,17 @@
  * The keys that a watch has to ask one source for: for values that the source has only named, or since it may lack something.
  * The invariant: a state waits here until it has all its values, and holds up no state of another source.
  */
-import { sameDot } from '../ids.ts';
+import { type Dot, sameDot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
 import type { KeyQuestion } from '../prefix-messages.ts';
 import { type KeyState, merge, sizeOf } from '../version/state.ts';
-import { type Sink, withValuesOf } from './sink.ts';
+import { type Origin, type Sink, withValuesOf } from './sink.ts';
 
 export class KeyQuestions {
   readonly #sink: Sink;
-  /** The keys to ask for once, whatever comes meanwhile. */
-  readonly #toLookUp = new Set<string>();
+  /** The keys to ask for once, whatever comes meanwhile, each with the source's versions that the watcher knows as replaced. */
+  readonly #toLookUp = new Map<string, readonly Dot[]>();
   /** The source's states that wait for values. */
   readonly #incomplete = new Map<string, KeyState<Told>>();
   /** Those of them whose values this source was asked for. */
@@ -30,15 +30,15 @@ export class KeyQuestions {
     return this.#fetching.has(key);
   }
 
-  lookUp(key: string): void {
-    this.#toLookUp.add(key);
+  lookUp(key: string, replaced: readonly Dot[] = []): void {
+    this.#toLookUp.set(key, replaced);
   }
 
   /** Passes a state of the source to the sink, or keeps it. Returns the versions whose values it waits for. */
-  hear(key: string, told: KeyState<Told>): readonly Told[] {
+  hear(key: string, told: KeyState<Told>, origin?: Origin): readonly Told[] {
     const earlier = this.#incomplete.get(key);
     const state = earlier ? withValuesOf(merge(earlier, told), told.live) : told;
-    const missing = this.#sink.take(key, state);
+    const missing = this.#sink.take(key, state, origin);
     if (missing.length > 0) this.#incomplete.set(key, state);
     else this.#drop(key);
     return missing;
@@ -59,13 +59,14 @@ export class KeyQuestions {
   next(limits: Limits, isFetchedElsewhere: (key: string) => boolean): { keys: KeyQuestion[]; bytes: number } {
     const keys: KeyQuestion[] = [];
     let bytes = 0;
-    for (const key of new Set([...this.#incomplete.keys(), ...this.#toLookUp])) {
+    for (const key of new Set([...this.#incomplete.keys(), ...this.#toLookUp.keys()])) {
       if (keys.length >= limits.prefixPageKeys || bytes >= limits.prefixPageBytes) break;
       if (!this.#fetching.has(key) && isFetchedElsewhere(key)) continue;
       const missing = this.#missing(key);
       if (missing.length > 0) this.#fetching.add(key);
       else if (!this.#toLookUp.has(key)) continue;
-      keys.push([key, this.#sink.context(key).live.map(({ dot }) => dot), missing.map(({ dot }) => dot)]);
+      const known = [...this.#sink.context(key).live.map(({ dot }) => dot), ...(this.#toLookUp.get(key) ?? [])];
+      keys.push([key, known, missing.map(({ dot }) => dot)]);
       bytes += sizeOf(missing);
     }
     return { keys, bytes };

@@ -14,11 +14,11 @@ import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
 import { covers } from '../version/seen.ts';
-import { type Dotted, type KeyState, lacks, merge, nothing } from '../version/state.ts';
+import { type Dotted, type KeyState, lacks, merge, nothing, versionAt } from '../version/state.ts';
 import { differenceOf } from './buckets.ts';
 import { Comparison, type Method } from './comparison.ts';
 import { isComplete, lacksOwners, mayBeApart, missesNodes, staysComplete } from './coverage.ts';
-import type { Sink } from './sink.ts';
+import type { Origin, Sink } from './sink.ts';
 import { Source } from './source.ts';
 
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
@@ -116,7 +116,7 @@ export class PrefixWatch {
 
   changed(source: Source, message: MessageOf<'prefix-changed'>): void {
     source.changed(message);
-    this.#hear(source, message.states);
+    this.#hear(source, message.states, 'pushed');
     this.#goOn();
   }
 
@@ -126,7 +126,7 @@ export class PrefixWatch {
     if (query === undefined) return;
     if (sink.kind === 'memory' && query.kind === 'list' && source.examined?.isLasting)
       for (const state of message.states) sink.doubt(state.key, state);
-    this.#hear(source, message.states);
+    this.#hear(source, message.states, 'fetched');
     const theirs = new Map(message.states.map((state) => [state.key, state]));
     if (query.kind === 'keys') {
       for (const question of query.keys.slice(0, Math.max(1, message.next)))
@@ -144,14 +144,16 @@ export class PrefixWatch {
     this.#goOn();
   }
 
-  #hear({ questions }: Source, states: readonly KeyedState[]): void {
-    for (const { key, seen, live } of states) if (key.startsWith(this.prefix)) questions.hear(key, { seen, live });
+  #hear({ questions }: Source, states: readonly KeyedState[], origin: Origin): void {
+    for (const { key, seen, live } of states) if (key.startsWith(this.prefix)) questions.hear(key, { seen, live }, origin);
   }
 
   /** A source that has not seen a version may have it in its reaped set. So the watch asks before it refills. */
   #listed(source: Source, key: string, theirs: KeyState<Told>): void {
-    if (this.#sink.context(key).live.some(({ dot }) => !covers(theirs.seen, dot))) source.questions.lookUp(key);
-    else this.#refill(source, key, theirs);
+    const { seen, live } = this.#sink.context(key);
+    if (live.every(({ dot }) => covers(theirs.seen, dot))) return this.#refill(source, key, theirs);
+    const replaced = theirs.live.map(({ dot }) => dot).filter((dot) => covers(seen, dot) && !versionAt(live, dot));
+    source.questions.lookUp(key, replaced);
   }
 
   #lookedUp(source: Source, question: KeyQuestion, theirs: KeyState<Told>): void {

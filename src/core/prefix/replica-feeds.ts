@@ -12,6 +12,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
+import type { Entry } from '../storage.ts';
 import { lacks, nothing, type Version } from '../version/state.ts';
 import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';
@@ -41,6 +42,8 @@ export class ReplicaFeeds implements Feeds {
   readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly #isComplete: (partition: Partition) => boolean;
   readonly #indexes = new Map<string, Index>();
+  /** The entries on their way to the disk that a hold has fetched. */
+  readonly #fetched = new WeakSet<Entry>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
@@ -129,6 +132,12 @@ export class ReplicaFeeds implements Feeds {
     tell(index);
   }
 
+  /** A hold has fetched the key's present entry. If this node pushed it, a new holder would send the whole prefix back ([HOLD-8]). */
+  fetched(key: string): void {
+    const entry = this.#replica.entryOf(key);
+    if (entry) this.#fetched.add(entry);
+  }
+
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
   stored(changes: readonly StoredChange[]): void {
     for (const index of this.#indexes.values()) {
@@ -139,11 +148,12 @@ export class ReplicaFeeds implements Feeds {
         index.buckets.set(key, after);
         const state = after ?? nothing;
         // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
-        if (lacks(before, state)) (after?.heldOnly ? held : keys).push(key);
+        if (lacks(before, state)) (after && (after.heldOnly || this.#fetched.has(after)) ? held : keys).push(key);
         else if (state.live.length < before.live.length && this.#env.holds(key)) held.push(key);
       }
       if (keys.length + held.length > 0) tell(index, keys, held);
     }
+    for (const { after } of changes) if (after) this.#fetched.delete(after);
   }
 
   /** Tells the listeners if the ring, what this node lacks of it, or what it holds, has changed. */

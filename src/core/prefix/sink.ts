@@ -4,13 +4,16 @@ import type { Told } from '../message.ts';
 import { type KeyContext, type KeyState, merge, type Version, versionAt } from '../version/state.ts';
 import type { Feed } from './feed.ts';
 
+/** `pushed`: news of a write. `fetched`: the answer to a query, which other watchers can get in the same way. */
+export type Origin = 'pushed' | 'fetched';
+
 interface AnySink {
   readonly buckets: Feed['buckets'];
   /** False while the sink loads what it has. The watch has no sources meanwhile. */
   readonly isReady: boolean;
   context(key: string): KeyContext;
   /** Merges a state if it has the values of all new versions. Otherwise it changes nothing, and returns the versions without one. */
-  take(key: string, told: KeyState<Told>): readonly Told[];
+  take(key: string, told: KeyState<Told>, origin?: Origin): readonly Told[];
 }
 
 export interface MemorySink extends AnySink {

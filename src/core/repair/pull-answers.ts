@@ -42,8 +42,9 @@ export class PullAnswers {
   }
 
   /** Goes through the partitions in the asker's order, and through the keys of each in theirs, until the page is full. */
-  #select({ partitions, after: start }: MessageOf<'pull'>): Selection {
+  #select({ partitions, after: start, except = [] }: MessageOf<'pull'>): Selection {
     const { pageKeys, pageBytes } = this.#env.limits;
+    const isWanted = (key: string): boolean => !except.some((prefix) => key.startsWith(prefix));
     const keys: string[] = [];
     let looked = 0;
     let bytes = 0;
@@ -54,11 +55,11 @@ export class PullAnswers {
       // One more than fits, to notice that the partition goes on.
       for (const key of firstOf(later, pageKeys - looked + 1)) {
         const size = pagedBytes(key, this.#replica.state(key));
-        const isTooLong = size > pageBytes;
-        if (looked === pageKeys || (!isTooLong && bytes + size > pageBytes)) return { keys, done, after };
+        const isLeftOut = size > pageBytes || !isWanted(key);
+        if (looked === pageKeys || (!isLeftOut && bytes + size > pageBytes)) return { keys, done, after };
         looked += 1;
         after = key;
-        if (isTooLong) continue;
+        if (isLeftOut) continue;
         keys.push(key);
         bytes += size;
       }

@@ -54,6 +54,8 @@ interface Neighbours {
   ended(): void;
   /** Whether a prefix watch of this node is loading its keys for the first time. */
   isWatchLoading(): boolean;
+  /** The held prefixes of which this node has all that the nodes within reach have. */
+  completeHolds(): readonly string[];
 }
 
 export class Pulls {
@@ -119,7 +121,9 @@ export class Pulls {
     for (const stream of inState('due').slice(0, PAGES_ASKED - inState('asking').length)) {
       const id = this.#env.calls.nextId();
       stream.state = { kind: 'asking', id };
-      this.#env.out.send(peer, { type: 'pull', id, partitions: stream.partitions, after: stream.after });
+      const { partitions, after } = stream;
+      const except = this.#neighbours.completeHolds();
+      this.#env.out.send(peer, { type: 'pull', id, partitions, after, ...(except.length > 0 && { except }) });
     }
   }
 
