@@ -107,7 +107,7 @@ function siblingIn(text: string): Sibling | undefined {
 
 /** None if a tombstone stands beside nothing but seeds ([COLL-14]). */
 function siblingsIn(texts: readonly string[]): Sibling[] {
-  const siblings = texts.flatMap((text) => siblingIn(text) ?? []);
+  const siblings = texts.map(siblingIn).filter((sibling) => sibling !== undefined);
   return texts.includes(tombstone) && siblings.map(describedPartOf).every(isSeed) ? [] : siblings;
 }
 

@@ -35,7 +35,8 @@ function textIn(bytes: Uint8Array): string {
 
 /** A value that does not decrypt is the empty text too, so that its key does not count as deleted ([SEAL-5]). */
 export function storedItemOf(key: string, { values, dots, context, error }: KeyVersions): StoredItem {
-  const stored = { texts: values.map(textIn), dots, context };
+  // The copy of the dots has no spare room, which would take more memory than they do.
+  const stored = { texts: values.map(textIn), dots: dots.slice(), context };
   return error === undefined ? stored : storedItemIn(key, stateOf(key, stored));
 }
 

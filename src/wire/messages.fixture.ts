@@ -390,7 +390,16 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     { requiredKeys: ['type'] },
   ),
   synced: fc.record({ type: type('synced'), partitions }),
-  pull: fc.record({ type: type('pull'), id: counter, partitions, after: fc.oneof(fc.constant(''), keyArbitrary), except: fc.array(keyArbitrary, { maxLength: 3 }) }, { requiredKeys: ['type', 'id', 'partitions', 'after'] }),
+  pull: fc.record(
+    {
+      type: type('pull'),
+      id: counter,
+      partitions,
+      after: fc.oneof(fc.constant(''), keyArbitrary),
+      except: fc.array(keyArbitrary, { maxLength: 3 }),
+    },
+    { requiredKeys: ['type', 'id', 'partitions', 'after'] },
+  ),
   page: fc.record({
     type: type('page'),
     id: counter,

@@ -239,7 +239,12 @@ const direct = {
   // Of 64 keys at most, see WINDOW in comparison.ts.
   want: message('want', { id, keys: listOf(v.strictTuple([key, dots])) }),
   synced: message('synced', { partitions }),
-  pull: message('pull', { id, partitions, after: keyOrNone, except: v.exactOptional(listOf(keyOrNone, limits.heldPrefixes + limits.prefixWatches)) }),
+  pull: message('pull', {
+    id,
+    partitions,
+    after: keyOrNone,
+    except: v.exactOptional(listOf(keyOrNone, limits.heldPrefixes + limits.prefixWatches)),
+  }),
   page: message('page', {
     id,
     states: pagedStates,

@@ -8,7 +8,7 @@ import type { Feed } from '../prefix/feed.ts';
 import type { PrefixView, ViewListener, ViewStatus } from '../prefix/prefix-clients.ts';
 import { allBuckets } from '../prefix/ranges.ts';
 import { ShownKeys } from '../prefix/shown-keys.ts';
-import { withValuesOf } from '../prefix/sink.ts';
+import { hasValue, withValuesOf } from '../prefix/sink.ts';
 import type { PrefixStatus } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import { covers } from '../version/seen.ts';
@@ -110,6 +110,7 @@ export class HeldView implements PrefixView {
 
   /** A version whose value the disk has lost must not hide its siblings. */
   #withoutLost(key: string, state: KeyState<Told>): KeyState<Told> {
+    if (state.live.every(hasValue)) return state;
     const { seen } = this.#replica.state(key);
     const left = state.live.filter(({ dot, value }) => value !== undefined || covers(seen, dot));
     return left.length > 0 ? partOf(state, left) : state;

@@ -74,8 +74,7 @@ export class Buckets {
   readonly #hashes = new Map<number, Map<string, Hashes>>();
 
   /** Without a state, the key is removed. */
-  set(key: string, state: KeyContext | undefined): void {
-    const bucket = bucketOf(key);
+  set(key: string, state: KeyContext | undefined, bucket = bucketOf(key)): void {
     const hashes = this.#hashes.get(bucket) ?? new Map<string, Hashes>();
     const before = hashes.get(key) ?? noHashes;
     const after = state ? hashesOf(key, state) : noHashes;

@@ -145,13 +145,15 @@ export class PrefixWatch {
   }
 
   #hear({ questions }: Source, states: readonly KeyedState[], origin: Origin): void {
-    for (const { key, seen, live } of states) if (key.startsWith(this.prefix)) questions.hear(key, { seen, live }, origin);
+    for (const { key, seen, live } of states)
+      if (key.startsWith(this.prefix)) questions.hear(key, { seen, live }, origin);
   }
 
   /** A source that has not seen a version may have it in its reaped set. So the watch asks before it refills. */
   #listed(source: Source, key: string, theirs: KeyState<Told>): void {
     const { seen, live } = this.#sink.context(key);
-    if (live.every(({ dot }) => covers(theirs.seen, dot))) return this.#refill(source, key, theirs);
+    const isAhead = live.some(({ dot }) => !covers(theirs.seen, dot));
+    if (!isAhead) return this.#refill(source, key, theirs);
     const replaced = theirs.live.map(({ dot }) => dot).filter((dot) => covers(seen, dot) && !versionAt(live, dot));
     source.questions.lookUp(key, replaced);
   }

@@ -6,7 +6,7 @@ import type { NodeId, Partition } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { BucketRange } from '../prefix-messages.ts';
 import type { Ring } from '../ring/fold.ts';
-import { partitionOf, positionOf } from '../ring/position.ts';
+import { bucketAt, positionOf } from '../ring/position.ts';
 import { partitionsOf } from '../ring/preference.ts';
 
 export const BUCKETS = limits.partitionsMax;
@@ -16,7 +16,7 @@ export const allBuckets: readonly BucketRange[] = [[0, BUCKETS]];
 /** A range that differs is split into so many. Three splits lead from all buckets to a single one. */
 const FAN_OUT = 16;
 
-export const bucketOf = (key: string): number => partitionOf(positionOf(key), BUCKETS);
+export const bucketOf = (key: string): number => bucketAt(positionOf(key));
 
 export function rangeOf(partition: Partition, partitions: number): BucketRange {
   const width = BUCKETS / partitions;

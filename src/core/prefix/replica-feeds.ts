@@ -17,6 +17,7 @@ import { lacks, nothing, type Version } from '../version/state.ts';
 import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
+import { hasValue } from './sink.ts';
 
 /** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
 const INDEXED_COST = 1 / 4;
@@ -118,10 +119,10 @@ export class ReplicaFeeds implements Feeds {
 
   *#indexAll(index: Index): SlicedWork {
     let cost = 0;
-    for (const key of this.#replica.names()) {
+    for (const [key, { bucket }] of this.#replica.keys()) {
       if (index !== this.#indexes.get(index.prefix)) return;
       const isOfPrefix = key.startsWith(index.prefix);
-      if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key));
+      if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key), bucket);
       cost += isOfPrefix ? INDEXED_COST : SKIPPED_COST;
       if (cost < 1) continue;
       cost = 0;
@@ -145,7 +146,7 @@ export class ReplicaFeeds implements Feeds {
       const held: string[] = [];
       for (const { key, before = nothing, after } of changes) {
         if (!key.startsWith(index.prefix)) continue;
-        index.buckets.set(key, after);
+        index.buckets.set(key, after, this.#replica.place(key).bucket);
         const state = after ?? nothing;
         // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
         if (lacks(before, state)) (after && (after.heldOnly || this.#fetched.has(after)) ? held : keys).push(key);
@@ -171,11 +172,12 @@ export class ReplicaFeeds implements Feeds {
   }
 
   #read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void {
-    const atHand = versions.flatMap((version) => {
+    const atHand = versions.map((version): Told => {
+      const { dot, size, time } = version;
       const value = this.#replica.storedValue(key, version);
-      return value ? [{ ...version, value }] : [];
+      return value ? { dot, size, time, value } : { dot, size, time };
     });
-    if (atHand.length === versions.length) then(atHand);
+    if (atHand.every(hasValue)) then(atHand);
     else this.#values.read(key, versions, then);
   }
 }

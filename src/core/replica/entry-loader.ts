@@ -8,6 +8,7 @@ import type { Environment } from '../environment.ts';
 import { dotName } from '../ids.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Opened, OpenedEntry, StoredEntries } from '../storage.ts';
+import { compacted } from '../version/state.ts';
 import type { Replica } from './replica.ts';
 
 export class EntryLoader {
@@ -66,7 +67,7 @@ export class EntryLoader {
   }
 
   #load(key: string, { preloaded, ...entry }: OpenedEntry): void {
-    this.#replica.load(key, entry);
+    this.#replica.load(key, Object.assign(entry, compacted(entry)));
     for (const { dot, size } of entry.live) {
       const value = preloaded?.get(dotName(dot));
       if (value?.length === size) this.#replica.cache(key, dot, value);

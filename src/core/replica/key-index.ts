@@ -14,18 +14,22 @@ import { assert } from '../assert.ts';
 import { type Dot, dotName, type Partition, sameDot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
-import { leafOf, partitionOf, positionOf } from '../ring/position.ts';
+import { bucketAt, leafOf, partitionOf, positionOf } from '../ring/position.ts';
 import type { Entry } from '../storage.ts';
 import { textOf, type Version, type VersionMetadata, versionAt } from '../version/state.ts';
 import { HintIndex } from './hint-index.ts';
 import { MerkleForest } from './merkle.ts';
 import { ValueCache } from './values.ts';
 
-/** An entry, and its place in the Merkle tree. */
-export interface IndexedKey {
-  readonly entry: Entry;
+/** The place of a key in the Merkle tree, and among the buckets of a prefix. */
+interface Place {
   readonly partition: Partition;
   readonly leaf: number;
+  readonly bucket: number;
+}
+
+export interface IndexedKey extends Place {
+  readonly entry: Entry;
 }
 
 /** Keys with too many siblings or remembered writers, and how many they have. */
@@ -132,11 +136,11 @@ export class KeyIndex {
     return this.#index.size === 0;
   }
 
-  place(key: string): { partition: Partition; leaf: number } {
+  place(key: string): Place {
     const held = this.#index.get(key);
     if (held) return held;
     const position = positionOf(key);
-    return { partition: partitionOf(position, this.#partitions), leaf: leafOf(position) };
+    return { partition: partitionOf(position, this.#partitions), leaf: leafOf(position), bucket: bucketAt(position) };
   }
 
   held(key: string): IndexedKey | undefined {
@@ -308,9 +312,9 @@ export class KeyIndex {
 
   #set(key: string, entry: Entry | undefined): void {
     const before = this.entryOf(key);
-    const { partition, leaf } = this.place(key);
+    const { partition, leaf, bucket } = this.place(key);
     this.#uncounted += Number(isUncounted(entry)) - Number(isUncounted(before));
-    if (entry) this.#index.set(key, { entry, partition, leaf });
+    if (entry) this.#index.set(key, { entry, partition, leaf, bucket });
     else this.#index.delete(key);
     if (entry?.heldOnly) this.heldOnly.add(key);
     else this.heldOnly.delete(key);

@@ -7,7 +7,15 @@ import { type Limits, limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
 import type { Entry } from '../storage.ts';
 import { includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
-import { type KeyState, metadataOf, nothing, type Version, type VersionMetadata, versionAt } from '../version/state.ts';
+import {
+  compacted,
+  type KeyState,
+  metadataOf,
+  nothing,
+  type Version,
+  type VersionMetadata,
+  versionAt,
+} from '../version/state.ts';
 import { mergeDated, remembered } from '../version/writer-limit.ts';
 import { KeyIndex } from './key-index.ts';
 import { Losses } from './losses.ts';
@@ -141,9 +149,10 @@ export class Replica extends KeyIndex {
       const write = reaping ?? this.committing(key, strict);
       return confirm && write === undefined ? this.apply(key, before, [], strict) : write;
     }
-    const isSame = before?.live === merged.live;
-    const own = isSame ? before.live : merged.live.map((version) => ownOf(before, version));
     const serial = this.serials?.serialAfter(key, before, merged.seen, seen);
+    if (before === undefined)
+      return this.apply(key, withSerial({ ...compacted(merged), ...role }, serial), live, strict);
+    const own = before.live === merged.live ? before.live : merged.live.map((version) => ownOf(before, version));
     return this.apply(key, withSerial({ seen: merged.seen, live: own, ...role }, serial), live, strict);
   }
 
@@ -329,8 +338,8 @@ export class Replica extends KeyIndex {
 }
 
 /** A known version stays the same object. A new one is kept without its value. */
-const ownOf = (before: Entry | undefined, version: VersionMetadata): VersionMetadata =>
-  before && versionAt(before.live, version.dot) === version ? version : metadataOf(version);
+const ownOf = (before: Entry, version: VersionMetadata): VersionMetadata =>
+  versionAt(before.live, version.dot) === version ? version : metadataOf(version);
 
 /** Bytes that a version takes in a message beside its value, at most. */
 const metadataBytes = 64;

@@ -1,6 +1,7 @@
 /** Where a key is on the ring ([KEY-2]): MD5 of its UTF-8 bytes, 128 bits as 32 hex digits. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Partition } from '../ids.ts';
+import { limits } from '../limits.ts';
 import { md5Of } from '../utf8.ts';
 
 /** A request needs the position of its key several times. */
@@ -20,6 +21,9 @@ export function positionOf(key: string): string {
 export function partitionOf(position: string, partitions: number): Partition {
   return Math.floor(Number.parseInt(position.slice(0, 8), 16) / (2 ** 32 / partitions));
 }
+
+/** The bucket of a prefix watch: the partition in a ring with the most partitions. */
+export const bucketAt = (position: string): number => partitionOf(position, limits.partitionsMax);
 
 /** The leaf of the partition's Merkle tree: the last byte, which no partition depends on. */
 export function leafOf(position: string): number {

@@ -44,6 +44,12 @@ export const metadataOf = ({ dot, size, time }: VersionMetadata): VersionMetadat
 
 export const contextOf = ({ seen, live }: KeyContext): KeyContext => ({ seen, live: live.map(({ dot }) => ({ dot })) });
 
+/** An equal state for keeping: an array that has grown by `push`, as in a decoder, reserves room for 17 items. */
+export const compacted = ({ seen, live }: KeyState): KeyState => ({
+  seen: seen.map(([actor, at, spans]) => [actor, at, spans.slice()]),
+  live: live.map(({ dot, size, time }) => ({ dot: [dot[0], dot[1]], size, time })),
+});
+
 /** The version with this dot. */
 export function versionAt<T extends Dotted>(versions: readonly T[], dot: Dot): T | undefined {
   const found = versions[placeIn(versions, (version) => compareDots(version.dot, dot) < 0)];
@@ -53,6 +59,8 @@ export function versionAt<T extends Dotted>(versions: readonly T[], dot: Dot): T
 /** The union of both; `a` itself if `b` brings no news. If both have a version, the result has `a`'s object. */
 export function merge<T extends Dotted>(a: KeyState<T>, b: KeyState<T>): KeyState<T> {
   if (a === b) return a;
+  // Most merges of a node that loads its keys are of this kind.
+  if (a === nothing && b.seen.length > 0) return { seen: b.seen, live: b.live };
   const seen = joinSeen(a.seen, b.seen);
   const live: T[] = [];
   // Both lists are sorted by dot. A version that only one side has stays, unless the other side has seen and dropped it.
