@@ -4,7 +4,8 @@
  * beside other stores, see peers/contest.ts.
  *
  *   --only NAMES     some of: requests; the works seen, arrive, bulk, cut, outage, edit, items-500, items-1000,
- *                    items-10000, keystroke, text-100k, text-5m, keystrokes-100k; the stores floor, y-webrtc, tabring, beside
+ *                    items-10000, add, visit, 3x300, 5x500, 8x500, 5x1000, keystroke, text-100k, text-5m, keystrokes-100k;
+ *                    the stores floor, y-webrtc, 1.0.0, tabring, beside
  *   --times N        how often each store does each work
  *   --built          takes the packages in lib/ as they are, instead of building them
  *   --page FOLDER    measures the requests of the page that was built there, instead of building it
@@ -39,7 +40,7 @@ const inFlight = 32;
 /** No round begins after this time. */
 const layoutMs = 14_000;
 const runMs = 240_000;
-const contestMs = 900_000;
+const contestMs = 2_400_000;
 /** Requests of each kind before the measurement. After some hundred, the page's compiler is still at work. */
 const warming = 3000;
 

@@ -81,7 +81,7 @@ export async function openLoop(pages: readonly Page[], load: Load, restMs = 0): 
 }
 
 /** In a page. */
-async function ask({ rate, puts, seconds, bare }: Load): Promise<Answers> {
+export async function ask({ rate, puts, seconds, bare }: Load): Promise<Answers> {
   const answers = { get: [] as number[], put: [] as number[], inTime: 0, failed: {} as Record<string, number> };
   const start = performance.now();
   const end = start + seconds * 1000;

@@ -1,16 +1,18 @@
 /**
- * Tabring beside its floor and beside y-webrtc: the same works in the same browser, in turns. Each tab is a device of
- * its own.
+ * Tabring beside its floor, y-webrtc and its release 1.0.0: the same works in the same browser, in turns. Each tab is a
+ * device of its own, except under load.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
+import { recorded } from '../../e2e/builds/other-builds.ts';
 import { startServer } from '../../signaling-server/server.ts';
 import { quantiles, row } from '../figures.ts';
 import { Devices } from './devices.ts';
 import { listWorks } from './list-works.ts';
+import { loadWorks } from './load-works.ts';
 import { servePages, serveTopics } from './servers.ts';
 import { textWorks } from './text-works.ts';
 import { type Work, works } from './works.ts';
@@ -23,6 +25,8 @@ interface Store {
   readonly scripts: Partial<Record<Work['page'], string>>;
   /** For Tabring: the checkout whose package is built and measured. */
   readonly checkout?: string;
+  /** For an earlier release of Tabring: its library in e2e/builds. */
+  readonly release?: string;
   readonly keys: number;
 }
 
@@ -42,14 +46,18 @@ export interface ContestOptions {
   readonly measured: (line: string) => void;
 }
 
+const tabringScripts = {
+  keys: 'tabring.ts',
+  list: 'tabring-list.ts',
+  load: 'tabring-load.ts',
+  visit: 'tabring-visit.ts',
+};
+
 function tabringIn(name: string, checkout: string): Store {
   const hasCollections = existsSync(join(checkout, 'src/collection'));
   const hasProvider = existsSync(join(checkout, 'src/yjs'));
-  const scripts = {
-    keys: 'tabring.ts',
-    ...(hasCollections && { list: 'tabring-list.ts' }),
-    ...(hasProvider && { text: 'tabring-text.ts' }),
-  };
+  const { keys, load } = tabringScripts;
+  const scripts = { keys, load, ...(hasCollections && tabringScripts), ...(hasProvider && { text: 'tabring-text.ts' }) };
   return { name, scripts, checkout, keys: 1000 };
 }
 
@@ -57,25 +65,28 @@ const storesOf = (beside: string | undefined): Store[] => [
   { name: 'floor', scripts: { keys: 'floor.ts' }, keys: 1000 },
   // It sends a newcomer all keys in one message, and 1,000 of them are more than a channel takes.
   { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts', text: 'y-webrtc-text.ts' }, keys: 500 },
+  { name: '1.0.0', scripts: tabringScripts, release: 'tabring-1.0.0', keys: 1000 },
   tabringIn('tabring', resolve(here, '../..')),
   ...(beside === undefined ? [] : [tabringIn('beside', resolve(beside))]),
 ];
 
 /** The files of a store's pages, by their paths. Each page is bundled by itself, so that it loads only what it uses. */
-async function filesOf({ name, scripts, checkout }: Store): Promise<[string, Uint8Array][]> {
+async function filesOf({ name, scripts, checkout, release }: Store): Promise<[string, Uint8Array][]> {
   const built = (file: string): string => join(checkout ?? '', 'lib/src', file);
-  const ofCheckout: Plugin = {
-    name: 'checkout',
-    setup: ({ onResolve }) =>
-      onResolve({ filter: /\/src\/(yjs\/)?index\.ts$/ }, ({ path }) => ({
-        path: built(path.includes('/yjs/') ? 'yjs/index.js' : 'index.js'),
-      })),
+  const library: Plugin = {
+    name: 'library',
+    setup({ onResolve, onLoad }) {
+      const place = release ? { path: release, namespace: 'release' } : { path: built('index.js') };
+      onResolve({ filter: /\/src\/index\.ts$/ }, () => place);
+      onResolve({ filter: /\/src\/yjs\/index\.ts$/ }, () => ({ path: built('yjs/index.js') }));
+      onLoad({ filter: /./, namespace: 'release' }, async ({ path }) => ({ contents: await recorded(path) }));
+    },
   };
   const files: [string, Uint8Array][] = [];
   for (const [page, script] of Object.entries(scripts)) {
     const { outputFiles } = await build({
       entryPoints: { main: join(here, script), ...(checkout && { 'clock-worker': built('browser/clock-worker.js') }) },
-      ...(checkout && { plugins: [ofCheckout] }),
+      plugins: [library],
       outdir: `/${name}/${page}`,
       write: false,
       bundle: true,
@@ -109,11 +120,12 @@ export async function contest(folder: string, options: ContestOptions): Promise<
   const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
   try {
-    for (const [, work] of chosen(Object.entries({ ...works, ...listWorks, ...textWorks }), ([name]) => name, only)) {
+    const all = Object.entries({ ...works, ...listWorks, ...loadWorks, ...textWorks });
+    for (const [, work] of chosen(all, ([name]) => name, only)) {
       const round = stores.filter((store) => takesPart(store, work));
-      for (const { name, checkout, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
+      for (const { name, checkout, release, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {
         await using devices = new Devices(folder, `${origin}/${name}/${work.page}/`);
-        const rows = await work.run({ devices, port: (checkout ? signaling : topics).port, keys });
+        const rows = await work.run({ devices, port: (checkout || release ? signaling : topics).port, keys });
         for (const [title, figure] of Object.entries(rows)) {
           results[title] = { ...results[title], [name]: [...(results[title]?.[name] ?? []), figure] };
           measured(`${name}: ${title}: ${cellOf(figure)}`);

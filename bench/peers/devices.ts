@@ -39,8 +39,8 @@ export class Devices implements AsyncDisposable {
   }
 
   /** Loads the measured page in a tab that shows another one. */
-  async load<A extends Arrival = Arrival>(page: Page, visit: Visit): Promise<A> {
-    await page.waitForTimeout(settleMs);
+  async load<A extends Arrival = Arrival>(page: Page, visit: Visit, waitMs = settleMs): Promise<A> {
+    await page.waitForTimeout(waitMs);
     // The page reports by itself: a request to a page that has just begun would delay it.
     const [told] = await Promise.all([
       page.waitForEvent('console', { predicate: (line) => line.text().startsWith('{"script":'), timeout: arrivalMs }),
@@ -55,6 +55,18 @@ export class Devices implements AsyncDisposable {
     while (pages.length < count) pages.push((await this.open(visit, pages.length % 2)).page);
     for (const page of pages)
       await page.waitForFunction((others) => wires.count() >= others, count - 1, { polling: 50 });
+    return pages;
+  }
+
+  /** Opens so many tabs in one browser. */
+  async ofOneProfile(visit: Visit, count: number): Promise<Page[]> {
+    const { page: first } = await this.open(visit);
+    const pages = [first];
+    while (pages.length < count) {
+      const page = await first.context().newPage();
+      await this.load(page, visit, 0);
+      pages.push(page);
+    }
     return pages;
   }
 

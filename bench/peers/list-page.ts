@@ -21,8 +21,8 @@ declare global {
   /** Of `measureList`. */
   var todos: {
     readonly list: List;
-    /** Adds so many items. Their ids are the numbers from 0. */
-    fill(count: number): Promise<void>;
+    /** Adds so many items. Their ids are the numbers from `first`, or from 0. */
+    fill(count: number, first?: number): Promise<void>;
     /** Resolves with true at the change after which `isSo` holds, or with false after `patienceMs`. */
     until(isSo: () => boolean): Promise<boolean>;
   };
@@ -35,9 +35,9 @@ const batch = 250;
 /** 40 random characters. */
 const newTitle = (): string => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(30))));
 
-async function fill(list: List, count: number): Promise<void> {
+async function fill(list: List, count: number, first: number): Promise<void> {
   for (let from = 0; from < count; from += batch) {
-    const ids = Array.from({ length: Math.min(batch, count - from) }, (_, at) => `${from + at}`);
+    const ids = Array.from({ length: Math.min(batch, count - from) }, (_, at) => `${first + from + at}`);
     await list.add(ids.map((id) => [id, { title: newTitle(), done: false, likes: 0 }]));
   }
 }
@@ -63,6 +63,6 @@ export async function measureList(open: ListContender): Promise<void> {
   });
   const isShown = (await until(() => list.size() >= keys)) && list.items().length >= keys;
   const all = isShown ? performance.now() : null;
-  globalThis.todos = { list, fill: (count) => fill(list, count), until };
+  globalThis.todos = { list, fill: (count, first = 0) => fill(list, count, first), until };
   console.log(JSON.stringify({ script, all } satisfies Arrival));
 }

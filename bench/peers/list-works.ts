@@ -8,6 +8,8 @@ import { type Entrant, newRoom, type Rows, type Work } from './works.ts';
 const rallies = { warming: 50, measured: 150 };
 /** The items that change while a tab is away. */
 const changes = 10;
+/** The additions of one measurement. */
+const additions = 50;
 /** In ms. Within this time a store has written its last changes to the disk, and has ended its repairs. */
 const restMs = 1500;
 
@@ -91,9 +93,50 @@ const items =
     };
   };
 
+/** The processor time of the page's thread, in ms, for one of several additions. */
+async function additionMs(page: Page, first: number, isRead: boolean): Promise<number> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const add = async ([first, count, isRead]: readonly [number, number, boolean]): Promise<void> => {
+    for (let at = 0; at < count; at++) {
+      await todos.fill(1, first + at);
+      if (isRead) todos.list.size();
+    }
+  };
+  await page.evaluate(add, [first, additions, isRead] as const);
+  const { metrics } = await session.send('Performance.getMetrics');
+  await session.detach();
+  return (1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN)) / additions;
+}
+
+/** A lone tab with a subscriber adds items to a short list, and to one that is nearly as long as a collection may be. */
+async function add({ devices, port }: Entrant): Promise<Rows> {
+  const { page } = await devices.open(newRoom(port));
+  const rows: Record<string, number> = {};
+  let size = 0;
+  for (const count of [1000, 50_000]) {
+    const filled = count - 2 * additions;
+    await page.evaluate(([more, first]) => todos.fill(more, first), [filled - size, size] as const);
+    await sleep(restMs);
+    const of = `${count.toLocaleString('en')} items: one addition`;
+    rows[`${of}, ms`] = await additionMs(page, filled, false);
+    rows[`${of} and a look at the list, ms`] = await additionMs(page, filled + additions, true);
+    size = count;
+  }
+  return rows;
+}
+
+/** tabring-visit.ts does the work. */
+async function visit({ devices, port }: Entrant): Promise<Rows> {
+  const { arrival } = await devices.open(newRoom(port));
+  return { 'an offline edit is kept, ms after a link with 100 ms round trips': msOf(arrival) };
+}
+
 export const listWorks: Readonly<Record<string, Work>> = {
   edit: { page: 'list', run: edit, times: 1 },
   'items-500': { page: 'list', run: items(500), times: 3 },
   'items-1000': { page: 'list', run: items(1000), times: 3 },
   'items-10000': { page: 'list', run: items(10_000), times: 1 },
+  add: { page: 'list', run: add, times: 1 },
+  visit: { page: 'visit', run: visit, times: 1 },
 };
