@@ -57,7 +57,12 @@ function tabringIn(name: string, checkout: string): Store {
   const hasCollections = existsSync(join(checkout, 'src/collection'));
   const hasProvider = existsSync(join(checkout, 'src/yjs'));
   const { keys, load } = tabringScripts;
-  const scripts = { keys, load, ...(hasCollections && tabringScripts), ...(hasProvider && { text: 'tabring-text.ts' }) };
+  const scripts = {
+    keys,
+    load,
+    ...(hasCollections && tabringScripts),
+    ...(hasProvider && { text: 'tabring-text.ts' }),
+  };
   return { name, scripts, checkout, keys: 1000 };
 }
 
