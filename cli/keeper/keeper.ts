@@ -10,7 +10,7 @@ import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { isTrialRoom } from '../../src/node/trial-link.ts';
 import { isSecret } from '../../src/secret/keys.ts';
 import type { KeepAnswer, KeepRequest } from '../../src/signaling/protocol.ts';
-import { refusalError } from '../../src/store/keeper-errors.ts';
+import { keepError, refusalError } from '../../src/store/keeper-errors.ts';
 import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
@@ -116,17 +116,18 @@ export class Keeper implements KeeperPort {
 
   keep(name: string, request: KeepRequest, address: string): KeepAnswer {
     const answer = this.#keep(name, request, address);
+    if (answer.overflows) this.#logRefusal('too-large', keepError('too-large'));
     if (answer.refusal === undefined) return answer;
     this.#countRefusal(answer.refusal);
-    this.#logRefusal(answer.refusal);
+    this.#logRefusal(answer.refusal, refusalError(answer.refusal));
     return answer;
   }
 
   /** Tabs ask again and again, so each reason gets a line only now and then ([SYNC-9]). */
-  #logRefusal(reason: string): void {
+  #logRefusal(reason: string, { message }: Error): void {
     if (Date.now() - (this.#loggedAt.get(reason) ?? 0) < refusalLogMs) return;
     this.#loggedAt.set(reason, Date.now());
-    const line = `the keeper has refused a room (${reason}): ${refusalError(reason).message}`;
+    const line = `the keeper has refused a room (${reason}): ${message}`;
     console.log(printable(`${new Date().toISOString()} ${line}`));
   }
 

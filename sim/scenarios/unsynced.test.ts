@@ -102,6 +102,19 @@ test('[SYNC-3] a put that other devices have waits for the keeper, also at a wri
   untilSynced(writer, 30_000);
 });
 
+test('[SYNC-5] tabs of one device hear of a key once from its writer, and ask nothing more at rest', () => {
+  const { cluster, unsynced } = room(6, { zones: 1 });
+  const [writer = cluster.host(0)] = cluster.owners('cart');
+  cluster.put(writer, 'cart', 'tea');
+  cluster.wait(20_000);
+  expect(cluster.hosts.map(unsynced)).toEqual(cluster.hosts.map(() => ['cart']));
+  const questions = cluster.sends('unsynced').length;
+  cluster.put(writer, 'list', 'tea');
+  cluster.wait(20_000);
+  // Each owner may also ask the writer about its copy.
+  expect(cluster.sends('unsynced').length - questions).toBeLessThanOrEqual(5 + 3);
+});
+
 test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets another one', () => {
   const { cluster, world, unsynced, untilSynced, start } = room(1, { syncedBy: 'keeper' });
   const tab = cluster.host(0);

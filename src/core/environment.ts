@@ -40,7 +40,10 @@ export interface Sources {
     partitionsOutsideTrees(): Iterable<Partition>;
   };
   readonly holds: { prefixOf(key: string): string | undefined; isHandedOver(): boolean };
-  readonly unsynced: { committed(node: NodeId, key: string, seen: Seen): void };
+  readonly unsynced: {
+    committed(node: NodeId, key: string, seen: Seen): void;
+    copied(key: string, seen: Seen, acks: readonly NodeId[]): void;
+  };
   readonly crowd: {
     readonly isOn: boolean;
     readonly isVisitor: boolean;
@@ -112,6 +115,11 @@ export class Environment {
   /** A node has acked these writes of the key, which may make them synced ([SYNC-4]). */
   committed(node: NodeId, key: string, seen: Seen): void {
     this.#sources.unsynced.committed(node, key, seen);
+  }
+
+  /** The client's copy of an earlier write has these acks. It is a write of this device, like any other ([SYNC-1]). */
+  copied(key: string, seen: Seen, acks: readonly NodeId[]): void {
+    this.#sources.unsynced.copied(key, seen, acks);
   }
 
   get ring(): Ring {

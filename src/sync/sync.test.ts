@@ -242,6 +242,21 @@ describe('with a keeper', () => {
     expect(server.tokens.length).toBe(asked);
   });
 
+  test('[SYNC-3] an import waits for the keeper, also in a tab that stores nothing', async () => {
+    const elsewhere = await open(new MemoryHub());
+    await within(elsewhere.put('cart', ['tea']));
+    const copy = await within(elsewhere.getCopy('cart'));
+    const server = new Server();
+    await server.tab({ keep: true });
+    const script = await server.tab({ keep: true, join: 'visit' });
+    await until(() => stateOf(script).keeper === 'connected');
+    await server.stop();
+    await within(script.putCopy('cart', copy));
+    expect([keysOf(script), script.view().keys]).toEqual([['cart'], 0]);
+    server.isUp = true;
+    await synced(script);
+  });
+
   test('[SYNC-6] if the keeper has lost its folder, all keys are unsynced until the new one has them', async () => {
     const server = new Server();
     const ann = await server.tab({ keep: true });

@@ -216,6 +216,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(sync.snapshot()).toMatchObject({ saved: 'server', reach: 'keeper' });
     await tab.put('film', 'x'.repeat(200_000));
     await expect.poll(sync.snapshot, patience).toMatchObject({ saved: 'device', unsynced: 1, keeper: 'full' });
+    await expect.poll(() => server.log, patience).toContain('has refused a room (too-large)');
     await tab.delete('film');
     await expect.poll(sync.snapshot, patience).toMatchObject({ saved: 'server', keeper: 'connected' });
   });

@@ -376,6 +376,7 @@ export class Puts implements CallOwner {
     // With more writers than the owners have kept, the next put would take a second round trip ([VER-9]).
     const context = contextOf(withLastWriters(write, this.#env.limits.writersMax));
     const outcome = { ok: true, context, acks, hinted, quorum, durable, needed, ...kept } as const;
+    if (put.reason === 'repair') this.#env.copied(put.key, write.seen, acks);
     // Owners may store a copied write under another name ([REAP-5]).
     if (put.reason === 'put') this.succeed(put, outcome);
     else this.#reply(client, outcome);

@@ -92,7 +92,8 @@ export class Confirmations {
         this.#answer(peer, confirmed.slice(at, at + env.limits.pageKeys));
       const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), until: 0, roundAt: 0, rounds: 0 };
       this.#peers.set(peer, asking);
-      if (devices.answers(peer)) for (const key of grown) asking.queue.add(key);
+      for (const key of devices.answers(peer) ? grown : [])
+        if (!isTab || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
       this.#ask(peer, asking);
     }
     grown.clear();
@@ -176,7 +177,9 @@ export class Confirmations {
     const { unsynced } = this.#parts;
     return states.filter((state) => {
       if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state)) return true;
-      unsynced.add(state.key, state.seen).isShared = true;
+      const added = unsynced.add(state.key, state.seen);
+      added.isShared = true;
+      added.isHeard = includes(state.seen, added.seen);
       return false;
     });
   }

@@ -31,6 +31,8 @@ export interface UnsyncedKey {
   isStored: boolean;
   /** Whether another tab of this device may count the key too. */
   isShared: boolean;
+  /** Set if another tab has named all of these writes. It names them to the further tabs as well. */
+  isHeard?: boolean;
 }
 
 interface Parts {
@@ -169,6 +171,11 @@ export class Unsynced implements Serials {
     return result;
   }
 
+  copied(key: string, seen: Seen, acks: readonly NodeId[]): void {
+    const isSynced = acks.some((node) => this.#parts.devices.isWitness(node));
+    this.merging(key, seen, isSynced, () => undefined);
+  }
+
   /** `syncedBy`: set if the state was synced in the database of the closed tab. */
   inheriting<T>(key: string, seen: Seen, syncedBy: SyncedBy | undefined, merge: () => T): T {
     const { devices, replica } = this.#parts;
@@ -192,6 +199,7 @@ export class Unsynced implements Serials {
     }
     if (known === undefined || includes(known.seen, seen)) return unsynced;
     known.seen = joinSeen(known.seen, seen);
+    known.isHeard = false;
     if (known.copyOf !== copyOf) known.copyOf = undefined;
     this.news.grown.add(key);
     return known;
