@@ -1,5 +1,5 @@
 /** The interface between the signaling server and the keeper of `tabring serve --keep`. `room` is a room's name at the server. */
-import type { KeepAnswer, KeepRequest } from '../src/signaling/protocol.ts';
+import type { KeepAnswer, KeeperWelcome, KeepRequest } from '../src/signaling/protocol.ts';
 
 export interface KeeperPort {
   /** Called before any other method, and again if the server is started on another port. */
@@ -9,8 +9,8 @@ export interface KeeperPort {
    * node has joined or has failed, with false if the node may not be opened now.
    */
   wake(room: string): Promise<boolean> | undefined;
-  /** Whether the room has a kept node that runs. */
-  isKept(room: string): boolean;
+  /** What the keeper tells each client of the room. */
+  welcome(room: string): KeeperWelcome;
   /** A client of the room asks for a kept node. */
   keep(room: string, request: KeepRequest, address: string): KeepAnswer;
   /** Prometheus text: counts only, no names. */

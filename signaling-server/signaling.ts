@@ -85,7 +85,7 @@ export class Signaling {
     const room = this.#rooms.roomOf(to) ?? '';
     return {
       ...(iceServers.length > 0 && { iceServers }),
-      ...(this.#keeper && { keeper: { isKept: this.#keeper.isKept(room) } }),
+      ...(this.#keeper && { keeper: this.#keeper.welcome(room) }),
     };
   }
 

@@ -36,6 +36,7 @@ export {
   UnknownOutcomeError,
   UnreachableError,
   UnsupportedError,
+  UnsyncedError,
   ValueTooLargeError,
 } from './api/errors.ts';
 export type { NodeDigest } from './api/node-digest.ts';
@@ -52,6 +53,7 @@ export type {
   PutEntry,
   RequestOptions,
 } from './api/request-options.ts';
+export type { StoredRoom } from './api/stored-room.ts';
 export type { TraceEvent, TreePart } from './api/trace.ts';
 export type {
   ArrayField,
@@ -90,5 +92,6 @@ export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { createEditor } from './store/editor.ts';
 export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';
+export { eraseRoom, listRooms } from './store/rooms-on-device.ts';
 export type { Sync, SyncDevice, SyncState } from './sync/api.ts';
 export { openSync } from './sync/open-sync.ts';

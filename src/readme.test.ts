@@ -3,6 +3,7 @@
  * test runs. The examples of the API run here, in memory; those in tests/package/app, and the excerpts of
  * examples/, run in tests/package/*.spec.ts.
  */
+import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -352,6 +353,26 @@ test('the example of a sealed room in the guide runs, and prints what it says', 
   expect(forKeeper).not.toContain(secret.slice(-43));
   await store.close();
 });
+
+test('the example of logging out in the guide asks before it loses writes', async () => {
+  const { eraseRoom, listRooms, UnsyncedError } = tabring;
+  const confirm = vi.fn((_: string) => true);
+  const options = { room: 'kitchen', signaling: false as const, ports: { clock: tabring.timerClock() } };
+  const store = await tabring.openStore(options);
+  await store.put('tea', Uint8Array.of(1));
+
+  // example begins
+  try {
+    await eraseRoom(options); // the options of openStore, or an entry of `await listRooms()`
+  } catch (error) {
+    if (!(error instanceof UnsyncedError)) throw error;
+    if (confirm(`Lose ${error.unsynced} unsynced changes?`)) await eraseRoom(options, { force: true });
+  }
+  // example ends
+
+  expect(confirm.mock.calls).toEqual([['Lose 1 unsynced changes?']]);
+  expect([store.closed.aborted, await listRooms()]).toEqual([true, []]);
+}, 30_000);
 
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);

@@ -33,6 +33,8 @@ const recordSchema = v.object({
   app: v.string(),
   room: v.string(),
   secret: v.optional(v.custom<string>(isSecret)),
+  /** The replaced secrets, oldest first, by two of their keys that admit nobody. Earlier builds leave it out. */
+  former: v.optional(v.array(v.object({ name: v.string(), lineage: v.string() }))),
   /** The token by which the room was kept. It keeps no second room. */
   token: v.optional(v.string()),
   /** Wall time in ms at which a tab was last there, to within an hour. */

@@ -14,7 +14,8 @@ import type { Natives } from '../../src/browser/webrtc/connection.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
-import type { KeepRequest } from '../../src/signaling/protocol.ts';
+import { keysOf } from '../../src/secret/keys.ts';
+import { type KeepRequest, lineageMax } from '../../src/signaling/protocol.ts';
 import { openStore } from '../../src/store/open-store.ts';
 import { messageOf } from '../output.ts';
 import type { KeeperFolder, RoomRecord } from './folder.ts';
@@ -197,7 +198,9 @@ export class KeeperRoom {
   /** The secret was replaced. From here on, the old one does not lead to this room ([KEEP-9]). */
   #follow(secret: string): void {
     const before = this.name;
-    this.record = { ...this.record, secret };
+    const { app, room, secret: old = secret, former = [] } = this.record;
+    const replaced = { name: before, lineage: keysOf(old, app, room).lineage };
+    this.record = { ...this.record, secret, former: [...former, replaced].slice(-lineageMax) };
     this.name = nameAtServer(this.record);
     this.#save();
     this.#host.renamed(this, before);

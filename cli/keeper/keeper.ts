@@ -9,7 +9,7 @@ import { nativesOf } from '../../src/node/natives.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { isTrialRoom } from '../../src/node/trial-link.ts';
 import { isSecret } from '../../src/secret/keys.ts';
-import type { KeepAnswer, KeepRequest } from '../../src/signaling/protocol.ts';
+import { type KeepAnswer, type KeeperWelcome, type KeepRequest, lineageMax } from '../../src/signaling/protocol.ts';
 import { keepError, refusalError } from '../../src/store/keeper-errors.ts';
 import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
@@ -37,6 +37,8 @@ export class Keeper implements KeeperPort {
   readonly #rooms = new Map<string, KeeperRoom>();
   /** By name at the server. A name has two rooms if a tab has kept a new secret before the keeper has followed it. */
   readonly #named = new Map<string, readonly KeeperRoom[]>();
+  /** By each name that a room had before its secret was replaced ([KEEP-20]). */
+  readonly #replaced = new Map<string, KeeperRoom>();
   /** The rooms that have tabs, or have had some within `idleMs`. */
   readonly #inUse = new Set<KeeperRoom>();
   /** The ids of the rooms whose files are being deleted, and of those whose records cannot be read. */
@@ -110,8 +112,16 @@ export class Keeper implements KeeperPort {
     return joining.length === 0 ? undefined : Promise.all(joining).then(() => true);
   }
 
-  isKept(name: string): boolean {
-    return this.#named.get(name)?.some(({ isAwake }) => isAwake) ?? false;
+  welcome(name: string): KeeperWelcome {
+    if (this.#isReplaced(name)) return { isKept: false, isReplaced: true };
+    const rooms = this.#named.get(name) ?? [];
+    const lineage = rooms.flatMap(({ record }) => record.former ?? []).map((former) => former.lineage);
+    const isKept = rooms.some(({ isAwake }) => isAwake);
+    return { isKept, ...(lineage.length > 0 && { lineage: lineage.slice(-lineageMax) }) };
+  }
+
+  #isReplaced(name: string): boolean {
+    return this.#replaced.has(name) && !this.#named.has(name);
   }
 
   keep(name: string, request: KeepRequest, address: string): KeepAnswer {
@@ -139,6 +149,7 @@ export class Keeper implements KeeperPort {
     // A client speaks only for the room that it is in. The name of a room with a secret is derived from that secret.
     const isSound = request.secret === undefined || isSecret(request.secret);
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
+    if (this.#isReplaced(name)) return { refusal: 'replaced' };
     const known = this.#named.get(name)?.find(({ record }) => record.secret === request.secret);
     if (!this.#mayOpen(known)) return { refusal: 'full' };
     if (known === undefined) return this.#keepNew(request, address);
@@ -182,12 +193,14 @@ export class Keeper implements KeeperPort {
 
   #name(room: KeeperRoom): void {
     this.#named.set(room.name, [...(this.#named.get(room.name) ?? []), room]);
+    for (const { name } of room.record.former ?? []) this.#replaced.set(name, room);
   }
 
   #unname(room: KeeperRoom, name: string): void {
     const others = this.#named.get(name)?.filter((other) => other !== room) ?? [];
     if (others.length > 0) this.#named.set(name, others);
     else this.#named.delete(name);
+    for (const [former, owner] of this.#replaced) if (owner === room) this.#replaced.delete(former);
   }
 
   /** A disk that fails does not end the server: signaling needs none. */

@@ -27,7 +27,7 @@ export default async function buildPage(): Promise<() => Promise<void>> {
       emptyOutDir: false,
       assetsDir: 'bare',
       assetsInlineLimit: 0,
-      rolldownOptions: { input: join(bare, 'bare.html') },
+      rolldownOptions: { input: [join(bare, 'bare.html'), join(bare, 'invited.html')] },
     },
   });
   process.env[builtPage] = outDir;

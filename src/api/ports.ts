@@ -74,9 +74,13 @@ export interface TransportPort {
   isCrowd?(): boolean;
   /**
    * The transport's present problems, in words. Each is an alarm while it lasts: an introducer that can be reached refuses this
-   * tab ([SIG-9]), or no link opens though other tabs are there ([NET-11]).
+   * tab ([SIG-9]), no link opens though other tabs are there ([NET-11]), or the keeper says that the secret was replaced ([KEEP-20]).
    */
-  troubles?(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined };
+  troubles?(): {
+    readonly signaling: string | undefined;
+    readonly 'no-links': string | undefined;
+    readonly 'link-replaced'?: string | undefined;
+  };
   /** Drops frames from and/or to these peers until `heal`, here or at the other end ([faults]). */
   cut(peers: readonly NodeId[], direction: 'both' | 'send' | 'receive'): void;
   /** Ends the cuts of these peers, or all, at both ends. A peer without a link learns of it when the next link opens. */

@@ -10,6 +10,7 @@ export const checking: SyncState = {
   reach: 'nobody',
   keeper: 'none',
   waiting: false,
+  replaced: false,
   syncedAt: undefined,
 };
 

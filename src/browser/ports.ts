@@ -8,6 +8,7 @@ import { abortable } from '../async/abortable.ts';
 import type { NodeId } from '../core/ids.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
+import { awaitEviction } from './evictions.ts';
 import {
   browserApis,
   type ClaimedNode,
@@ -65,16 +66,23 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   room.entered?.();
   const { node, database, fresh, zone, lost, databaseNames } = claimed;
   closedHere.delete(node);
+  const here = () => ({ prefixes: room.namespace.prefixes, app: options.app, room: options.room });
+  const { evicted, closed, onHurry, checkMark } = awaitEviction(database, here);
   const release = (): void => {
     closedHere.add(node);
+    closed();
     claimed.release();
   };
   const copies = copiesOf(room.namespace.prefixes, databaseNames);
-  const ports = { clock, random, transport, storage: new IdbStorage(database, holdAgain) };
+  const beforeReopen: typeof holdAgain = async (...reopening) => {
+    checkMark();
+    return holdAgain(...reopening);
+  };
+  const ports = { clock, random, transport, storage: new IdbStorage(database, beforeReopen) };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined
-      ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: orphansOf(room) }
+      ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: { ...orphansOf(room), onHurry } }
       : {};
   const claim = claimOf(lost);
   const rememberAgain = (): void => {
@@ -91,6 +99,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     fresh,
     zone,
     claim,
+    evicted,
     bucket,
     copies,
     remember: rememberAgain,
@@ -119,9 +128,16 @@ function claimOf(lost: Promise<void>): NodeClaim {
 /** Nodes that this page has closed, and has not opened again. */
 const closedHere = new Set<NodeId>();
 
+/** The nodes of a replaced link count as closed here: no reload is about to open them. */
 function orphansOf(room: Room): Orphans {
+  const tried = new Set<NodeId>();
   return {
-    free: () => abandoned(room.namespace),
+    free: async () => {
+      const prefixes = [...(room.replaced ?? [])];
+      const leftBehind = prefixes.length > 0 ? await abandoned({ ...room.namespace, prefixes }) : [];
+      for (const node of leftBehind) if (!tried.has(node)) closedHere.add(node);
+      return abandoned(room.namespace);
+    },
     isClosedHere: (node) => closedHere.has(node),
     silentFor: (node) => silentFor(room.namespace, node),
     all: () => nodesOf(room.namespace),
@@ -129,6 +145,7 @@ function orphansOf(room: Room): Orphans {
     lock: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
+      tried.add(node);
       const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
       const { database, release, lost } = inherited;

@@ -10,6 +10,8 @@ export type Token = WebRtcOptions['token'];
 export interface Room {
   /** Changes when the room's secret is replaced ([SEC-3]). */
   readonly namespace: Namespace;
+  /** The prefixes of earlier secrets that this store has found on the device. No tab opens their nodes again ([SEC-20]). */
+  readonly replaced?: ReadonlySet<string>;
   /** `moved` is given for the node of this tab, and is called when the room has another namespace. */
   transport(token: Token, moved?: () => void): TransportPort;
   /** This tab has a node of the room. */

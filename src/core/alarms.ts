@@ -30,10 +30,12 @@ export type AlarmCode =
   | 'keeper'
   | 'no-links'
   | 'no-web-locks'
+  | 'link-replaced'
   // Slow requests, and a node that stands still or has stopped.
   | 'slow'
   | 'paused'
   | 'taken'
+  | 'erased'
   | 'crashed';
 
 /** A problem that the store reports, with its cause and a next step. */

@@ -41,7 +41,7 @@ export interface DriverEvents extends Pick<TransportHandlers, 'payload'> {
   alarm(alarm: Alarm): void;
   /** The database was deleted while it was open, and was made again ([STO-6]). */
   cleared(): void;
-  /** The driver has closed itself: the node broke an invariant, or another tab has taken it. An alarm says which. */
+  /** The driver has closed itself: the node broke an invariant, or another tab has taken or evicted it. An alarm says which. */
   halted(reason: ClosedError): void;
 }
 
@@ -334,7 +334,7 @@ export class Driver {
   /** Raises the claim's alarms. If another tab takes the node, this one stops ([ID-6]). */
   #watchClaim(): void {
     this.#alarms.update(this.#claim?.alarms ?? {});
-    void this.#claim?.lost.then(() => this.#halt('taken', taken, new ClosedError(taken)));
+    void this.#claim?.lost.then(() => this.halt('taken', taken, new ClosedError(taken)));
   }
 
   #linksChanged(): void {
@@ -349,7 +349,9 @@ export class Driver {
   /** Tells the core what has changed in the introducer's list of the room. */
   #reportUnlinked(): void {
     const peers = this.#transport.unlinked?.() ?? [];
-    const isIntroduced = this.#isIntroduced || reachesRoom(this.#transport);
+    // The introducer of a replaced link lists only those who were left behind ([KEEP-20]).
+    const isReplaced = this.alarms().some(({ code }) => code === 'link-replaced');
+    const isIntroduced = !isReplaced && (this.#isIntroduced || reachesRoom(this.#transport));
     if (isIntroduced === this.#isIntroduced && peers.join() === this.#unlinked.join()) return;
     this.#unlinked = peers;
     this.#isIntroduced = isIntroduced;
@@ -460,11 +462,11 @@ export class Driver {
   #crash(error: unknown): void {
     const message = error instanceof Error ? error.message : String(error);
     const reason = new ClosedError(`the node stopped itself: ${message}`, { cause: error });
-    this.#halt('crashed', `this node stopped itself (${message}): open the store again`, reason);
+    this.halt('crashed', `this node stopped itself (${message}): open the store again`, reason);
   }
 
   /** Stops at once: the node must not send another message. */
-  #halt(code: AlarmCode, message: string, reason: ClosedError): void {
+  halt(code: AlarmCode, message: string, reason: ClosedError): void {
     if (this.#inputs.isClosed) return;
     this.#alarms.raise(code, message);
     this.#inputs.close();

@@ -18,6 +18,8 @@ export interface Orphans {
   all?(): Promise<readonly NodeId[]>;
   /** The unsynced keys in the node's database ([SYNC-5]). */
   unsynced?(node: NodeId): Promise<readonly SeenKey[]>;
+  /** Sets the function to call when all free nodes are to be taken over now ([ID-9]). */
+  onHurry?(call: () => void): void;
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;
 }
@@ -34,6 +36,12 @@ export interface NodeClaim {
   readonly alarms: Readonly<Partial<Record<AlarmCode, string>>>;
   /** Resolves if another tab has the node: this one must stop. */
   readonly lost: Promise<void>;
+}
+
+/** Why another tab needs the store to close, as its last alarm. */
+export interface Eviction {
+  readonly code: AlarmCode;
+  readonly message: string;
 }
 
 /** The copies of the room's collections that 1.0.0 has left in a browser ([HOLD-9]). */
@@ -62,6 +70,8 @@ export interface StoreHost {
   readonly copies?: Copies;
   /** Missing if no other tab can have the node. */
   readonly claim?: NodeClaim;
+  /** Resolves if another tab of the profile erases the room, or has its new link ([ID-9], [SEC-20]). */
+  readonly evicted?: Promise<Eviction>;
   /** Missing if the storage is not a browser's, or the browser tells nothing about it ([STO-5]). */
   readonly bucket?: Bucket | undefined;
   /** The database was deleted: notes again which node this tab has, in case that note is gone, too ([STO-6]). */

@@ -38,6 +38,7 @@ export class OrphanHandoff {
   constructor(host: OrphanHandoffHost) {
     this.#host = host;
     this.#scanIn(scan.first);
+    host.orphans.onHurry?.(() => void this.takeOverAll());
   }
 
   /** The nodes that a tab of this profile will take over, and in how many ms; 0: now. */

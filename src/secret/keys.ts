@@ -18,6 +18,8 @@ export interface RoomKeys {
   readonly signal: Uint8Array;
   /** Proves the two ends of a connection to each other. */
   readonly link: Uint8Array;
+  /** Names this secret, once it is replaced, to those who have a later one. It admits nobody. 22 characters. */
+  readonly lineage: string;
 }
 
 const secretBytes = 32;
@@ -41,5 +43,6 @@ export function keysOf(secret: string, app: string, room: string): RoomKeys {
     presence: derive('presence', 32),
     signal: derive('signal', 32),
     link: derive('link', 32),
+    lineage: toBase64Url(derive('lineage', 16)),
   };
 }

@@ -46,6 +46,22 @@ const keepAnswer = v.object({
   overflows: v.optional(v.number()),
 });
 
+/** Keepers and devices remember so many replaced secrets of a room. */
+export const lineageMax = 256;
+
+const lineage = v.pipe(v.array(v.pipe(v.string(), v.maxLength(32))), v.maxLength(lineageMax));
+const withLineage = v.object({ lineage });
+
+/**
+ * `isKept`: the room has a node of the keeper. `isReplaced`: the keeper has followed the room to another secret ([KEEP-20]). `lineage`: that
+ * key of each earlier secret of the room ([SEC-20]).
+ */
+const keeperWelcome = v.object({
+  isKept: v.boolean(),
+  isReplaced: v.optional(v.boolean()),
+  lineage: v.optional(lineage),
+});
+
 const requestId = v.pipe(v.number(), v.safeInteger());
 
 const clientMessage = v.variant('type', [
@@ -85,8 +101,8 @@ const serverMessage = v.variant('type', [
     isPart: v.optional(v.boolean()),
     iceServers: v.optional(v.unknown()),
     renewalMs: v.optional(v.number()),
-    /** Set if the server keeps rooms. `isKept`: this room has a node of that keeper. */
-    keeper: v.optional(v.object({ isKept: v.boolean() })),
+    /** Set if the server keeps rooms. */
+    keeper: v.optional(keeperWelcome),
   }),
   v.object({ type: v.literal('joined'), peer: peerName }),
   v.object({ type: v.literal('left'), peer: peerName }),
@@ -110,6 +126,7 @@ export type PeerName = v.InferOutput<typeof peerName>;
 export type Signal = v.InferOutput<typeof signal>;
 export type KeepRequest = v.InferOutput<typeof keepRequest>;
 export type KeepAnswer = v.InferOutput<typeof keepAnswer>;
+export type KeeperWelcome = v.InferOutput<typeof keeperWelcome>;
 export type ClientMessage = v.InferOutput<typeof clientMessage>;
 export type ServerMessage = v.InferOutput<typeof serverMessage>;
 export type TabMessage = v.InferOutput<typeof tabMessage>;
@@ -122,6 +139,9 @@ export const parseServerMessage = (text: string): ServerMessage | undefined => p
 
 /** Undefined if the text is no message of a tab. */
 export const parseTabMessage = (text: string): TabMessage | undefined => parseJson(tabMessage, text);
+
+/** Undefined if a peer's payload has no lineage. */
+export const parseLineage = (text: string): readonly string[] | undefined => parseJson(withLineage, text)?.lineage;
 
 /** The type that the text names, of this or another build; undefined if it names none. */
 export const typeOf = (text: string): string | undefined => parseJson(typed, text)?.type;

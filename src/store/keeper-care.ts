@@ -6,6 +6,7 @@
  */
 import type { StoreOptions } from '../api/api.ts';
 import { KeepError } from '../api/errors.ts';
+import { isReplaced } from '../api/link-replaced.ts';
 import type { KeeperLink, TransportPort } from '../api/ports.ts';
 import type { Alarm } from '../core/alarms.ts';
 import { backoff } from '../core/backoff.ts';
@@ -64,7 +65,7 @@ export class KeeperCare {
     const stillMs = this.#stillMs(isReached);
     // After a new secret, the server may say so before the linked keeper has followed.
     const isUnkept = keeper.state === 'offered' && !isReached;
-    if (isUnkept && !this.#hasToldLoss) host.lost(isWished(this.#wish));
+    if (isUnkept && !this.#hasToldLoss && !isReplaced(host.transport)) host.lost(isWished(this.#wish));
     this.#hasToldLoss = isUnkept;
     if (isReached && host.unsynced() === 0) return this.#allIsKept();
     const isDue = isReached

@@ -1,5 +1,6 @@
 /** The errors of `keep()`, in words ([KEEP-5]). */
 import { KeepError } from '../api/errors.ts';
+import { linkReplaced } from '../api/link-replaced.ts';
 
 const texts = {
   'no-keeper':
@@ -24,6 +25,7 @@ const tokenProblems = new Map([
 
 /** The error for a refusal as the server names it. A later server may have further ones. */
 export function refusalError(refusal: string): KeepError {
+  if (refusal === 'replaced') return new KeepError('failed', linkReplaced);
   const problem = tokenProblems.get(refusal);
   if (problem !== undefined)
     return new KeepError('token', `the token ${problem}: get a new one from the backend of this application`);

@@ -1,11 +1,13 @@
 /** Changes that one member makes for all, with their arguments checked ([CFG-1], [MEM-9], [SEC-3]). */
 import type { NodeId, NodeView, RingConfig } from '../api/api.ts';
 import { MemberError, StorageError } from '../api/errors.ts';
+import { isReplaced } from '../api/link-replaced.ts';
 import type { TransportPort } from '../api/ports.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { createSecret } from '../secret/keys.ts';
 import { isSealed, withNextEpoch } from '../secret/sealed-secret.ts';
 import { expectReply } from './answers.ts';
+import { refusalError } from './keeper-errors.ts';
 import { changed } from './ring-config.ts';
 import { describeValue } from './validation.ts';
 
@@ -32,6 +34,8 @@ export async function removeMember(driver: Driver, { members }: NodeView, node: 
 /** Resolves with the new secret of the room. TypeError if the room has none, or the store has only a keeper's. */
 export async function rotateSecret(transport: TransportPort): Promise<string> {
   if (transport.rotate === undefined) throw new TypeError('this room has no secret that could be replaced');
+  // A new secret would make a second room of this device's part.
+  if (isReplaced(transport)) throw refusalError('replaced');
   const present = transport.secret?.() ?? '';
   const secret = isSealed(present) ? withNextEpoch(present) : createSecret();
   await transport.rotate(secret);

@@ -163,6 +163,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       },
     });
     closed.addEventListener('abort', () => this.#sync.changed());
+    void host.evicted?.then(({ code, message }) =>
+      this[attachments].flushThen(async () => this.#driver.halt(code, message, new ClosedError(message))),
+    );
     bindMethods(this);
   }
 

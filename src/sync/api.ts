@@ -22,6 +22,8 @@ export interface SyncState {
   readonly keeper: 'none' | 'connecting' | 'connected' | 'absent' | 'refused' | 'full';
   /** Whether this device came by an invitation, and has met nobody who has the room ([INV-3]). */
   readonly waiting: boolean;
+  /** Whether the keeper says that the room's link was replaced, so that the user needs the new one ([KEEP-20]). */
+  readonly replaced: boolean;
   /**
    * The wall time in ms at which this device last reached another one, or the keeper if the room asks for one, and had nothing unsynced.
    * While that lasts, it advances once a minute. Undefined if it never has.

@@ -1,4 +1,5 @@
 /** The sync state of one store ([SYNC-7]). The invariant: it stores nothing, and says only what its node and its transport know. */
+import { isReplaced } from '../api/link-replaced.ts';
 import type { TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import { isSignal } from '../async/on-abort.ts';
@@ -20,7 +21,7 @@ const wait = {
 
 export interface SyncHost {
   readonly keys: UnsyncedKeys;
-  readonly transport: Pick<TransportPort, 'signaling' | 'keeper'>;
+  readonly transport: Pick<TransportPort, 'signaling' | 'keeper' | 'troubles'>;
   readonly closed: AbortSignal;
   view(): SyncView;
   /** Resolves when the disk knows of all keys that have become synced, or has stalled. */
@@ -100,6 +101,7 @@ export class StoreSync {
       reach,
       keeper: this.#keeper(view, reach),
       waiting: view.isWaiting,
+      replaced: isReplaced(this.#host.transport),
     };
     const last = this.#state;
     const isSame = last && Object.entries(now).every(([name, value]) => Reflect.get(last, name) === value);

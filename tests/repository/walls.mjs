@@ -46,7 +46,7 @@ export const walls = {
       'src/sync',
       'src/secret',
     ],
-    tests: ['src/testing', 'node:fs', 'valibot'],
+    tests: ['src/testing', 'fake-indexeddb/auto', 'node:fs', 'valibot'],
   },
   'src/api': {
     is: 'what applications see: types, errors, codec, and the ports of a host',
@@ -64,7 +64,8 @@ export const walls = {
       'src/sealed',
       'src/secret',
       'src/sync',
-      'src/browser/ports.ts',
+      'src/browser/{erase-room,ports}.ts',
+      'src/browser/identity/stored-rooms.ts',
     ],
     tests: [
       'src/testing',
@@ -250,7 +251,7 @@ export const walls = {
   },
   'src/browser': {
     is: 'the host of a store in a page: it puts the ports together from the folders below, and has the clock',
-    imports: [...browserParts, 'src/api', 'src/async', 'src/core', 'src/runtime', 'src/secret'],
+    imports: [...browserParts, 'src/api', 'src/async', 'src/core', 'src/runtime', 'src/schema', 'src/secret'],
     tests: browserTests,
   },
   'src/browser/webrtc': {
@@ -296,6 +297,8 @@ export const walls = {
       'src/runtime',
       'src/secret',
       'src/schema',
+      'src/signaling/protocol.ts',
+      'src/wire/base64-url.ts',
       hashes,
     ],
     tests: browserTests,

@@ -11,8 +11,9 @@ import { recordedFamily, restoreFolder } from '../../e2e/builds/family.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { startServer } from '../../signaling-server/server.ts';
-import { createSecret, json, openCollection, openSync, type Store } from '../../src/index.ts';
+import { createSealedSecret, createSecret, json, openCollection, openSync, type Store } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
+import { keysOf } from '../../src/secret/keys.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
 /** A folder in which the command finds the package for WebRTC. */
@@ -172,6 +173,45 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(await nameIn(second, { ...old, secret })).toEqual(['kitchen']);
     expect(await nameIn(second, old)).toEqual([]);
   });
+
+  test.each([
+    ['an ordinary', createSecret],
+    ['a sealed', createSealedSecret],
+  ])(
+    '[KEEP-20] says that a link of %s room was replaced, also after a kill, and keeps no room for it',
+    async (_, make) => {
+      const oldest = { room: 'kitchen', secret: make() };
+      await using first = await serve();
+      await keepRoom(first, oldest);
+      const tab = await openTab(first, oldest);
+      const old = { ...oldest, secret: await tab.rotate() };
+      const newest = { ...oldest, secret: await tab.rotate() };
+      await tab.close();
+      await first.stop('SIGKILL');
+
+      await using second = await serve();
+      for (const place of [oldest, old]) {
+        await using late = await openTab(second, place);
+        expect(late.view().alarms.map(({ code }) => code)).toContain('link-replaced');
+        expect(openSync(late).snapshot().replaced).toBe(true);
+        expect(await late.put('late', 'tea')).toMatchObject({ quorum: 'under' });
+        for (const call of [late.keep, late.rotate])
+          await expect(call()).rejects.toThrow(/link of this room was replaced/);
+      }
+      expect(await second.metric('tabring_kept_rooms')).toBe(1);
+      await using current = await openTab(second, newest);
+      await current.keep();
+      expect(current.view().alarms.map(({ code }) => code)).not.toContain('link-replaced');
+
+      const socket = new WebSocket(second.url.replace('http', 'ws'), { origin: second.url });
+      await once(socket, 'open');
+      const { room } = keysOf(old.secret, '', old.room);
+      socket.send(JSON.stringify({ type: 'join', room, id: 'aaaaaaaaaaaa', instance: 'a' }));
+      const [welcome] = await once(socket, 'message');
+      socket.close();
+      expect(JSON.parse(String(welcome)).keeper).toEqual({ isKept: false, isReplaced: true });
+    },
+  );
 
   test('[KEEP-5] [KEEP-6] refuses with a reason', async () => {
     const key = 'the secret of the backend';

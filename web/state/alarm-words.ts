@@ -30,6 +30,8 @@ const titles = (): Readonly<Record<Alarm['code'], string>> => ({
   slow: msg('Requests are slow'),
   paused: msg('This tab is paused'),
   taken: msg('Another tab has taken the place of this one'),
+  erased: msg('This room was removed from this device'),
+  'link-replaced': msg('The link of this room was replaced'),
   crashed: msg('This tab has stopped after an error'),
   contradiction: msg('Versions of a key contradict each other'),
   'leave-waits': msg('Leaving waits for absent tabs'),
@@ -115,6 +117,10 @@ const summaries = (about: string): Readonly<Record<Alarm['code'], string>> => ({
     'Somebody in this room is trying out what the other tabs do without this one. It resumes shortly; your changes wait until then.',
   ),
   taken: msg('Another tab of this browser has taken the place of this tab. Reload the page to join again.'),
+  erased: msg('This room was removed from this device. To use it again, open its link.'),
+  'link-replaced': msg(
+    'The link of this room was replaced. Ask a person in the room for the new link, and open it on this device: your changes come along.',
+  ),
   crashed: msg('This tab has stopped after an error. Reload the page.'),
 });
 

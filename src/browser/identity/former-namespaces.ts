@@ -30,6 +30,8 @@ const silent = (): never => {
 export interface RoomNow {
   readonly namespace: Namespace;
   readonly options: StoreOptions<unknown>;
+  /** The room's lineage, as far as this device knows it. */
+  readonly earlier?: readonly string[] | undefined;
 }
 
 /**
@@ -44,12 +46,15 @@ export async function findNamespace(given: StoreOptions<unknown>, local: Notes =
     seen.add(options.secret);
     // If a database fails at once, there is no record. The node's own database then says what is wrong.
     const reading = recordOf(namespace.prefix).catch(() => undefined);
-    const { former = [], successor: noted } =
-      (await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent)) ?? {};
+    const {
+      former = [],
+      earlier,
+      successor: noted,
+    } = (await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent)) ?? {};
     const successor = noted === undefined ? undefined : withAdmission(options.secret, noted);
     if (successor === undefined || seen.has(successor)) {
       if (isReplacedIn(local, namespace)) throw replaced();
-      return { namespace: withFormer(namespace, [...former, ...formerIn(local, namespace)]), options };
+      return { namespace: withFormer(namespace, [...former, ...formerIn(local, namespace.prefix)]), options, earlier };
     }
     if (given.onSecret === undefined) throw replaced();
     options = { ...options, secret: successor };
@@ -84,13 +89,19 @@ export async function announceNamespace({ prefix, prefixes }: Namespace): Promis
 }
 
 /** Step 3. `secret`: that of the namespace. Also called after the site's data were deleted ([STO-6]). */
-export async function noteNamespace({ prefix, prefixes }: Namespace, secret: string): Promise<void> {
+export async function noteNamespace(
+  { prefix, prefixes }: Namespace,
+  secret: string,
+  description: Omit<NamespaceRecord, 'former'> = {},
+): Promise<void> {
   const [, ...former] = prefixes;
   if (former.length === 0) return;
   // A secret that is replaced at a server says nothing about the room without one.
   const moved = prefixes.filter((each) => isServerless(each) === isServerless(prefix));
   await changeRecords(moved, (record, at) =>
-    at === prefix ? { ...record, former: union(record.former, former) } : { ...record, successor: admissionOf(secret) },
+    at === prefix
+      ? { ...record, ...description, former: union(record.former, former) }
+      : { ...record, successor: admissionOf(secret) },
   );
 }
 
@@ -100,7 +111,7 @@ const union = (one: readonly string[], other: readonly string[]): string[] => [.
 const isReplacedIn = (local: Notes, { prefix }: Namespace): boolean =>
   recall(local, `tabring/replaced/${prefix}`, /./) !== undefined;
 
-function formerIn(local: Notes, { prefix }: Namespace): string[] {
+export function formerIn(local: Notes, prefix: string): string[] {
   const former: unknown = JSON.parse(recall(local, `tabring/former/${prefix}`, /^\[.*\]$/) ?? '[]');
   return Array.isArray(former) ? former.map(String) : [];
 }

@@ -76,7 +76,7 @@ const profileMs = 3000;
 /** The profile in localStorage: for when the database does not answer, and from builds that had nothing else. */
 const zoneName = 'tabring/zone';
 const secretName = 'tabring/secret';
-const nodePattern = /^[a-z2-7]{12}$/;
+export const nodePattern = /^[a-z2-7]{12}$/;
 const secretPattern = /^[a-z2-7]{24}$/;
 
 const standIn = new DatabaseLocks();
@@ -229,7 +229,7 @@ const allDatabases = (prefixes: readonly string[], apis: IdentityApis): Promise<
   );
 
 /** The databases of all nodes of a namespace, in the order of their ids. */
-function nodesAmong(names: readonly string[], prefixes: readonly string[]): string[] {
+export function nodesAmong(names: readonly string[], prefixes: readonly string[]): string[] {
   const databases = names.filter((name) => prefixes.includes(name.slice(0, -nodeOf(name).length)));
   const byNode = (a: string, b: string): number => (nodeOf(a) < nodeOf(b) ? -1 : 1);
   return databases.filter((name) => nodePattern.test(nodeOf(name))).sort(byNode);

@@ -32,6 +32,9 @@ export function serverNameOf(signaling: string | URL | false): string {
 /** Whether this is the prefix of a room with a secret and without a server. */
 export const isServerless = (prefix: string): boolean => prefix.startsWith('tabring+secret:/');
 
+/** The beginning that the prefixes of all rooms with a secret at one server share. */
+export const serverPartOf = (prefix: string): string => prefix.slice(0, prefix.indexOf('/') + 1);
+
 export function namespaceOf({
   app = '',
   signaling = '',

@@ -77,3 +77,17 @@ async function readContents(name: string): Promise<Contents> {
 }
 
 export const removeDatabase = (name: string): Promise<void> => deleteDB(name);
+
+/** Empties a database of any version, if it is there. */
+export async function clearDatabase(name: string): Promise<void> {
+  // A database that does not open can still be deleted.
+  const database = await openExisting(name).catch(() => undefined);
+  try {
+    if (database === undefined || database.objectStoreNames.length === 0) return;
+    const stores = [...database.objectStoreNames];
+    const transaction = database.transaction(stores, 'readwrite', { durability: 'strict' });
+    await Promise.all([...stores.map((store) => transaction.objectStore(store).clear()), transaction.done]);
+  } finally {
+    database?.close();
+  }
+}

@@ -9,6 +9,13 @@ export interface NamespaceRecord {
   readonly former: readonly string[];
   /** The secret that replaced this one. */
   readonly successor?: string;
+  /** The options that name the room, for `listRooms`. Earlier builds leave out this field and the following. */
+  readonly names?: { readonly app: string; readonly room: string };
+  /** By these, a later secret finds the namespace (identity/lineage.ts). */
+  readonly family?: string;
+  readonly lineage?: string;
+  /** The `lineage` of the room's earlier secrets. */
+  readonly earlier?: readonly string[];
 }
 
 /** On the disk, namespaces are called places. */
@@ -43,6 +50,27 @@ export async function recordOf(prefix: string): Promise<NamespaceRecord | undefi
   const database = await openNamespaces();
   try {
     return await database.get('places', prefix);
+  } finally {
+    database.close();
+  }
+}
+
+export async function allRecords(): Promise<Map<string, NamespaceRecord>> {
+  const database = await openNamespaces();
+  try {
+    const { store, done } = database.transaction('places');
+    const [prefixes, records] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
+    return new Map(records.map((record, at) => [prefixes[at] ?? '', record]));
+  } finally {
+    database.close();
+  }
+}
+
+export async function deleteRecords(prefixes: readonly string[]): Promise<void> {
+  const database = await openNamespaces();
+  try {
+    const { store, done } = database.transaction('places', 'readwrite', { durability: 'strict' });
+    await Promise.all([...prefixes.map((prefix) => store.delete(prefix)), done]);
   } finally {
     database.close();
   }

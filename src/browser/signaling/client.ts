@@ -244,8 +244,10 @@ export class SignalingClient {
     else if (message.type === 'signal') this.#events.signal(message.from, message.payload);
     else if (message.type === 'pong') this.#heartbeat.answered();
     else if (message.type === 'ping') this.#sendAtOnce({ type: 'pong' });
-    else if (message.type === 'keep-answer') this.keeper.answered(message.id, message);
-    else message satisfies never;
+    else if (message.type === 'keep-answer') {
+      this.keeper.answered(message.id, message);
+      if (this.keeper.isReplaced) this.#events.changed();
+    } else message satisfies never;
   }
 
   #adopt(socket: WebSocket): void {

@@ -1,10 +1,14 @@
 /** A tab's requests to the keeper of its signaling server ([KEEP-4]). The invariant: each request ends, at the latest with its socket. */
 import type { KeeperAnswer, KeeperState } from '../../api/ports.ts';
-import type { ClientMessage, KeepAnswer, KeepRequest } from '../../signaling/protocol.ts';
+import type { ClientMessage, KeepAnswer, KeeperWelcome, KeepRequest } from '../../signaling/protocol.ts';
 
 export class KeeperRequests {
   /** As the last welcome or answer has said. */
   state: KeeperState = 'unknown';
+  /** Whether the keeper has said that the room's secret was replaced ([KEEP-20]). */
+  isReplaced = false;
+  /** The room's earlier secrets, by their `lineage`, as the last welcome has listed them. */
+  lineage: readonly string[] = [];
   readonly #send: (message: ClientMessage) => void;
   readonly #waiting = new Map<number, (answer: KeeperAnswer | undefined) => void>();
   #lastId = 0;
@@ -16,7 +20,9 @@ export class KeeperRequests {
   }
 
   /** `keeper`: that field of a welcome. */
-  welcomed(keeper: { readonly isKept: boolean } | undefined): void {
+  welcomed(keeper: KeeperWelcome | undefined): void {
+    this.isReplaced = keeper?.isReplaced === true;
+    this.lineage = keeper?.lineage ?? [];
     this.#mayAsk = keeper !== undefined;
     if (keeper === undefined) this.state = 'none';
     else this.state = keeper.isKept ? 'kept' : 'offered';
@@ -34,6 +40,7 @@ export class KeeperRequests {
 
   answered(id: number, answer: KeepAnswer): void {
     if (answer.refusal === undefined) this.state = 'kept';
+    this.isReplaced ||= answer.refusal === 'replaced';
     this.#waiting.get(id)?.(answer);
     this.#waiting.delete(id);
   }

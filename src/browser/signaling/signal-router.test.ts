@@ -30,6 +30,7 @@ function introductions(neighbours = [neighbour(a), neighbour(c)], present: strin
     send: vi.fn(),
     receive: vi.fn(),
     replaced: vi.fn(),
+    lineage: vi.fn(),
     other: vi.fn(() => true),
   };
   return { world, is: new SignalRouter(world) };

@@ -12,6 +12,7 @@ import {
   type ClientMessage,
   type PeerName,
   parseClientMessage,
+  parseLineage,
   parseServerMessage,
   type ServerMessage,
   type Signal,
@@ -32,6 +33,8 @@ export interface SignalRouterHost {
   receive(from: PeerName, signal: Signal, path: Path): void;
   /** A member says that this secret replaces the room's own ([SEC-3]). */
   replaced(successor: string): void;
+  /** A member lists the earlier secrets of the room ([SEC-20]). */
+  lineage(heard: readonly string[]): void;
   /** A payload for the node above. Returns false if it is not valid. */
   other(from: NodeId, payload: Uint8Array): boolean;
 }
@@ -81,6 +84,7 @@ export class SignalRouter {
     if (type === 'heal') from.cut(undefined);
     if (type === 'ping') from.sendPayload(pong);
     if (type === 'secret') return this.#receiveSecret(text);
+    if (type === 'lineage') return this.#receiveLineage(text);
     if (type === 'ask' || type === 'digest') return this.#host.other(from.peer, bytes);
     if (type !== 'signal') return type !== undefined;
     const toRelay = parseClientMessage(text);
@@ -95,6 +99,12 @@ export class SignalRouter {
     const successor = newSecretIn(payload);
     if (successor !== undefined) this.#host.replaced(successor);
     return successor !== undefined;
+  }
+
+  #receiveLineage(payload: string): boolean {
+    const heard = parseLineage(payload);
+    if (heard !== undefined) this.#host.lineage(heard);
+    return heard !== undefined;
   }
 
   #relay(from: Neighbour, to: NodeId, payload: Signal): boolean {

@@ -13,6 +13,10 @@ export const hangingUp: Uint8Array = payload('hang-up');
 export const ping: Uint8Array = payload('ping');
 export const pong: Uint8Array = payload('pong');
 
+/** Lists the earlier secrets of the room ([SEC-20]). */
+export const lineagePayload = (lineage: readonly string[]): Uint8Array =>
+  utf8Of(JSON.stringify({ type: 'lineage', lineage }));
+
 /** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');
 

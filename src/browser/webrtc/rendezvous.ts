@@ -14,6 +14,12 @@ import type { Natives } from './connection.ts';
 import type { DirectPath } from './link-state.ts';
 import type { Roster } from './roster.ts';
 
+/** The room's earlier secrets, by their key `lineage`. The keeper lists them in each welcome, and a peer on each new link ([SEC-20]). */
+export interface Lineage {
+  known(): readonly string[];
+  heard(lineage: readonly string[]): void;
+}
+
 export interface RendezvousOptions extends Pick<Namespace, 'room'> {
   /** ws:// or wss://, or false for a room without a server. */
   readonly signaling?: string | URL | false;
@@ -21,6 +27,7 @@ export interface RendezvousOptions extends Pick<Namespace, 'room'> {
   readonly token?: (() => string | undefined) | undefined;
   /** The room as the application has named it, for a keeper ([KEEP-4]). */
   readonly named?: Omit<KeepRequest, 'token'>;
+  readonly lineage?: Lineage | undefined;
   /** WebRTC and WebSocket of a host that is no browser. */
   readonly natives?: Natives | undefined;
 }
@@ -88,7 +95,11 @@ export class Rendezvous {
     if (signaling === false) return;
     const { welcome, joined, left, signal, introducerChanged, rejected } = this.#events;
     const events: SignalingEvents = {
-      welcome,
+      welcome: (...welcomed) => {
+        const { lineage = [] } = this.#introducer?.keeper ?? {};
+        if (lineage.length > 0) this.#options.lineage?.heard(lineage);
+        welcome(...welcomed);
+      },
       joined: (peer) => joined(peer, 'room'),
       left: ({ id, instance }) => {
         if (this.#roster.room.get(id) === instance) left(id, 'room');

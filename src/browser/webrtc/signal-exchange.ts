@@ -10,7 +10,9 @@ import type { PeerLink } from './peer-link.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import type { Roster } from './roster.ts';
 
-interface SignalExchangeHost extends Pick<SignalRouterHost, 'replaced' | 'other'>, Pick<LinkHost, 'rejected'> {
+interface SignalExchangeHost
+  extends Pick<SignalRouterHost, 'replaced' | 'lineage' | 'other'>,
+    Pick<LinkHost, 'rejected'> {
   readonly gate: Gate;
   readonly links: LinkTable;
   readonly roster: Roster;
@@ -31,6 +33,7 @@ export class SignalExchange {
       send: (path, to, signal) => host.rendezvous.send(path, to, signal),
       receive: (from, signal, path) => this.receive(from, signal, path),
       replaced: host.replaced,
+      lineage: host.lineage,
       other: host.other,
     });
   }

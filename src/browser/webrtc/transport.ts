@@ -8,6 +8,7 @@
  *
  * A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
  */
+import { linkReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
@@ -19,6 +20,7 @@ import { connectionsOf } from './connection.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
 import { mayStart, resumeQueued } from './dial-queue.ts';
 import { LinkCuts } from './link-cuts.ts';
+import { lineagePayload } from './link-payloads.ts';
 import type { DirectPath, LinkHost } from './link-state.ts';
 import { LinkTable } from './link-table.ts';
 import { followPage } from './page-events.ts';
@@ -84,6 +86,7 @@ export class WebRtcTransport implements SecretTransport {
       rendezvous: this.#rendezvous,
       connectivity: this.#connectivity,
       replaced: (successor) => this.#options.replaced?.(successor),
+      lineage: (heard) => this.#options.lineage?.heard(heard),
       other: (from, payload) => handlers.payload?.(from, payload) !== false,
       rejected: (reason) => this.#reject(reason),
     });
@@ -192,6 +195,8 @@ export class WebRtcTransport implements SecretTransport {
   #linkUp(peer: NodeId, afterFailures: boolean, handlers: TransportHandlers): void {
     this.#cuts.linkUp(peer);
     handlers.up(peer);
+    const lineage = this.#options.lineage?.known() ?? [];
+    if (lineage.length > 0) this.#links.linkTo(peer)?.sendPayload(lineagePayload(lineage));
     this.#bootstrap.changed();
     const isFirstLink = this.#links.neighbours().length === 1;
     for (const link of this.#links.all) {
@@ -328,8 +333,10 @@ export class WebRtcTransport implements SecretTransport {
     return this.#roster.isSample;
   }
 
-  troubles(): { readonly signaling: string | undefined; readonly 'no-links': string | undefined } {
-    return { signaling: this.#rendezvous.introducer?.trouble?.message, 'no-links': this.#connectivity.alarm };
+  troubles(): ReturnType<NonNullable<TransportPort['troubles']>> {
+    const { introducer } = this.#rendezvous;
+    const replaced = introducer?.keeper.isReplaced ? linkReplaced : undefined;
+    return { signaling: introducer?.trouble?.message, 'no-links': this.#connectivity.alarm, 'link-replaced': replaced };
   }
 
   rejected(): Readonly<Record<string, number>> {

@@ -134,6 +134,7 @@ function relay() {
     send: () => undefined,
     receive: () => undefined,
     replaced: () => undefined,
+    lineage: () => undefined,
     other: (_, payload) => decodePayload(payload) !== undefined,
   });
   return (from: number, bytes: Uint8Array): void => {

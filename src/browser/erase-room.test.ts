@@ -1,0 +1,54 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { createSecret } from '../secret/keys.ts';
+import { openStore } from '../store/open-store.ts';
+import { eraseRoom, listRooms } from '../store/rooms-on-device.ts';
+import { signaling } from './page.fixture.ts';
+import { FakeChannel } from './signaling/channel.fixture.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+beforeEach(async () => {
+  vi.stubGlobal('BroadcastChannel', FakeChannel);
+  for (const room of await listRooms()) await eraseRoom(room, { force: true });
+});
+
+async function write(options: Parameters<typeof openStore<Uint8Array>>[0], ...keys: string[]): Promise<void> {
+  await using store = await openStore(options);
+  for (const key of keys) await store.put(key, Uint8Array.of(1));
+}
+
+test('[ID-10] rooms are listed by name, and erasing one leaves those with a similar name', async () => {
+  const rooms = [
+    { room: 'a', app: '' },
+    { room: 'a/b', app: '' },
+    { room: 'a', app: 'café' },
+    { room: 'a', app: '', secret: createSecret() },
+  ];
+  for (const room of rooms) await write({ ...room, signaling });
+  const listed = async () =>
+    (await listRooms()).map(({ app, room, hasSecret }) => `${app} ${room} ${hasSecret}`).sort();
+  expect(await listed()).toEqual([' a false', ' a true', ' a/b false', 'café a false']);
+  await eraseRoom({ room: 'a', signaling });
+  expect(await listed()).toEqual([' a true', ' a/b false', 'café a false']);
+});
+
+test('[ID-9] unsynced writes keep a room and its open store, unless the erasure is forced', async () => {
+  const options = { room: 'a', secret: createSecret(), signaling };
+  await write({ ...options, signaling: false }, 'tea');
+  const store = await openStore(options);
+  await store.put('rum', Uint8Array.of(1));
+  await expect(eraseRoom(options)).rejects.toMatchObject({ name: 'UnsyncedError', unsynced: 2 });
+  expect((await store.get('tea')).found).toBe('value');
+
+  await eraseRoom({ ...options, force: true });
+  await expect(store.get('tea')).rejects.toThrow(/removed from this device/);
+  expect(await listRooms()).toEqual([]);
+  await using again = await openStore(options);
+  expect((await again.get('tea')).found).toBe('never');
+});
+
+test('[ID-9] a room that is not there is erased, and wrong arguments are refused', async () => {
+  await eraseRoom({ room: 'unknown', signaling });
+  for (const wrong of [undefined, 'a', {}, { id: '' }, { room: 'a', signaling, secret: 'x' }])
+    await expect(Reflect.apply(eraseRoom, undefined, [wrong])).rejects.toThrow(TypeError);
+});

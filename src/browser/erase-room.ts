@@ -1,0 +1,96 @@
+/**
+ * Erases a room from this browser profile ([ID-9]):
+ *
+ *   count unsynced keys ─► close its stores in all tabs ─► lock its nodes ─► count again ─► delete databases, records and notes
+ *
+ * The invariant: without `force`, no unsynced write is deleted. The records go last, so that an erasure that was cut short can be repeated.
+ */
+import type { StoreOptions } from '../api/api.ts';
+import { StorageError, UnsyncedError } from '../api/errors.ts';
+import type { StoredRoom } from '../api/stored-room.ts';
+import { withTimeout } from '../async/timeout.ts';
+import { evict, markErased } from './evictions.ts';
+import { browserApis, hold, nodesAmong } from './identity/identity.ts';
+import { forgetRoom } from './identity/room-notes.ts';
+import { findRoom } from './identity/stored-rooms.ts';
+import { clearDatabase, removeDatabase } from './indexeddb/contents.ts';
+import { deleteRecords } from './indexeddb/namespaces.ts';
+import { unsyncedIn } from './indexeddb/unsynced.ts';
+
+/** In ms. A store first waits up to 3 s for its collections' edits. A tab that has not closed its store by then is frozen. */
+const closingMs = 4000;
+/** In ms. A frozen tab delays the deletion of a database that it has open, which the browser then completes by itself. */
+const deletionMs = 1000;
+/** In ms: the time for an open tab to take over closed ones and to confirm their keys, and the time between two counts. */
+const heirMs = 2000;
+const lookMs = 100;
+/** In ms. A browser that has not answered by then never will. */
+const answerMs = 30_000;
+
+/** Rejects with an UnsyncedError or a StorageError. */
+export async function erase(given: StoreOptions<unknown> | StoredRoom, force: boolean): Promise<void> {
+  const here = await answered(findRoom(given));
+  const { prefixes } = here;
+  const tell = (kind: 'counting' | 'erasing' | 'erased'): void => evict({ kind, ...here, prefixes: [...prefixes] });
+  if (!force && (await countUnsynced(prefixes)) > 0) {
+    tell('counting');
+    refuseAny(await countAfterHeirs(prefixes));
+  }
+  tell('erasing');
+  const lock = (database: string) => hold(browserApis.locks, database, { signal: AbortSignal.timeout(closingMs) });
+  const nodes = await nodesOf(prefixes);
+  const locks = await Promise.all(nodes.map(lock));
+  try {
+    // A tab may have written something since.
+    if (!force) refuseAny(await countUnsynced(prefixes));
+    for (const frozen of nodes.filter((_, at) => locks[at] === undefined)) markErased(frozen);
+    const databases = await nodesOf(prefixes);
+    await Promise.all([...databases, ...prefixes.map((prefix) => `copies of ${prefix}`)].map(remove));
+    await answered(deleteRecords(prefixes));
+    forgetRoom(here);
+    tell('erased');
+  } finally {
+    for (const held of locks) held?.release();
+  }
+}
+
+const nodesOf = async (prefixes: readonly string[]): Promise<string[]> =>
+  nodesAmong(await answered(browserApis.databaseNames()), prefixes);
+
+async function countUnsynced(prefixes: readonly string[]): Promise<number> {
+  const found = await answered(Promise.all((await nodesOf(prefixes)).map(unsyncedIn)));
+  return new Set(found.flatMap(({ states }) => states.map(({ key }) => key))).size;
+}
+
+/** An open tab may have synced the writes of a closed one. The disk says so only after the open tab has taken it over. */
+async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
+  const nodes = await nodesOf(prefixes);
+  const until = performance.now() + (nodes.length > 1 ? heirMs : 0);
+  for (;;) {
+    const count = await countUnsynced(prefixes);
+    if (count === 0 || performance.now() >= until) return count;
+    await new Promise((resolve) => setTimeout(resolve, lookMs));
+  }
+}
+
+function refuseAny(unsynced: number): void {
+  if (unsynced > 0) throw new UnsyncedError(unsynced);
+}
+
+/** An open connection holds up a deletion, but no transaction. So the data go first. */
+async function remove(database: string): Promise<void> {
+  // A full disk may refuse this, and a deletion that waits for a frozen tab holds it up.
+  await withTimeout(closingMs, clearDatabase(database), () => undefined).catch(() => undefined);
+  await answered(withTimeout(deletionMs, removeDatabase(database), () => undefined));
+}
+
+async function answered<T>(answer: Promise<T>): Promise<T> {
+  try {
+    return await withTimeout(answerMs, answer, () => {
+      throw new Error(`no answer within ${answerMs / 1000} s`);
+    });
+  } catch (cause) {
+    const why = `the room was not erased completely, since IndexedDB fails (${cause})`;
+    throw new StorageError(`${why}: close the other tabs of this page, then try again`, { cause });
+  }
+}

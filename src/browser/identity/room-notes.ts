@@ -1,0 +1,41 @@
+/** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
+import { isSecret, keysOf } from '../../secret/keys.ts';
+
+/** A room on this device. Earlier builds have not stored the names of rooms with a secret. */
+export interface RoomHere {
+  readonly prefixes: readonly string[];
+  readonly app?: string | undefined;
+  readonly room?: string | undefined;
+}
+
+/** An entry that has more than one link or secret belongs to the application, and stays. */
+export function forgetRoom(here: RoomHere): void {
+  for (const name of ['localStorage', 'sessionStorage'] as const) {
+    try {
+      const storage = globalThis[name];
+      const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? '');
+      const isOfRoom = (key: string): boolean =>
+        here.prefixes.some((prefix) => key.endsWith(prefix)) || leadsTo(here, storage.getItem(key) ?? '');
+      for (const key of keys.filter(isOfRoom)) storage.removeItem(key);
+    } catch {
+      // A storage that is switched off has nothing.
+    }
+  }
+  // With its link in the address, a tab that the browser restores would enter the room again.
+  if (globalThis.history !== undefined && leadsTo(here, location.hash))
+    history.replaceState(history.state, '', location.pathname + location.search);
+}
+
+/** In characters. Longer values are not looked at. */
+const longestLink = 4096;
+
+/** Whether the text is a link of the room, or a secret of it. */
+function leadsTo({ prefixes, app = '', room }: RoomHere, text: string): boolean {
+  if (text.length > longestLink) return false;
+  const isOpen = room !== undefined && !prefixes.some((prefix) => prefix.startsWith('tabring+secret:'));
+  if (isOpen) return text === `#/r/${encodeURIComponent(room)}`;
+  const [, named = '', secret = text] = /^[^\s"#]*#\/r\/([^/?]+)[^\s"#]*[?&]s=([\w.-]+)$/.exec(text) ?? [];
+  if (!isSecret(secret)) return false;
+  const end = `/${keysOf(secret, app, room ?? named).room}/`;
+  return prefixes.some((prefix) => prefix.endsWith(end));
+}

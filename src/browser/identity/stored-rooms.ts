@@ -1,0 +1,57 @@
+/** The rooms of this browser profile, by the names of their databases and the records of their namespaces ([ID-10]). */
+import type { StoreOptions } from '../../api/api.ts';
+import type { StoredRoom } from '../../api/stored-room.ts';
+import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
+import { formerIn } from './former-namespaces.ts';
+import { browserApis, nodeOf, nodePattern } from './identity.ts';
+import { namespaceOf, serverPartOf } from './namespace.ts';
+import type { RoomHere } from './room-notes.ts';
+
+type Records = ReadonlyMap<string, NamespaceRecord>;
+
+/** A room whose secret was replaced is one room, under the newest secret that this device knows. */
+export async function storedRooms(): Promise<StoredRoom[]> {
+  const [names, records] = await Promise.all([browserApis.databaseNames(), allRecords()]);
+  const prefixes = names.flatMap((name) =>
+    /^tabring(?::|\+secret:|\/.+\/)/.test(name) && nodePattern.test(nodeOf(name))
+      ? [name.slice(0, -nodeOf(name).length)]
+      : [],
+  );
+  const ids = new Set(prefixes.map((prefix) => newestOf(prefix, records)));
+  return [...ids].sort().map((id) => ({ id, hasSecret: id.startsWith('tabring+secret:'), ...namesOf(id, records) }));
+}
+
+/** A namespace has all earlier ones as former ones, so the newest has the most. */
+function newestOf(prefix: string, records: Records): string {
+  const later = [...records].filter(([, { former }]) => former.includes(prefix));
+  const [[newest] = [prefix]] = later.sort(([, a], [, b]) => b.former.length - a.former.length);
+  return newest;
+}
+
+function namesOf(prefix: string, records: Records): Pick<StoredRoom, 'app' | 'room'> {
+  if (prefix.startsWith('tabring/')) return { app: '', room: prefix.slice('tabring/'.length, -1) };
+  if (prefix.startsWith('tabring:')) {
+    const [app = '', , room = ''] = prefix.slice('tabring:'.length).split('/').map(decodeURIComponent);
+    return { app, room };
+  }
+  const all = [prefix, ...(records.get(prefix)?.former ?? [])];
+  return all.map((each) => records.get(each)?.names).find((names) => names !== undefined) ?? {};
+}
+
+/** All prefixes under which this device may have something of a room: also under earlier and later secrets, and without a server. */
+export async function findRoom(given: StoreOptions<unknown> | StoredRoom): Promise<RoomHere> {
+  const records = await allRecords();
+  const { prefix, prefixes } = 'id' in given ? { prefix: given.id, prefixes: [given.id] } : namespaceOf(given);
+  const serverless = 'id' in given ? [] : [namespaceOf({ ...given, signaling: false }).prefix];
+  // The same room at another server may have the same former prefix without a server.
+  const server = serverPartOf(prefix);
+  const later = [...records].flatMap(([at, { former }]) =>
+    at.startsWith(server) && former.includes(prefix) ? at : [],
+  );
+  const all = [...prefixes, ...serverless, ...later].flatMap((each) => [
+    each,
+    ...(records.get(each)?.former ?? []),
+    ...formerIn(browserApis.local, each),
+  ]);
+  return { prefixes: [...new Set(all)], app: given.app, room: given.room };
+}

@@ -1,0 +1,39 @@
+/** The rooms of this browser profile, whether or not a store has them open ([ID-9], [ID-10]). */
+import type { StoreOptions } from '../api/api.ts';
+import { UnsupportedError } from '../api/errors.ts';
+import type { StoredRoom } from '../api/stored-room.ts';
+import { erase } from '../browser/erase-room.ts';
+import { storedRooms } from '../browser/identity/stored-rooms.ts';
+import { asGiven } from './settings.ts';
+import { checkNames, isObject, optionOf } from './validation.ts';
+
+/** Lists the rooms of which this browser profile has data. Rejects with an UnsupportedError where there is no IndexedDB. */
+export async function listRooms(): Promise<StoredRoom[]> {
+  checkIndexedDb('listRooms');
+  return storedRooms();
+}
+
+/**
+ * Removes all that this browser profile has of a room, also offline: the data of all its tabs, and its links and secrets, in web storage and in
+ * the address. Stores of the room close in all tabs, with the alarm `erased`. Other devices and the keeper keep the room.
+ *
+ * `room`: the options of `openStore`, or a result of `listRooms`. If only this device has some writes, the call rejects with an UnsyncedError,
+ * unless one of the arguments has `force: true`. It also rejects with a StorageError, an UnsupportedError, and a TypeError for wrong options.
+ */
+export async function eraseRoom<T>(
+  room: (StoreOptions<T> | StoredRoom) & { force?: boolean },
+  options: { force?: boolean } = {},
+): Promise<void> {
+  checkIndexedDb('eraseRoom');
+  checkNames('eraseRoom: options', options, ['force']);
+  if (!isObject(room)) throw new TypeError('eraseRoom: pass the options of openStore, or a result of listRooms');
+  if ('id' in room && !/^tabring.+\/$/s.test(room.id)) throw new TypeError('eraseRoom: the id is not from listRooms');
+  const { force: isForced, ...rest } = room;
+  return erase('id' in rest ? rest : asGiven(rest), (optionOf(options, 'force') ?? isForced) === true);
+}
+
+function checkIndexedDb(caller: string): void {
+  if (globalThis.indexedDB?.databases !== undefined) return;
+  const why = 'needs the IndexedDB of a browser. In Node.js, the rooms are the files in the folder of the store';
+  throw new UnsupportedError('indexedDB.databases', `${caller} ${why}`);
+}
