@@ -7,6 +7,7 @@ import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { afterEach, expect, test, vi } from 'vitest';
+import { type FileReference, openFiles } from './files/index.ts';
 import * as tabring from './index.ts';
 import { MemoryHub, MemoryStorage } from './testing/index.ts';
 
@@ -94,6 +95,29 @@ test('the example of the sync state in the guide runs, and prints what it says',
 
   expect([log.mock.calls[0], log.mock.lastCall]).toEqual([['On this device only'], ['Synced']]);
   await Promise.all([store.close(), (await other).close()]);
+});
+
+test('the example of files in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const store = await openAlone({ room: 'kitchen', signaling: 'ws://127.0.0.1:7420' });
+
+  // example begins
+  const files = openFiles(store);
+  await files.holdAll(); // for a household: each device stores each file
+  const bills = await openCollection<{ receipt: FileReference }>(store, 'bill/');
+
+  const picked = new File(['2 × tea'], 'receipt.txt', { type: 'text/plain' }); // or input.files[0]
+  const receipt = await files.put(picked); // works offline; { id, name, type, size }
+  await bills.set('tea', { receipt });
+
+  const file = await files.get(receipt); // in any tab; options: onProgress, signal
+  console.log(file.name, await file.text()); // 'receipt.txt' '2 × tea'
+  await bills.delete('tea');
+  await files.delete(receipt); // deleting an item does not delete its file
+  // example ends
+
+  expect(log.mock.calls).toEqual([['receipt.txt', '2 × tea']]);
+  await store.close();
 });
 
 test('the example of presence in the guide runs, and prints what it says', async () => {
@@ -202,7 +226,7 @@ test('[FILE-1] the example of an export in the guide runs, and prints what it sa
 });
 
 /** Imports of `tabring` stand at the top of this file in another form. */
-const withoutImport = (code: string): string => code.replace(/^import \{.*?\} from 'tabring';\n\n/, '');
+const withoutImport = (code: string): string => code.replace(/^import \{.*?\} from 'tabring(?:\/files)?';\n\n/, '');
 
 /** Each line without its indentation. */
 const flush = (code: string): string => `\n${code.replaceAll(/^ +/gm, '')}`;

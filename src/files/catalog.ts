@@ -8,24 +8,27 @@ import type { Transfer } from './transfer.ts';
 /** `hasSiblings`: the record has several values, such as a manifest beside its deletion. */
 export type Entry = ListedFile | { state: 'deleted'; hasSiblings: boolean };
 
-/** Yields one map, by id, after each change. The first one comes when the node has compared with the nodes within reach. */
+/**
+ * Yields one map, by id, after each change. The first one comes when the node has compared with the nodes within reach. `mayFree`: a
+ * file was deleted, or the status of the watch has changed, so that other nodes may be within reach.
+ */
 export async function* catalogOf(
   store: Store<unknown>,
   signal: AbortSignal,
-): AsyncGenerator<{ entries: ReadonlyMap<string, Entry>; hasOnlyNewFiles: boolean }, undefined> {
+): AsyncGenerator<{ entries: ReadonlyMap<string, Entry>; mayFree: boolean }, undefined> {
   const entries = new Map<string, Entry>();
   let lastStatus: PrefixChanges<unknown>['status'] = 'loading';
   for await (const { changes, status } of store.bytes.watchPrefix(allRecords, { hold: true, signal })) {
-    let hasOnlyNewFiles = status === lastStatus;
+    let mayFree = status !== lastStatus;
     lastStatus = status;
     for (const [key, { values }] of changes) {
       const id = key.slice(allRecords.length);
       const entry = isId(id) ? entryOf(id, values) : undefined;
       if (entry === undefined) entries.delete(id);
       else entries.set(id, entry);
-      hasOnlyNewFiles &&= entry?.state === 'whole';
+      mayFree ||= entry?.state === 'deleted';
     }
-    if (status !== 'loading') yield { entries, hasOnlyNewFiles };
+    if (status !== 'loading') yield { entries, mayFree };
   }
 }
 

@@ -8,11 +8,11 @@ import { sha256Of } from './sha256.ts';
 import { inOrder, type Transfer } from './transfer.ts';
 
 export async function manifestOf(transfer: Transfer, file: FileReference): Promise<Manifest> {
-  const { values, found } = await readWithinReach(transfer, recordKey(file.id));
+  const { values, found, isUnreadable } = await readWithinReach(transfer, recordKey(file.id));
   const record = recordIn(values);
   if (record?.state === 'whole') return record;
   if (record?.state === 'deleted' || found === 'deleted') throw problemOf(file, 'deleted');
-  throw problemOf(file, record === undefined && found === 'value' && values.length > 0 ? 'damaged' : 'unreachable');
+  throw problemOf(file, record === undefined && (values.length > 0 || isUnreadable) ? 'damaged' : 'unreachable');
 }
 
 export async function* download(transfer: Transfer, file: FileReference): AsyncGenerator<Uint8Array, undefined> {

@@ -35,8 +35,8 @@ export async function device(hub: MemoryHub, disk = newDisk(), options: Options 
   return { store, files: openFiles(store), disk };
 }
 
-export const keeperOn = (hub: MemoryHub, disk = newDisk()) =>
-  open(hub, disk, { zone: 'tabring-kept:keeper', join: 'now' });
+export const keeperOn = (hub: MemoryHub, disk = newDisk(), options: Options = {}) =>
+  open(hub, disk, { ...options, zone: 'tabring-kept:keeper', join: 'now' });
 
 /** Members that have met. */
 export async function room(size: number, hub = new MemoryHub()) {

@@ -1,9 +1,9 @@
 /** Files while all devices are there: transfers, limits, damage, full disks, and export. */
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
-import { exportRoom, importRoom, type Store } from '../index.ts';
+import { createSealedSecret, exportRoom, importRoom, keeperSecretOf, type Store } from '../index.ts';
 import { newDisk, until, within } from '../store/store.fixture.ts';
-import { MemoryHub } from '../testing/index.ts';
+import { type MemoryDisk, MemoryHub, MemoryStorage } from '../testing/index.ts';
 import {
   chunksOn,
   close,
@@ -225,6 +225,21 @@ test.each([1, 3])('[BLOB-6] a full disk says so in a room of %d, and the chunks 
   expect(await digestAt(a, await within(a.files.put(photo())))).toBe(await digestOf(photo()));
 });
 
+test('[BLOB-1] an upload waits for a disk that stalls, and resolves only when that has the file', async () => {
+  const { hub } = await room(2);
+  const disk = newDisk();
+  const storage = new MemoryStorage(disk);
+  const { files } = await device(hub, disk, { join: 'visit', ports: { transport: hub.transport(), storage } });
+  const { write } = storage;
+  const onProgress = ({ loaded }: FileProgress) => {
+    if (loaded !== chunkBytes) return;
+    const stall = new Promise((resolve) => setTimeout(resolve, 10_000));
+    vi.spyOn(storage, 'write').mockImplementation((batch) => stall.then(() => write(batch)));
+  };
+  const onDisk = await within(files.put(photo(12), { onProgress }).then(() => chunksOn(disk)));
+  expect(onDisk).toHaveLength(12);
+});
+
 test('[BLOB-6] hold says if the disk is full', async () => {
   const { hub, a } = await room(1);
   const file = await within(a.files.put(photo()));
@@ -261,6 +276,50 @@ test('[BLOB-8] files and their deletion survive export and import', async () => 
   expect(await reasonOf(other.files.get(deleted))).toBe('deleted');
   await within(other.files.delete(file));
   expect(chunksOn(other.disk)).toEqual([]);
+});
+
+test('[BLOB-8] the keeper of a sealed room passes a file on, and has neither its name, its hashes nor its bytes', async () => {
+  const hub = new MemoryHub();
+  const secret = createSealedSecret();
+  const uploader = await device(hub, undefined, { secret });
+  const kept = newDisk();
+  await keeperOn(hub, kept, { secret: keeperSecretOf(secret) });
+  const text = 'two pounds of tea';
+  const original = new File([text], 'receipt.txt', { type: 'text/plain' });
+  const [file, twin] = await within(Promise.all([uploader.files.put(original), uploader.files.put(original)]));
+  await until(() => chunksOn(kept).length === 2);
+  await pass(5000);
+  await close(uploader);
+  const reader = await device(hub, undefined, { secret });
+  expect(await digestAt(reader, file)).toBe(await digestOf(original));
+
+  const secrets = [text, 'receipt', 'text/plain', await digestOf(original)];
+  const readableIn = ({ keys }: MemoryDisk) =>
+    secrets.filter((each) =>
+      [...keys].some(([key, { values }]) => [key, ...values.values()].some((part) => Buffer.from(part).includes(each))),
+    );
+  expect(readableIn(kept)).toEqual([]);
+  expect(twin.id).not.toBe(file.id);
+  const unsealed = await device(new MemoryHub());
+  await within(all(importRoom(unsealed.store, await within(all(exportRoom(reader.store))))));
+  expect(readableIn(unsealed.disk)).toEqual(secrets);
+  expect(await digestAt(unsealed, file)).toBe(await digestOf(original));
+});
+
+test('[BLOB-2] a chunk or manifest that does not decrypt is damaged', async () => {
+  const hub = new MemoryHub();
+  const options = { secret: createSealedSecret() };
+  const uploader = await device(hub, undefined, options);
+  const [one, other] = await within(Promise.all([uploader.files.put(photo(1)), uploader.files.put(photo(1))]));
+  await close(uploader);
+  for (const key of [chunkKey(one.id, 0), recordKey(other.id)])
+    for (const bytes of uploader.disk.keys.get(key)?.values.values() ?? []) bytes.fill(7, -9);
+  const { files } = await device(hub, uploader.disk, options);
+  for (const file of [one, other]) {
+    expect(await reasonOf(files.get(file))).toBe('damaged');
+    await within(files.delete(file));
+  }
+  await until(() => chunksOn(uploader.disk).length === 0);
 });
 
 test('[BLOB-8] a slow import with `restore` brings a deleted file back', async () => {

@@ -1,8 +1,8 @@
 /** Files on this device's disk, for offline use ([BLOB-3]). The store's held prefixes do the work. */
-import { holdPrefix, type Store } from '../index.ts';
+import { type AlarmCode, holdPrefix, type Store } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { manifestOf, whyMissing } from './download.ts';
-import { problemOf } from './errors.ts';
+import { isError, problemOf } from './errors.ts';
 import { chunkKey, chunksOf } from './keys.ts';
 import { listed } from './reach.ts';
 import { pause, type Transfer } from './transfer.ts';
@@ -14,11 +14,26 @@ const looksBetweenChecks = 20;
 /** If nodes list a chunk and send none during so many looks, the file counts as out of reach. */
 const mostIdleLooks = 600;
 
+const holdAttempts = 15;
+const refusals: readonly AlarmCode[] = ['storage-full', 'storage-failed', 'storage-lost'];
+
 export const isDiskFull = (store: Store<unknown>): boolean =>
   store.view().alarms.some(({ code }) => code === 'storage-full');
 
+/** Holds the prefix, and resolves after all writes that are under way. The store gives up on a slow disk after 4 s, and this after a minute. */
+export async function holdOnDisk(store: Store<unknown>, prefix: string): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await holdPrefix(store, prefix);
+    } catch (error) {
+      const isRefusing = store.view().alarms.some(({ code }) => refusals.includes(code));
+      if (!isError(error, 'StorageError') || isRefusing || attempt === holdAttempts) throw error;
+    }
+  }
+}
+
 /** The keys of a file's chunks that this node does not store. */
-export async function missingHere(store: Store<unknown>, id: string, chunks: number): Promise<string[]> {
+async function missingHere(store: Store<unknown>, id: string, chunks: number): Promise<string[]> {
   const missing = new Set(Array.from({ length: chunks }, (_, index) => chunkKey(id, index)));
   for await (const { key } of store.held()) missing.delete(key);
   return [...missing];
@@ -27,7 +42,7 @@ export async function missingHere(store: Store<unknown>, id: string, chunks: num
 export async function hold(transfer: Transfer, file: FileReference): Promise<void> {
   const { store, signal } = transfer;
   const { size, chunks } = await manifestOf(transfer, file);
-  await holdPrefix(store, chunksOf(file.id));
+  await holdOnDisk(store, chunksOf(file.id));
   let fewest = Number.POSITIVE_INFINITY;
   for (let idleLooks = 1; idleLooks <= mostIdleLooks; idleLooks++) {
     const missing = await missingHere(store, file.id, chunks.length);
@@ -44,9 +59,9 @@ export async function hold(transfer: Transfer, file: FileReference): Promise<voi
   throw problemOf(file, 'unreachable');
 }
 
-/** Whether the disk has all chunks. `holdPrefix` resolves after all writes that are under way; `prefix` is held already. */
+/** Whether the disk has all chunks. `prefix` is one that covers them. */
 export async function isCommitted(store: Store<unknown>, prefix: string, id: string, chunks: number): Promise<boolean> {
-  await holdPrefix(store, prefix);
+  await holdOnDisk(store, prefix);
   return (await missingHere(store, id, chunks)).length === 0;
 }
 

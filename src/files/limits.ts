@@ -7,5 +7,5 @@ export const maxTextLength = 1024;
 /** A chunk takes 2 s at 1 Mbit/s, which is within the time of a request. */
 export const chunkBytes = 262_144;
 
-/** The chunks of one transfer that are under way, and so in memory. */
+/** The most chunks of one transfer that are under way, and so in memory. */
 export const chunksAtOnce = 8;

@@ -1,11 +1,11 @@
 /** The methods of `Files`. Wrong arguments are refused here. */
-import { holdPrefix, releasePrefix, type Store } from '../index.ts';
+import { releasePrefix, type Store } from '../index.ts';
 import type { FileReference, Files, TransferOptions } from './api.ts';
 import { listFiles } from './catalog.ts';
 import { deleteFile } from './delete.ts';
 import { download } from './download.ts';
 import { isError, problemOf } from './errors.ts';
-import { hold, isDiskFull } from './hold.ts';
+import { hold, holdOnDisk, isDiskFull } from './hold.ts';
 import { allChunks, chunksBy, chunksOf, isId, newId } from './keys.ts';
 import { safeTypeOf, urlOf } from './safe-types.ts';
 import { Sweeper } from './sweeper.ts';
@@ -85,7 +85,7 @@ function filesOf(store: Store<unknown>): Files {
       await writing(file, options, (transfer) => hold(transfer, file));
     },
     release: async (reference) => releasePrefix(store, chunksOf(checked(reference).id)),
-    holdAll: () => holdPrefix(store, allChunks),
+    holdAll: () => holdOnDisk(store, allChunks),
     async releaseAll() {
       await releasePrefix(store, allChunks);
       await releasePrefix(store, chunksBy(store.view().self.id));

@@ -40,11 +40,10 @@ export class Sweeper {
   }
 
   async #follow(): Promise<void> {
-    for await (const { entries, hasOnlyNewFiles } of catalogOf(this.#store, this.#store.closed)) {
+    for await (const { entries, mayFree } of catalogOf(this.#store, this.#store.closed)) {
       this.#entries = entries;
-      if (hasOnlyNewFiles) continue;
       this.#noteOrphans();
-      this.#sweepIn(sweepAfterMs);
+      if (mayFree) this.#sweepIn(sweepAfterMs);
     }
   }
 

@@ -59,17 +59,26 @@ export async function withTransfer<T>(
   }
 }
 
-/** Yields the results of `work` in the order of the items, and works ahead of the reader on a few of them. */
+/** In ms. On a slow link, many chunks at once would all exceed the time of a request, and the store would send them again. */
+const quickMs = 1000;
+
+/** Yields the results of `work` in the order of the items. It works ahead of the reader on a few of them, as long as that is quick. */
 export async function* inOrder<I, T>(
   items: readonly I[],
   work: (item: I, index: number) => Promise<T>,
 ): AsyncGenerator<T, undefined> {
   const underWay: Promise<T>[] = [];
+  let atOnce = 1;
   for (const [index, item] of items.entries()) {
+    const began = performance.now();
+    const adapt = (): void => {
+      atOnce = performance.now() - began < quickMs ? Math.min(chunksAtOnce, 2 * atOnce) : Math.max(1, atOnce / 2);
+    };
     const result = work(item, index);
     // The reader may leave before it gets to this result.
-    result.catch(() => undefined);
-    if (underWay.push(result) === chunksAtOnce) yield* underWay.splice(0, 1);
+    result.then(adapt, () => undefined);
+    underWay.push(result);
+    while (underWay.length >= atOnce) yield* underWay.splice(0, 1);
   }
   yield* underWay;
 }

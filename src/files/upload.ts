@@ -3,10 +3,10 @@
  * The invariant: the caller gets a reference only when this node's disk has the chunks and the manifest. So if that disk has only the
  * announcement after a restart, no item refers to the file ([BLOB-5]).
  */
-import { holdPrefix, type Receipt } from '../index.ts';
+import type { Receipt } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { FileError, isError, problemOf } from './errors.ts';
-import { isCommitted, isDiskFull } from './hold.ts';
+import { holdOnDisk, isCommitted, isDiskFull } from './hold.ts';
 import { allRecords, chunkKey, chunksBy, chunksOf, recordKey, uploaderOf } from './keys.ts';
 import { chunkBytes, maxFileBytes, maxTextLength } from './limits.ts';
 import { type Chunk, encodeRecord } from './record.ts';
@@ -46,7 +46,7 @@ export async function upload(transfer: Transfer, file: FileReference, blob: Blob
   };
 
   transfer.progress(0, size);
-  await Promise.all([holdPrefix(store, allRecords), holdPrefix(store, ownChunks)]);
+  await Promise.all([holdOnDisk(store, allRecords), holdOnDisk(store, ownChunks)]);
   const announced = await put(transfer, recordKey(id), encodeRecord({ state: 'uploading', ...about }));
   const starts = Array.from({ length: Math.ceil(size / chunkBytes) }, (_, index) => index * chunkBytes);
   const chunks: Chunk[] = [];
@@ -65,7 +65,7 @@ export async function upload(transfer: Transfer, file: FileReference, blob: Blob
   if (acks.includes(uploaderOf(id))) return;
   // This node only holds the record, and a receipt does not wait long for a holder's disk.
   checkSpace();
-  await holdPrefix(store, allRecords);
+  await holdOnDisk(store, allRecords);
 }
 
 async function put({ store, signal }: Transfer, key: string, value: Uint8Array, replaced?: Receipt): Promise<Receipt> {

@@ -46,7 +46,7 @@ export const walls = {
       'src/sync',
       'src/secret',
     ],
-    tests: ['src/testing', 'fake-indexeddb/auto', 'node:fs', 'valibot'],
+    tests: ['src/testing', 'src/files/index.ts', 'fake-indexeddb/auto', 'node:fs', 'valibot'],
   },
   'src/api': {
     is: 'what applications see: types, errors, codec, and the ports of a host',
