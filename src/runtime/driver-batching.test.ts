@@ -43,6 +43,19 @@ test.each([
   expect([waits[0], waits.at(-1)]).toEqual([false, !isBulk]);
 });
 
+test.each([
+  [65_536, true],
+  [65_537, false],
+])('[BATCH-1] of overlapping puts of %d bytes, the last may wait: %s', async (bytes, mayWait) => {
+  const { driver, inputs } = await started();
+  const value = new Uint8Array(bytes);
+  for (let at = 0; at < 12; at++) {
+    void driver.request({ kind: 'put', key: 'k', value, deleted: false, w: 0, time: 0, context: nothing });
+    await vi.advanceTimersByTimeAsync(10);
+  }
+  expect(inputs.findLast((input) => input.type === 'request')?.mayWait === true).toBe(mayWait);
+});
+
 test('[BATCH-2] the driver commits after the pause, and sends after the commit', async () => {
   const { storage, released } = await gathering();
   await vi.advanceTimersByTimeAsync(PAUSE_MS);

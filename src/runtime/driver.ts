@@ -9,7 +9,7 @@ import { abortable } from '../async/abortable.ts';
 import { nextTask } from '../async/next-task.ts';
 import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import { Batcher, type Released } from '../core/batching/batcher.ts';
-import { ClientLoad, isBatchable } from '../core/batching/client-load.ts';
+import { ClientLoad, isBatchable, isLongPut } from '../core/batching/client-load.ts';
 import type { ClientReply, ClientRequest, WatchPrefixRequest } from '../core/client-requests.ts';
 import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
@@ -222,7 +222,7 @@ export class Driver {
     // A transport need not call `changed` when its introducer answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
     const { underWay } = this.requests.load;
-    const mayWait = !isBulk && isBatchable(request) && this.#load.asked(this.deadlines.now(), underWay);
+    const mayWait = !isBulk && isBatchable(request) && !isLongPut(request) && this.#load.asked(this.deadlines.now(), underWay);
     const send = (id: number): void => {
       this.#inputs.feed({
         type: 'request',

@@ -35,6 +35,9 @@ const BURST = {
 /** Other requests are few, or are batches themselves. */
 export const isBatchable = ({ kind }: Pick<ClientRequest, 'kind'>): boolean => kind === 'get' || kind === 'put';
 
+/** Such a put fills frames and a commit by itself. A wait would only slow down the chunks of a file, and the edits beside them. */
+export const isLongPut = (request: ClientRequest): boolean => request.kind === 'put' && request.value.length > 65_536;
+
 export class ClientLoad {
   /** A leaky bucket: each request that counts adds one, and it drains at the least rate. */
   #level = 0;
