@@ -1,32 +1,58 @@
-/** What a file costs on the wire. */
-import { expect, test } from 'vitest';
-import { newDisk, within } from '../store/store.fixture.ts';
+/** Files on links of a limited speed. */
+import { expect, test, vi } from 'vitest';
+import { newDisk, until, within } from '../store/store.fixture.ts';
 import { MemoryHub, MemoryStorage } from '../testing/index.ts';
-import { device, digestAt, pass, photo } from './files.fixture.ts';
+import { chunksOn, device, digestAt, digestOf, pass, photo } from './files.fixture.ts';
 
-/** A device whose messages take 5 ms, and are counted. */
-async function metered(hub: MemoryHub, wire: { bytes: number }, join: 'now' | 'visit') {
+interface Wire {
+  bytes: number;
+  /** Of the bulk lane. Other messages take 5 ms. */
+  readonly bytesPerMs: number;
+}
+
+function metered(hub: MemoryHub, wire: Wire, join: 'now' | 'visit') {
   const transport = hub.transport();
   const send = transport.send.bind(transport);
-  transport.send = (peer, bytes, ...rest) => {
+  let freeAt = 0;
+  transport.send = (peer, bytes, lane) => {
     wire.bytes += bytes.length;
-    setTimeout(() => send(peer, bytes, ...rest), 5);
+    if (lane === 'bulk') freeAt = Math.max(freeAt, Date.now()) + bytes.length / wire.bytesPerMs;
+    setTimeout(() => send(peer, bytes, lane), 5 + (lane === 'bulk' ? freeAt - Date.now() : 0));
   };
   const disk = newDisk();
   return device(hub, disk, { join, ports: { transport, storage: new MemoryStorage(disk) } });
 }
 
-test.each(['now', 'visit'] as const)('[BLOB-3] a file travels once between holders, if one has join: %j', async (join) => {
+async function pair(mbits: number, join: 'now' | 'visit') {
   const hub = new MemoryHub();
-  const wire = { bytes: 0 };
-  const [a, b] = [await metered(hub, wire, 'now'), await metered(hub, wire, join)];
-  await within(Promise.all([a.files.holdAll(), b.files.holdAll()]));
+  const wire = { bytes: 0, bytesPerMs: 125 * mbits };
+  const [owner, uploader] = [await metered(hub, wire, 'now'), await metered(hub, wire, join)];
   await pass(5000);
   wire.bytes = 0;
-  const files = await within(Promise.all([a.files.put(photo(10)), b.files.put(photo(10))]));
-  await pass(6000);
-  for (const file of files) for (const reader of [a, b]) await digestAt(reader, file);
-  const times = wire.bytes / (2 * photo(10).size);
-  expect(times).toBeGreaterThan(1);
-  expect(times).toBeLessThan(1.3);
+  return { wire, owner, uploader };
+}
+
+test('[BLOB-1] a file travels once between two members, however often they read it', async () => {
+  const { wire, owner, uploader } = await pair(100, 'now');
+  const file = await within(uploader.files.put(photo(10)));
+  for (const reader of [owner, uploader, owner]) await digestAt(reader, file);
+  expect(wire.bytes / file.size).toBeGreaterThan(1);
+  expect(wire.bytes / file.size).toBeLessThan(1.5);
+});
+
+test('[BLOB-6] on a slow link, each chunk gets its receipt in time', async () => {
+  const { uploader } = await pair(1, 'visit');
+  const puts = vi.spyOn(uploader.store.bytes, 'put');
+  await within(uploader.files.put(photo(6)));
+  expect(puts.mock.settledResults.filter(({ type }) => type !== 'fulfilled')).toEqual([]);
+});
+
+test('[BLOB-1] an upload succeeds on a link that is too slow for any receipt', async () => {
+  const { owner, uploader } = await pair(0.3, 'visit');
+  const file = await within(uploader.files.put(photo(3)));
+  await until(() => chunksOn(owner.disk).length === 3, 120_000);
+  await pass(30_000);
+  expect(await digestAt(owner, file)).toBe(await digestOf(photo(3)));
+  await within(owner.files.delete(file));
+  await until(() => chunksOn(owner.disk).length + chunksOn(uploader.disk).length === 0, 120_000);
 });

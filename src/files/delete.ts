@@ -18,7 +18,7 @@ export async function deleteFile(transfer: Transfer, id: string): Promise<void> 
   const { size, chunks } = record;
   const deletions = inOrder(chunks, ({ context }, index) =>
     store.delete(chunkKey(id, index), { context, signal }).catch((error: unknown) => {
-      // The manifest is damaged. The sweeper frees this chunk.
+      // The manifest has no valid context. The sweeper frees this chunk.
       if (!isError(error, 'ContextError')) throw error;
     }),
   );

@@ -3,7 +3,7 @@ import { type AlarmCode, holdPrefix, type Store } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { manifestOf, whyMissing } from './download.ts';
 import { isError, problemOf } from './errors.ts';
-import { chunkKey, chunksOf } from './keys.ts';
+import { chunkKeys, chunksOf } from './keys.ts';
 import { listed } from './reach.ts';
 import { pause, type Transfer } from './transfer.ts';
 
@@ -32,9 +32,9 @@ export async function holdOnDisk(store: Store<unknown>, prefix: string): Promise
   }
 }
 
-/** The keys of a file's chunks that this node does not store. */
-async function missingHere(store: Store<unknown>, id: string, chunks: number): Promise<string[]> {
-  const missing = new Set(Array.from({ length: chunks }, (_, index) => chunkKey(id, index)));
+/** Those of the keys that this node does not store. */
+export async function missingHere(store: Store<unknown>, keys: readonly string[]): Promise<string[]> {
+  const missing = new Set(keys);
   for await (const { key } of store.held()) missing.delete(key);
   return [...missing];
 }
@@ -43,15 +43,16 @@ export async function hold(transfer: Transfer, file: FileReference): Promise<voi
   const { store, signal } = transfer;
   const { size, chunks } = await manifestOf(transfer, file);
   await holdOnDisk(store, chunksOf(file.id));
+  const keys = chunkKeys(file.id, chunks.length);
   let fewest = Number.POSITIVE_INFINITY;
   for (let idleLooks = 1; idleLooks <= mostIdleLooks; idleLooks++) {
-    const missing = await missingHere(store, file.id, chunks.length);
+    const missing = await missingHere(store, keys);
     if (missing.length < fewest) {
       fewest = missing.length;
       idleLooks = 1;
       transfer.progress(Math.floor(size * (1 - fewest / Math.max(1, chunks.length))), size);
     }
-    if (missing.length === 0 && (await isCommitted(store, chunksOf(file.id), file.id, chunks.length))) return;
+    if (missing.length === 0 && (await isCommitted(store, chunksOf(file.id), keys))) return;
     if (isDiskFull(store)) throw problemOf(file, 'disk-full');
     if (idleLooks % looksBetweenChecks === 0) await checkReach(transfer, file, missing);
     await pause(lookEveryMs, signal);
@@ -59,10 +60,10 @@ export async function hold(transfer: Transfer, file: FileReference): Promise<voi
   throw problemOf(file, 'unreachable');
 }
 
-/** Whether the disk has all chunks. `prefix` is one that covers them. */
-export async function isCommitted(store: Store<unknown>, prefix: string, id: string, chunks: number): Promise<boolean> {
+/** Whether the disk has all these keys. `prefix` is one that covers them. */
+export async function isCommitted(store: Store<unknown>, prefix: string, keys: readonly string[]): Promise<boolean> {
   await holdOnDisk(store, prefix);
-  return (await missingHere(store, id, chunks)).length === 0;
+  return (await missingHere(store, keys)).length === 0;
 }
 
 async function checkReach(transfer: Transfer, file: FileReference, missing: readonly string[]): Promise<void> {

@@ -21,4 +21,6 @@ export const chunksBy = (node: string): string => `${allChunks}${node}.`;
 export const chunksOf = (id: string): string => `${allChunks}${id}/`;
 /** All numbers have the same length, so that no key is a prefix of another. */
 export const chunkKey = (id: string, index: number): string => chunksOf(id) + String(index).padStart(4, '0');
+export const chunkKeys = (id: string, count: number): string[] =>
+  Array.from({ length: count }, (_, index) => chunkKey(id, index));
 export const idOfChunk = (key: string): string => key.slice(allChunks.length, key.lastIndexOf('/'));

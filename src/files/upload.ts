@@ -6,15 +6,16 @@
 import type { Receipt } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { FileError, isError, problemOf } from './errors.ts';
-import { holdOnDisk, isCommitted, isDiskFull } from './hold.ts';
-import { allRecords, chunkKey, chunksBy, chunksOf, recordKey, uploaderOf } from './keys.ts';
+import { holdOnDisk, isCommitted, isDiskFull, missingHere } from './hold.ts';
+import { allChunks, allRecords, chunkKey, chunkKeys, chunksBy, chunksOf, recordKey, uploaderOf } from './keys.ts';
 import { chunkBytes, maxFileBytes, maxTextLength } from './limits.ts';
 import { type Chunk, encodeRecord } from './record.ts';
 import { sha256Of } from './sha256.ts';
-import { inOrder, type Transfer } from './transfer.ts';
+import { inOrder, pause, type Transfer } from './transfer.ts';
 
 /** How often a put without any answer is made. A repeated one may leave a sibling with the same bytes. */
 const attempts = 3;
+const comeBackSeconds = 20;
 
 /** The zones of kept nodes begin so. */
 const keptZone = 'tabring-kept:';
@@ -52,30 +53,42 @@ export async function upload(transfer: Transfer, file: FileReference, blob: Blob
   const chunks: Chunk[] = [];
   const putChunk = async (start: number, index: number): Promise<Chunk> => {
     const bytes = new Uint8Array(await blob.slice(start, start + chunkBytes).arrayBuffer());
-    const [sha256, { context }] = await Promise.all([sha256Of(bytes), put(transfer, chunkKey(id, index), bytes)]);
-    return { sha256, context };
+    const [sha256, receipt] = await Promise.all([sha256Of(bytes), put(transfer, chunkKey(id, index), bytes)]);
+    return { sha256, context: receipt?.context ?? '' };
   };
   for await (const chunk of inOrder(starts, putChunk)) {
     checkSpace();
     transfer.progress(Math.min(size, chunks.push(chunk) * chunkBytes), size);
   }
-  if (!(await isCommitted(store, ownChunks, id, chunks.length))) throw problemOf(file, 'disk-full');
+  if (!(await isCommitted(store, ownChunks, chunkKeys(id, chunks.length)))) throw problemOf(file, 'disk-full');
   checkSpace();
-  const { acks } = await put(transfer, recordKey(id), encodeRecord({ state: 'whole', ...about, chunks }), announced);
-  if (acks.includes(uploaderOf(id))) return;
+  const receipt = await put(transfer, recordKey(id), encodeRecord({ state: 'whole', ...about, chunks }), announced);
+  if (receipt?.acks.includes(uploaderOf(id))) return;
   // This node only holds the record, and a receipt does not wait long for a holder's disk.
   checkSpace();
   await holdOnDisk(store, allRecords);
 }
 
-async function put({ store, signal }: Transfer, key: string, value: Uint8Array, replaced?: Receipt): Promise<Receipt> {
+/** Undefined if a chunk has got no receipt, but an owner has stored it, so that this node's hold has fetched it. */
+async function put(transfer: Transfer, key: string, value: Uint8Array, replaced?: Receipt): Promise<Receipt | undefined> {
+  const { store, signal } = transfer;
   for (let attempt = 1; ; attempt++) {
     try {
       return await store.bytes.put(key, value, { signal, ...(replaced && { context: replaced.context }) });
     } catch (error) {
       if (!isError(error, 'UnknownOutcomeError') || attempt === attempts) throw error;
     }
+    if (key.startsWith(allChunks) && (await comesBack(transfer, key))) return undefined;
   }
+}
+
+/** On a slow link the chunk is still under way, and a further put would only queue behind it. */
+async function comesBack({ store, signal }: Transfer, key: string): Promise<boolean> {
+  for (let seconds = 0; seconds < comeBackSeconds; seconds++) {
+    await pause(1000, signal);
+    if ((await missingHere(store, [key])).length === 0) return true;
+  }
+  return false;
 }
 
 /** A receipt lacks `kept` also if the keeper is only late. The trace tells that from a refusal. */

@@ -1,5 +1,6 @@
 /** Files on devices that are seldom open together. */
 import { expect, test, vi } from 'vitest';
+import { openSync } from '../index.ts';
 import { newDisk, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/index.ts';
 import {
@@ -49,6 +50,25 @@ test('[BLOB-1] a file that was uploaded offline reaches another phone through th
   await close(back);
   const other = await device(hub, b.disk);
   expect(await digestOf(await within(other.files.get(file), 5000))).toBe(await digestOf(photo(6)));
+});
+
+test('[BLOB-8] an upload is in the sync state through a reload, until the keeper has all of it', async () => {
+  const hub = new MemoryHub();
+  const kept = newDisk();
+  await keeperOn(hub, kept);
+  const { a } = await room(1, hub);
+  await close(a);
+  const alone = await offline(a);
+  await within(alone.files.put(photo()));
+  await close(alone);
+  const again = await offline(a);
+  const sync = openSync(again.store);
+  await until(() => sync.snapshot().saved === 'device');
+  expect(sync.snapshot().unsynced).toBe(4);
+  await close(again);
+  const back = await device(hub, a.disk);
+  const synced = openSync(back.store).whenSynced();
+  expect(await within(synced.then(() => chunksOn(kept)))).toHaveLength(3);
 });
 
 test('[BLOB-2] two phones that meet pass a file on, though its owners are closed', async () => {
