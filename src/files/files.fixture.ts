@@ -1,5 +1,6 @@
 /** Devices with files, in the simulated time of the store's tests. */
-import { createHash } from 'node:crypto';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { afterEach, beforeEach, vi } from 'vitest';
 import type { Store, StoreOptions } from '../index.ts';
 import { type CartItems, newDisk, open, until, within } from '../store/store.fixture.ts';
@@ -11,14 +12,7 @@ import { openFiles } from './open-files.ts';
 
 // The real digest runs on another thread, while simulated time would race ahead.
 beforeEach(() => {
-  vi.spyOn(crypto.subtle, 'digest').mockImplementation(
-    async (_, bytes) =>
-      new Uint8Array(
-        createHash('sha256')
-          .update(bytes as Uint8Array)
-          .digest(),
-      ).buffer,
-  );
+  vi.spyOn(crypto.subtle, 'digest').mockImplementation(async (_, bytes) => sha256(bytes as Uint8Array).slice().buffer);
 });
 afterEach(() => vi.restoreAllMocks());
 
@@ -61,9 +55,7 @@ export function photo(chunks = 2.5, seed = 1): File {
 }
 
 export const digestOf = async (blob: Blob): Promise<string> =>
-  createHash('sha256')
-    .update(new Uint8Array(await blob.arrayBuffer()))
-    .digest('hex');
+  bytesToHex(sha256(new Uint8Array(await blob.arrayBuffer())));
 
 export const digestAt = async ({ files }: Device, file: FileReference): Promise<string> =>
   digestOf(await within(files.get(file)));

@@ -1,4 +1,5 @@
 /** Files while all devices are there: transfers, limits, damage, full disks, and export. */
+import { createHash } from 'node:crypto';
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
 import { createSealedSecret, exportRoom, importRoom, keeperSecretOf, type Store } from '../index.ts';
@@ -20,6 +21,7 @@ import {
 import { type FileProgress, maxFileBytes, openFiles } from './index.ts';
 import { chunkKey, recordKey } from './keys.ts';
 import { chunkBytes, chunksAtOnce } from './limits.ts';
+import { sha256Of } from './sha256.ts';
 
 async function replace(store: Store<unknown>, key: string, change: (bytes: Uint8Array) => Uint8Array): Promise<void> {
   const { values, context } = await within(store.bytes.get(key));
@@ -69,11 +71,13 @@ test('[BLOB-1] a file is out of reach until its manifest is there', async () => 
   expect(await digestAt(b, await within(put))).toBe(await digestOf(file));
 });
 
-test('[BLOB-2] a page without the browser’s SHA-256 reads the files of other pages', async () => {
-  const { a } = await room(1);
-  const file = await within(a.files.put(photo()));
+test('[BLOB-2] a page without the browser’s SHA-256 computes the same hash', async () => {
+  const tea = new TextEncoder().encode('tea');
+  const expected = createHash('sha256').update(tea).digest('hex');
+  vi.restoreAllMocks();
+  expect(await sha256Of(tea)).toBe(expected);
   vi.spyOn(crypto, 'subtle', 'get').mockReturnValue(undefined as never);
-  expect(await digestAt(a, file)).toBe(await digestOf(photo()));
+  expect(await sha256Of(tea)).toBe(expected);
 });
 
 test('[BLOB-6] an upload and a stream read only a few chunks ahead', async () => {

@@ -70,7 +70,12 @@ export async function upload(transfer: Transfer, file: FileReference, blob: Blob
 }
 
 /** Undefined if a chunk has got no receipt, but an owner has stored it, so that this node's hold has fetched it. */
-async function put(transfer: Transfer, key: string, value: Uint8Array, replaced?: Receipt): Promise<Receipt | undefined> {
+async function put(
+  transfer: Transfer,
+  key: string,
+  value: Uint8Array,
+  replaced?: Receipt,
+): Promise<Receipt | undefined> {
   const { store, signal } = transfer;
   for (let attempt = 1; ; attempt++) {
     try {

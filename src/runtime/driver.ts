@@ -222,7 +222,8 @@ export class Driver {
     // A transport need not call `changed` when its introducer answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
     const { underWay } = this.requests.load;
-    const mayWait = !isBulk && isBatchable(request) && !isLongPut(request) && this.#load.asked(this.deadlines.now(), underWay);
+    const mayWait =
+      !isBulk && isBatchable(request) && !isLongPut(request) && this.#load.asked(this.deadlines.now(), underWay);
     const send = (id: number): void => {
       this.#inputs.feed({
         type: 'request',
