@@ -96,7 +96,7 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
     const { page } = visitor;
     const reload = async (): Promise<void> => {
       await page.reload();
-      await expect(page.getByRole('status')).toHaveText('offline');
+      await expect(cardsOf(page)).toHaveClass('offline');
     };
     await expect.poll(() => page.evaluate(async () => (await caches.match(location.href))?.ok)).toBe(true);
     await page.context().setOffline(true);
@@ -117,7 +117,7 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
     await open();
     await expectCards(ring.tabs, ['[x] buy fine green tea ♥ 6', '[ ] honey ♥ 0']);
     await expectPeople(ring.tabs);
-    for (const { page } of ring.tabs) await expect(page.getByRole('status')).toHaveText('live');
+    for (const { page } of ring.tabs) await expect(cardsOf(page)).toHaveClass('live');
     await ring.closeTab(ada);
     await expectPeople(ring.tabs);
   });
@@ -201,5 +201,5 @@ for (const fate of ['deleted', 'restored from a backup'])
     await closeWhenKept(await visit(reader.page.context()), lines);
     const fresh = await visit();
     await expectCards([fresh], lines);
-    await expect(fresh.page.getByRole('status')).toHaveText('live');
+    await expect(cardsOf(fresh.page)).toHaveClass('live');
   });

@@ -58,7 +58,7 @@ function listen() {
 /** A busy machine makes Vite's bundler remark on its own speed. */
 const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_TIMINGS\][\s\S]*/m, '').trim();
 
-const invitation = /#\/r\/~\w+\?s=[\w-]{43}$/;
+const invitation = /#\/r\/~\w+\?s=sealed\.[\w-]+$/;
 
 for (const template of Object.keys(templates))
   test(`[INIT-3] ${template}: its test passes, and only development has the inspector`, async ({ init, ring }) => {
@@ -83,7 +83,7 @@ for (const template of Object.keys(templates))
       using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
       const [{ page }] = await ring.open(1, { url: server.url, prepare });
       await expect(page).toHaveURL(invitation);
-      await expect(page.locator('main output')).toHaveText(/live|saved|the bot is away/);
+      await expect(page.locator('main output')).toHaveText('Saved on this device');
       await expect.poll(() => page.workers().length).toBe(1);
       expect(await page.evaluate(() => customElements.get('tabring-inspector') !== undefined)).toBe(false);
       await ring.close();

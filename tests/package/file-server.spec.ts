@@ -27,7 +27,7 @@ test('[SIG-30] the board runs on a plain file server with signaling: false', asy
     await cardsOf(other.page).getByLabel('Done').check();
     await expect(cardsOf(one.page).getByLabel('Done')).toBeChecked();
     for (const { page } of ring.tabs) {
-      await expect(page.getByRole('status')).toHaveText('live');
+      await expect(cardsOf(page)).toHaveClass('live');
       await expect(page.getByRole('list', { name: 'Who is here' }).getByRole('listitem')).toHaveCount(2);
       await expect(cardsOf(page)).toHaveAttribute('aria-busy', 'false');
     }

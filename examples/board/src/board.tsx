@@ -1,8 +1,9 @@
 import { useEffect, useState } from 'react';
 import type { Store, StoreOptions } from 'tabring';
-import { useCollection, usePresence, useStore } from 'tabring/react';
+import { useCollection, usePresence, useStore, useSync } from 'tabring/react';
 import * as v from 'valibot';
 import { byPosition, migrate, positionAt } from './positions.ts';
+import { badgeOf, noticeOf } from './saved.js';
 
 const schema = v.object({ title: v.string(), done: v.boolean(), likes: v.number(), position: v.string() });
 const accepts = ({ name }: { name: string }) => typeof name === 'string';
@@ -17,6 +18,7 @@ export function Board({ options, onOpen }: Props) {
   const cards = useCollection(store, 'card/', { schema, migrate });
   const [name, setName] = useState('');
   const people = usePresence(store, { name: name.trim() || 'Guest' }, { accepts });
+  const sync = useSync(store);
   useEffect(() => {
     if (store) onOpen(store);
   }, [store, onOpen]);
@@ -37,14 +39,15 @@ export function Board({ options, onOpen }: Props) {
     <>
       <header>
         <h1>Board</h1>
-        <output className={cards.status}>{cards.status}</output>
         <input
           aria-label="Your name"
           placeholder="Your name"
           maxLength={24}
           onInput={(e) => setName(e.currentTarget.value)}
         />
+        <output className={sync.saved}>{badgeOf(sync)}</output>
       </header>
+      <p id="notice" aria-live="polite">{noticeOf(sync)}</p>
       <ul aria-label="Who is here">
         {[...people.states].map(([id, person]) => (
           <li key={id}>{id === people.self ? `${person.name} (you)` : person.name}</li>
@@ -55,11 +58,12 @@ export function Board({ options, onOpen }: Props) {
         <input name="title" aria-label="New card" placeholder="What is to be done?" autoComplete="off" required />
         <button type="submit">Add</button>
       </form>
-      <ol aria-label="Cards" aria-busy={cards.status === 'loading' || cards.pending > 0}>
+      <ol aria-label="Cards" className={cards.status} aria-busy={cards.status === 'loading' || cards.pending > 0}>
         {rows.map(([id, { title, done, likes }], at) => (
           <li key={id}>
             <input type="checkbox" aria-label="Done" checked={done} onChange={() => cards.patch(id, { done: !done })} />
             <input aria-label="Title" value={title} onChange={(e) => cards.patch(id, { title: e.target.value })} />
+            {cards.unsynced.has(id) && <small className="unsynced" title="This change is only on this device">only here</small>}
             <button type="button" aria-label={`Like (${likes})`} onClick={() => cards.increment(id, 'likes', 1)}>
               ♥ {likes}
             </button>

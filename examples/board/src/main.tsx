@@ -3,15 +3,13 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Store } from 'tabring';
 import { Board } from './board.tsx';
-import { roomOptions } from './room.js';
+import { hideWhenRemoved, roomOptions } from './room.js';
 
 const signaling: string = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
-const options = { ...roomOptions('board'), signaling: signaling !== 'false' && signaling };
+const options = roomOptions('board', { signaling: signaling !== 'false' && signaling });
 
 async function onOpen(store: Store<Uint8Array>) {
-  // If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
-  store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
-
+  hideWhenRemoved(store);
   Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests
   if (import.meta.env.DEV) {
     const { mountInspector } = await import('tabring/inspector');
@@ -26,7 +24,9 @@ createRoot(document.querySelector('main') ?? document.body).render(
 );
 
 if (import.meta.env.PROD) {
-  const files = [location.href, ...[...document.styleSheets].flatMap(({ href }) => href ?? []), import.meta.url];
+  // Without the invitation, which would stay in the cache.
+  const page = location.pathname + location.search;
+  const files = [page, ...[...document.styleSheets].flatMap(({ href }) => href ?? []), import.meta.url];
   navigator.serviceWorker?.register('offline.js').catch(console.warn);
   void navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage(files));
 }

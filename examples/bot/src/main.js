@@ -1,6 +1,7 @@
 import './errors.js';
-import { openCollection, openPresence, openStore } from 'tabring';
-import { roomOptions } from './room.js';
+import { openCollection, openPresence, openStore, openSync } from 'tabring';
+import { hideWhenRemoved, roomOptions } from './room.js';
+import { badgeOf, noticeOf } from './saved.js';
 
 const store = await openStore(roomOptions('dice'));
 const rolls = await openCollection(store, 'roll/');
@@ -12,27 +13,30 @@ form.addEventListener('submit', (event) => {
   rolls.set(rolls.newId(), { dice: new FormData(form).get('dice') });
 });
 
-function lineOf({ dice, answer = '' }) {
+function lineOf({ dice, answer = '' }, isUnsynced) {
   const line = document.createElement('li');
-  line.append(dice, Object.assign(document.createElement('strong'), { textContent: answer }));
+  line.append(dice);
+  if (isUnsynced) line.append(Object.assign(document.createElement('small'), { className: 'unsynced', textContent: 'only here' }));
+  line.append(Object.assign(document.createElement('strong'), { textContent: answer }));
   return line;
 }
-rolls.subscribe(({ items }) =>
-  document.querySelector('ol').replaceChildren(...[...items.values()].reverse().map(lineOf)),
-);
+rolls.subscribe(({ items, unsynced }) => {
+  const lines = [...items].map(([id, roll]) => lineOf(roll, unsynced.has(id)));
+  document.querySelector('ol').replaceChildren(...lines.reverse());
+});
+
+openSync(store).subscribe((state) => {
+  Object.assign(document.querySelector('output'), { value: badgeOf(state), className: state.saved });
+  document.querySelector('#notice').textContent = noticeOf(state);
+});
 
 openPresence(store).subscribe((states) => {
   const hasBot = [...states.values()].some(({ isBot }) => isBot);
-  const status = document.querySelector('output');
-  status.value = hasBot ? 'the bot is here' : 'the bot is away';
-  status.className = hasBot ? 'live' : 'offline';
   document.querySelector('section').hidden = hasBot;
   document.querySelector('pre').textContent = `npm run bot -- "${location.href}"`;
 });
 
-// If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
-store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
-
+hideWhenRemoved(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -5,17 +5,18 @@ import { test } from 'tabring/testing/playwright';
 
 test('the bot answers a roll from the other side of a network partition when that has healed', async ({ ring }) => {
   const [{ page, store }] = await ring.open(1);
-  const status = page.locator('main output');
+  const hint = page.getByText('The bot is away');
   const answers = page.getByRole('list', { name: 'Rolls' }).locator('strong');
+  await expect(hint).toBeVisible();
   const bot = spawn(process.execPath, ['bot.js', page.url()], { stdio: ['ignore', 'ignore', 'inherit'] });
   const ended = once(bot, 'exit');
   try {
-    await expect(status).toHaveText('the bot is here');
+    await expect(hint).toBeHidden();
 
     // The bot is no tab of `ring`, so the tab cuts its own links.
     await store.evaluate((store) => store.faults.cut(store.view().links.map(({ peer }) => peer)));
     await page.getByRole('button', { name: 'Roll', exact: true }).click();
-    await expect(status).toHaveText('the bot is away');
+    await expect(hint).toBeVisible();
     await expect(answers).toHaveText(['']);
 
     await ring.heal();

@@ -1,7 +1,7 @@
 import './errors.js';
-import { openCollection, openStore } from 'tabring';
-import { roomOptions } from './room.js';
-import { showList } from './view.js';
+import { openCollection, openStore, openSync } from 'tabring';
+import { hideWhenRemoved, roomOptions } from './room.js';
+import { showList, showSync } from './view.js';
 
 const store = await openStore(roomOptions('list'));
 const list = await openCollection(store, 'list/');
@@ -12,10 +12,9 @@ const actions = {
   remove: (id) => list.delete(id),
 };
 list.subscribe((snapshot) => showList(snapshot, actions)); // now, and after each change in any tab
+openSync(store).subscribe(showSync);
 
-// If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
-store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
-
+hideWhenRemoved(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env?.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -1,13 +1,22 @@
+import { badgeOf, noticeOf } from './saved.js';
+
 const form = document.querySelector('form');
-const status = document.querySelector('output');
+const badge = document.querySelector('output');
+const notice = document.querySelector('#notice');
 const ul = document.querySelector('ul');
 const template = document.querySelector('template');
 
 /** The element of each item, by id. An element stays while its item changes, and so keeps the focus. */
 const lines = new Map();
 
+export function showSync(state) {
+  badge.value = badgeOf(state);
+  badge.className = state.saved;
+  notice.textContent = noticeOf(state);
+}
+
 export function showList(snapshot, actions) {
-  status.value = status.className = snapshot.status;
+  ul.className = snapshot.status;
   form.inert = false;
   form.onsubmit = (event) => {
     event.preventDefault();
@@ -24,6 +33,7 @@ export function showList(snapshot, actions) {
     if (!lines.has(id)) lines.set(id, ul.insertBefore(newLine(id, actions), ul.children[at] ?? null));
     lines.get(id).querySelector('span').textContent = title;
     lines.get(id).querySelector('input').checked = done;
+    lines.get(id).querySelector('.unsynced').hidden = !snapshot.unsynced.has(id);
   }
 }
 

@@ -1,9 +1,10 @@
 <script>
 import Ask from './Ask.svelte';
 import Invitation from './Invitation.svelte';
+import { badgeOf, noticeOf } from './saved.js';
 
-// Collections and presences are Svelte stores: $votes follows the changes of all tabs.
-const { questions, votes, people } = $props();
+// Collections, presences and the sync state are Svelte stores: $votes follows the changes of all tabs.
+const { questions, votes, people, sync } = $props();
 const first = { text: 'How is the pace today?', choices: ['Too slow', 'Just right', 'Too fast'] };
 
 // Ids sort by time, so the last question is the present one.
@@ -20,8 +21,9 @@ const ask = (question) => questions.set(questions.newId(), question);
 
 <header>
   <h1>Poll</h1>
-  <output class={$votes.status}>{$votes.status}</output>
+  <output class={$sync.saved}>{badgeOf($sync)}</output>
 </header>
+<p id="notice" aria-live="polite">{noticeOf($sync)}</p>
 
 <h2 id="question">{question.text}</h2>
 <fieldset aria-labelledby="question">
@@ -29,6 +31,9 @@ const ask = (question) => questions.set(questions.newId(), question);
     <label style:--share="{(100 * countOf(choice)) / (cast.length || 1)}%">
       <input type="radio" name="choice" checked={isMine(choice)} onchange={() => choose(choice)} />
       {text}
+      {#if isMine(choice) && $votes.unsynced.has(people.self)}
+        <small class="unsynced" title="This change is only on this device">only here</small>
+      {/if}
       <strong>{countOf(choice)}</strong>
     </label>
   {/each}

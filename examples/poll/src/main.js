@@ -1,9 +1,9 @@
 import './errors.js';
 import { mount } from 'svelte';
-import { openCollection, openPresence, openStore } from 'tabring';
+import { openCollection, openPresence, openStore, openSync } from 'tabring';
 import * as v from 'valibot';
 import Poll from './Poll.svelte';
-import { roomOptions } from './room.js';
+import { hideWhenRemoved, roomOptions } from './room.js';
 
 const question = v.object({ text: v.string(), choices: v.array(v.string()) });
 const vote = v.object({ questionId: v.string(), choice: v.number() });
@@ -14,11 +14,9 @@ const votes = await openCollection(store, 'vote/', { schema: vote });
 const people = openPresence(store);
 people.set({});
 
-mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people } });
+mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people, sync: openSync(store) } });
 
-// If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
-store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
-
+hideWhenRemoved(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');
