@@ -2,6 +2,7 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
+import { Doc, encodeStateAsUpdate } from 'yjs';
 import { templates } from '../../cli/init/templates.ts';
 import { launchOptions } from '../../e2e/support/launch.ts';
 import { test as base } from '../../src/testing/playwright.ts';
@@ -132,4 +133,26 @@ test('[INIT-3] the test of a template finds a Chromium on the PATH, or says how 
   await writeFile(join(folder, 'chromium'), '');
   expect((await load()).stdout).toContain(join(folder, 'chromium'));
   await expect(load({ CHROMIUM: 'none' })).rejects.toThrow(/no Chromium at none.*npx playwright install chromium/s);
+});
+
+test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and can be removed', async ({ init, ring }) => {
+  const folder = await init('notes');
+  await run(folder, 'npm', 'run', 'build');
+  using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
+  const { complaints, prepare } = listen();
+  const [{ page, store }] = await ring.open(1, { url: `${server.url}/`, prepare });
+  const notes = page.getByRole('textbox', { name: 'Notes' });
+  const old = new Doc();
+  old.getText().insert(0, '<b>tea</b>');
+  await store.evaluate((store, bytes) => store.put('notes', Uint8Array.from(bytes)), [...encodeStateAsUpdate(old)]);
+  await expect(notes).toHaveText('<b>tea</b>');
+  await store.evaluate((store) => store.delete('notes'));
+  await page.reload();
+  await expect(notes).toHaveText('<b>tea</b>');
+  await expect(page.locator('main output')).toHaveText('Saved on this device');
+
+  page.on('dialog', (dialog) => dialog.accept());
+  await page.getByRole('button', { name: 'Remove from this device' }).click();
+  await expect(page.locator('body')).toContainText('The room is removed from this device');
+  expect(complaints).toEqual([]);
 });

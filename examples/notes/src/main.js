@@ -1,9 +1,10 @@
 import './errors.js';
-import { openStore } from 'tabring';
+import { openStore, openSync } from 'tabring';
 import { TabringProvider } from 'tabring/yjs';
 import * as Y from 'yjs';
 import { showEditor } from './editor.js';
-import { roomOptions } from './room.js';
+import { hideWhenRemoved, roomOptions } from './room.js';
+import { badgeOf, noticeOf } from './saved.js';
 
 const store = await openStore(roomOptions('notes'));
 
@@ -12,13 +13,12 @@ const provider = new TabringProvider(store, 'notes', doc); // in place of y-webr
 provider.on('error', reportError);
 showEditor(document.querySelector('#editor'), doc.getText(), provider.awareness);
 
-provider.on('synced', () => {
-  document.querySelector('output').value = 'live';
+openSync(store).subscribe((state) => {
+  Object.assign(document.querySelector('output'), { value: badgeOf(state), className: state.saved });
+  document.querySelector('#notice').textContent = noticeOf(state);
 });
 
-// If the server runs with --keep, it gets the secret and keeps the room while all tabs are closed.
-store.keep().catch((error) => error.reason === 'no-keeper' || console.warn(error));
-
+hideWhenRemoved(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -1,24 +1,32 @@
-import { createSecret } from 'tabring';
+import { eraseRoom, pageInvitation, UnsyncedError } from 'tabring';
 
 /**
- * The options of `openStore` for the room in the address of the page, such as `#/r/~list?s=SECRET`. Without one, the
- * tab returns to the last room of this browser, or makes a new room with this name and a new secret.
+ * The options of `openStore` for the room in the address of the page. Without one, the tab returns to the last room of
+ * this browser, or makes a new sealed room with this name. If the server runs with --keep, it keeps the room.
  */
-export function roomOptions(name) {
-  const invitation = location.hash || localStorage.getItem(name) || `#/r/~${name}?s=${createSecret()}`;
-  const [path, query] = invitation.replace(/^#(\/r\/)?/, '').split('?');
-  const room = decodeURIComponent(path);
-  const secret = new URLSearchParams(query).get('s') ?? undefined;
-  // By convention, the name of a room with a secret begins with ~.
-  const isWhole = room.startsWith('~') ? secret?.length === 43 : room !== '' && secret === undefined;
-  if (!isWhole) throw new Error('This invitation is cut off or changed. Ask for the whole link.');
+export function roomOptions(name, more = {}) {
+  const options = { ...pageInvitation(name), keep: 'auto', ...more };
+  document.querySelector('#remove').addEventListener('click', () => removeRoom(options));
+  return options;
+}
 
-  const showInvitation = (secret) => {
-    history.replaceState(null, '', secret ? `#/r/${path}?s=${secret}` : `#/r/${path}`);
-    localStorage.setItem(name, location.hash);
-  };
-  showInvitation(secret);
-  return { room, secret, onSecret: showInvitation };
+async function removeRoom(options) {
+  if (!confirm('Remove the room from this device? To return, you need its invitation.')) return;
+  try {
+    await eraseRoom(options);
+  } catch (error) {
+    if (!(error instanceof UnsyncedError)) throw error;
+    const question = `Changes that are only on this device: ${error.unsynced}. Remove the room, and lose them?`;
+    if (confirm(question)) await eraseRoom(options, { force: true });
+  }
+}
+
+/** Empties the page when any tab of this browser removes the room. */
+export function hideWhenRemoved(store) {
+  store.closed.addEventListener('abort', () => {
+    if (!store.view().alarms.some(({ code }) => code === 'erased')) return;
+    document.body.replaceChildren('The room is removed from this device. Reload the page to begin a new one.');
+  });
 }
 
 // The user has pasted another invitation into the address bar.

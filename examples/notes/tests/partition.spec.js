@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { test } from 'tabring/testing/playwright';
 
 const notesOf = ({ page }) => page.getByRole('textbox', { name: 'Notes' });
+const badgeOf = ({ page }) => page.locator('main output');
 
 /** The text without the cursors of other tabs. */
 const textOf = (tab) =>
@@ -27,7 +28,9 @@ test('edits from both sides of a network partition merge', async ({ ring }) => {
   await ring.cut([ada], [ben]);
   await write(ada, 'Home', 'green ');
   await write(ben, 'End', ' with milk');
+  await expect(badgeOf(ben)).toHaveText('Saved on this device');
 
   await ring.heal();
   for (const tab of [ada, ben]) await expect.poll(() => textOf(tab)).toBe('green tea with milk');
+  await expect(badgeOf(ben)).toHaveText('Saved on other devices');
 });
