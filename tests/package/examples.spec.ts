@@ -135,7 +135,10 @@ test('[INIT-3] the test of a template finds a Chromium on the PATH, or says how 
   await expect(load({ CHROMIUM: 'none' })).rejects.toThrow(/no Chromium at none.*npx playwright install chromium/s);
 });
 
-test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and can be removed', async ({ init, ring }) => {
+test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and can be removed', async ({
+  init,
+  ring,
+}) => {
   const folder = await init('notes');
   await run(folder, 'npm', 'run', 'build');
   using server = await serving(folder, 'npm', 'start', '--', '--port', '0');

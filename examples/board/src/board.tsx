@@ -47,7 +47,9 @@ export function Board({ options, onOpen }: Props) {
         />
         <output className={sync.saved}>{badgeOf(sync)}</output>
       </header>
-      <p id="notice" aria-live="polite">{noticeOf(sync)}</p>
+      <p id="notice" aria-live="polite">
+        {noticeOf(sync)}
+      </p>
       <ul aria-label="Who is here">
         {[...people.states].map(([id, person]) => (
           <li key={id}>{id === people.self ? `${person.name} (you)` : person.name}</li>
@@ -63,7 +65,11 @@ export function Board({ options, onOpen }: Props) {
           <li key={id}>
             <input type="checkbox" aria-label="Done" checked={done} onChange={() => cards.patch(id, { done: !done })} />
             <input aria-label="Title" value={title} onChange={(e) => cards.patch(id, { title: e.target.value })} />
-            {cards.unsynced.has(id) && <small className="unsynced" title="This change is only on this device">only here</small>}
+            {cards.unsynced.has(id) && (
+              <small className="unsynced" title="This change is only on this device">
+                only here
+              </small>
+            )}
             <button type="button" aria-label={`Like (${likes})`} onClick={() => cards.increment(id, 'likes', 1)}>
               ♥ {likes}
             </button>

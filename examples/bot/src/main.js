@@ -16,7 +16,8 @@ form.addEventListener('submit', (event) => {
 function lineOf({ dice, answer = '' }, isUnsynced) {
   const line = document.createElement('li');
   line.append(dice);
-  if (isUnsynced) line.append(Object.assign(document.createElement('small'), { className: 'unsynced', textContent: 'only here' }));
+  if (isUnsynced)
+    line.append(Object.assign(document.createElement('small'), { className: 'unsynced', textContent: 'only here' }));
   line.append(Object.assign(document.createElement('strong'), { textContent: answer }));
   return line;
 }
