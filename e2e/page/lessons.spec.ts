@@ -16,7 +16,7 @@ test('the first lesson by keyboard, forwards and back; its question can be faile
     if (['error', 'warning'].includes(message.type())) complaints.push(message.text());
   });
   await page.goto(`${server.url}/#/learn`);
-  await expect(page.getByRole('listitem')).toHaveCount(7);
+  await expect(page.getByRole('listitem')).toHaveCount(8);
   expect(await problemsOf(page)).toEqual([]);
   await page.getByRole('link', { name: 'Which tabs hold a key?' }).press('Enter');
 
@@ -73,6 +73,7 @@ const answers: Readonly<Record<string, readonly [wrong: string, ...right: string
   siblings: ['pear, plum', 'apple', 'honey'],
   delete: ['Elk', 'Bee'],
   repair: ['Dog', 'Ant', 'Bee', 'Cat'],
+  visits: ['Bee', 'Cat', 'Elk'],
 };
 
 async function answer(page: Page, lesson: string): Promise<void> {
@@ -97,7 +98,7 @@ test('each lesson is gone through by keyboard, to its end and back, its question
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
   await page.goto(`${server.url}/#/learn`);
   const links = page.getByRole('listitem').getByRole('link');
-  await expect(links).toHaveCount(7);
+  await expect(links).toHaveCount(8);
   const addresses = await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? ''));
   for (const address of addresses) {
     await page.goto(`${server.url}/${address}`);
@@ -211,6 +212,17 @@ test('the goals of the other lessons can be reached, and none by half of its ste
   await press(page, 'Add Milk');
   await expect(receipt(page)).toContainText('Saved here only');
   await notYet(page);
+  await press(page, 'Heal the network');
+  await reached(page);
+
+  await setOut(page, 'visits');
+  await openPanel(page, 'Faults');
+  await press(page, 'Disconnect this tab');
+  const other = nth(cluster.tabs, 1).page;
+  await press(other, 'Add Lemons');
+  await expect(receipt(other)).toContainText('Saved here only');
+  await notYet(page);
+  await open(page, 'Shop');
   await press(page, 'Heal the network');
   await reached(page);
 

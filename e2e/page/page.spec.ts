@@ -200,7 +200,7 @@ test('a merge says what each tab has changed: one removed the honey, the other a
   await mine.getByText('See how').click();
   const result = mine.locator('.side.result').getByRole('listitem');
   await expect(result).toContainText('1 × Honey');
-  await expect(result).toContainText('1 removed by');
+  await expect(result).toContainText('1 removed in');
   await expect(result).toContainText(`1 added by ${await nameOf(theirs)}`);
 });
 

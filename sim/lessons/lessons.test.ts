@@ -222,3 +222,21 @@ test('[DEL-1] delete, asked: when that node is back the value is gone there, too
 test('[AE-1] repair, asked: the one copy that is left is enough for the other owners', () => {
   expect(asked('repair')).toEqual([['Ant', 'Bee', 'Cat'], expect.stringContaining('Cat → Ant: you lack')]);
 });
+
+test('[HOLD-1] [HOLD-3] visits: the list reaches all five, and no more than two are open at a time', () => {
+  const list = 'apple, pear';
+  expect(held(stepOf('visits', 'not synced yet'))).toEqual({ Ant: 'apple' });
+  expect(held(stepOf('visits', 'Dog gets the apple'))).toEqual({ Ant: 'apple', Dog: 'apple' });
+  expect(held(stepOf('visits', 'adds a pear'))).toEqual({ Ant: 'apple', Dog: list });
+  expect(held(stepOf('visits', 'Neither is an owner'))).toEqual({ Ant: 'apple', Dog: list, Elk: list });
+  expect(held(stepOf('visits', 'have not met Ant'))).toMatchObject({ Ant: 'apple', Bee: list, Cat: list });
+  expect(held(stepOf('visits', 'All five'))).toEqual({ ...onThree(list), Dog: list, Elk: list });
+  const { steps, outcome, answer } = recorded('visits');
+  const open = [...steps.slice(2), outcome].flatMap(({ moments }) =>
+    moments.map(({ nodes }) => nodes.filter(({ isOpen }) => isOpen).length),
+  );
+  expect(Math.max(...open)).toBe(2);
+  const owners = stepOf('visits', 'Neither is an owner').key?.walk.filter(({ role }) => role === 'primary');
+  expect(owners?.map(({ node }) => node)).toEqual(['Ant', 'Bee', 'Cat']);
+  expect(answer).toEqual(['Cat', 'Elk']);
+});

@@ -6,6 +6,7 @@ import { quorum } from './quorum.ts';
 import type { Lesson } from './recording.ts';
 import { repair } from './repair.ts';
 import { siblings } from './siblings.ts';
+import { visits } from './visits.ts';
 import { walk } from './walk.ts';
 
-export const lessons: readonly Lesson[] = [walk, order, quorum, hint, siblings, deletion, repair];
+export const lessons: readonly Lesson[] = [walk, order, quorum, hint, siblings, deletion, repair, visits];

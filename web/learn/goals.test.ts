@@ -5,6 +5,7 @@ import {
   findsOwner,
   findsSkipped,
   findsStandIn,
+  getsMissed,
   goals,
   keepsRemoved,
   unitesVersions,
@@ -19,6 +20,7 @@ const calm: Observation = {
   copies: 3,
   needed: 2,
   hasStandIn: false,
+  isFromOther: false,
   isCartShown: false,
   isOwnerChosen: false,
   isSkipShown: false,
@@ -87,4 +89,12 @@ describe('a tab catches up', () => {
   test('not if nothing was written', () => expect(catchesUp([calm, cut, calm])).toBe(false));
   test('not by another write', () =>
     expect(catchesUp([calm, cut, written, observation({ versions: ['a:3'] })])).toBe(false));
+});
+
+describe('a missed change arrives', () => {
+  const more = observation({ versions: ['b:1'], items: ['honey', 'pear'], isFromOther: true });
+  test('if another tab has added an item', () => expect(getsMissed([calm, cut, more])).toBe(true));
+  test('not if this tab was never away', () => expect(getsMissed([calm, more])).toBe(false));
+  test('not if this tab has added the item', () =>
+    expect(getsMissed([calm, cut, written, { ...written, isApart: false }])).toBe(false));
 });

@@ -66,6 +66,14 @@ export function catchesUp(observations: readonly Observation[]): boolean {
   return now?.isApart === false && now.copies > before;
 }
 
+/** Whether another tab has passed on an item that this tab lacked when it lost the others. */
+export function getsMissed(observations: readonly Observation[]): boolean {
+  const now = last(observations);
+  const alone = observations.find(({ isApart }) => isApart);
+  if (!alone || !now || now.isApart) return false;
+  return now.isFromOther && now.items.some((item) => !alone.items.includes(item));
+}
+
 const isolate = () => msg('On the ring, open “Faults, settings, files”, and press “Disconnect this tab”.');
 const heal = () => msg('Once the cart says “Saved”, press “Heal the network”.');
 
@@ -127,5 +135,15 @@ export const goals: Readonly<Record<string, Goal>> = {
     steps: () => [isolate(), msg('Add something in the shop.'), heal()],
     tabs: 2,
     isReached: catchesUp,
+  },
+  visits: {
+    title: () => msg('Get a change that this tab has missed'),
+    steps: () => [
+      isolate(),
+      msg('In another tab, add something that is not in the cart yet.'),
+      msg('In this tab, press “Heal the network”.'),
+    ],
+    tabs: 2,
+    isReached: getsMissed,
   },
 };

@@ -18,6 +18,8 @@ export interface Observation {
   readonly needed: number;
   /** Whether one of these nodes stands in for an owner that is away. */
   readonly hasStandIn: boolean;
+  /** Whether another tab has written one of the versions. */
+  readonly isFromOther: boolean;
   readonly isCartShown: boolean;
   /** Whether the ring shows another key than the cart, with its first owner chosen. */
   readonly isOwnerChosen: boolean;
@@ -49,6 +51,7 @@ export function observationOf(
     copies: dots.length > 0 ? holders.length : 0,
     needed: model.view.ring.w,
     hasStandIn: isOwnerAway && dots.length > 0 && holders.some(({ role }) => role === 'fallback'),
+    isFromOther: dots.some((dot) => !dot.startsWith(`${model.view.self.actor}:`)),
     isCartShown: route.page === 'cart',
     isOwnerChosen: key !== cart && node !== undefined && walk.find(({ role }) => role === 'primary')?.node === node,
     isSkipShown: walk

@@ -5,7 +5,8 @@ import { translate } from '../language.ts';
 
 export const storyWords: readonly string[] = [...cast, 'cart', 'honey', 'apple', 'pear', 'plum'];
 
-const inTexts = new RegExp(`(?<!\\w)(${storyWords.join('|')})(?!\\w)`, 'g');
+/** A digit may follow: `Dog2` is the name under which Dog writes after it was opened again. */
+const inTexts = new RegExp(`(?<!\\w)(${storyWords.join('|')})(?![A-Za-z])`, 'g');
 
 /** The text with these words in the language of the page. */
 export const translateNames = (text: string): string => text.replace(inTexts, (word) => translate(word));

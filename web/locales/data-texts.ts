@@ -209,3 +209,17 @@ msg("Suppose Ant, Bee and Dog lose all that they have stored. Which tabs have th
 msg("That tab does not own the cart: it never had the apple, and does not lack it.");
 msg("One copy is left, and owners compare what they have.");
 msg("One copy was enough: both owners found out by themselves what they lacked.");
+msg("What if the devices are never all online?");
+msg("Each device keeps the whole list, and passes it on to the next one that it meets.");
+msg("Five phones share a shopping list, and no server stores it. Each phone keeps the whole list, owner or not.");
+msg("But a phone is open only for seconds, and seldom together with another one. Now only Ant is open.");
+msg("Ant adds an apple. It is saved on this one device, and is not synced yet.");
+msg("Dog opens while Ant is still there. They compare their lists, and Dog gets the apple.");
+msg("Ant closes. Dog is alone, but has the whole list on its own disk, and adds a pear.");
+msg("Elk meets Dog, and gets the list. Neither is an owner: any device passes the list on.");
+msg("Bee meets Elk, and then Cat meets Bee. Both have the apple now, although they have not met Ant.");
+msg("Ant meets Cat, and gets the pear. All five have the same list, although they only met in pairs.");
+msg("Suppose Cat meets Bee. Later, Cat adds a plum while it is alone. Then Cat meets Elk. Which devices have the plum?");
+msg("That device has met no device that had the plum at that time.");
+msg("A device keeps what it has written, and what it was given.");
+msg("Cat wrote it, and Elk got it from Cat. Bee met Cat too early, and gets the plum at a later meeting.");

@@ -1,6 +1,11 @@
 /** Which tabs have put an item into a cart. The cart has this already: the tag of each edit begins with its editor's node. */
 import { type AddWinsMap, addWinsMap, type NodeId } from '../../src/index.ts';
 
+export interface Addition {
+  readonly node: NodeId;
+  readonly quantity: number;
+}
+
 /** The node of an editor, or of a tag. An editor's name is its node, a dot, and its session. */
 export const nodeOfEditor = (editor: string): NodeId => editor.slice(0, editor.lastIndexOf('.'));
 
@@ -12,3 +17,23 @@ export const addersOf = ({ entries, seen }: AddWinsMap): ReadonlyMap<string, rea
       return [item, [...new Set(left.map(([tag]) => nodeOfEditor(tag)))]];
     }),
   );
+
+/**
+ * How many of the item each node has added between two states of a cart. Undefined if some were also taken away: the cart does not
+ * record which tab did that.
+ */
+export function additionsTo(before: AddWinsMap, after: AddWinsMap, item: string): Addition[] | undefined {
+  const nodes = new Set([...sharesOf(before, item), ...sharesOf(after, item)].map(([tag]) => nodeOfEditor(tag)));
+  const gain = (node?: NodeId): number => quantityOf(after, item, node) - quantityOf(before, item, node);
+  const additions = [...nodes].map((node) => ({ node, quantity: gain(node) })).filter(({ quantity }) => quantity !== 0);
+  const sum = additions.reduce((sum, { quantity }) => sum + quantity, 0);
+  return sum === gain() && additions.every(({ quantity }) => quantity > 0) ? additions : undefined;
+}
+
+const sharesOf = ({ entries }: AddWinsMap, item: string) => entries.find(([each]) => each === item)?.[1] ?? [];
+
+/** With `node`, only the part that is due to that node's edits. */
+export function quantityOf(cart: AddWinsMap, item: string, node?: NodeId): number {
+  const shares = sharesOf(cart, item).filter(([tag]) => node === undefined || nodeOfEditor(tag) === node);
+  return addWinsMap.entries({ entries: [[item, shares]], seen: cart.seen })[0]?.quantity ?? 0;
+}

@@ -340,8 +340,8 @@ describe('versions edited apart', () => {
     ]);
     expect(cart.state.merged?.sides.map(({ lines }) => lines.length)).toEqual([2, 1]);
     expect(cart.state.merged?.result.map(({ item, changes }) => [item, changes])).toEqual([
-      ['honey', [{ side: 0, more: 1 }]],
-      ['lemon', [{ side: 1, more: 3 }]],
+      ['honey', [{ side: 0, more: 1, additions: [{ node: 'b', quantity: 1 }] }]],
+      ['lemon', [{ side: 1, more: 3, additions: undefined }]],
     ]);
     // Both sides have seen the edits of the first editor, so each has only its own.
     expect(cart.state.merged?.sides.map(({ editors }) => editors)).toEqual([['b'], ['c']]);

@@ -56,7 +56,7 @@ export class MergeNotice extends LitElement {
       <div class="sides">
         ${sides.map(
           ({ editors, lines }, at) => html`<section class="side">
-            <h3>${editors.length > 0 ? msg(str`Version of ${editorOf(sides, at, names)}`) : msg(str`Version ${at + 1}`)}</h3>
+            <h3>${editors.length > 0 ? msg(str`Version of ${editorNames(sides, at, names)}`) : msg(str`Version ${at + 1}`)}</h3>
             <ul>${lines.length > 0 ? lines.map(({ item, quantity }) => this.#line(item, quantity)) : html`<li class="soft">${msg('empty')}</li>`}</ul>
           </section>`,
         )}
@@ -65,8 +65,8 @@ export class MergeNotice extends LitElement {
           <ul>
             ${result.map((line) => this.#line(line.item, line.quantity, changesText(line, sides, names)))}
             ${removed.map(({ item, by }) => {
-              const editors = listed(by.map((side) => editorOf(sides, side, names)));
-              const how = editors ? msg(str`removed by ${editors}`) : msg('all taken: each side took some');
+              const where = listed(by.map((side) => inVersion(sides, side, names)));
+              const how = where ? msg(str`removed ${where}`) : msg('all taken: each side took some');
               return html`<li><s>${productOf(item).name}</s><span class="soft">${how}</span></li>`;
             })}
           </ul>
@@ -84,18 +84,21 @@ export class MergeNotice extends LitElement {
   }
 }
 
-/** "1 added by Otter 12", for each side that has changed the line. */
+/** "1 added by Otter 12". The cart does not record which tab has removed something, so a removal names only its version. */
 export const changesText = ({ changes }: MergeLine, sides: readonly MergeSide[], names: Names): string[] =>
-  changes.map(({ side, more }) =>
-    more > 0
-      ? msg(str`${more} added by ${editorOf(sides, side, names)}`)
-      : msg(str`${-more} removed by ${editorOf(sides, side, names)}`),
-  );
+  changes.flatMap(({ side, more, additions }) => {
+    if (additions) return additions.map(({ node, quantity }) => msg(str`${quantity} added by ${names(node).name}`));
+    const where = inVersion(sides, side, names);
+    return more > 0 ? msg(str`${more} more ${where}`) : msg(str`${-more} removed ${where}`);
+  });
 
-/** "Otter 12"; if a side has only removed something, its editor is not known: then "version 2". */
-function editorOf(sides: readonly MergeSide[], at: number, names: Names): string {
-  const editors = (sides[at]?.editors ?? []).map((node) => names(node).name);
-  return editors.length > 0 ? listed(editors) : msg(str`version ${at + 1}`);
+/** The names of the tabs that have edited a side; '' if the side has only removed something. */
+const editorNames = (sides: readonly MergeSide[], at: number, names: Names): string =>
+  listed((sides[at]?.editors ?? []).map((node) => names(node).name));
+
+function inVersion(sides: readonly MergeSide[], at: number, names: Names): string {
+  const editors = editorNames(sides, at, names);
+  return editors ? msg(str`in the version of ${editors}`) : msg(str`in version ${at + 1}`);
 }
 
 customElements.define('tb-merge-notice', MergeNotice);

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { addWinsMap } from '../../src/index.ts';
+import { type AddWinsMap, addWinsMap } from '../../src/index.ts';
+import { nameMembers } from '../animals.ts';
+import { changesText } from './merge-notice.ts';
 import { mergeView } from './merge-view.ts';
 
 const { add, emptyMap, remove } = addWinsMap;
@@ -22,8 +24,8 @@ test('if one side removes an item and the other adds one, the result says what e
       item: 'honey',
       quantity: 1,
       changes: [
-        { side: 0, more: -1 },
-        { side: 1, more: 1 },
+        { side: 0, more: -1, additions: undefined },
+        { side: 1, more: 1, additions: [{ node: 'b', quantity: 1 }] },
       ],
     },
   ]);
@@ -35,4 +37,19 @@ test('a version that continues another one was not edited apart from it', () => 
   expect(mergeView([remove(five, 'lemon'), five])).toBeUndefined();
   const other = add(five, 'pear', 1, 'c.1#1');
   expect(mergeView([five, more, other])?.sides.map(({ editors }) => editors)).toEqual([['b'], ['c']]);
+});
+
+test('an addition is credited to its tab, and a removal only to its version', () => {
+  const names = nameMembers([]);
+  const [b, c] = ['b', 'c'].map((node) => names(node).name);
+  const said = (cart: AddWinsMap, item: string) => {
+    const { result = [], sides = [] } = mergeView([cart, add(five, 'pear', 1, 'd.1#1')]) ?? {};
+    return result.filter((line) => line.item === item).flatMap((line) => changesText(line, sides, names));
+  };
+  const both = add(add(five, 'honey', 1, 'b.1#1'), 'milk', 1, 'c.1#1');
+  expect(said(both, 'honey')).toEqual([`1 added by ${b}`]);
+  expect(said(add(both, 'honey', 2, 'c.1#2'), 'honey')).toEqual([`1 added by ${b}`, `2 added by ${c}`]);
+  expect(said(add(both, 'lemon', -1, 'c.1#2'), 'lemon')).toEqual([`1 removed in the version of ${b} and ${c}`]);
+  const replaced = add(remove(five, 'lemon'), 'lemon', 7, 'b.1#1');
+  expect(said(replaced, 'lemon')).toEqual([`2 more in the version of ${b}`]);
 });

@@ -4,15 +4,24 @@
  * took it away.
  */
 import { type AddWinsMap, addWinsMap, type NodeId } from '../../src/index.ts';
-import { nodeOfEditor } from './added-by.ts';
+import { type Addition, additionsTo, nodeOfEditor, quantityOf } from './added-by.ts';
 
 const { emptyMap, entries, merge } = addWinsMap;
 
 export interface MergeLine {
   readonly item: string;
   readonly quantity: number;
-  /** How many more, or fewer, there are because of each side, by its number; empty if no side has changed the item. */
-  readonly changes: readonly { readonly side: number; readonly more: number }[];
+  /** Empty if no side has changed the item. */
+  readonly changes: readonly MergeChange[];
+}
+
+interface MergeChange {
+  /** The number of the side. */
+  readonly side: number;
+  /** How many more, or fewer, there are because of this side. */
+  readonly more: number;
+  /** The tabs of the side that have added them; undefined if the side has also taken some away. */
+  readonly additions: readonly Addition[] | undefined;
 }
 
 export interface MergeSide {
@@ -36,8 +45,13 @@ export function mergeView(versions: readonly AddWinsMap[]): MergeView | undefine
   const [first, ...rest] = carts;
   if (!first || new Set(sides.map(({ lines }) => JSON.stringify(lines))).size < 2) return undefined;
   const without = carts.map((_, side) => carts.toSpliced(side, 1).reduce(merge, emptyMap()));
-  const result = entries(rest.reduce(merge, first)).map(({ item, quantity }) => {
-    const changes = without.map((others, side) => ({ side, more: quantity - quantityOf(others, item) }));
+  const merged = rest.reduce(merge, first);
+  const result = entries(merged).map(({ item, quantity }) => {
+    const changes = without.map((others, side) => ({
+      side,
+      more: quantity - quantityOf(others, item),
+      additions: additionsTo(others, merged, item),
+    }));
     return { item, quantity, changes: changes.filter(({ more }) => more !== 0) };
   });
   const gone = new Set(sides.flatMap(({ lines }) => lines.map(({ item }) => item)));
@@ -60,9 +74,6 @@ const isOlder = (cart: AddWinsMap, other: AddWinsMap): boolean => {
   const merged = JSON.stringify(merge(cart, other));
   return merged === JSON.stringify(other) && merged !== JSON.stringify(cart);
 };
-
-const quantityOf = (cart: AddWinsMap, item: string): number =>
-  entries(cart).find((line) => line.item === item)?.quantity ?? 0;
 
 const has = (cart: AddWinsMap, item: string): boolean => quantityOf(cart, item) > 0;
 
