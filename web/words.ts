@@ -14,6 +14,8 @@ const percent = forVisitor((tag) => new Intl.NumberFormat(tag, { style: 'percent
 const clock = { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' } as const;
 const seconds = forVisitor((tag) => new Intl.DateTimeFormat(tag, clock));
 const thousandths = forVisitor((tag) => new Intl.DateTimeFormat(tag, { ...clock, fractionalSecondDigits: 3 }));
+const calendar = forVisitor((tag) => new Intl.DateTimeFormat(tag, { dateStyle: 'medium', timeStyle: 'short' }));
+const relative = forLanguage((tag) => new Intl.RelativeTimeFormat(tag));
 const plurals = forLanguage((tag) => new Intl.PluralRules(tag));
 
 /** The noun for one, and for any other number. */
@@ -68,6 +70,18 @@ export function ago(ms: number): string {
   if (ms < 5_400_000) return msg(str`${number().format(Math.round(ms / 60_000))} min ago`);
   return msg(str`${number().format(Math.round(ms / 3_600_000))} h ago`);
 }
+
+/** "3 minutes ago", "2 days ago": a text that changes at most once a minute. */
+export function roughlyAgo(ms: number): string {
+  const minutes = Math.floor(ms / 60_000);
+  const hours = Math.floor(minutes / 60);
+  if (minutes < 1) return msg('less than a minute ago');
+  if (hours < 1) return relative().format(-minutes, 'minute');
+  return hours < 48 ? relative().format(-hours, 'hour') : relative().format(-Math.floor(hours / 24), 'day');
+}
+
+/** For a moment in milliseconds since 1970. */
+export const dateAndTime = (moment: number): string => calendar().format(moment);
 
 export const milliseconds = (ms: number): string =>
   `${ms < 10 ? oneDigit().format(ms) : number().format(Math.round(ms))} ms`;

@@ -22,8 +22,13 @@ test('the ring and its sentence fit one screen, and the address keeps the select
   const sentence = page.getByTestId('ring-sentence');
   await expect(sentence).toHaveText(/^cart\/main belongs to .+, .+, and .+\.$/);
   for (const part of [sentence, page.locator('tb-picture')]) await expect(part).toBeInViewport({ ratio: 1 });
-  // Beside the four tabs: five links to details, and the handle of the drawer.
-  await expect(page.locator('tabring-inspector').locator('a, button, input, select')).toHaveCount(4 + 6);
+  const holders = page.getByTestId('keys').getByRole('listitem').getByTestId('holders');
+  await expect(holders.locator('.node')).toHaveCount(4);
+  const devices = page.getByTestId('devices');
+  await expect(devices.getByRole('listitem')).toHaveText([/this device/, /connected/, /connected/, /connected/]);
+  await expect(devices).toBeInViewport({ ratio: 1 });
+  // Beside the four tabs: five links to details, the cart's key, and the handle of the drawer.
+  await expect(page.locator('tabring-inspector').locator('a, button, input, select')).toHaveCount(4 + 7);
   await openPanel(page, 'Key');
   await expect(page.getByTestId('walk')).toContainText('1 version');
 
@@ -362,6 +367,10 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
 }) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
+  // On a busy machine, an owner may be late. The writer would then ask a stand-in as well, which adds steps.
+  const patience = { hedgeAfterMs: 30_000, suspectAfterMs: 30_000, requestTimeoutMs: 60_000 };
+  await nth(tabs, 0).page.evaluate((patience) => tabring.configure(patience), patience);
+  for (const tab of tabs) await expect.poll(async () => (await tab.view()).ring.config).toMatchObject(patience);
   const [owners = []] = await nth(tabs, 0).owners(['cart/main']);
   const keepers = tabs.filter((tab) => owners.includes(tab.id));
   const { page, id } = nth(keepers, 0);
@@ -370,6 +379,12 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
   const heard = await cluster.all(async (tab) => [tab.id, await overhear(tab)] as const);
   await addHoney(page);
   await expect(page.getByTestId('receipt')).toContainText('Saved on 3 tabs');
+  // An owner that commits while the ring is shown would report that in a further step.
+  const acks = async () =>
+    (await new Map(heard).get(id)?.jsonValue())?.filter(
+      ({ kind, name, reason }) => kind === 'received' && name === 'stored' && reason === 'put',
+    );
+  await expect.poll(acks).toHaveLength(2);
   await page.getByRole('link', { name: 'Watch this change on the ring' }).click();
   const steps = page.getByTestId('life').getByRole('listitem');
   await expect(steps.filter({ hasText: 'has it on disk' })).toHaveCount(2);
@@ -385,12 +400,14 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
     ({ request, name }) => request === put?.request && ['put', 'store', 'write', 'stored'].includes(name),
   );
   const [dot = ''] = told.find(({ kind }) => kind === 'committed')?.dots ?? [];
+  const isAck = ({ kind }: TraceEvent): boolean => kind === 'committed' || kind === 'received';
   const sayings: Partial<Record<TraceEvent['kind'], (event: TraceEvent) => string>> = {
     asked: () => 'This tab saves cart/main',
     sent: ({ to }) => names.get(to) ?? '',
     committed: () => 'It is on the disk of this tab',
     received: ({ from }) => `${names.get(from)} has it on disk`,
-    answered: () => 'Done: it is on 2 disks',
+    // The receipt waits for this tab's disk, which may be the last of the three.
+    answered: (done) => `Done: it is on ${told.filter((event) => isAck(event) && event.seq < done.seq).length} disks`,
   };
   const texts = await steps.allTextContents();
   const found = told.map((event) => texts.findIndex((text) => text.includes(sayings[event.kind]?.(event) ?? '?')));

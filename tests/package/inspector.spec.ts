@@ -65,7 +65,7 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
   await launcher(page).click();
   await expect(status(page)).toContainText('2 tabs');
   const rows = page.getByTestId('keys').getByRole('listitem');
-  await expect(rows).toHaveText([`${markup} ${markup}`, 'binary 200 kB', 'todo/1 {"title": "tea"}']);
+  await expect(rows.locator('.what')).toHaveText([`${markup} ${markup}`, 'binary 200 kB', 'todo/1 {"title": "tea"}']);
   await expect(rows.first()).toHaveCSS('text-transform', 'none');
   await expect(rows.first().locator('bdi').first()).toHaveCSS('font-size', '13px');
   await rows.first().getByRole('button').click();
@@ -125,6 +125,84 @@ test('[INSP-1] under a strict policy, the floating panel shows any value as text
   });
 });
 
+test('[INSP-4] among 10,000 keys, the panel opens with the unsynced ones, and says where each key is', async ({
+  ring,
+}) => {
+  await using served = await serveFolder(project());
+  const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html#where` });
+  await ring.agreed();
+  const { page } = one;
+  await one.store.evaluate(async (store) => {
+    const entries = Array.from({ length: 10_000 }, (_, at) => [`key/${at}`, Uint8Array.of(65)] as const);
+    for await (const outcome of store.putMany(entries)) if (outcome.status === 'rejected') throw outcome.reason;
+  });
+  await launcher(page).click();
+  const summary = page.getByTestId('unsynced-keys');
+  const rows = page.getByTestId('keys').getByRole('listitem');
+  const devices = page.getByTestId('devices').getByRole('listitem');
+  await expect(summary).toHaveText('All changes of this device are also on another one.');
+  await expect(rows).toHaveCount(6);
+  await expect(rows.first().locator('.node')).toHaveCount(2);
+  await expect(devices).toHaveText([/this device/, /connected/]);
+
+  await other.page.close();
+  await expect(devices.last()).toContainText('last seen less than a minute ago');
+  await putText(one, 'tea', 'green');
+  await one.store.evaluate(async (store) => store.delete('key/7', await store.get('key/7').then(({ context }) => ({ context }))));
+  const expectAlone = async () => {
+    await expect(summary).toHaveText('Only on this device: 2 keys');
+    await expect(rows.nth(0)).toHaveText(/key\/7\s+a deletion\s+not synced.*\(you\)\s*$/s);
+    await expect(rows.nth(1)).toHaveText(/tea\s+green\s+not synced.*\(you\)\s*$/s);
+    await expect(rows.nth(2)).toHaveText(/key\/0\s+A\s+\w+ \d+ \(you\)\s+and another device/);
+    await expect(devices.last()).toContainText('last seen');
+  };
+  await expectAlone();
+  await page.reload();
+  await launcher(page).click();
+  await expectAlone();
+  expect(await problemsOf(page)).toEqual([]);
+});
+
+test('[INSP-5] a docked panel covers no button of its page, and gives the page back as it was', async ({ page }) => {
+  await using served = await serveFolder(project());
+  await page.goto(`${served.url}/inspector.html#dock`);
+  await page.evaluate(() => {
+    const places = ['float: right', 'display: block; margin: 2000px 0 0 auto', 'position: fixed; right: 0; bottom: 70px'];
+    for (const place of places) {
+      const button = Object.assign(document.createElement('button'), { textContent: 'Own' });
+      button.style.cssText = place;
+      document.querySelector('main')?.append(button);
+    }
+  });
+  const covered = () =>
+    button(page, 'Own').evaluateAll((all) =>
+      all.filter((own) => {
+        own.scrollIntoView({ block: 'nearest' });
+        const { x, y, width, height } = own.getBoundingClientRect();
+        return document.elementFromPoint(x + width / 2, y + height / 2) !== own;
+      }).length,
+    );
+  const before = await surroundingsOf(page);
+  await launcher(page).click();
+  await expect(status(page)).toBeVisible();
+  expect(await covered()).toBeGreaterThan(0);
+  await button(page, 'Dock').click();
+  for (const [width, height] of [
+    [1280, 800],
+    [390, 844],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    expect(await covered(), `at ${width} px`).toBe(0);
+    for (const part of [status(page), button(page, 'Undock')]) await expect(part).toBeInViewport({ ratio: 1 });
+  }
+  await launcher(page).click();
+  expect(await surroundingsOf(page)).toEqual(before);
+  await launcher(page).click();
+  await expect(button(page, 'Undock')).toBeVisible();
+  await page.evaluate(() => unmount());
+  expect((await surroundingsOf(page)).sheets).toBe(0);
+});
+
 test('[INSP-3] with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html?faults#faults` });
@@ -162,13 +240,13 @@ for (const [version, folder] of [
     await page.goto(served.url);
     const inline = page.locator('#inline');
     await button(page, 'Write a note').click();
-    await expect(inline.getByTestId('keys')).toHaveText('note of first "tea"');
+    await expect(inline.getByTestId('keys').locator('.what')).toHaveText('note of first "tea"');
     await expect(launcher(page)).toHaveCount(1);
     expect(await inline.evaluate((element) => Reflect.get(element, 'roomFaults'))).toBe(false);
     await button(page, 'Change the room').click();
     await expect(inline).toContainText('Nothing is stored yet.');
     await button(page, 'Write a note').click();
-    await expect(inline.getByTestId('keys')).toHaveText('note of second "tea"');
+    await expect(inline.getByTestId('keys').locator('.what')).toHaveText('note of second "tea"');
     await button(page, 'Close the store').click();
     await expect(inline).toContainText(/The store is closed|Waiting for a store/);
     expect(errors).toEqual([]);

@@ -13,6 +13,8 @@ export interface InspectorElement extends HTMLElement {
 export interface InspectorOptions {
   /** Whether the panel is open at first; default false. */
   open?: boolean | undefined;
+  /** Whether the open panel stands beside the page, rather than over it; default false. A button of the panel changes that. */
+  dock?: boolean | undefined;
   /**
    * Offers faults for the whole room, such as a split, and follows those that other tabs begin; default false. Only tabs whose
    * inspector has this option take part. The commands are stored in the room, under keys that begin with `~control/`.

@@ -1,24 +1,31 @@
 /**
- * A button in a corner of the page, and the inspector in a panel above it. Invariant: the page's layout and styles stay as they are,
- * and the inspector is loaded only when the panel first opens, or has to follow faults of the room.
+ * A button in a corner of the page, and the inspector in a panel above it. Invariant: the page's layout and styles stay as they are
+ * unless the panel is open and docked. The inspector is loaded only when the panel first opens, or has to follow faults of the room.
  */
 import type { Store } from '../../src/index.ts';
 import type { InspectorOptions } from './api.ts';
+import { dock, makeRoom } from './dock.ts';
 import { adoptStyles } from './element.ts';
 
 const placeAttribute = 'data-tabring-inspector';
 
 const styles = `
   :host { all: initial !important; display: contents !important; color-scheme: inherit !important; }
-  button, tabring-inspector { position: fixed; z-index: 2147483647; right: 16px; box-sizing: border-box; }
+  * { box-sizing: border-box; }
+  .panel {
+    position: fixed; z-index: 2147483647; inset: 16px 16px calc(16px + var(--place) * 52px) auto; width: min(440px, 100% - 32px);
+    display: flex; flex-direction: column-reverse; gap: 8px; direction: ltr; pointer-events: none;
+  }
+  .buttons { display: flex; flex-direction: row-reverse; gap: 8px; }
+  button, tabring-inspector { pointer-events: auto; }
   button {
-    bottom: calc(16px + var(--place) * 52px);
-    display: flex; align-items: center; gap: 8px; height: 44px; padding: 0 16px 0 12px;
+    display: flex; align-items: center; gap: 8px; height: 44px; padding: 0 16px;
     border: 1px solid #78827b; border-radius: 22px; background: #1b1e1c; color: #eceeec; box-shadow: 0 2px 10px rgb(0 0 0 / 25%);
     font: 550 14px system-ui, sans-serif; cursor: pointer;
   }
-  button::before {
-    content: ''; width: 20px; height: 20px; box-sizing: border-box; border: 4px solid; border-radius: 50%;
+  button[hidden] { display: none; }
+  button[aria-expanded]::before {
+    content: ''; flex: none; width: 20px; height: 20px; margin-left: -4px; box-sizing: border-box; border: 4px solid; border-radius: 50%;
     border-color: #e67339 #7bd3ae #7bd3ae #3280dd; rotate: 20deg;
   }
   button:hover { background: #303532; }
@@ -26,12 +33,17 @@ const styles = `
   button[data-cut] { background: #f1c063; color: #1d211f; }
   button[data-cut]::before { border-color: currentColor transparent; }
   tabring-inspector {
-    --bottom: calc(68px + var(--place) * 52px);
-    bottom: var(--bottom); width: min(440px, 100% - 32px); height: min(800px, 100% - var(--bottom) - 16px);
+    flex: 0 1 800px; min-height: 0;
     overflow: auto; overscroll-behavior: contain; border-radius: 16px; box-shadow: 0 8px 40px rgb(0 0 0 / 28%);
   }
-  @media (max-width: 480px) { tabring-inspector { right: 8px; width: calc(100% - 16px); } }
-  @media print { button, tabring-inspector { display: none; } }
+  @media (max-width: 480px) { .panel { right: 8px; width: calc(100% - 16px); } }
+
+  /* The place of a docked panel is counted from the page's root element, which ends where the panel begins. */
+  .panel[data-docked] { inset: 0 auto 0 100%; width: ${dock.width}; gap: 6px; padding: 6px; background: rgb(127 127 127 / 22%); pointer-events: auto; }
+  [data-docked] tabring-inspector { flex: 1 1 0; box-shadow: none; }
+  [data-docked] button:not(:focus-visible) { box-shadow: none; }
+  @media ${dock.isNarrow} { .panel[data-docked] { inset: 100% 0 auto; width: auto; height: ${dock.height}; } }
+  @media print { .panel { display: none; } }
 `;
 
 /** The buttons of several stores stand above each other. */
@@ -43,7 +55,7 @@ function freePlace(): number {
 }
 
 /** Returns a function that removes the button and the panel. */
-export function addFloatingPanel(store: Store<unknown>, { open, roomFaults }: InspectorOptions): () => void {
+export function addFloatingPanel(store: Store<unknown>, options: InspectorOptions): () => void {
   const place = freePlace();
   const host = document.createElement('div');
   host.setAttribute(placeAttribute, String(place));
@@ -51,26 +63,40 @@ export function addFloatingPanel(store: Store<unknown>, { open, roomFaults }: In
   adoptStyles(root, `${styles} * { --place: ${place}; }`);
 
   const button = document.createElement('button');
-  button.lang = 'en';
   const showCut = (isCut: boolean): void => {
     button.textContent = isCut ? 'Tabring inspector: cut off' : 'Tabring inspector';
     button.toggleAttribute('data-cut', isCut);
   };
   showCut(false);
-  root.append(button);
+  const docker = document.createElement('button');
+  const buttons = Object.assign(document.createElement('div'), { className: 'buttons' });
+  const panel = Object.assign(document.createElement('div'), { className: 'panel', lang: 'en' });
+  buttons.append(button, docker);
+  panel.append(buttons);
+  root.append(panel);
 
   const inspector = document.createElement('tabring-inspector');
   inspector.store = store;
-  inspector.roomFaults = roomFaults === true;
+  inspector.roomFaults = options.roomFaults === true;
   // A tab that is cut off must not look normal while its panel is closed.
   inspector.shadowRoot?.addEventListener('cut', (event) => showCut(event instanceof CustomEvent && event.detail));
 
+  let docks = options.dock === true;
+  let giveBack: (() => void) | undefined;
   const show = (isOpen: boolean): void => {
     button.ariaExpanded = String(isOpen);
+    docker.textContent = docks ? 'Undock' : 'Dock';
+    docker.hidden = !isOpen;
     inspector.hidden = !isOpen;
-    if ((isOpen || inspector.roomFaults) && !inspector.parentNode) root.append(inspector);
+    if ((isOpen || inspector.roomFaults) && !inspector.parentNode) panel.append(inspector);
+    giveBack?.();
+    giveBack = panel.toggleAttribute('data-docked', isOpen && docks) ? makeRoom() : undefined;
   };
-  show(open === true);
+  show(options.open === true);
+  docker.addEventListener('click', () => {
+    docks = !docks;
+    show(true);
+  });
   button.addEventListener('click', () => show(inspector.hidden === true));
   root.addEventListener('keydown', (event) => {
     if (!(event instanceof KeyboardEvent) || event.key !== 'Escape' || event.defaultPrevented || inspector.hidden)
@@ -82,5 +108,8 @@ export function addFloatingPanel(store: Store<unknown>, { open, roomFaults }: In
 
   // A script in the head runs before there is a body.
   (document.body ?? document.documentElement).append(host);
-  return () => host.remove();
+  return () => {
+    show(false);
+    host.remove();
+  };
 }

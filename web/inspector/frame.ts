@@ -22,7 +22,7 @@ export interface Demo {
   readonly chooser: Chooser;
 }
 
-/** An application's first question is what it has stored. */
+/** An application's first question is what it has stored, and where. */
 const firstChoice: Choice = { show: 'key' };
 
 class Frame extends LitElement {

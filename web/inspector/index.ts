@@ -1,5 +1,5 @@
 /**
- * An inspector for the store of any page: the ring, keys and their versions, writes, links and alarms. Importing this module defines
+ * An inspector for the store of any page: keys and where they are, devices, writes, links and alarms. Importing this module defines
  * the element `<tabring-inspector>`. On a server it does nothing.
  *
  * @module
@@ -14,7 +14,7 @@ export type { InspectorElement, InspectorOptions };
 defineInspector(() => import('./frame.ts'));
 
 /**
- * Adds a button to a corner of the page, which opens the inspector in a floating panel. Returns a function that removes both. Without
+ * Adds a button to a corner of the page, which opens the inspector in a panel. Returns a function that removes both. Without
  * a store, as while `useStore` opens one, it adds nothing.
  *
  * Throws a TypeError if `store` is something else, such as the promise of a store.

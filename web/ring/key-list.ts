@@ -1,32 +1,23 @@
 /**
- * The first keys of the room that begin with a prefix, each with the beginning of its value. Invariant: the work does not grow with the
- * number of keys or the size of their values, and it ends when no more sessions come.
+ * The first keys of the room that begin with a prefix, unsynced ones first. Each has the beginning of its value, and the nodes that hold
+ * it. Invariant: the requests do not grow with the number of keys or the size of their values, and they end when no more sessions come.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Store } from '../../src/index.ts';
-import { commandKeys } from '../state/room-commands.ts';
-import { base, controls } from '../theme/shared.ts';
-import { bytes, count, shortened } from '../words.ts';
-import { heldVersions } from './held-versions.ts';
+import type { NodeId, Store } from '../../src/index.ts';
+import { openSync, type SyncState } from '../state/sync-of.ts';
+import { base, controls, nodes } from '../theme/shared.ts';
+import { count, listed, shortened } from '../words.ts';
 import type { Inspected } from './inspected.ts';
-import { valuesOf } from './stored-values.ts';
-import { valueText } from './value-text.ts';
+import { firstKeys, type KeyRow, rowOf, storedHere } from './key-rows.ts';
+import { nodeList, nodeListStyles } from './node-list.ts';
 
-interface Preview {
-  /** The siblings that it shows. */
-  readonly dots: string;
-  readonly text: string;
-}
-
-const firstRows = 8;
+const firstRows = 6;
 const furtherRows = 40;
 /** The list is read again after a change that this tab has seen, and otherwise after `idleMs`. */
 const leastGapMs = 1000;
 const idleMs = 5000;
-/** A longer value is not fetched for the list. */
-const previewBytes = 4096;
 
 class KeyList extends LitElement {
   static override properties = {
@@ -43,21 +34,32 @@ class KeyList extends LitElement {
   declare keys: readonly string[] | undefined;
   #listing: AbortController | undefined;
   #listed = { at: 0, news: '', isComplete: true };
-  readonly #previews = new Map<string, Preview>();
-  /** The row whose preview is checked next. */
+  #unsynced: ReadonlySet<string> = new Set();
+  /** If this tab is a visitor, the shown keys that it stores. */
+  #here: ReadonlySet<string> = new Set();
+  /** The nodes of other devices. */
+  #elsewhere: ReadonlySet<NodeId> = new Set();
+  readonly #read = new Map<string, KeyRow>();
+  /** The row that is read again next. */
   #turn = 0;
 
   static override styles = [
     base,
     controls,
+    nodes,
+    nodeListStyles,
     css`
       :host { display: grid; grid-template-columns: minmax(0, 1fr); justify-items: start; gap: 8px; }
       ul { inline-size: 100%; }
       li + li { border-block-start: 1px solid var(--line); }
-      li button { display: flex; justify-content: start; gap: 12px; inline-size: 100%; min-block-size: max(34px, var(--compact, 44px)); padding: 0 6px; border: 0; border-radius: 6px; background: none; }
-      li bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+      li button { display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; inline-size: 100%; padding: 6px; border: 0; border-radius: 6px; background: none; text-align: start; }
+      .what { display: flex; gap: 12px; }
+      .what bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
       .key { flex: 0 1 auto; font-weight: 600; }
       .value { flex: 1 0 30%; inline-size: 0; text-align: end; font-weight: 400; }
+      .where { min-block-size: 1lh; }
+      .unsynced { padding-inline: 8px; border-radius: 999px; background: var(--warn-soft); color: var(--warn); font-weight: 650; }
+      .summary { padding-inline: 6px; }
     `,
   ];
 
@@ -75,8 +77,9 @@ class KeyList extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('beginning')) this.rows = firstRows;
-    const { store, view, eventLog } = this.session;
-    const news = `${view.keys} ${view.ring.hash} ${eventLog.events.at(-1)?.seq}`;
+    const { store, view, model, eventLog } = this.session;
+    const { unsynced } = openSync(store).snapshot();
+    const news = [view.keys, view.ring.hash, model.reached.tabs.length, unsynced, eventLog.events.at(-1)?.seq].join();
     const isOther =
       changed.has('beginning') || changed.has('rows') || store !== (changed.get('session')?.store ?? store);
     const isOld = performance.now() - this.#listed.at > (news === this.#listed.news ? idleMs : leastGapMs);
@@ -87,24 +90,29 @@ class KeyList extends LitElement {
     this.#listing?.abort();
     this.#listing = new AbortController();
     const { signal } = this.#listing;
-    const { keys, isComplete } = await firstKeys(store, this.beginning, this.rows + 1, signal);
+    const unsynced = openSync(store).keys();
+    const { keys, isComplete } = await firstKeys(store, unsynced, { prefix: this.beginning, most: this.rows + 1, signal });
+    const here = this.session.view.self.visits ? await storedHere(store, keys).catch(() => undefined) : undefined;
     if (signal.aborted) return;
+    this.#unsynced = unsynced;
+    this.#elsewhere = new Set(openSync(store).devices().flatMap(({ nodes }) => nodes));
+    this.#here = here ?? new Set();
     this.keys = keys;
     this.#listed = { at: performance.now(), news, isComplete };
-    await this.#checkPreviews(store, keys.slice(0, this.rows));
+    await this.#readRows(store, keys.slice(0, this.rows));
     if (signal.aborted) return;
     this.#listing = undefined;
     this.#listed.at = performance.now();
   }
 
   /** Reads those that are missing, and some of the others in turn. */
-  async #checkPreviews(store: Store<unknown>, keys: readonly string[]): Promise<void> {
-    for (const key of this.#previews.keys()) if (!keys.includes(key)) this.#previews.delete(key);
+  async #readRows(store: Store<unknown>, keys: readonly string[]): Promise<void> {
+    for (const key of this.#read.keys()) if (!keys.includes(key)) this.#read.delete(key);
     const from = this.#turn < keys.length ? this.#turn : 0;
     this.#turn = from + furtherRows;
-    const due = keys.filter((key, at) => !this.#previews.has(key) || (at >= from && at < this.#turn));
+    const due = keys.filter((key, at) => !this.#read.has(key) || (at >= from && at < this.#turn));
     const check = async (key: string): Promise<void> => {
-      this.#previews.set(key, await previewOf(store, key, this.#previews.get(key)));
+      this.#read.set(key, await rowOf(store, key, this.#read.get(key)));
       this.requestUpdate();
     };
     // A row whose owners do not answer stays as it is.
@@ -115,44 +123,51 @@ class KeyList extends LitElement {
     const { keys, rows, beginning } = this;
     if (!keys) return html`<p class="small soft">${msg('Looking for keys…')}</p>`;
     const none = beginning ? msg('No stored key begins like this.') : msg('Nothing is stored yet.');
-    return html`<ul data-testid="keys" aria-label=${msg('Keys')} ?hidden=${keys.length === 0}>${repeat(
-      keys.slice(0, rows),
-      (key) => key,
-      (key) => html`<li><button @click=${() => this.dispatchEvent(new CustomEvent('choose-key', { detail: key }))}>
-        <bdi class="key mono">${shortened(key, 100)}</bdi> <bdi class="value mono soft">${this.#previews.get(key)?.text}</bdi>
-      </button></li>`,
-    )}</ul>
+    const state = openSync(this.session.store).snapshot();
+    return html`${keys.length > 0 ? html`<p class="summary small soft" data-testid="unsynced-keys">${summaryOf(state)}</p>` : nothing}
+      <ul data-testid="keys" aria-label=${msg('Keys')} ?hidden=${keys.length === 0}>${repeat(
+        keys.slice(0, rows),
+        (key) => key,
+        (key) => this.#row(key, state),
+      )}</ul>
       ${keys.length === 0 ? html`<p class="small soft">${none}</p>` : nothing}
       ${this.#listed.isComplete ? nothing : html`<p class="small soft">${msg('Tabs that are out of reach may have more keys.')}</p>`}
       ${keys.length > rows ? html`<button class="plain compact" @click=${() => (this.rows += furtherRows)}>${msg('Show more keys')}</button>` : nothing}`;
   }
-}
 
-async function firstKeys(store: Store<unknown>, prefix: string, most: number, signal: AbortSignal) {
-  const keys: string[] = [];
-  try {
-    const listing = store.keys({ prefix, signal });
-    for await (const key of listing) if (keys.push(key) === most) break;
-    return { keys, isComplete: listing.coverage === 1 };
-  } catch {
-    // No key can begin with this text, the store has closed, or the reader has typed on.
-    return { keys, isComplete: true };
+  #row(key: string, state: SyncState) {
+    const row = this.#read.get(key);
+    const choose = () => this.dispatchEvent(new CustomEvent('choose-key', { detail: key }));
+    return html`<li><button @click=${choose}>
+      <span class="what"><bdi class="key mono">${shortened(key, 100)}</bdi> <bdi class="value mono soft">${row?.text}</bdi></span>
+      <span class="where nodes" data-testid="holders">
+        ${this.#unsynced.has(key) ? html`<span class="unsynced">${msg('not synced')}</span>` : nothing}
+        ${row ? this.#holders(key, row, state) : nothing}
+      </span>
+    </button></li>`;
+  }
+
+  /** A synced key is on another device, also if that device does not answer now. */
+  #holders(key: string, { holders, behind }: KeyRow, { saved, syncedAt }: SyncState) {
+    const { model, view } = this.session;
+    const all = [...new Set([...(this.#here.has(key) ? [view.self.id] : []), ...holders])];
+    const isSynced = saved !== 'checking' && syncedAt !== undefined && !this.#unsynced.has(key);
+    const hasMore = isSynced && all.length > 0 && !all.some((node) => this.#elsewhere.has(node));
+    const late = listed(behind.map((node) => model.names(node).name));
+    return html`${nodeList(all, model)}
+      ${hasMore ? html`<span class="soft">${msg('and another device')}</span>` : nothing}
+      ${late ? html`<span class="soft">${msg(str`not up to date: ${late}`)}</span>` : nothing}`;
   }
 }
 
-async function previewOf(store: Store<unknown>, key: string, known: Preview | undefined): Promise<Preview> {
-  if (key.startsWith(commandKeys)) return { dots: '', text: msg('a command to all tabs') };
-  const replicas = await store.inspect(key);
-  const siblings = heldVersions(replicas).filter(({ isSibling }) => isSibling);
-  const dots = siblings.map(({ dot }) => dot).join();
-  if (known?.dots === dots) return known;
-  const [only, another] = siblings;
-  if (!only || only.deleted) return { dots, text: only ? msg('a deletion') : '' };
-  if (another) return { dots, text: msg(str`${count(siblings.length, 'version')}, written apart`) };
-  if (only.bytes > previewBytes) return { dots, text: bytes(only.bytes) };
-  const value = (await valuesOf(store, key)).get(only.dot);
-  // The key may have been written again meanwhile.
-  return value === undefined ? { dots: '', text: known?.text ?? '' } : { dots, text: valueText(value, 80).text };
+/** What is true of all keys. */
+function summaryOf({ saved, unsynced, keeper }: SyncState): string {
+  if (saved === 'checking') return msg('Looking for unsynced keys…');
+  if (saved === 'server') return msg('All changes of this device are on the server.');
+  if (saved === 'devices') return msg('All changes of this device are also on another one.');
+  if (unsynced === 0) return msg('This device has no unsynced changes.');
+  const keys = count(unsynced, 'key');
+  return keeper === 'none' ? msg(str`Only on this device: ${keys}`) : msg(str`Not on the server yet: ${keys}`);
 }
 
 customElements.define('tb-keys', KeyList);

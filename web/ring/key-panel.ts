@@ -1,10 +1,11 @@
-/** A field for any key. Below it stand the keys that begin like the typed text, or the chosen key: its value, and its owners. */
+/** A field for any key. Below it stand the keys that begin like the typed text and the devices, or the chosen key. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import type { Placement, ReplicaState } from '../../src/index.ts';
 import { keyProblem } from '../router.ts';
 import { announce } from '../shell/announce.ts';
 import { base, controls } from '../theme/shared.ts';
+import './device-list.ts';
 import type { Inspected } from './inspected.ts';
 import './key-list.ts';
 import './versions-panel.ts';
@@ -117,7 +118,8 @@ class KeyPanel extends LitElement {
       ${
         keyName && placement && typed === undefined
           ? this.#details(keyName, placement)
-          : html`<tb-keys .session=${session} .beginning=${typed ?? ''} @choose-key=${({ detail }: CustomEvent<string>) => this.#choose(detail)}></tb-keys>`
+          : html`<tb-keys .session=${session} .beginning=${typed ?? ''} @choose-key=${({ detail }: CustomEvent<string>) => this.#choose(detail)}></tb-keys>
+            <tb-devices .session=${session}></tb-devices>`
       }`;
   }
 

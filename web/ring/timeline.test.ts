@@ -63,6 +63,13 @@ test('[HINT-1] the last step is the delivery to the absent owner', () => {
     expect(lastTimeline(events, 'k', names, [{ node: away, ...other, at: begun }])?.steps).toHaveLength(6);
 });
 
+test('an owner that was only late is not said to be back', () => {
+  const late = traceOfPut(self, 'k', 1, { acks: [self, a], hinted: [{ for: a, by: b }] });
+  const events = late.map((event) => ({ ...event, dots: ['x:1'] }));
+  const timeline = lastTimeline(events, 'k', names, [{ node: a, key: 'k', dots: ['x:1'], at: events[0]?.at ?? 0 }]);
+  expect(timeline?.steps.filter(({ text }) => text.includes('is back'))).toEqual([]);
+});
+
 test('a message without an answer has one step: it left', () => {
   const unanswered = put().filter(({ name, from }) => name !== 'stored' || from !== b);
   const timeline = lastTimeline(unanswered, 'k', names);

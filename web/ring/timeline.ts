@@ -97,8 +97,11 @@ const delivered = 'delivered';
 
 function deliveries(events: readonly TraceEvent[], commits: readonly Commit[]): readonly TraceEvent[] {
   const hints = events.filter(({ kind, name, hintFor }) => kind === 'sent' && name === 'store' && hintFor.length > 0);
+  // An owner that has answered the put itself was only late.
+  const wasAway = (owner: NodeId): boolean =>
+    !events.some(({ kind, name, from }) => kind === 'received' && name === 'stored' && from === owner);
   return hints.flatMap((hint) =>
-    hint.hintFor.flatMap((owner): readonly TraceEvent[] => {
+    hint.hintFor.filter(wasAway).flatMap((owner): readonly TraceEvent[] => {
       const commit = commits.find(({ node, dots }) => node === owner && hint.dots.some((dot) => dots.includes(dot)));
       return commit ? [{ ...hint, kind: 'mark', name: delivered, from: owner, at: Math.max(commit.at, hint.at) }] : [];
     }),

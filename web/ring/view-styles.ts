@@ -52,12 +52,12 @@ export const viewStyles = css`
     button.plain.close { display: none; }
     nav :is(a, button) { flex: 1 0 auto; }
   }
-  /* In a panel, the first keys are in view below the ring. */
+  /* In a panel, the data has most of the room. */
   @container (width < 52rem) {
     .view[data-embedded], [data-embedded] .side { gap: 8px; }
     [data-embedded] .card.stage { padding-block-end: 2px; }
-    [data-embedded] tb-picture { block-size: clamp(200px, 29svh, 280px); }
-    [data-embedded] .sentence { min-block-size: 2.5rem; align-content: center; font-size: 1rem; line-height: 1.25; }
+    [data-embedded] tb-picture { block-size: clamp(200px, 26svh, 240px); }
+    [data-embedded] .sentence { min-block-size: 0; padding-block: 4px; font-size: 1rem; line-height: 1.25; }
     [data-embedded] :is(nav button, button.close) { min-block-size: var(--compact, 44px); max-block-size: var(--compact, 44px); }
   }
   @container (min-width: 52rem) {
@@ -65,6 +65,9 @@ export const viewStyles = css`
     .card.stage { position: sticky; inset-block-start: 16px; }
     tb-picture { block-size: clamp(340px, min(48cqi, 100svh - 14rem), 760px); }
     .side { gap: 16px; }
+    .view[data-embedded] { grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr); }
+    [data-embedded] .stage { grid-area: 1 / 2; }
+    [data-embedded] .sentence { min-block-size: 0; }
     .sentence { min-block-size: 3lh; padding: 0; font-size: clamp(1.375rem, 2.4cqi, 1.875rem); }
     nav { gap: 8px; }
     nav :is(a, button) { padding-inline: 14px; font-size: 1rem; }

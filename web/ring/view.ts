@@ -1,6 +1,7 @@
 /**
- * The ring view: the ring, and one sentence about the chosen key or tab. Details open below the sentence. Faults, settings and files
- * are in a drawer, which covers both. Invariant: the view shows its properties, and asks the `chooser` for every other choice.
+ * The ring view: the ring, and one sentence about the chosen key or tab. Below the sentence are the keys and the devices, or the chosen
+ * details. In an application, these come before the ring. Faults, settings and files are in a drawer, which replaces them.
+ * Invariant: the view shows its properties, and asks the `chooser` for every other choice.
  */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { html, LitElement, nothing, type PropertyValues } from 'lit';
@@ -12,10 +13,12 @@ import { sceneLinks, sceneNodes } from '../state/room-scene.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import './cut-panel.ts';
+import './device-list.ts';
 import './disk-panel.ts';
 import { figures } from './figures.ts';
 import './file-panel.ts';
 import { type Choice, type Chooser, type Inspected, shownBy, withKey, withoutDetails } from './inspected.ts';
+import './key-list.ts';
 import './key-panel.ts';
 import { legend } from './legend.ts';
 import './links-panel.ts';
@@ -139,9 +142,11 @@ class RingView extends LitElement {
 
   protected override render() {
     const placement = this.#placement();
-    return html`<div class="view" ?data-embedded=${this.session.embedded} @keydown=${this.#closeByKey}>
-      ${this.#stage(placement)}
-      ${this.#isDrawerOpen ? this.#drawer() : this.#side(placement)}
+    const { embedded } = this.session;
+    const side = this.#isDrawerOpen ? nothing : this.#side(placement);
+    return html`<div class="view" ?data-embedded=${embedded} @keydown=${this.#closeByKey}>
+      ${embedded ? side : nothing}${this.#stage(placement)}${embedded ? nothing : side}
+      ${this.#isDrawerOpen ? this.#drawer() : nothing}
     </div>`;
   }
 
@@ -175,11 +180,19 @@ class RingView extends LitElement {
 
   #side(placement: Placement | undefined) {
     const shown = this.#shown;
+    const sentence = html`<p class="sentence" data-testid="ring-sentence">${this.#sentence(placement)}</p>`;
+    const nav = this.#nav(msg('Beside the ring'), detailPanels());
+    // In an application, the buttons come first, and a sentence needs a subject.
+    const hasSubject = placement !== undefined || shown === 'nodes';
     return html`<div class="side">
-      <p class="sentence" data-testid="ring-sentence">${this.#sentence(placement)}</p>
-      ${this.#nav(msg('Beside the ring'), detailPanels())}
-      ${shown ? html`<section class="panel" tabindex="-1" aria-label=${msg('Details')}>${this.#panel(shown, placement)}</section>` : nothing}
+      ${this.session.embedded ? [nav, hasSubject ? sentence : nothing] : [sentence, nav]}
+      <section class="panel" tabindex="-1" aria-label=${shown ? msg('Details') : msg('Keys')}>${shown ? this.#panel(shown, placement) : this.#overview()}</section>
     </div>`;
+  }
+
+  #overview() {
+    return html`<tb-keys .session=${this.session} .beginning=${''} @choose-key=${this.#chooseKey}></tb-keys>
+      <tb-devices .session=${this.session}></tb-devices>`;
   }
 
   #drawer() {

@@ -1,0 +1,71 @@
+/** The devices of the room, each with its nodes and the time at which this device last saw it. */
+import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
+import { css, html, LitElement, nothing } from 'lit';
+import type { NodeId } from '../../src/index.ts';
+import { openSync, type SyncDevice } from '../state/sync-of.ts';
+import { base, controls, nodes } from '../theme/shared.ts';
+import { dateAndTime, roughlyAgo } from '../words.ts';
+import type { Inspected } from './inspected.ts';
+import { nodeList, nodeListStyles } from './node-list.ts';
+
+const firstRows = 5;
+
+class DeviceList extends LitElement {
+  static override properties = { session: { attribute: false }, isWhole: { state: true } };
+  declare session: Inspected;
+  /** Whether the reader has asked for all devices. */
+  declare isWhole: boolean;
+
+  static override styles = [
+    base,
+    controls,
+    nodes,
+    nodeListStyles,
+    css`
+      :host { display: grid; grid-template-columns: minmax(0, 1fr); justify-items: start; gap: 4px; }
+      h2 { padding-inline: 6px; color: var(--ink-soft); font-size: 0.875rem; }
+      ul { inline-size: 100%; }
+      li { display: flex; flex-wrap: wrap; align-items: baseline; justify-content: space-between; gap: 0 12px; padding: 6px; font-size: 0.8125rem; }
+      li + li { border-block-start: 1px solid var(--line); }
+      .reached { color: var(--accent); font-weight: 600; }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.isWhole = false;
+    updateWhenLocaleChanges(this);
+  }
+
+  protected override render() {
+    const { store, view } = this.session;
+    const others = openSync(store).devices().toSorted(byNearness);
+    const shown = this.isWhole || others.length <= firstRows + 1 ? others : others.slice(0, firstRows);
+    const own = view.members.filter(({ zone }) => zone === view.self.zone).map(({ id }) => id).filter((id) => !others.some(({ nodes }) => nodes.includes(id)));
+    return html`<h2 id="devices">${msg('Devices')}</h2>
+      <ul data-testid="devices" aria-labelledby="devices">
+        ${this.#row([...new Set([view.self.id, ...own])], html`<span class="soft">${msg('this device')}</span>`)}
+        ${shown.map((device) => this.#row(device.nodes, lastSeen(device)))}
+      </ul>
+      ${shown.length < others.length ? html`<button class="plain compact" @click=${() => (this.isWhole = true)}>${msg(str`Show the other ${others.length - shown.length}`)}</button>` : nothing}`;
+  }
+
+  #row(ids: readonly NodeId[], when: unknown) {
+    return html`<li><span class="nodes">${nodeList(ids, this.session.model)}</span> ${when}</li>`;
+  }
+}
+
+/** The keeper, then the connected devices in a steady order, then those that were seen last. */
+const byNearness = (a: SyncDevice, b: SyncDevice): number =>
+  Number(b.isKeeper) - Number(a.isKeeper) ||
+  Number(b.isReached) - Number(a.isReached) ||
+  (a.isReached ? 0 : (b.seenAt ?? 0) - (a.seenAt ?? 0)) ||
+  (a.id < b.id ? -1 : 1);
+
+function lastSeen({ isReached, seenAt }: SyncDevice) {
+  if (isReached) return html`<span class="reached">${msg('connected')}</span>`;
+  if (seenAt === undefined) return html`<span class="soft">${msg('not met yet')}</span>`;
+  return html`<span class="soft" title=${dateAndTime(seenAt)}>${msg(str`last seen ${roughlyAgo(Date.now() - seenAt)}`)}</span>`;
+}
+
+customElements.define('tb-devices', DeviceList);
