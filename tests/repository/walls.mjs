@@ -547,6 +547,7 @@ export const walls = {
     is: 'a made-up store, and a gallery of the page',
     imports: [
       'src/index.ts',
+      'src/sync/open-sync.ts',
       'web',
       'web/app.ts',
       'web/theme',

@@ -88,6 +88,7 @@ msg("Site data was deleted under this tab");
 msg("Tabs with different versions of the page");
 msg("Served by plain http");
 msg("The ring of three");
+msg("Alone, with changes that only this device has");
 msg("The states of a tab");
 msg("All others are away");
 msg("Three versions written apart, and a tab with an old one");

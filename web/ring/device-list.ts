@@ -1,8 +1,7 @@
 /** The devices of the room, each with its nodes and the time at which this device last saw it. */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
-import type { NodeId } from '../../src/index.ts';
-import { openSync, type SyncDevice } from '../state/sync-of.ts';
+import { type NodeId, openSync, type SyncDevice } from '../../src/index.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import { dateAndTime, roughlyAgo } from '../words.ts';
 import type { Inspected } from './inspected.ts';

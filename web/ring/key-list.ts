@@ -5,8 +5,7 @@
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { NodeId, Store } from '../../src/index.ts';
-import { openSync, type SyncState } from '../state/sync-of.ts';
+import { type NodeId, openSync, type Store, type SyncState } from '../../src/index.ts';
 import { base, controls, nodes } from '../theme/shared.ts';
 import { count, listed, shortened } from '../words.ts';
 import type { Inspected } from './inspected.ts';
