@@ -148,7 +148,9 @@ test('[INSP-4] among 10,000 keys, the panel opens with the unsynced ones, and sa
   await other.page.close();
   await expect(devices.last()).toContainText('last seen less than a minute ago');
   await putText(one, 'tea', 'green');
-  await one.store.evaluate(async (store) => store.delete('key/7', await store.get('key/7').then(({ context }) => ({ context }))));
+  await one.store.evaluate(async (store) =>
+    store.delete('key/7', await store.get('key/7').then(({ context }) => ({ context }))),
+  );
   const expectAlone = async () => {
     await expect(summary).toHaveText('Only on this device: 2 keys');
     await expect(rows.nth(0)).toHaveText(/key\/7\s+a deletion\s+not synced.*\(you\)\s*$/s);
@@ -167,7 +169,11 @@ test('[INSP-5] a docked panel covers no button of its page, and gives the page b
   await using served = await serveFolder(project());
   await page.goto(`${served.url}/inspector.html#dock`);
   await page.evaluate(() => {
-    const places = ['float: right', 'display: block; margin: 2000px 0 0 auto', 'position: fixed; right: 0; bottom: 70px'];
+    const places = [
+      'float: right',
+      'display: block; margin: 2000px 0 0 auto',
+      'position: fixed; right: 0; bottom: 70px',
+    ];
     for (const place of places) {
       const button = Object.assign(document.createElement('button'), { textContent: 'Own' });
       button.style.cssText = place;
@@ -175,12 +181,13 @@ test('[INSP-5] a docked panel covers no button of its page, and gives the page b
     }
   });
   const covered = () =>
-    button(page, 'Own').evaluateAll((all) =>
-      all.filter((own) => {
-        own.scrollIntoView({ block: 'nearest' });
-        const { x, y, width, height } = own.getBoundingClientRect();
-        return document.elementFromPoint(x + width / 2, y + height / 2) !== own;
-      }).length,
+    button(page, 'Own').evaluateAll(
+      (all) =>
+        all.filter((own) => {
+          own.scrollIntoView({ block: 'nearest' });
+          const { x, y, width, height } = own.getBoundingClientRect();
+          return document.elementFromPoint(x + width / 2, y + height / 2) !== own;
+        }).length,
     );
   const before = await surroundingsOf(page);
   await launcher(page).click();

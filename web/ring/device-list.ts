@@ -40,7 +40,10 @@ class DeviceList extends LitElement {
     const { store, view } = this.session;
     const others = openSync(store).devices().toSorted(byNearness);
     const shown = this.isWhole || others.length <= firstRows + 1 ? others : others.slice(0, firstRows);
-    const own = view.members.filter(({ zone }) => zone === view.self.zone).map(({ id }) => id).filter((id) => !others.some(({ nodes }) => nodes.includes(id)));
+    const own = view.members
+      .filter(({ zone }) => zone === view.self.zone)
+      .map(({ id }) => id)
+      .filter((id) => !others.some(({ nodes }) => nodes.includes(id)));
     return html`<h2 id="devices">${msg('Devices')}</h2>
       <ul data-testid="devices" aria-labelledby="devices">
         ${this.#row([...new Set([view.self.id, ...own])], html`<span class="soft">${msg('this device')}</span>`)}

@@ -90,11 +90,19 @@ class KeyList extends LitElement {
     this.#listing = new AbortController();
     const { signal } = this.#listing;
     const unsynced = openSync(store).keys();
-    const { keys, isComplete } = await firstKeys(store, unsynced, { prefix: this.beginning, most: this.rows + 1, signal });
+    const { keys, isComplete } = await firstKeys(store, unsynced, {
+      prefix: this.beginning,
+      most: this.rows + 1,
+      signal,
+    });
     const here = this.session.view.self.visits ? await storedHere(store, keys).catch(() => undefined) : undefined;
     if (signal.aborted) return;
     this.#unsynced = unsynced;
-    this.#elsewhere = new Set(openSync(store).devices().flatMap(({ nodes }) => nodes));
+    this.#elsewhere = new Set(
+      openSync(store)
+        .devices()
+        .flatMap(({ nodes }) => nodes),
+    );
     this.#here = here ?? new Set();
     this.keys = keys;
     this.#listed = { at: performance.now(), news, isComplete };

@@ -33,7 +33,11 @@ test('[INSP-4] if unsynced keys fill the list, no node is asked for keys', async
 test('[INSP-4] a node with a replaced version is no holder', async () => {
   const store = new FixtureStore({ members: [up, up, up], values: { tea: ['green'] }, lags: 'black' });
   const [first, second, late] = store.explain('tea').walk.map(({ node }) => node);
-  expect(await rowOf(store, 'tea', undefined)).toMatchObject({ text: '"green"', holders: [first, second], behind: [late] });
+  expect(await rowOf(store, 'tea', undefined)).toMatchObject({
+    text: '"green"',
+    holders: [first, second],
+    behind: [late],
+  });
 });
 
 test('[INSP-4] a node that does not answer is no holder', async () => {

@@ -29,7 +29,10 @@ export async function firstKeys(
   unsynced: ReadonlySet<string>,
   { prefix, most, signal }: { readonly prefix: string; readonly most: number; readonly signal?: AbortSignal },
 ): Promise<{ readonly keys: readonly string[]; readonly isComplete: boolean }> {
-  const keys = [...unsynced].filter((key) => key.startsWith(prefix)).sort().slice(0, most);
+  const keys = [...unsynced]
+    .filter((key) => key.startsWith(prefix))
+    .sort()
+    .slice(0, most);
   if (keys.length === most) return { keys, isComplete: true };
   try {
     const listing = store.keys({ prefix, ...(signal && { signal }) });
