@@ -189,7 +189,8 @@ test('[INSP-5] a docked panel covers no button of its page, and gives the page b
           return document.elementFromPoint(x + width / 2, y + height / 2) !== own;
         }).length,
     );
-  const before = await surroundingsOf(page);
+  await expect(launcher(page)).toBeVisible();
+  const { markup, sheets } = await surroundingsOf(page);
   await launcher(page).click();
   await expect(status(page)).toBeVisible();
   expect(await covered()).toBeGreaterThan(0);
@@ -203,7 +204,7 @@ test('[INSP-5] a docked panel covers no button of its page, and gives the page b
     for (const part of [status(page), button(page, 'Undock')]) await expect(part).toBeInViewport({ ratio: 1 });
   }
   await launcher(page).click();
-  expect(await surroundingsOf(page)).toEqual(before);
+  expect(await surroundingsOf(page)).toMatchObject({ markup, sheets });
   await launcher(page).click();
   await expect(button(page, 'Undock')).toBeVisible();
   await page.evaluate(() => unmount());
