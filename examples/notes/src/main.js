@@ -13,9 +13,12 @@ const provider = new TabringProvider(store, 'notes', doc); // in place of y-webr
 provider.on('error', reportError);
 showEditor(document.querySelector('#editor'), doc.getText(), provider.awareness);
 
+const badge = document.querySelector('output');
+const notice = document.querySelector('#notice');
 openSync(store).subscribe((state) => {
-  Object.assign(document.querySelector('output'), { value: badgeOf(state), className: state.saved });
-  document.querySelector('#notice').textContent = noticeOf(state);
+  badge.value = badgeOf(state);
+  badge.className = state.saved;
+  notice.textContent = noticeOf(state);
 });
 
 hideWhenRemoved(store);
