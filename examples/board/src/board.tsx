@@ -1,11 +1,19 @@
 import { useEffect, useState } from 'react';
 import type { Store, StoreOptions } from 'tabring';
+import { type FileReference, openFiles } from 'tabring/files';
 import { useCollection, usePresence, useStore, useSync } from 'tabring/react';
 import * as v from 'valibot';
+import { Photo, photoSchema } from './photo.tsx';
 import { byPosition, migrate, positionAt } from './positions.ts';
 import { badgeOf, noticeOf } from './saved.js';
 
-const schema = v.object({ title: v.string(), done: v.boolean(), likes: v.number(), position: v.string() });
+const schema = v.object({
+  title: v.string(),
+  done: v.boolean(),
+  likes: v.number(),
+  position: v.string(),
+  photo: v.nullish(photoSchema),
+});
 const accepts = ({ name }: { name: string }) => typeof name === 'string';
 
 interface Props {
@@ -33,6 +41,10 @@ export function Board({ options, onOpen }: Props) {
       likes: 0,
       position: positionAt(positions, rows.length),
     });
+  const remove = async (id: string, photo?: FileReference | null) => {
+    await cards.delete(id);
+    if (store && photo) await openFiles(store).delete(photo);
+  };
   const problem = error ?? cards.error;
 
   return (
@@ -61,7 +73,7 @@ export function Board({ options, onOpen }: Props) {
         <button type="submit">Add</button>
       </form>
       <ol aria-label="Cards" className={cards.status} aria-busy={cards.status === 'loading' || cards.pending > 0}>
-        {rows.map(([id, { title, done, likes }], at) => (
+        {rows.map(([id, { title, done, likes, photo }], at) => (
           <li key={id}>
             <input type="checkbox" aria-label="Done" checked={done} onChange={() => cards.patch(id, { done: !done })} />
             <input aria-label="Title" value={title} onChange={(e) => cards.patch(id, { title: e.target.value })} />
@@ -79,9 +91,10 @@ export function Board({ options, onOpen }: Props) {
             <button type="button" aria-label="Move down" disabled={!rows[at + 1]} onClick={() => move(id, at + 2)}>
               ↓
             </button>
-            <button type="button" aria-label="Delete" onClick={() => cards.delete(id)}>
+            <button type="button" aria-label="Delete" onClick={() => remove(id, photo)}>
               ✕
             </button>
+            {store && <Photo store={store} photo={photo} onChange={(photo) => cards.patch(id, { photo })} />}
           </li>
         ))}
       </ol>

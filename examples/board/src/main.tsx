@@ -2,6 +2,7 @@ import './errors.js';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Store } from 'tabring';
+import { openFiles } from 'tabring/files';
 import { Board } from './board.tsx';
 import { hideWhenRemoved, roomOptions } from './room.js';
 
@@ -10,6 +11,7 @@ const options = roomOptions('board', { signaling: signaling !== 'false' && signa
 
 async function onOpen(store: Store<Uint8Array>) {
   hideWhenRemoved(store);
+  openFiles(store).holdAll().catch(console.warn); // each device stores each photo, and passes it on
   Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests
   if (import.meta.env.DEV) {
     const { mountInspector } = await import('tabring/inspector');

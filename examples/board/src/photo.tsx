@@ -1,0 +1,64 @@
+import { useState } from 'react';
+import type { Store } from 'tabring';
+import { type FileProgress, type FileReference, openFiles } from 'tabring/files';
+import { useFileUrl } from 'tabring/files/react';
+import * as v from 'valibot';
+
+export const photoSchema = v.object({ id: v.string(), name: v.string(), type: v.string(), size: v.number() });
+
+interface Props {
+  store: Store<unknown>;
+  photo: FileReference | null | undefined;
+  /** Stores the reference in the card. */
+  onChange(photo: FileReference | null): Promise<unknown>;
+}
+
+/** The photo of a card, or a button that adds one. */
+export function Photo({ store, photo, onChange }: Props) {
+  const { url, progress, error } = useFileUrl(store, photo);
+  const [upload, setUpload] = useState<FileProgress>();
+
+  async function add(file: File | undefined) {
+    if (!file) return;
+    const files = openFiles(store);
+    const added = await files.put(file, { onProgress: setUpload }).finally(() => setUpload(undefined));
+    await onChange(added).catch((error) => {
+      // The card was deleted during the upload.
+      if (error?.name === 'MissingItemError') return files.delete(added);
+      throw error;
+    });
+  }
+
+  if (!photo && !upload)
+    return (
+      <label className="add-photo" title="Attach photo">
+        <svg aria-hidden="true" width="18" height="18" viewBox="0 0 18 18" fill="none" stroke="currentColor">
+          <path d="M1.5 5.5h3l2-2h5l2 2h3v9h-15z" />
+          <circle cx="9" cy="9.5" r="2.5" />
+        </svg>
+        <input
+          type="file"
+          accept="image/*"
+          aria-label="Attach photo"
+          onChange={(e) => {
+            void add(e.target.files?.[0]);
+            e.target.value = '';
+          }}
+        />
+      </label>
+    );
+
+  const transfer = upload ?? progress;
+  return (
+    <figure>
+      {url && <img src={url} alt={photo?.name || 'Photo'} />}
+      {transfer && <progress aria-label="Photo" value={transfer.loaded} max={transfer.total} />}
+      {!transfer && error instanceof Error && <figcaption>{error.message}</figcaption>}
+      {photo && (
+        <button type="button" onClick={() => onChange(null).then(() => openFiles(store).delete(photo))}>
+          Remove photo
+        </button>
+      )}
+    </figure>
+  );
+}

@@ -1,0 +1,85 @@
+/** The photo of a card in examples/board, with the packed command as its keeper. */
+import { randomBytes } from 'node:crypto';
+import { mkdtemp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect } from '@playwright/test';
+import { skip } from '../../e2e/support/fixtures.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { createSealedSecret } from '../../src/index.ts';
+import { type RingTab, test } from '../../src/testing/playwright.ts';
+import { add, buildBoard, cardsOf, commandIn } from './board.ts';
+import { project } from './pack.ts';
+
+const [width, height] = [800, 600];
+const slow = { timeout: 60_000 };
+
+/** A bitmap of noise, which is larger than a value. */
+function noise(): Buffer {
+  const headerBytes = 54;
+  const bitmap = Buffer.concat([Buffer.alloc(headerBytes), randomBytes(3 * width * height)]);
+  bitmap.write('BM');
+  // The last field is one plane of 24 bits.
+  const fields = [bitmap.length, 0, headerBytes, 40, width, height, 1 + (24 << 16)];
+  for (const [at, field] of fields.entries()) bitmap.writeUInt32LE(field, 2 + 4 * at);
+  return bitmap;
+}
+
+async function expectPhoto({ page }: RingTab, photo: Buffer): Promise<void> {
+  const image = cardsOf(page).getByRole('img', { name: 'receipt.bmp' });
+  await expect(image).toHaveJSProperty('naturalWidth', width, slow);
+  const shown = await image.evaluate(async ({ src }: HTMLImageElement) => [
+    ...new Uint8Array(await crypto.subtle.digest('SHA-256', await (await fetch(src)).arrayBuffer())),
+  ]);
+  expect(shown).toEqual([...new Uint8Array(await crypto.subtle.digest('SHA-256', new Uint8Array(photo)))]);
+}
+
+const chunksIn = ({ store }: RingTab): Promise<number> =>
+  store.evaluate(async (store) => {
+    let count = 0;
+    for await (const _ of store.keys({ prefix: 'tabring.files/chunk/' })) count += 1;
+    return count;
+  });
+
+test('[BLOB-8] a photo on a card reaches another device in a sealed room, and survives export and import', async ({
+  ring,
+}) => {
+  test.setTimeout(300_000);
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  const folder = await mkdtemp(join(project(), 'photo-'));
+  const command = await commandIn(folder, node);
+  await using served = await command.serve(['--static', await buildBoard(), '--keep', join(folder, 'rooms')]);
+  const newRoom = (): string => `${served.url}/#/r/~board?s=${createSealedSecret()}`;
+  const visit = async (url: string) => ring.openIn(await ring.newContext(), { url });
+  const photo = noise();
+
+  const kitchen = newRoom();
+  const uploader = await visit(kitchen);
+  await add(uploader, 'tea');
+  await uploader.page
+    .getByLabel('Attach photo')
+    .setInputFiles({ name: 'receipt.bmp', mimeType: 'image/bmp', buffer: photo });
+  await expectPhoto(uploader, photo);
+  await expect(cardsOf(uploader.page)).toHaveAttribute('aria-busy', 'false', slow);
+  await uploader.store.evaluate((store) => store.keep());
+  await ring.closeTab(uploader);
+
+  const reader = await visit(kitchen);
+  await expectPhoto(reader, photo);
+
+  const file = join(folder, 'room.jsonl');
+  // The export warns of the closed uploader, which may have further data.
+  const exported = await command.run('export', kitchen, file);
+  await ring.closeTab(reader);
+  const garden = newRoom();
+  const heir = await visit(garden);
+  await heir.store.evaluate((store) => store.keep());
+  expect(await command.run('import', garden, file), exported).toMatch(/exit 0$/);
+  await expectPhoto(heir, photo);
+
+  expect(await chunksIn(heir)).toBe(6);
+  await heir.page.getByRole('button', { name: 'Remove photo' }).click();
+  await expect(heir.page.getByLabel('Attach photo')).toBeAttached();
+  await expect.poll(() => chunksIn(heir), slow).toBe(0);
+  await expect(heir.page.locator('#error')).toBeEmpty();
+});
