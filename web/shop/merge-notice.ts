@@ -84,13 +84,18 @@ export class MergeNotice extends LitElement {
   }
 }
 
-/** "1 added by Otter 12". The cart does not record which tab has removed something, so a removal names only its version. */
+/**
+ * "1 added by Otter 12". The cart does not record which tab has removed something, so a removal names only its version. Additions come
+ * first, since a line of the cart may have no room for the rest.
+ */
 export const changesText = ({ changes }: MergeLine, sides: readonly MergeSide[], names: Names): string[] =>
-  changes.flatMap(({ side, more, additions }) => {
-    if (additions) return additions.map(({ node, quantity }) => msg(str`${quantity} added by ${names(node).name}`));
-    const where = inVersion(sides, side, names);
-    return more > 0 ? msg(str`${more} more ${where}`) : msg(str`${-more} removed ${where}`);
-  });
+  changes
+    .toSorted((a, b) => b.more - a.more)
+    .flatMap(({ side, more, additions }) => {
+      if (additions) return additions.map(({ node, quantity }) => msg(str`${quantity} added by ${names(node).name}`));
+      const where = inVersion(sides, side, names);
+      return more > 0 ? msg(str`${more} more ${where}`) : msg(str`${-more} removed ${where}`);
+    });
 
 /** The names of the tabs that have edited a side; '' if the side has only removed something. */
 const editorNames = (sides: readonly MergeSide[], at: number, names: Names): string =>
