@@ -1,10 +1,10 @@
 /**
- * The code examples of README.md and docs/GUIDE.md. The invariant: each example on these pages is, line for line, code that a
+ * The code examples of README.md and docs/guide. The invariant: each example on these pages is, line for line, code that a
  * test runs. The examples of the API run here, in memory; those in tests/package/app, and the excerpts of
  * examples/, run in tests/package/*.spec.ts.
  */
 import 'fake-indexeddb/auto';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { afterEach, expect, test, vi } from 'vitest';
 import { type FileReference, openFiles } from './files/index.ts';
@@ -18,6 +18,9 @@ afterEach(() => {
 });
 
 const textOf = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+const guide = readdirSync(new URL('../docs/guide', import.meta.url)).map((name) => `../docs/guide/${name}`);
+const pages = ['../README.md', '../docs/GUIDE.md', '../docs/PROMISES.md', ...guide].map(textOf);
 
 /** With edges in memory. */
 function openAlone<T>(options: tabring.StoreOptions<T>): Promise<tabring.Store<T>> {
@@ -225,15 +228,16 @@ test('[FILE-1] the example of an export in the guide runs, and prints what it sa
   await store.close();
 });
 
-/** Imports of `tabring` stand at the top of this file in another form. */
-const withoutImport = (code: string): string => code.replace(/^import \{.*?\} from 'tabring(?:\/files)?';\n\n/, '');
+/** These imports stand at the top of this file in another form. */
+const withoutImports = (code: string): string =>
+  code.replace(/^(?:import .*? from '(?:tabring|tabring\/files|valibot)';\n)+\n/, '');
 
 /** Each line without its indentation. */
 const flush = (code: string): string => `\n${code.replaceAll(/^ +/gm, '')}`;
 
 /** Whether the code is whole lines of a file in examples/ to which the paragraph links. */
 function isExcerpt(code: string, paragraph: string): boolean {
-  const links = [...paragraph.matchAll(/\]\((?:\.\.\/)?(examples\/[^)]+\.\w+)\)/g)];
+  const links = [...paragraph.matchAll(/\]\((?:\.\.\/)*(examples\/[^)]+\.\w+)\)/g)];
   return links.some(([, path]) => flush(textOf(`../${path}`)).includes(flush(code)));
 }
 
@@ -245,7 +249,7 @@ const blocksIn = (page: string): string[] =>
   });
 
 test('a block of the guide counts as an excerpt only while its example has the same lines', () => {
-  const pageWith = (code: string) => `See [it](../examples/list/vite.config.js):\n\n\`\`\`js\n${code}\`\`\`\n`;
+  const pageWith = (code: string) => `See [it](../../examples/list/vite.config.js):\n\n\`\`\`js\n${code}\`\`\`\n`;
   expect(blocksIn(pageWith('export default { plugins: [tabring()] };\n'))).toEqual([]);
   expect(blocksIn(pageWith('export default { plugins: [] };\n'))).toHaveLength(1);
 });
@@ -285,7 +289,7 @@ test('the example of a prefix watch in the guide ends with the whole list', asyn
       if (values.length > 0) shelf.set(key, values);
       else shelf.delete(key);
     }
-    if (status === 'live') break; // the list is complete; without the break, the loop goes on with each change
+    if (status === 'live') break; // the watch has caught up; without the break, the loop goes on with each change
   }
   await store.close();
   // example ends
@@ -398,6 +402,20 @@ test('the example of logging out in the guide asks before it loses writes', asyn
   expect([store.closed.aborted, await listRooms()]).toEqual([true, []]);
 }, 30_000);
 
+test('the example without a server in the guide runs, and prints what it says', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const openStore = (options: tabring.StoreOptions<Uint8Array>) =>
+    tabring.openStore({ ...options, ports: { clock: tabring.timerClock(), storage: new MemoryStorage() } });
+
+  // example begins
+  const store = await openStore({ room: 'kitchen', signaling: false });
+  console.log(store.view().signaling); // 'off'
+  // example ends
+
+  expect(log.mock.calls).toEqual([['off']]);
+  await store.close();
+});
+
 test('the README and the guide show exactly the examples that tests run', () => {
   const marked = textOf('readme.test.ts').matchAll(/\n +\/\/ example begins\n(.*?\n) +\/\/ example ends\n/gs);
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));
@@ -413,13 +431,13 @@ test('the README and the guide show exactly the examples that tests run', () => 
   ];
   const run = [...here, ...consumers.map((name) => textOf(`../tests/package/app/${name}`))];
 
-  const shown = [...blocksIn(textOf('../README.md')), ...blocksIn(textOf('../docs/GUIDE.md'))];
-  const plain = shown.map((block) => (run.includes(block) ? block : withoutImport(block)));
+  const shown = pages.flatMap(blocksIn);
+  const plain = shown.map((block) => (run.includes(block) ? block : withoutImports(block)));
   expect(plain.toSorted()).toEqual(run.toSorted());
 });
 
-test('the README imports what the package has', () => {
-  const [, names = ''] = /^import \{ (.*?) \} from 'tabring';$/m.exec(textOf('../README.md')) ?? [];
-  expect(names).not.toBe('');
-  for (const name of names.split(', ')) expect(tabring).toHaveProperty(name);
+test('the README and the guide import what the package has', () => {
+  const imports = [...pages.join('\n').matchAll(/^import \{ (.*?) \} from 'tabring';$/gm)];
+  expect(imports.length).toBeGreaterThan(10);
+  for (const name of imports.flatMap(([, names = '']) => names.split(', '))) expect(tabring).toHaveProperty(name);
 });

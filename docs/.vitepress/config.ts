@@ -15,7 +15,8 @@ const icon = readFileSync(join(root, 'web/theme/favicon.svg'), 'utf8');
  * breaks that page's links. So those pages are left out, and with them the API reference.
  */
 const textsForModels = llmstxt({
-  details: 'Begin with the guide. The type declarations in the package describe each function and option.',
+  details:
+    'Begin with the pages of "Build an application", and with PROMISES.md. The type declarations in the package describe each function and option.',
   ignoreFiles: ['**/README.md', `${reference}/**`],
   sidebar: sidebar().map(({ text, items }) => ({
     text,

@@ -1,6 +1,6 @@
-/** The pages of the site: the Markdown files of the repository, and the API reference. The sidebar is the README's table of pages. */
+/** The pages of the site: the Markdown files of the repository, and the API reference. The sidebar has the tables of pages of the guide and the README. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -35,21 +35,28 @@ interface Group {
   readonly items: Row[];
 }
 
-export function sidebar(): Group[] {
+/** One group for each table of pages in the file. Throws if it has none. */
+function groupsIn(file: string): [Group, ...Group[]] {
   const groups: Group[] = [];
-  for (const line of readFileSync(join(root, 'README.md'), 'utf8').split('\n')) {
+  const linkTo = (path: string): string => `/${addressOf(posix.join(posix.dirname(file), path))}`;
+  for (const line of readFileSync(join(root, file), 'utf8').split('\n')) {
     const [, heading] = /^\| ([^[|]+?) \| *\|$/.exec(line) ?? [];
     const [, name, path] = /^\| \[(.+?)\]\((.+?)\) \| .* \|$/.exec(line) ?? [];
     if (heading) groups.push({ text: sentenceCase(heading), items: [] });
-    else if (name && path) groups.at(-1)?.items.push({ text: sentenceCase(name), link: `/${addressOf(path)}` });
+    else if (name && path) groups.at(-1)?.items.push({ text: sentenceCase(name), link: linkTo(path) });
   }
-  const [first] = groups;
+  const [first, ...others] = groups;
   if (!first) {
-    throw new Error('README.md has no table of pages: one whose heading is "| Building with Tabring | |", for example');
+    throw new Error(`${file} has no table of pages: one whose heading is "| Building with Tabring | |", for example`);
   }
+  return [first, ...others];
+}
+
+export function sidebar(): Group[] {
+  const [building, ...others] = groupsIn('README.md');
   const items = entries.map(({ name }) => ({ text: name, link: `/reference/${name}/` }));
-  first.items.push({ text: 'API reference', link: '/reference/', collapsed: true, items });
-  return groups;
+  building.items.push({ text: 'API reference', link: '/reference/', collapsed: true, items });
+  return [...groupsIn('docs/GUIDE.md'), building, ...others];
 }
 
 /** `GUIDE` as `Guide`. */

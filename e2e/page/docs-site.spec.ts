@@ -14,7 +14,9 @@ test('the docs site builds, and readers cut, write to, heal and merge the ring o
   execFileSync('npm', ['run', '--silent', 'docs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
   const index = readFileSync(`${root}/site/html/llms.txt`, 'utf8');
   const listed = [...index.matchAll(/\]\((.+?)\)/g)].map(([, path]) => path);
-  expect(listed).toEqual(expect.arrayContaining(['/GUIDE.md', '/COMPARISON.md', '/decisions/crowd.md']));
+  expect(listed).toEqual(
+    expect.arrayContaining(['/GUIDE.md', '/guide/lists.md', '/PROMISES.md', '/COMPARISON.md', '/decisions/crowd.md']),
+  );
   expect(listed.filter((path) => !existsSync(`${root}/site/html${path}`))).toEqual([]);
 
   await using site = await serveFolder(`${root}/site/html`);

@@ -1,5 +1,5 @@
 /**
- * The package in Node, for compilers and for linters of packages, and the examples of docs/GUIDE.md
+ * The package in Node, for compilers and for linters of packages, and the examples of docs/guide
  * (src/readme.test.ts).
  */
 import { execFile } from 'node:child_process';

@@ -89,6 +89,15 @@ test('the README leads to every page of docs/', () => {
   expect(pages.filter((page) => /^docs\/[^/]+$/.test(page) && !links.includes(page))).toEqual([]);
 });
 
+test('the index of the guide leads to each of its pages, and each page begins with code', () => {
+  const guide = filesIn('docs/guide', /\.md$/);
+  const links = linksOf('docs/GUIDE.md').map((link) => `docs/${link}`);
+  const opening = (page: string): string => read(page).split('\n## ')[0] ?? '';
+  expect(guide.length).toBeGreaterThan(10);
+  expect(guide.filter((page) => !links.includes(page))).toEqual([]);
+  expect(guide.filter((page) => !opening(page).includes('\n```'))).toEqual([]);
+});
+
 test('TROUBLESHOOTING has every error and alarm, and quotes what the commands print', () => {
   const page = read('docs/TROUBLESHOOTING.md');
   const errors = idsIn(read('src/api/errors.ts'), /readonly (?:name|code) = '([\w-]+)'/g);
