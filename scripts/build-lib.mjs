@@ -27,9 +27,11 @@ if (parts.length !== 2) throw new Error(`${user} does not import ${simplePeer} o
 writeFileSync(user, parts.join(`'../simple-peer.js'`));
 await buildOneFile('lib/tabring.min.js');
 
-// The plugin's code is in its bundle, so only its types stay. Of the server's modules, those stay that the Worker imports.
+// The plugin's code is in its bundle, so only its types stay. Of the server's modules, those stay that the Worker or
+// `tabring/node` imports.
 const { metafile } = buildSync({
-  entryPoints: ['lib/signaling-server/cloudflare/index.js'],
+  entryPoints: ['lib/signaling-server/cloudflare/index.js', 'lib/src/node/index.js'],
+  outdir: 'lib',
   absWorkingDir: process.cwd(),
   bundle: true,
   packages: 'external',
@@ -39,8 +41,8 @@ const { metafile } = buildSync({
 for (const name of readdirSync('lib/signaling-server', { recursive: true, encoding: 'utf8' })) {
   const path = `lib/signaling-server/${name.replaceAll('\\', '/')}`;
   const module = path.replace(/\.(d\.ts|js\.map)$/, '.js');
-  const isOfWorker = module in metafile.inputs || path.startsWith('lib/signaling-server/cloudflare/');
-  if (module.endsWith('.js') && !isOfWorker) rmSync(path);
+  const isUsed = module in metafile.inputs || path.startsWith('lib/signaling-server/cloudflare/');
+  if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
 rmSync('lib/cli/vite.js.map');
 buildCli('lib/cli');
