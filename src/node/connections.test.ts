@@ -11,7 +11,7 @@ const ignored = { open: none, interrupted: none, message: none, payload: none, r
 
 /** One end, with a single port. `sockets` has the kind of socket of each of its connections. */
 async function endWith(port: number) {
-  const natives = await nativesOf(new URL('http://127.0.0.1/'), { udpPorts: { first: port, last: port } });
+  const natives = await nativesOf(new URL('http://127.0.0.1/'), { udpHost: '127.0.0.1', udpPorts: { first: port, last: port } });
   const sockets: string[] = [];
   class Noted extends natives.RTCPeerConnection {
     constructor(config?: Partial<NodeIceConfig>) {
@@ -30,12 +30,18 @@ test('[HOST-23] of two ends with one port each, the responder takes a free port,
   /** Resolves when the connection is open. If it is blocked, no candidate passes, and it resolves with the answer. */
   function attempt(isBlocked: boolean): Promise<void> {
     return new Promise((resolve) => {
+      // Candidates follow the answer. The library fails a handshake that arrives while it applies the answer; a link would try again.
+      let release = (): void => undefined;
+      const answered = new Promise<void>((tell) => {
+        release = () => setImmediate(isBlocked ? resolve : tell);
+      });
       const events = (other: () => Connection): ConnectionEvents => ({
         ...ignored,
         signal(step) {
-          const steps = parseSteps(JSON.stringify([step])) ?? [];
-          if (!isBlocked || steps[0]?.type !== 'candidate') other().signal(steps);
-          if (isBlocked && steps[0]?.type === 'answer') resolve();
+          const steps = parseSteps(JSON.stringify([step]).replaceAll(/a=candidate:.*?\\r\\n/g, '')) ?? [];
+          if (steps[0]?.type === 'candidate') void answered.then(() => other().signal(steps));
+          else other().signal(steps);
+          if (steps[0]?.type === 'answer') release();
         },
       });
       let second: Connection | undefined;
