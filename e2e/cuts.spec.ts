@@ -142,7 +142,7 @@ test('one press splits the whole room, also for later tabs, and one Heal unites 
   // The page stores a key of its own for this, which the list of keys marks.
   await openPanel(page, 'Key');
   await page.getByRole('button', { name: 'All keys' }).click();
-  await expect(page.getByTestId('keys')).toHaveText('~control/partition a command to all tabs');
+  await expect(page.getByTestId('keys').locator('.what')).toHaveText('~control/partition a command to all tabs');
   const late = nth(await cluster.open(1, { url: cluster.shop }), 0);
   await expect(banner(late)).toContainText('This tab joined while the room was split');
   await banner(nth(tabs, 0)).getByRole('button', { name: 'Reconnect' }).click();

@@ -5,8 +5,8 @@ import { showLanguage } from './language.ts';
 // Before the document is stubbed: Lit would take the stub for a whole one.
 import './locales/de.ts';
 
-/** The page passes on contexts as it gets them, opens no collection, and asks for no keeper. */
-const neverMet = ['ContextError', 'InvalidItemError', 'MissingItemError', 'OutdatedError', 'KeepError'];
+/** The page passes on contexts as it gets them, opens no collection, asks for no keeper, erases no room, and words its own errors of links. */
+const neverMet = ['ContextError', 'InvalidItemError', 'MissingItemError', 'OutdatedError', 'KeepError', 'UnsyncedError', 'InvitationError'];
 const names = Object.keys(api).filter((name) => name.endsWith('Error') && !neverMet.includes(name));
 
 test('an error says what happened, and what to do next', () => {

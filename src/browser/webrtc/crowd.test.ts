@@ -7,7 +7,10 @@ import { FakeChannel } from '../signaling/channel.fixture.ts';
 import { cut, heal, network } from './room.fixture.ts';
 import { WebRtcTransport } from './transport.ts';
 
-vi.mock('./connection.ts', async () => ({ webRtcConnections: (await import('./room.fixture.ts')).roomConnections }));
+vi.mock('./connection.ts', async () => {
+  const { roomConnections } = await import('./room.fixture.ts');
+  return { connectionsOf: () => roomConnections };
+});
 
 const many = 1000;
 const newRooms = (): Rooms<HallSocket> =>

@@ -2,7 +2,10 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { cut, heal, type IntroducerState, network, RoomSocket } from './room.fixture.ts';
 import { WebRtcTransport } from './transport.ts';
 
-vi.mock('./connection.ts', async () => ({ webRtcConnections: (await import('./room.fixture.ts')).roomConnections }));
+vi.mock('./connection.ts', async () => {
+  const { roomConnections } = await import('./room.fixture.ts');
+  return { connectionsOf: () => roomConnections };
+});
 
 const tabs = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(12));
 const rounds = 5;

@@ -9,7 +9,7 @@ import { WebRtcTransport } from './transport.ts';
 
 /** Each connection that is set up is a link at once. */
 vi.mock('./connection.ts', () => ({
-  webRtcConnections: () => (initiator: boolean, events: ConnectionEvents) => {
+  connectionsOf: () => () => (initiator: boolean, events: ConnectionEvents) => {
     queueMicrotask(() => {
       if (initiator) events.signal({ type: 'offer', sdp: 'offer' });
       events.open();
