@@ -32,6 +32,7 @@ await buildOneFile('lib/tabring.min.js');
 const { metafile } = buildSync({
   entryPoints: ['lib/signaling-server/cloudflare/index.js', 'lib/src/node/index.js'],
   outdir: 'lib',
+  format: 'esm',
   absWorkingDir: process.cwd(),
   bundle: true,
   packages: 'external',
