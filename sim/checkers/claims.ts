@@ -5,7 +5,7 @@
  *   the whole ring lacks it. For this the checker writes a few keys at the start, which no client changes: the *anchors*.
  *
  * The ring waits for no node that has left or was removed, knows nothing of a ring that was founded apart, and cannot miss what a
- * disk has lost unnoticed (docs/LIMITS.md). After these, an anchor is no longer judged.
+ * disk has lost unnoticed (docs/SPEC.md, "Exceptions"). After these, an anchor is no longer judged.
  */
 import type { ClientReply, GetOutcome, KeysOutcome } from '../../src/core/client-requests.ts';
 import type { Ring } from '../../src/core/ring/fold.ts';

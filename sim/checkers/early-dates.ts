@@ -1,6 +1,6 @@
 /**
  * Finds the replaced writes that are older by the time of the room than by the time of the world, so that [DEL-2] lets entries
- * forget them. These are the writes from before weeks passed at once, and the early dates that docs/LIMITS.md names.
+ * forget them. These are the writes from before weeks passed at once, and the early dates that docs/SPEC.md names.
  */
 import { limits } from '../../src/core/limits.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';

@@ -5,7 +5,7 @@
  * - [PREFIX-3] A version leaves a watch only if a write has replaced it, and then never comes back.
  * - [PREFIX-4] A watch that becomes live has each version that any R owners of its key would have given it.
  *
- * The exceptions are in docs/LIMITS.md: a tab keeps writes that all disks have lost, a version of its copy that no source has gives
+ * The exceptions are in docs/SPEC.md: a tab keeps writes that all disks have lost, a version of its copy that no source has gives
  * way to the key's other changes, and a key with too many writers forgets the oldest.
  */
 import type { KnownKey } from '../../src/core/client-requests.ts';
