@@ -56,3 +56,17 @@ test('[SYNC-2] 1.0.0 opens a database with serials, and its offline writes are u
   await open(hub);
   await within(sync.whenSynced(), 5000);
 });
+
+test('[SYNC-2] [SYNC-5] offline writes of 1.0.0 stay unsynced after a reload, though a second tab has named them', async () => {
+  const hub = new MemoryHub();
+  const [one, other] = [newDisk(), newDisk()];
+  const old = [await openEarlier(hub, one, 'phone'), await openEarlier(hub, other, 'phone')];
+  await within(Promise.all(old.map((tab, at) => tab.put(`cart/${at}`, ['tea']))));
+  await vi.advanceTimersByTimeAsync(3000);
+  await within(Promise.all(old.map((tab) => tab.close())));
+  const tabs = [await open(hub, one, { zone: 'phone' }), await open(hub, other, { zone: 'phone' })];
+  await vi.advanceTimersByTimeAsync(20_000);
+  await within(Promise.all(tabs.map((tab) => tab.close())));
+  const sync = openSync(await open(hub, one, { zone: 'phone' }));
+  expect([...sync.keys()].sort()).toEqual(['cart/0', 'cart/1']);
+});

@@ -144,8 +144,11 @@ export class Unsynced implements Serials {
     const { env, devices } = this.#parts;
     const { source } = this;
     const isOfDevice = source !== undefined && devices.mayBeHere(source);
-    if (isOfDevice && !(before && includes(before.seen, after)))
-      this.#grow(key, arriving, source === env.self ? undefined : source).isStored ||= source !== env.self;
+    if (isOfDevice && !(before && includes(before.seen, after))) {
+      const unsynced = this.#grow(key, arriving, source === env.self ? undefined : source);
+      unsynced.isStored ||= source !== env.self;
+      this.#number(unsynced);
+    }
     return this.#keys.get(key)?.serial || before?.serial;
   }
 
@@ -160,7 +163,7 @@ export class Unsynced implements Serials {
   merging<T>(key: string, seen: Seen, isSynced: boolean, merge: () => T): T {
     const { replica } = this.#parts;
     if (this.isOn && !isSynced) {
-      const { serial } = this.add(key, seen);
+      const serial = this.#number(this.add(key, seen));
       // The writes may have reached the entry by way of another device.
       if (includes(replica.state(key).seen, seen)) replica.setSerial(key, serial);
     }
@@ -193,16 +196,22 @@ export class Unsynced implements Serials {
   #grow(key: string, seen: Seen, copyOf: NodeId | undefined): UnsyncedKey {
     const known = this.#keys.get(key);
     const unsynced = known ?? this.#begin(key, { serial: 0, seen, copyOf, isStored: false, isShared: false });
-    if (unsynced.serial === 0) {
-      unsynced.serial = ++this.#lastSerial;
-      this.#spans = undefined;
-    }
+    if (known === undefined) this.#number(unsynced);
     if (known === undefined || includes(known.seen, seen)) return unsynced;
     known.seen = joinSeen(known.seen, seen);
     known.isHeard = false;
     if (known.copyOf !== copyOf) known.copyOf = undefined;
     this.news.grown.add(key);
     return known;
+  }
+
+  /** Gives the key a serial, unless it has one. A stored key needs it in its entry too, or the note would call that entry synced. */
+  #number(unsynced: UnsyncedKey): number {
+    if (unsynced.serial === 0) {
+      unsynced.serial = ++this.#lastSerial;
+      this.#spans = undefined;
+    }
+    return unsynced.serial;
   }
 
   #addEntry(key: string, { serial = 0, seen }: Entry): void {
