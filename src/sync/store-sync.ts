@@ -80,6 +80,8 @@ export class StoreSync {
   async #whenSynced(signal: AbortSignal | undefined): Promise<void> {
     if (signal !== undefined && !isSignal(signal)) throw new TypeError('whenSynced: signal must be an AbortSignal');
     const { closed } = this.#host;
+    // A Yjs provider puts the edits of this task in a microtask.
+    await Promise.resolve();
     signal?.throwIfAborted();
     closed.throwIfAborted();
     let stop = (): void => undefined;

@@ -1,7 +1,15 @@
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
 import { applyUpdate, encodeStateAsUpdate, UndoManager } from 'yjs';
-import { ClosedError, createSealedSecret, exportRoom, importRoom, StorageError, ValueTooLargeError } from '../index.ts';
+import {
+  ClosedError,
+  createSealedSecret,
+  exportRoom,
+  importRoom,
+  openSync,
+  StorageError,
+  ValueTooLargeError,
+} from '../index.ts';
 import { heal, isolate, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { editorOf, longText, newDoc, textOn } from './provider.fixture.ts';
@@ -150,6 +158,19 @@ test('[YJS-4] an update above the limit of a document is refused, and the stored
   await expect(within(ada.provider.flush())).rejects.toThrow(ValueTooLargeError);
   expect(ada.errors[0]?.message).toContain('the limit is 50000000');
   expect((await editorOf(a)).read()).toBe('tea');
+});
+
+test('[SYNC-7] whenSynced waits for an edit of the same task', async () => {
+  const { a, opened } = await ring(2);
+  const ada = await editorOf(a);
+  isolate(opened, a);
+  ada.text.insert(0, 'tea');
+  const done = vi.fn();
+  void openSync(a).whenSynced().then(done);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(done).not.toHaveBeenCalled();
+  heal(opened);
+  await until(() => done.mock.calls.length > 0);
 });
 
 test('[YJS-7] edits that a full disk refuses are stored when it has room', async () => {
