@@ -7,7 +7,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Store } from '../api/api.ts';
 import { json } from '../api/codec.ts';
 import { ClosedError, ValueTooLargeError } from '../api/errors.ts';
-import { InvalidItemError } from '../collection/errors.ts';
+import { InvalidItemError, OutdatedError } from '../collection/errors.ts';
 import { openPresence } from '../presence/open-presence.ts';
 import { openStore } from '../store/open-store.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
@@ -251,4 +251,19 @@ test('[COLL-21] a bound text field keeps what the user types, and one undo takes
   expect(await type(' ')).toBe('tea ');
   await act(() => now().patch('a', { title: 'rum' }));
   expect(input.value).toBe('rum');
+});
+
+test('[BIND-8] [COLL-18] a component upgrades items, and outdates a component of an earlier version', async () => {
+  const { other: store } = await room();
+  await store.put('todo/a', { name: 'tea' });
+  const migrate = ({ name, ...rest }: Record<string, unknown>) => ({ title: name, ...rest });
+  const older = using(() => useCollection(store, 'todo/', { onError: () => undefined }));
+  const newer = using(() => useCollection(store, 'todo/', { migrate, version: 2, minVersion: 2 }));
+  await render(older.component, {});
+  await render(newer.component, {});
+  await until(() => {
+    expect(older.now()).toMatchObject({ outdated: true, error: expect.any(OutdatedError) });
+    expect(newer.now()).toMatchObject({ outdated: false, items: new Map([['a', { title: 'tea' }]]) });
+  });
+  await act(() => expect(older.now().delete('a')).rejects.toThrow(OutdatedError));
 });

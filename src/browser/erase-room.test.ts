@@ -1,7 +1,9 @@
+import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createSecret } from '../secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
 import { eraseRoom, listRooms } from '../store/rooms-on-device.ts';
+import { namespaceOf } from './identity/namespace.ts';
 import { signaling } from './page.fixture.ts';
 import { FakeChannel } from './signaling/channel.fixture.ts';
 
@@ -51,4 +53,13 @@ test('[ID-9] a room that is not there is erased, and wrong arguments are refused
   await eraseRoom({ room: 'unknown', signaling });
   for (const wrong of [undefined, 'a', {}, { id: '' }, { room: 'a', signaling, secret: 'x' }])
     await expect(Reflect.apply(eraseRoom, undefined, [wrong])).rejects.toThrow(TypeError);
+});
+
+test.each(['leave', 'eraseRoom'])('[ID-9] [HOLD-9] %s also deletes the copies that 1.0.0 has made', async (how) => {
+  const options = { room: 'a', signaling };
+  const store = await openStore(options);
+  const name = `copies of ${namespaceOf(options).prefix}`;
+  (await openDB(name)).close();
+  await (how === 'leave' ? store.leave() : eraseRoom(options));
+  expect((await indexedDB.databases()).map((database) => database.name)).not.toContain(name);
 });

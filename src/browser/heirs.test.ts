@@ -1,12 +1,14 @@
 /** Heirs with databases of their own. No link opens here, so all data moves within the profile. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { StorageFailure } from '../api/ports.ts';
+import { Deadlines } from '../runtime/deadlines.ts';
 import { openStore } from '../store/open-store.ts';
 import { openSync } from '../sync/open-sync.ts';
 import { namespaceOf } from './identity/namespace.ts';
 import { silentFor } from './identity/orphans.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
 import { signaling } from './page.fixture.ts';
+import { WebRtcTransport } from './webrtc/transport.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 afterEach(() => void vi.restoreAllMocks());
@@ -96,4 +98,23 @@ test('[ID-8] the database of a closed tab tells since when it has had no contact
   const tomorrow = Date.now() + day;
   vi.spyOn(Date, 'now').mockReturnValue(tomorrow);
   expect((await silentFor(namespaceOf(options), closed.view().self.id)) / day).toBeCloseTo(1);
+});
+
+test('[ID-8] keep() takes over the writes of a closed tab', async () => {
+  // Without its timer, an heir acts only on request.
+  const { set } = Deadlines.prototype;
+  vi.spyOn(Deadlines.prototype, 'set').mockImplementation(function (this: Deadlines, name, at, run) {
+    if (name !== 'heirs') set.call(this, name, at, run);
+  });
+  const options = { room: 'kept', signaling };
+  const closed = await openStore(options);
+  const heir = await openStore(options);
+  await closed.put('k', Uint8Array.of(1));
+  await closed.close();
+  vi.spyOn(WebRtcTransport.prototype, 'keeper').mockReturnValue({ state: 'kept', ask: async () => ({}) });
+  const kept = heir.keep().catch((error: unknown) => error);
+  await expect.poll(() => nodesOf('kept'), patient).toBe(1);
+  expect((await heir.get('k')).found).toBe('value');
+  await heir.close();
+  expect(await kept).toMatchObject({ name: 'ClosedError' });
 });
