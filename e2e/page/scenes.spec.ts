@@ -57,8 +57,9 @@ async function openGallery(browser: Browser, address: string): Promise<Page> {
     );
     document.fonts.add(await face.load());
     const { style } = document.documentElement;
-    style.fontFamily = 'Tests';
-    style.setProperty('--mono', 'Tests');
+    // The font lacks arrows. Without a second name, they would come from whichever fonts the machine has.
+    style.fontFamily = 'Tests, "DejaVu Sans"';
+    style.setProperty('--mono', style.fontFamily);
   }, bytes);
   return page;
 }
