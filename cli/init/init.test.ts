@@ -203,7 +203,7 @@ test('the command prints steps that a shell takes, and names the cause of wrong 
   await write({ "Ada's list/package.json": { dependencies: { tabring: 'file:../tabring.tgz' } } });
   await run([join(folder, "Ada's list"), '-t', 'Notes']);
   const [, cd] = /^ {2}(cd .*)\n {2}npm install\n {2}npm run dev/m.exec(log.mock.calls.join()) ?? [];
-  expect(execFileSync('sh', ['-c', `${cd} && ls src`], { encoding: 'utf8' })).toContain('share.js');
+  expect(execFileSync('sh', ['-c', `${cd} && ls src`], { encoding: 'utf8' })).toContain('editor.js');
 
   await expect(run([folder, '--template', 'react'])).rejects.toThrow(/no template "react".*board .*React/s);
   await expect(run([folder, 'list'])).rejects.toThrow(/"list" is not used.*quotes.*--template/);
