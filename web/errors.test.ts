@@ -6,7 +6,15 @@ import { showLanguage } from './language.ts';
 import './locales/de.ts';
 
 /** The page passes on contexts as it gets them, opens no collection, asks for no keeper, erases no room, and words its own errors of links. */
-const neverMet = ['ContextError', 'InvalidItemError', 'MissingItemError', 'OutdatedError', 'KeepError', 'UnsyncedError', 'InvitationError'];
+const neverMet = [
+  'ContextError',
+  'InvalidItemError',
+  'MissingItemError',
+  'OutdatedError',
+  'KeepError',
+  'UnsyncedError',
+  'InvitationError',
+];
 const names = Object.keys(api).filter((name) => name.endsWith('Error') && !neverMet.includes(name));
 
 test('an error says what happened, and what to do next', () => {

@@ -36,7 +36,7 @@ test.each(mutants)('there is a place to plant: $name', async (mutant) => {
   const change = anchored(mutant, sources);
   const text = sources.get(change.file) ?? '';
   expect(plant(change, text)).not.toBe(text);
-  if (mutant.test) await expect(readFile(mutant.test, 'utf8')).resolves.toMatch(/\btest(\.each)?\(/);
+  if (mutant.test) await expect(readFile(mutant.test, 'utf8')).resolves.toMatch(/\btest(\(|\.each\b)/);
 });
 
 test('each mutant has its own name', () => {

@@ -11,7 +11,10 @@ const ignored = { open: none, interrupted: none, message: none, payload: none, r
 
 /** One end, with a single port. `sockets` has the kind of socket of each of its connections. */
 async function endWith(port: number) {
-  const natives = await nativesOf(new URL('http://127.0.0.1/'), { udpHost: '127.0.0.1', udpPorts: { first: port, last: port } });
+  const natives = await nativesOf(new URL('http://127.0.0.1/'), {
+    udpHost: '127.0.0.1',
+    udpPorts: { first: port, last: port },
+  });
   const sockets: string[] = [];
   class Noted extends natives.RTCPeerConnection {
     constructor(config?: Partial<NodeIceConfig>) {
