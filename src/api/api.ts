@@ -4,7 +4,7 @@
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { FaultInjection } from './faults.ts';
-import type { EventWith, IceServers, Listener, ListenerOptions } from './host-types.ts';
+import type { EventWith, IceServer, Listener, ListenerOptions } from './host-types.ts';
 import type { NodeDigest } from './node-digest.ts';
 import type { Latency, NodeView, Placement, RingConfig } from './node-view.ts';
 import type { Ports } from './ports.ts';
@@ -104,10 +104,10 @@ export interface StoreOptions<T> {
   /** Whether a put resolves ('accept', the default) or rejects if fewer than W nodes have stored it ([PUT-4], [PUT-11]). */
   underQuorum?: 'accept' | 'reject';
   /**
-   * STUN and TURN servers; default: those that the signaling server names. A hosted service's reply `{ iceServers }` is taken as it
-   * is. A function's answer is used for a minute. If it fails, the node uses its last answer and the signaling server's ([NET-16]).
+   * STUN and TURN servers; default: those that the signaling server names. A hosted service's JSON reply `{ iceServers }` is taken as
+   * it is. A function's answer is used for a minute. If it fails, the node uses its last answer and the signaling server's ([NET-16]).
    */
-  iceServers?: IceServers | (() => IceServers | Promise<IceServers>);
+  iceServers?: IceServer[] | (() => IceServer[] | Promise<IceServer[]>);
   /** 'relay' connects by TURN servers alone, so that tabs do not learn each other's addresses; default 'all'. */
   iceTransportPolicy?: 'all' | 'relay';
   /** Aborts the opening. Once the store is open, it closes the store. */

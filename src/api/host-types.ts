@@ -7,9 +7,6 @@ export interface IceServer {
   credential?: string;
 }
 
-/** A list of servers, or the reply of a hosted TURN service that has them. */
-export type IceServers = IceServer[] | { iceServers: IceServer[] | IceServer };
-
 /** A `CustomEvent`. */
 export interface EventWith<Detail> extends Event {
   readonly detail: Detail;
