@@ -119,7 +119,7 @@ test('[SEC-3] the address of the list invites to its room, even after the secret
   await test.step('a cut invitation opens nothing, and the bare address returns to the last room', async () => {
     const page = await two.page.context().newPage();
     await page.goto(two.page.url().slice(0, -1));
-    await expect(page.getByRole('alert')).toContainText('Ask for the whole link');
+    await expect(page.getByRole('alert')).toContainText('ask for the whole link');
     await page.goto(server.url);
     await expect(page).toHaveURL(two.page.url());
   });

@@ -77,8 +77,10 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
     'inspector-in-react.tsx',
     board,
   ];
+  // As in the board's tsconfig.json.
+  const sources = ['--jsx', 'react-jsx', '--allowImportingTsExtensions', '--allowJs'];
   await Promise.all([
-    compile('esnext', 'bundler', 'types.ts', ...components, '--jsx', 'react-jsx', '--allowImportingTsExtensions'),
+    compile('esnext', 'bundler', 'types.ts', ...components, ...sources),
     compile('nodenext', 'nodenext', 'types.ts', 'cut.spec.ts', ...nodeTypes),
     // The last --lib counts.
     compile('nodenext', 'nodenext', 'in-node.ts', '--lib', 'es2022', ...nodeTypes),
