@@ -141,7 +141,7 @@ test('[API-1] ICE servers that this browser refuses are a TypeError with its wor
   expect(given.iceServers).toEqual([{ urls: 'turn:example.org', username: 'u', credential: 'c' }]);
   // Frameworks wrap the objects that they watch. A wrapped object cannot be cloned.
   const watched = new Proxy([{ urls: new Proxy(['stun:example.org'], {}) }], {});
-  expect(asGiven({ ...good, iceServers: { iceServers: watched } }).iceServers).toEqual(watched);
+  expect(asGiven({ ...good, iceServers: { iceServers: watched } as never }).iceServers).toEqual(watched);
   expect(asGiven({ ...good, iceServers: watched }).iceServers).toEqual([{ urls: ['stun:example.org'] }]);
   vi.stubGlobal(
     'RTCPeerConnection',
