@@ -1,5 +1,17 @@
 // The page needs no bundler: the build is a copy of its files, and of Tabring as one file.
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+
+// Vite finds each package in development. The built page finds only those of its import map.
+const page = readFileSync('index.html', 'utf8');
+for (const file of readdirSync('src', { recursive: true }).filter((name) => name.endsWith('.js'))) {
+  const imports = readFileSync(`src/${file}`, 'utf8').matchAll(/^import\s(?:[^'"]*\sfrom\s+)?['"]([@\w][^'":]*)['"]/gm);
+  for (const [, name] of imports) {
+    if (page.includes(`"${name}":`) || page.includes(`"${name.replace(/[^/]*$/, '')}":`)) continue;
+    console.error(`src/${file} imports "${name}", which the import map in index.html lacks.`);
+    console.error('To let Vite build the page, run: npm pkg set scripts.build="vite build"');
+    process.exit(1);
+  }
+}
 
 rmSync('dist', { recursive: true, force: true });
 cpSync('index.html', 'dist/index.html');
