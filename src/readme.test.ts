@@ -394,11 +394,11 @@ test('the example of logging out in the guide asks before it loses writes', asyn
     await eraseRoom(options); // the options of openStore, or an entry of `await listRooms()`
   } catch (error) {
     if (!(error instanceof UnsyncedError)) throw error;
-    if (confirm(`Lose ${error.unsynced} unsynced changes?`)) await eraseRoom(options, { force: true });
+    if (confirm('Some changes are only on this device. Lose them?')) await eraseRoom(options, { force: true });
   }
   // example ends
 
-  expect(confirm.mock.calls).toEqual([['Lose 1 unsynced changes?']]);
+  expect(confirm.mock.calls).toEqual([['Some changes are only on this device. Lose them?']]);
   expect([store.closed.aborted, await listRooms()]).toEqual([true, []]);
 }, 30_000);
 

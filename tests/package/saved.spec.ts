@@ -196,7 +196,7 @@ test('"Remove from this device" warns of unsynced edits, and leaves nothing in t
   });
   const remove = ann.page.getByRole('button', { name: 'Remove from this device' });
   await remove.click();
-  await expect.poll(() => questions[1]).toContain('only on this device: 1.');
+  await expect.poll(() => questions[1]).toContain('only on this device');
   await expectBoard(second, 'Saved on this device', ['hotel', 'taxi*']);
 
   await remove.click();

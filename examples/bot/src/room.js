@@ -16,7 +16,7 @@ async function removeRoom(options) {
     await eraseRoom(options);
   } catch (error) {
     if (!(error instanceof UnsyncedError)) throw error;
-    const question = `Changes that are only on this device: ${error.unsynced}. Remove the room, and lose them?`;
+    const question = 'Some changes are only on this device. Remove the room, and lose them?';
     if (confirm(question)) await eraseRoom(options, { force: true });
   }
 }
