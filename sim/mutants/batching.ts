@@ -17,6 +17,13 @@ export const batching: readonly Mutant[] = [
     test: 'src/core/batching/batcher.test.ts',
   },
   {
+    name: 'the pause follows the last commit alone',
+    file: 'batching/batcher.ts',
+    find: 'this.#averageMs(now) ?? commitMs',
+    replace: 'commitMs',
+    test: 'src/core/batching/batcher.test.ts',
+  },
+  {
     name: 'an owner is late for the time in which a get may wait',
     file: 'coordinator/get.ts',
     find: 'const gatheredMs = mayWait ? ROUND_TRIP_WAIT_MS : 0;',

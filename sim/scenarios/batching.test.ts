@@ -16,6 +16,12 @@ function load(cluster: Cluster, hosts: readonly Host[], ms: number): Asked[] {
   return asked;
 }
 
+/** Commits as slow as those of a saturated machine, so that the nodes make their full pause. */
+function saturated(cluster: Cluster): Cluster {
+  for (const { disk } of cluster.hosts) disk.latency = 40;
+  return cluster;
+}
+
 const isMet = ({ replies: [reply] }: Asked): boolean =>
   (reply?.kind === 'get' || reply?.kind === 'put') && 'quorum' in reply.outcome && reply.outcome.quorum === 'met';
 
@@ -36,7 +42,7 @@ test('[BATCH-1] a client that awaits each reply is answered at once, even in a b
 });
 
 test('[BATCH-2] in a busy ring, messages share their moments, and all requests meet their quorum in time', () => {
-  const cluster = new Cluster(4);
+  const cluster = saturated(new Cluster(4));
   load(cluster, cluster.hosts, 200);
   const moments = new Set<string>();
   const { network } = cluster.world;
@@ -54,7 +60,7 @@ test('[BATCH-2] in a busy ring, messages share their moments, and all requests m
 });
 
 test('[BATCH-3] batching makes no owner late and no peer a suspect, with the shortest times that a ring allows', () => {
-  const cluster = new Cluster(5, { times: { hedgeAfter: 10, suspectAfter: 1000 } });
+  const cluster = saturated(new Cluster(5, { times: { hedgeAfter: 10, suspectAfter: 1000 } }));
   const hosts = [cluster.host(0), cluster.host(1)];
   load(cluster, hosts, 400);
   const counts = () => ['hedge', 'put-hedged', 'suspect'].map((mark) => count(cluster, mark));

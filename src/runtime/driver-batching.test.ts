@@ -19,7 +19,8 @@ async function gathering() {
   const setup = await started(script);
   const { receive, storage, wire } = setup;
   receive(question(1));
-  await turn();
+  // A slow commit causes the full pause.
+  await vi.advanceTimersByTimeAsync(PAUSE_MS / 2);
   storage.writes.get(1)?.resolve();
   await turn();
   receive(question(2));

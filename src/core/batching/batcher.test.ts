@@ -42,10 +42,13 @@ test('[BATCH-2] a round commits all writes together, and then sends all messages
   expect(batcher.ended(PAUSE_MS + 5, 1, [])).toEqual(nothing);
   expect(batcher.ended(PAUSE_MS + 5, 2, [ack('c', 9)]).sends).toEqual([ask('a', 1), ask('b', 2), ack('c', 9)]);
   batcher.take(patient, { ...none, writes: batch(3) });
-  expect(batcher.dueAt).toBe(2 * PAUSE_MS + 5);
+  expect(batcher.dueAt).toBe(PAUSE_MS + 5 + 7);
 });
 
 test.each([
+  { commitMs: 3, pauseMs: 3 },
+  { commitMs: 10, pauseMs: 27 },
+  { commitMs: 20, pauseMs: PAUSE_MS },
   { commitMs: 100, pauseMs: 100 },
   { commitMs: 5000, pauseMs: 150 },
 ])('[BATCH-2] a commit of $commitMs ms is followed by a pause of $pauseMs ms', ({ commitMs, pauseMs }) => {
@@ -54,6 +57,28 @@ test.each([
   batcher.ended(PAUSE_MS + commitMs, 2, []);
   batcher.take(patient, { ...none, writes: batch(3) });
   expect(batcher.dueAt).toBe(PAUSE_MS + commitMs + pauseMs);
+});
+
+/** Runs a round from this time on, with a commit unless `commitMs` is undefined. Returns the pause that follows. */
+function pauseAfter(batcher: Batcher, at: number, commitMs: number | undefined): number {
+  batcher.take(patient, { ...none, writes: commitMs === undefined ? undefined : batch(at), sends: [ask('a', at)] });
+  batcher.due(at);
+  if (commitMs !== undefined) batcher.ended(at + commitMs, at, []);
+  batcher.take(patient, { ...none, sends: [ask('a', at)] });
+  return batcher.dueAt - at - (commitMs ?? 0);
+}
+
+test('[BATCH-2] one quick commit does not end the pauses of a saturated machine, and many do', () => {
+  const batcher = new Batcher();
+  pauseAfter(batcher, 0, 20);
+  const pauses = Array.from({ length: 40 }, (_, round) => pauseAfter(batcher, 100 * (round + 1), 2));
+  expect([pauses[0], pauses.at(-1)]).toEqual([PAUSE_MS, 2]);
+});
+
+test('[BATCH-2] rounds without a commit keep the short pause for a second', () => {
+  const batcher = new Batcher();
+  pauseAfter(batcher, 0, 3);
+  expect([500, 1500].map((at) => pauseAfter(batcher, at, undefined))).toEqual([2, PAUSE_MS]);
 });
 
 test('[BATCH-2] messages do not wait for a disk that hangs', () => {

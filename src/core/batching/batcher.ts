@@ -4,8 +4,8 @@
  *
  *   pause ──► the writes go to the disk ──they have ended, or had their time──► the messages leave ──► pause
  *
- * The messages follow the commit, so that they share their frames with its acks. On an overloaded machine, commits take longer, and
- * the pause lasts as long as the commit before it. So such a machine makes fewer frames and commits.
+ * The messages follow the commit, so that they share their frames with its acks. The busier the machine, the longer its commits take,
+ * and the pause follows them. So a machine with time to spare hardly waits, and an overloaded one makes fewer frames and commits.
  * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is punctual, nothing waits
  * longer than `NODE_WAIT_MS`.
  */
@@ -14,8 +14,17 @@ import type { Message } from '../message.ts';
 import type { Input, Ready, Send } from '../ready.ts';
 import type { WriteBatch } from '../storage.ts';
 
-/** The shortest pause between two rounds, in ms. */
+/** The pause of a saturated machine, in ms. Only a commit that took longer is followed by a longer one. */
 export const PAUSE_MS = 60;
+/** The moving average of the commit time, in ms. */
+const AVERAGE = {
+  /** The share of the last commit. */
+  weight: 1 / 8,
+  /** From this average on, the machine counts as saturated. */
+  saturatedMs: 15,
+  /** An older average says nothing of the load, which may consist of gets. The machine then counts as saturated too. */
+  validMs: 1000,
+};
 /** How long the messages of a round wait for its commit, in ms. If it takes longer, its acks need frames of their own. */
 const COMMIT_MS = 150;
 /** The longest that one node holds anything back, in ms: the longest pause, and then a commit. */
@@ -38,6 +47,7 @@ export class Batcher {
   #until = Number.NEGATIVE_INFINITY;
   /** The last write of this round, while the messages wait for it. Undefined in a pause. */
   #committing: { readonly id: number; readonly since: number } | undefined;
+  #average = { ms: 0, at: Number.NEGATIVE_INFINITY };
 
   /** When `due` has something to release. It may be in the past, and is Infinity if nothing waits. */
   get dueAt(): number {
@@ -95,9 +105,23 @@ export class Batcher {
 
   #endRound(now: number): readonly Send[] {
     const commitMs = Math.min(COMMIT_MS, now - (this.#committing?.since ?? now));
+    if (this.#committing !== undefined) {
+      const before = this.#averageMs(now) ?? commitMs;
+      this.#average = { ms: before + AVERAGE.weight * (commitMs - before), at: now };
+    }
     this.#committing = undefined;
-    this.#until = now + Math.max(PAUSE_MS, commitMs);
+    this.#until = now + Math.max(this.#pauseMs(now), commitMs);
     return this.#takeSends();
+  }
+
+  /** It grows with the square of the commit time. A straight line would be too long for an idle machine, or too short for a saturated one. */
+  #pauseMs(now: number): number {
+    const load = (this.#averageMs(now) ?? AVERAGE.saturatedMs) / AVERAGE.saturatedMs;
+    return Math.round(PAUSE_MS * Math.min(1, load) ** 2);
+  }
+
+  #averageMs(now: number): number | undefined {
+    return now - this.#average.at <= AVERAGE.validMs ? this.#average.ms : undefined;
   }
 
   #gather(send: Send): void {
