@@ -196,15 +196,15 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a Merkle branch is not computed again',
     file: 'replica/merkle.ts',
-    find: '[hash, tree.branches[leaf >> 4], tree.root]',
-    replace: '[hash, before ? undefined : tree.branches[leaf >> 4], tree.root]',
+    find: '[branch, tree.root]',
+    replace: '[before ? undefined : branch, tree.root]',
     seed: 3,
   },
   {
     name: 'a Merkle root is not computed again',
     file: 'replica/merkle.ts',
-    find: '[hash, tree.branches[leaf >> 4], tree.root]',
-    replace: '[hash, tree.branches[leaf >> 4], before ? undefined : tree.root]',
+    find: '[branch, tree.root]',
+    replace: '[branch, before ? undefined : tree.root]',
     seed: 2,
   },
 ];

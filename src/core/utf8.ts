@@ -18,6 +18,11 @@ const scratch = new Uint8Array(4096);
 
 /** The bytes are valid only until the next call of this function or of `md5Of`. */
 export function borrowedUtf8Of(text: string): Uint8Array {
+  // Most texts are ASCII, for which a call of the encoder would take longer than the hash.
+  const end = Math.min(text.length, scratch.length);
+  let ascii = 0;
+  for (; ascii < end && text.charCodeAt(ascii) < 0x80; ascii++) scratch[ascii] = text.charCodeAt(ascii);
+  if (ascii === text.length) return scratch.subarray(0, ascii);
   const { read, written } = encoder.encodeInto(text, scratch);
   return read === text.length ? scratch.subarray(0, written) : utf8Of(text);
 }

@@ -34,6 +34,11 @@ export class Latest<T> implements AsyncIterableIterator<T, undefined> {
     return this.#items.length;
   }
 
+  /** The last of them. */
+  get newest(): T | undefined {
+    return this.#items.at(-1)?.value;
+  }
+
   push(value: T): void {
     if (this.#end !== undefined) return;
     const taker = this.#takers.shift();

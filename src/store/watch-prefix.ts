@@ -9,7 +9,7 @@ import type { Context } from '../api/request-options.ts';
 import type { ClientReply, KnownKey, PrefixRefusal } from '../core/client-requests.ts';
 import { dotName } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
-import { contextOf, type KeyContext, type KeyState, type Version } from '../core/version/state.ts';
+import type { KeyContext, KeyState, Version } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { Cipher } from '../sealed/sealing.ts';
 import { encodeToken } from '../wire/token.ts';
@@ -81,21 +81,19 @@ export function watchPrefix<T>(
   const deadline = `known keys ${watches++}`;
   let unwatch = (): void => driver.deadlines.clear(deadline);
   const latest = new Latest<PrefixChanges<T>>(() => unwatch());
-  let last: PrefixChanges<T> | undefined;
-  let hasYielded = false;
+  /** The changes from the disk, until the first result has all of them. */
+  let read: PrefixChanges<T>['changes'] | undefined;
 
   const show = (reply: ClientReply): void => {
     if (reply.kind === 'prefix-refused') throw new OverloadedError(refusals[reply.why]);
-    const { changes, status, isReading } = expectReply(reply, 'prefix');
-    const waiting = latest.waiting > 0 || !hasYielded ? last : undefined;
-    last = { changes: waiting?.changes ?? new Map(), status };
-    for (const [key, state] of changes) {
-      source.saw(key, contextOf(state));
-      last.changes.set(key, changeOf(key, state, source));
+    const { changes: states, status, isReading } = expectReply(reply, 'prefix');
+    const changes = read ?? latest.newest?.changes ?? new Map();
+    for (const [key, state] of states) {
+      source.saw(key, state);
+      changes.set(key, changeOf(key, state, source));
     }
-    if (isReading) return;
-    hasYielded = true;
-    latest.push(last);
+    read = isReading ? changes : undefined;
+    if (!isReading) latest.push({ changes, status });
   };
   const orEnd = (work: () => void): void => {
     try {

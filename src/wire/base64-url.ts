@@ -1,6 +1,12 @@
 /** Bytes as text that is safe in addresses and JSON, without padding. */
 
-export function toBase64Url(bytes: Uint8Array): string {
+interface Bytes extends Uint8Array {
+  /** Several times as fast, but only newer engines have it. */
+  toBase64?(options: { alphabet: 'base64url'; omitPadding: boolean }): string;
+}
+
+export function toBase64Url(bytes: Bytes): string {
+  if (bytes.toBase64) return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
   return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');

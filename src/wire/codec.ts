@@ -15,9 +15,15 @@ import { soundHistory } from './valid-history.ts';
 /** The schemas accept each message of the core. `decode` shows the other direction: they accept nothing else. */
 export const encode = (message: Message): Uint8Array => pack(message satisfies WireMessage);
 
-/** These have only a client's arguments, which are checked already, or a number. They are most of a busy node's messages. */
+/**
+ * These have only numbers, a client's arguments or a bounded page of entries, which were checked when they came. They are most of a
+ * busy node's messages.
+ */
 const needsNoCheck = (message: Message): boolean =>
-  message.type === 'stored' || message.type === 'fetch' || (message.type === 'store' && message.reason === 'put');
+  message.type === 'stored' ||
+  message.type === 'fetch' ||
+  message.type === 'prefix-fetched' ||
+  (message.type === 'store' && message.reason === 'put');
 
 /** Whether each peer would take the message. If not, it is a fault of this node, and is not sent ([API-1]). */
 export const isSendable = (message: Message, bytes: Uint8Array): boolean =>

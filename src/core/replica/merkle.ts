@@ -19,14 +19,17 @@ interface Hash {
   count: number;
 }
 
-interface Leaf {
-  readonly entries: Map<string, Hash>;
-  readonly hash: Hash;
+interface KeyHash extends Hash {
+  readonly leaf: number;
+}
+
+/** Most leaves have one key or none, so only the branches list their keys. */
+interface Branch extends Hash {
+  readonly keys: Map<string, KeyHash>;
 }
 
 interface Tree {
-  readonly leaves: Map<number, Leaf>;
-  readonly branches: readonly Hash[];
+  readonly branches: readonly Branch[];
   readonly root: Hash;
 }
 
@@ -37,18 +40,16 @@ export class MerkleForest {
   set(partition: Partition, leaf: number, key: string, canonical: string | undefined): void {
     if (canonical === undefined && !this.#trees.has(partition)) return;
     const tree = this.#trees.get(partition) ?? newTree();
-    const { entries, hash } = tree.leaves.get(leaf) ?? { entries: new Map<string, Hash>(), hash: noHash() };
-    const before = entries.get(key);
-    const after = canonical === undefined ? undefined : hashOf(key, canonical);
-    if (after) entries.set(key, after);
-    else entries.delete(key);
-    for (const sum of [hash, tree.branches[leaf >> 4], tree.root]) {
+    const branch = tree.branches[leaf >> 4];
+    const before = branch?.keys.get(key);
+    const after = canonical === undefined ? undefined : hashOf(key, canonical, leaf);
+    if (after) branch?.keys.set(key, after);
+    else branch?.keys.delete(key);
+    for (const sum of [branch, tree.root]) {
       if (before) change(sum, before, -1);
       if (after) change(sum, after, 1);
     }
-    if (entries.size > 0) tree.leaves.set(leaf, { entries, hash });
-    else tree.leaves.delete(leaf);
-    if (tree.leaves.size > 0) this.#trees.set(partition, tree);
+    if (tree.root.count > 0) this.#trees.set(partition, tree);
     else this.#trees.delete(partition);
   }
 
@@ -64,19 +65,23 @@ export class MerkleForest {
 
   /** The leaves under these branches that are not empty. */
   leaves(partition: Partition, branches: readonly number[]): [leaf: number, hash: string][] {
-    const tree = this.#trees.get(partition);
-    const found: [number, string][] = [];
-    for (const branch of branches) {
-      for (let leaf = branch * FAN_OUT; leaf < (branch + 1) * FAN_OUT; leaf++) {
-        const content = tree?.leaves.get(leaf);
-        if (content !== undefined) found.push([leaf, hexOf(content.hash)]);
-      }
-    }
-    return found;
+    return branches.flatMap((branch) => {
+      const sums = Array.from({ length: FAN_OUT }, noHash);
+      for (const [, hash] of this.#keysIn(partition, branch)) change(sums[hash.leaf % FAN_OUT], hash, 1);
+      return sums.flatMap((sum, at): [number, string][] =>
+        sum.count > 0 ? [[branch * FAN_OUT + at, hexOf(sum)]] : [],
+      );
+    });
   }
 
   keys(partition: Partition, leaf: number): string[] {
-    return [...(this.#trees.get(partition)?.leaves.get(leaf)?.entries.keys() ?? [])];
+    const keys: string[] = [];
+    for (const [key, hash] of this.#keysIn(partition, leaf >> 4)) if (hash.leaf === leaf) keys.push(key);
+    return keys;
+  }
+
+  #keysIn(partition: Partition, branch: number): Iterable<readonly [string, KeyHash]> {
+    return this.#trees.get(partition)?.branches[branch]?.keys ?? [];
   }
 
   /** The partitions that are not empty. */
@@ -85,7 +90,7 @@ export class MerkleForest {
   }
 
   allKeys(partition: Partition): string[] {
-    return [...(this.#trees.get(partition)?.leaves.values() ?? [])].flatMap(({ entries }) => [...entries.keys()]);
+    return (this.#trees.get(partition)?.branches ?? []).flatMap(({ keys }) => [...keys.keys()]);
   }
 
   clear(): void {
@@ -95,11 +100,13 @@ export class MerkleForest {
 
 const noHash = (): Hash => ({ high: 0, low: 0, count: 0 });
 
-const newTree = (): Tree => ({ leaves: new Map(), branches: Array.from({ length: FAN_OUT }, noHash), root: noHash() });
+const newBranch = (): Branch => ({ high: 0, low: 0, count: 0, keys: new Map() });
 
-function hashOf(key: string, canonical: string): Hash {
+const newTree = (): Tree => ({ branches: Array.from({ length: FAN_OUT }, newBranch), root: noHash() });
+
+function hashOf(key: string, canonical: string, leaf: number): KeyHash {
   const bytes = md5Of(JSON.stringify([key, canonical]));
-  return { high: int32At(bytes, 0), low: int32At(bytes, 4), count: 1 };
+  return { high: int32At(bytes, 0), low: int32At(bytes, 4), count: 1, leaf };
 }
 
 /** Without a DataView, for which a browser would first move the bytes out of its heap. */
