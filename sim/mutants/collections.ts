@@ -78,6 +78,18 @@ const ofSources: readonly Change[] = [
 
 const ofHolds: readonly Change[] = [
   {
+    name: 'prefix: a holder asks about each key that a new member lacks',
+    file: 'hold/hold.ts',
+    find: "digest === '' || digest === this.#parts.replica.reaped.digest",
+    replace: 'false',
+  },
+  {
+    name: 'prefix: a holder refills a new owner key by key',
+    file: 'prefix/prefix-watch.ts',
+    find: 'this.#env.owns(partition) && source.isFilling(partition)',
+    replace: 'false',
+  },
+  {
     name: 'hold: a held key counts for R',
     file: 'replica/replica-answers.ts',
     find: 'isIncomplete || heldOnly',

@@ -230,6 +230,18 @@ test('[HOLD-8] a new holder gets each value once, and catches up without the key
   expect(states.filter(({ live }) => live.length === 0).length).toBeLessThan(20);
 });
 
+test('[PREFIX-11] [HOLD-3] a holder asks a new member about no key, and sends it no key by itself', () => {
+  const cluster = new Cluster(1);
+  fill(cluster, 600);
+  holder(cluster, cluster.host(0)).until('live');
+  const since = cluster.world.now;
+  const newcomer = cluster.join();
+  cluster.until(() => storedBy(newcomer) === 600, 'the new member to have all keys');
+  cluster.wait(1000);
+  const questions = trafficOf(cluster, since).filter((each) => 'query' in each && each.query.kind === 'keys');
+  expect([questions.length, cluster.sends('store', since).length]).toEqual([0, 0]);
+});
+
 test('[HOLD-5] a former owner stops handing its held keys over when the owners within reach have them', () => {
   const cluster = new Cluster(3);
   fill(cluster, 60);

@@ -115,6 +115,22 @@ test('[SYNC-5] tabs of one device hear of a key once from its writer, and ask no
   expect(cluster.sends('unsynced').length - questions).toBeLessThanOrEqual(5 + 3);
 });
 
+test('[SYNC-5] a tab with many unsynced keys names further ones to another tab about once a second', () => {
+  const { cluster, world, unsynced } = room(2, { zones: 1 });
+  const [writer, other] = [cluster.host(0), cluster.host(1)];
+  for (let at = 0; at < 900; at++) cluster.put(writer, `old ${at}`, 'tea');
+  cluster.wait(3000);
+  const since = world.now;
+  for (let at = 0; at < 100; at++) {
+    cluster.begin(writer, `new ${at}`, 'tea');
+    cluster.wait(50);
+  }
+  cluster.wait(1500);
+  expect(unsynced(other)).toHaveLength(1000);
+  // In each of these seconds, a tab may ask at its tick and after its grace.
+  expect(cluster.sends('unsynced', since).length).toBeLessThanOrEqual(2 * 2 * 7);
+});
+
 test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets another one', () => {
   const { cluster, world, unsynced, untilSynced, start } = room(1, { syncedBy: 'keeper' });
   const tab = cluster.host(0);
@@ -143,4 +159,23 @@ test('[SYNC-2] a note names the unsynced serials, and all later ones', () => {
   const serials = Array.from({ length: 11 }, (_, serial) => serial);
   expect(serials.filter((serial) => isUnsynced({ serial }, note))).toEqual([2, 3, 4, 7, 10]);
   expect([isUnsynced({}, note), isUnsynced({}, undefined)]).toEqual([false, true]);
+});
+
+test.each([
+  { what: 'a few short keys unasked', count: 3, value: 'tea', unasked: 3 },
+  { what: 'many keys by comparison', count: 33, value: 'tea', unasked: 0 },
+  { what: 'a long value by comparison', count: 1, value: 'x'.repeat(70_000), unasked: 0 },
+])('[AE-14] an owner that meets a witness sends $what', ({ count, value, unasked }) => {
+  const { cluster, world, untilSynced, start } = room(2);
+  const [writer, witness] = [cluster.host(0), cluster.host(1)];
+  world.stop(witness, 'close');
+  cluster.wait(100);
+  for (let at = 0; at < count; at++) cluster.put(writer, `key ${at}`, value);
+  cluster.wait(200);
+  const since = world.now;
+  start(witness);
+  untilSynced(writer);
+  const [firstList] = cluster.sends('listed', since);
+  const early = cluster.sends('store', since).filter(({ at }) => at < (firstList?.at ?? Number.POSITIVE_INFINITY));
+  expect(early).toHaveLength(unasked);
 });

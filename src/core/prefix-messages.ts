@@ -74,6 +74,8 @@ export type PrefixMessage =
       readonly states: readonly KeyedState[];
       /** Where the answer ends: for `list` the first bucket that it leaves out, for `keys` the number of keys that it answers. */
       readonly next: number;
+      /** With a list: the digest of the source's reaped set. An earlier build leaves it out. */
+      readonly reaped?: string;
     };
 
 export const isPrefixMessage = (message: { readonly type: string }): message is PrefixMessage =>

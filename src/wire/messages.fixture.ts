@@ -271,14 +271,18 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   'prefix-confirm': fc.record({ type: type('prefix-confirm'), id: counter, seq: counter }),
   'prefix-refused': fc.record({ type: type('prefix-refused'), id: counter }),
   'prefix-fetch': fc.record({ type: type('prefix-fetch'), id: counter, seq: counter, query: prefixQuery }),
-  'prefix-fetched': fc.record({
-    type: type('prefix-fetched'),
-    id: counter,
-    seq: counter,
-    checksums: fc.array(counter, { maxLength: 16 }),
-    states: keyedStates,
-    next: counter,
-  }),
+  'prefix-fetched': fc.record(
+    {
+      type: type('prefix-fetched'),
+      id: counter,
+      seq: counter,
+      checksums: fc.array(counter, { maxLength: 16 }),
+      states: keyedStates,
+      next: counter,
+      reaped: hash,
+    },
+    { requiredKeys: ['type', 'id', 'seq', 'checksums', 'states', 'next'] },
+  ),
   status: fc.record(
     {
       type: type('status'),

@@ -160,7 +160,14 @@ const direct = {
   'prefix-confirm': message('prefix-confirm', { id, seq: counter }),
   'prefix-refused': message('prefix-refused', { id }),
   'prefix-fetch': message('prefix-fetch', { id, seq: counter, query: prefixQuery }),
-  'prefix-fetched': message('prefix-fetched', { id, seq: counter, checksums, states: keyedStates, next: counter }),
+  'prefix-fetched': message('prefix-fetched', {
+    id,
+    seq: counter,
+    checksums,
+    states: keyedStates,
+    next: counter,
+    reaped: v.exactOptional(hash),
+  }),
   status: message('status', {
     digest,
     stored: v.boolean(),

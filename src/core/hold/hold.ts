@@ -142,6 +142,10 @@ export class Hold implements ReplicaSink {
     return last > 0 ? last : undefined;
   }
 
+  hasReaped(digest: string | undefined): boolean {
+    return digest === '' || digest === this.#parts.replica.reaped.digest;
+  }
+
   refill(node: NodeId, key: string, theirs: KeyState<Told>): void {
     this.#parts.refills.add(node, key, dotsInBoth(this.context(key).live, theirs.live));
   }

@@ -132,8 +132,12 @@ export class PrefixWatch {
       for (const question of query.keys.slice(0, Math.max(1, message.next)))
         this.#lookedUp(source, question, theirs.get(question[0]) ?? nothing);
     } else {
-      for (const key of source.comparison?.answered(message) ?? [])
-        this.#listed(source, key, theirs.get(key) ?? nothing);
+      // The list says all that the source knows, unless its reaped set has further records ([PREFIX-11]).
+      const saysAll = sink.kind === 'replica' && !source.isHome && sink.hasReaped(message.reaped);
+      for (const key of source.comparison?.answered(message) ?? []) {
+        if (saysAll) this.#refill(source, key, theirs.get(key) ?? nothing);
+        else this.#listed(source, key, theirs.get(key) ?? nothing);
+      }
     }
     const write = sink.kind === 'replica' ? sink.uncommitted([...theirs.keys()]) : undefined;
     if (write !== undefined) source.unsaved.add(write);
@@ -167,6 +171,9 @@ export class PrefixWatch {
   #refill(source: Source, key: string, theirs: KeyState<Told>): void {
     const sink = this.#sink;
     if (sink.kind !== 'replica' || (source.isHolder && !this.#env.leaves)) return;
+    // A new owner copies this node's partitions in pages, which is far cheaper than a refill of each key ([AE-7]).
+    const partition = this.#env.partitionOf(key);
+    if (this.#env.owns(partition) && source.isFilling(partition)) return;
     const own = sink.context(key);
     // A home's watch keeps fewer deletions than a replica, so only its versions count.
     const isLacking = source.isHome

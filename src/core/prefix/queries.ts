@@ -8,7 +8,7 @@ import type { Feed } from './feed.ts';
 import { Page } from './page.ts';
 import { BUCKETS } from './ranges.ts';
 
-type QueryAnswer = Pick<MessageOf<'prefix-fetched'>, 'checksums' | 'states' | 'next'>;
+type QueryAnswer = Pick<MessageOf<'prefix-fetched'>, 'checksums' | 'states' | 'next' | 'reaped'>;
 
 interface Source {
   readonly feed: Feed;
@@ -19,14 +19,15 @@ interface Source {
 }
 
 export function answerQuery(source: Source, query: PrefixQuery, then: (answer: QueryAnswer) => void): void {
-  const { feed, limits } = source;
+  const { feed, limits, replica } = source;
   if (query.kind === 'checksums') {
     const checksums = query.ranges.map((range) => feed.buckets.checksum([range], query.exact));
     return then({ checksums, states: [], next: 0 });
   }
   const page = new Page(feed, limits);
   const next = query.kind === 'list' ? list(feed, page, query.ranges, query.brief) : lookUp(source, page, query.keys);
-  page.read((states) => then({ checksums: [], states, next }));
+  const reaped = query.kind === 'list' && { reaped: replica.reaped.digest };
+  page.read((states) => then({ checksums: [], states, next, ...reaped }));
 }
 
 /** Adds whole buckets until the page is full. Returns the first bucket that is left out. */

@@ -32,6 +32,8 @@ export interface ReplicaSink extends AnySink {
   readonly isRefusing: boolean;
   /** The write after which the disk has these keys; undefined if it has them. */
   uncommitted(keys: readonly string[]): number | undefined;
+  /** Whether the node is known to have all records of a reaped set with this digest. */
+  hasReaped(digest: string | undefined): boolean;
   /** Sends the key to a node that has only `theirs`. */
   refill(node: NodeId, key: string, theirs: KeyState<Told>): void;
 }

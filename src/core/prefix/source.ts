@@ -109,6 +109,12 @@ export class Source {
     return this.summary?.held !== undefined;
   }
 
+  /** Whether the source owns the partition, and has yet to get its keys from the other owners. */
+  isFilling(partition: Partition): boolean {
+    const completeness = this.summary?.completeness;
+    return completeness?.kind === 'replica' && completeness.partial.includes(partition);
+  }
+
   /** The buckets of which the source should have all keys. */
   get covered(): readonly BucketRange[] {
     return this.isHome || this.isHolder ? allBuckets : ownedRanges(this.#env.ring, this.node);

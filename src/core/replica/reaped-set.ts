@@ -97,6 +97,11 @@ export class ReapedSet {
     return this.#shards.map((shard) => shard.digest);
   }
 
+  /** Of the whole set; '' if it is empty. */
+  get digest(): string {
+    return this.isEmpty ? '' : digest(this.digests().join());
+  }
+
   recordsOf(shard: number): Seen {
     return this.#shards[shard]?.records ?? [];
   }
@@ -143,6 +148,7 @@ export class ReapedSet {
 
   /** Whether the set has all writes of this sighting of the key. */
   includes(key: string, [writer, at, spans]: Sighting): boolean {
+    if (this.isEmpty) return false;
     const fingerprint = fingerprintOf(key, writer);
     return includes(this.recordsOf(shardOf(fingerprint)), [[fingerprint, at, spans]]);
   }

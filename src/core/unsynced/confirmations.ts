@@ -14,15 +14,20 @@ import type { MessageOf, SeenKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { includes } from '../version/seen.ts';
+import { sizeOf } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import type { Unsynced } from './unsynced.ts';
 
 /** In ms. Most puts have their acks by then, and cost no message. */
 const GRACE_MS = 100;
+/** In ms. Each unsynced key adds 1 ms to the grace, up to this. Otherwise busy tabs would send more frames about their puts than for them. */
+const LONGEST_GRACE_MS = 1000;
 /** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
 const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 /** In ms. A witness of an earlier build gets the values in each round. */
 const REFILL_PAUSE_MS = 10_000;
+/** More unsynced keys are not sent unasked, since the witness may have them. */
+const FEW_KEYS = 32;
 
 interface Parts {
   readonly env: Environment;
@@ -59,6 +64,23 @@ export class Confirmations {
     const { env, unsynced } = this.#parts;
     this.#peers.delete(peer);
     if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, env.now + GRACE_MS);
+    this.#sendFewEdits(peer);
+  }
+
+  /** Anti-entropy takes several round trips to find a key that both nodes own, and a visit may end before that ([AE-14]). */
+  #sendFewEdits(peer: NodeId): void {
+    const { env, devices, replica, unsynced, refill } = this.#parts;
+    if (unsynced.keys.size > FEW_KEYS || !env.isUsable(peer) || !devices.answers(peer) || !devices.isWitness(peer))
+      return;
+    let bytes = 0;
+    for (const key of unsynced.keys.keys()) {
+      const { primaries } = env.preferenceOf(key);
+      const entry = replica.ringEntry(key);
+      if (entry === undefined || !primaries.includes(env.self) || !primaries.includes(peer)) continue;
+      bytes += sizeOf(entry.live);
+      if (bytes > env.limits.answerBytes) return;
+      refill(peer, key);
+    }
   }
 
   /** A peer may have become a witness by a change of the ring, or reachable through a gateway. */
@@ -72,7 +94,8 @@ export class Confirmations {
     const { env, unsynced } = this.#parts;
     if (!unsynced.isOn) return;
     const { grown, confirmed } = unsynced.news;
-    if (grown.size + confirmed.length > 0) this.#askAt = Math.min(this.#askAt, env.now + GRACE_MS);
+    const graceMs = Math.min(LONGEST_GRACE_MS, GRACE_MS + unsynced.keys.size);
+    if (grown.size + confirmed.length > 0) this.#askAt = Math.min(this.#askAt, env.now + graceMs);
     if (env.now >= this.#askAt) this.#askAll();
     const dueAt = Math.min(this.#askAt, unsynced.note());
     if (env.now >= this.#timerAt) this.#timerAt = Number.POSITIVE_INFINITY;
