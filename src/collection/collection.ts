@@ -68,9 +68,10 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   /** The last of the ids that `newId` has made, in any tab. */
   #latestId = '';
   #snapshot: FullCollectionSnapshot<T> | undefined;
-  /** The valid and the invalid items at the time of the snapshot. */
+  /** The valid items, the invalid ones and the unsynced ids at the time of the snapshot. */
   #items: LazyMap<T> | undefined;
   #invalid: ReadonlyMap<string, InvalidItemError> | undefined;
+  #unsyncedIds: (() => ReadonlySet<string>) | undefined;
   #stopUnloadListener: (() => void) | undefined;
   /** Why edits are refused. */
   #closedBy: unknown;
@@ -128,22 +129,27 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   snapshot(): FullCollectionSnapshot<T> {
     const invalid = this.#list.invalid();
     const items = this.#typed.over(this.#list.items());
+    const unsynced = this.#unsynced.version();
     const counts = {
       status: this.#status,
       pending: this.#pending.size,
-      unsynced: this.#unsynced.snapshot(),
       leftOut: invalid.size,
       outdated: this.#markers.outdated !== undefined,
       canUndo: this.#history.has('undo'),
       canRedo: this.#history.has('redo'),
     };
-    const last = invalid === this.#invalid && items === this.#items ? this.#snapshot : undefined;
+    const isSame = invalid === this.#invalid && items === this.#items && unsynced === this.#unsyncedIds;
+    const last = isSame ? this.#snapshot : undefined;
     if (last && Object.entries(counts).every(([name, value]) => Reflect.get(last, name) === value)) return last;
     this.#invalid = invalid;
     this.#items = items;
+    this.#unsyncedIds = unsynced;
     this.#snapshot = Object.freeze({
       get items() {
         return items();
+      },
+      get unsynced() {
+        return unsynced();
       },
       ...counts,
     });

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { ring, within } from '../store/store.fixture.ts';
 import { tea, todosOf } from './collection.fixture.ts';
 import { SortedItems } from './sorted-items.ts';
@@ -28,4 +28,27 @@ test('[COLL-1] a snapshot has a real Map, which later edits leave as it is', asy
   expect(structuredClone(before).items).toStrictEqual(new Map([['b', tea]]));
   expect(before.items).toBe(before.items);
   expect([...todos.snapshot().items.keys()]).toEqual(['a', 'b']);
+});
+
+test('[SYNC-10] an edit copies no unsynced ids, and a snapshot that is read late has those of its moment', async () => {
+  const todos = await todosOf((await ring(1)).a);
+  await within(todos.set('first', tea));
+  const before = todos.snapshot();
+  let copies = 0;
+  vi.stubGlobal(
+    'Set',
+    class extends Set {
+      override add(value: unknown): this {
+        if (value === 'first') copies++;
+        return super.add(value);
+      }
+    },
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  todos.subscribe(() => undefined);
+  await within(todos.set('second', tea));
+  expect(copies).toBe(0);
+  expect([...before.unsynced]).toEqual(['first']);
+  expect(before.unsynced).toBe(before.unsynced);
+  expect([...todos.snapshot().unsynced]).toEqual(['first', 'second']);
 });

@@ -1,12 +1,19 @@
-/** The ids of a collection that have unsynced writes ([SYNC-10]). The set is copied only after it has changed. */
+/** The ids of a collection that have unsynced writes ([SYNC-10]). On a device that is alone, these may be all its ids. */
 import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { minVersionId } from './markers.ts';
+import { type LazyMap, SortedItems } from './sorted-items.ts';
+
+/** Enough for each safe integer. */
+const placeDigits = 16;
 
 export class UnsyncedIds {
   readonly #keys: UnsyncedKeys | undefined;
   readonly #prefix: string;
-  readonly #ids = new Set<string>();
-  #copy: ReadonlySet<string> | undefined;
+  /** By their place: a text that sorts in the order in which they became unsynced. */
+  readonly #ids = new SortedItems<string>();
+  readonly #places = new Map<string, string>();
+  #nextPlace = 0;
+  #version: (() => ReadonlySet<string>) | undefined;
   readonly stop: () => void;
 
   /** `keys`: undefined for a test double of a store. */
@@ -20,10 +27,10 @@ export class UnsyncedIds {
       }) ?? (() => undefined);
   }
 
-  /** The same object until it changes. */
-  snapshot(): ReadonlySet<string> {
-    this.#copy ??= new Set(this.#ids);
-    return this.#copy;
+  /** The ids as they are now. It is the same function until they change. */
+  version(): () => ReadonlySet<string> {
+    this.#version ??= lazySetOf(this.#ids.version());
+    return this.#version;
   }
 
   /** An edit begins or ends. It counts from its call, though its put may wait. */
@@ -34,9 +41,23 @@ export class UnsyncedIds {
   #take(key: string, isUnsynced: boolean): boolean {
     const id = key.slice(this.#prefix.length);
     if (!key.startsWith(this.#prefix) || id === minVersionId) return false;
-    if (isUnsynced) this.#ids.add(id);
-    else this.#ids.delete(id);
-    this.#copy = undefined;
+    const place = this.#places.get(id) ?? String(this.#nextPlace++).padStart(placeDigits, '0');
+    if (isUnsynced) {
+      this.#places.set(id, place);
+      this.#ids.set(place, id);
+    } else {
+      this.#places.delete(id);
+      this.#ids.delete(place);
+    }
+    this.#version = undefined;
     return true;
   }
+}
+
+function lazySetOf(ids: LazyMap<string>): () => ReadonlySet<string> {
+  let set: ReadonlySet<string> | undefined;
+  return () => {
+    set ??= new Set(ids().values());
+    return set;
+  };
 }
