@@ -222,13 +222,13 @@ describe('watchers', () => {
     expect(sent.filter(({ to }) => !crowd.of(to).isMember)).toHaveLength(32);
   });
 
-  test('[CROWD-4] a slow visitor skips states, and gets the last one', () => {
+  test.each([2, 20])('[CROWD-4] a slow visitor skips states, and gets the last of %i', (writes) => {
     const { crowd, allHave, write } = watched();
     const { visitor } = crowd;
     crowd.world.network.slow(crowd.homeOf(visitor).id, visitor.id, 400);
     const since = crowd.world.now;
-    for (let value = 1; value <= 20; value++) write(`${value}`);
-    crowd.until(allHave('20'), 'all watchers', 2000);
+    for (let value = 1; value <= writes; value++) write(`${value}`);
+    crowd.until(allHave(`${writes}`), 'all watchers', 2000);
     expect(crowd.sends('changed', since).filter(({ to }) => to === visitor.id).length).toBeLessThan(6);
   });
 

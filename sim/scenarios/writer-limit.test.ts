@@ -1,6 +1,6 @@
 /** Keys with more writers than they remember: which writers go, and that all owners agree on them ([VER-5]). */
 import { expect, test } from 'vitest';
-import { dateOf, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
+import { covers, dateOf, type Seen, type Sighting, seenOf } from '../../src/core/version/seen.ts';
 import type { Version } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
@@ -59,7 +59,9 @@ test('[VER-22] [PUT-3] owners remember an early-dated delete of a version that h
   const { cluster, outsider } = writtenAfterANight();
   const dot = ['zzzzzzzzzz', 1] as const;
   cluster.put(outsider, 'cart', undefined, { context: { seen: seenOf([dot], 0), live: [{ dot }] }, w: 3 });
-  expect(cluster.owners('cart').map(({ disk }) => disk.knows('cart', dot))).toEqual([true, true, true]);
+  // The reaped set is not enough: it drops the records with the earliest dates first.
+  const inEntries = cluster.owners('cart').map(({ disk }) => covers(disk.entry('cart')?.seen ?? [], dot));
+  expect(inEntries).toEqual([true, true, true]);
 });
 
 test('[VER-22] [VER-9] a write is dated after the writers in its context, so owners need only its news', () => {
