@@ -78,6 +78,12 @@ const ofSources: readonly Change[] = [
 
 const ofHolds: readonly Change[] = [
   {
+    name: 'prefix: a holder takes reaped records before it has caught up',
+    file: 'repair/reaped-sync.ts',
+    find: 'records.length > 0 && this.#holders.isCatchingUp()',
+    replace: 'false',
+  },
+  {
     name: 'prefix: a holder asks about each key that a new member lacks',
     file: 'hold/hold.ts',
     find: "digest === '' || digest === this.#parts.replica.reaped.digest",

@@ -122,6 +122,23 @@ describe('a node that holds a prefix', () => {
     expect(cluster.hosts.map(storedBy)).toEqual([0, 0, 0, 0, 0]);
   });
 
+  test('[REAP-7] never shows a key as deleted that was replaced long ago', () => {
+    const cluster = new Cluster(2, { times: { day: 5000, reapMemory: 5000, alive: 1000, outAfter: 0 } });
+    const [host, writer] = [cluster.host(0), cluster.host(1)];
+    fill(cluster, 300);
+    for (const each of cluster.hosts) holder(cluster, each).until('live').close();
+    cluster.crash(host);
+    replace(cluster, writer, 'todo/7', 'jam');
+    cluster.until(() => writer.disk.entry('todo/7')?.seen.length === 1, 'the forgetting', 120_000);
+    cluster.world.stop(writer, 'close');
+    cluster.restart(host);
+    const watcher = holder(cluster, host).until('offline');
+    cluster.restart(writer);
+    cluster.wait(5000);
+    const shown = watcher.log.filter((change) => change.startsWith('todo/7='));
+    expect([shown.includes('todo/7='), shown.at(-1)]).toEqual([false, 'todo/7=jam']);
+  });
+
   test('[HOLD-4] adds its value to a get, and nothing to the quorum', () => {
     const { cluster, spare, outsider } = heldByOutsiders();
     for (const owner of cluster.owners(key)) cluster.crash(owner);

@@ -205,7 +205,10 @@ export function compose(options: NodeOptions) {
     topics: new Topics(env, watches, replica),
     presence: new PresenceExchange(env, peers.detector, peers.directLinks),
     forgetting,
-    reapedSync: new ReapedSync(env, replica, forgetting, (peer) => subscriptions.isHolder(peer)),
+    reapedSync: new ReapedSync(env, replica, forgetting, {
+      isHolder: (peer) => subscriptions.isHolder(peer),
+      isCatchingUp: () => holds.isCatchingUp,
+    }),
     hints,
     sync,
     syncAnswers,

@@ -360,7 +360,7 @@ export class Reactions {
     this.#parts.presence.check();
     membership.tick();
     forgetting.catchUp();
-    this.#parts.reapedSync.offer();
+    this.#parts.reapedSync.tick();
     this.#parts.pulls.tick();
     sync.tick();
     membership.announce();

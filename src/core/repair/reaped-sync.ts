@@ -47,12 +47,21 @@ interface Offer extends Round {
   readonly expiresAt: number;
 }
 
+interface Holders {
+  /** Whether the peer holds a prefix. */
+  isHolder(peer: NodeId): boolean;
+  /** Whether a hold of this node has yet to get what the nodes within reach have. */
+  isCatchingUp(): boolean;
+}
+
 export class ReapedSync {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
-  readonly #isHolder: (peer: NodeId) => boolean;
+  readonly #holders: Holders;
   readonly #offers = new Map<NodeId, Offer>();
+  /** By peer, its offer whose records wait until this node's holds have caught up. */
+  readonly #putOff = new Map<NodeId, MessageOf<'reaped'>>();
   /** By peer and shard, the digest of the records that the peer has confirmed. */
   readonly #told = new Map<NodeId, readonly string[]>();
   /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
@@ -60,8 +69,8 @@ export class ReapedSync {
   /** Linked peers of an earlier build, which would never answer. */
   readonly #older = new Set<NodeId>();
 
-  constructor(env: Environment, replica: Replica, forgetting: Forgetting, isHolder: (peer: NodeId) => boolean) {
-    this.#isHolder = isHolder;
+  constructor(env: Environment, replica: Replica, forgetting: Forgetting, holders: Holders) {
+    this.#holders = holders;
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;
@@ -75,15 +84,21 @@ export class ReapedSync {
   /** The peer may come back with another disk, or with another build. */
   peerDown(peer: NodeId): void {
     this.#offers.delete(peer);
+    this.#putOff.delete(peer);
     this.#told.delete(peer);
     this.#pauses.delete(peer);
     this.#older.delete(peer);
   }
 
+  tick(): void {
+    for (const [from, message] of [...this.#putOff]) this.#offered(from, message);
+    this.offer();
+  }
+
   /** Offers the set to each receiver that may lack some of it, and has no offer to answer. */
   offer(): void {
     if (this.#replica.reaped.isEmpty) return;
-    const holders = this.#env.peers().filter((peer) => this.#isHolder(peer) && this.#env.isUsable(peer));
+    const holders = this.#env.peers().filter((peer) => this.#holders.isHolder(peer) && this.#env.isUsable(peer));
     for (const peer of new Set([...this.#receivers(), ...holders])) {
       const isWaiting = this.#env.now < (this.#offers.get(peer)?.expiresAt ?? Number.NEGATIVE_INFINITY);
       const isPausing =
@@ -142,8 +157,12 @@ export class ReapedSync {
     else this.#acked(from, message);
   }
 
-  #offered(from: NodeId, { id, digests, records, ranges = [] }: MessageOf<'reaped'>): void {
+  #offered(from: NodeId, message: MessageOf<'reaped'>): void {
+    const { id, digests, records, ranges = [] } = message;
     const { reaped } = this.#replica;
+    // A record does not bring the write that has replaced its version. A list would lack the item until that comes ([REAP-7]).
+    if (records.length > 0 && this.#holders.isCatchingUp()) return void this.#putOff.set(from, message);
+    this.#putOff.delete(from);
     const isNews = reaped.add(records);
     const differ = reaped.digests().flatMap((digest, shard) => (digest === digests[shard] ? [] : [shard]));
     const equal = ranges.flatMap(([range, digest]) => (digestOf(reaped.recordsIn(range)) === digest ? [range] : []));
