@@ -33,5 +33,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   5: '44bc6fb4d2c2a39a',
   6: 'b41f2eee3459fb67',
   7: '84b77df1576d8224',
-  8: 'e7a3ddc8f0b1318b',
+  8: '46e99666b037c82f',
 };
