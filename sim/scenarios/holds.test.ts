@@ -139,6 +139,19 @@ describe('a node that holds a prefix', () => {
     expect([shown.includes('todo/7='), shown.at(-1)]).toEqual([false, 'todo/7=jam']);
   });
 
+  test('[HOLD-8] pushes a key that it has taken over from a closed tab', () => {
+    const { cluster, spare, outsider } = heldByOutsiders();
+    const watcher = holder(cluster, spare).until('live');
+    holder(cluster, outsider).until('live');
+    const { context } = cluster.get(outsider, key);
+    cluster.ask(outsider, {
+      kind: 'inherit',
+      states: [{ key, seen: context.seen, live: [], heldOnly: true }],
+      reaped: [],
+    });
+    watcher.shows([], 300);
+  });
+
   test('[HOLD-4] adds its value to a get, and nothing to the quorum', () => {
     const { cluster, spare, outsider } = heldByOutsiders();
     for (const owner of cluster.owners(key)) cluster.crash(owner);

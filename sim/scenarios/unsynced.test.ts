@@ -5,6 +5,7 @@ import { isUnsynced } from '../../src/core/sync-note.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, type Setup } from './cluster.ts';
+import { holder } from './prefix.fixture.ts';
 
 function room(nodes: number, setup: Setup = {}) {
   const cluster = new Cluster(0, { syncedBy: 'devices', ...setup });
@@ -129,6 +130,24 @@ test('[SYNC-5] a tab with many unsynced keys names further ones to another tab a
   expect(unsynced(other)).toHaveLength(1000);
   // In each of these seconds, a tab may ask at its tick and after its grace.
   expect(cluster.sends('unsynced', since).length).toBeLessThanOrEqual(2 * 2 * 7);
+});
+
+test('[SYNC-5] a writer does not call its put synced when another device has shown it the key before the receipt', () => {
+  const { cluster, world, unsynced, start } = room(0, { syncedBy: 'keeper', times: { hedgeAfter: 2000 } });
+  const [writer, tab, laptop, phone] = ['here', 'here', 'laptop', 'phone'].map((zone) =>
+    start(world.addHost({ zone })),
+  );
+  if (!writer || !tab || !laptop || !phone) throw new Error('there are four nodes');
+  const key = Array.from({ length: 100 }, (_, at) => `todo/${at}`).find(
+    (each) => !cluster.owners(each).includes(writer),
+  );
+  if (key === undefined) throw new Error('there is such a key');
+  holder(cluster, writer).until('live');
+  world.network.slow(tab.id, writer.id, 60);
+  world.network.slow(phone.id, writer.id, 400);
+  cluster.put(writer, key, 'tea', { w: 3 });
+  cluster.wait(3000);
+  expect([writer, tab].map(unsynced)).toEqual([[key], [key]]);
 });
 
 test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets another one', () => {

@@ -198,6 +198,7 @@ export function compose(options: NodeOptions) {
       loader,
       devices,
       unsynced,
+      isWriting: (key) => puts.isWriting(key),
       refill: (owner, key) => refills.add(owner, key, []),
     }),
     feeds,
@@ -217,7 +218,9 @@ export function compose(options: NodeOptions) {
     inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, syncedBy, ...state }) => {
       writer.hears(key, state.seen);
       const merge = () => (heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state));
-      return unsynced.inheriting(key, state.seen, syncedBy, merge);
+      const write = unsynced.inheriting(key, state.seen, syncedBy, merge);
+      feeds.inherited(key);
+      return write;
     }),
     scrub: new Scrub(env, replica, values),
   };

@@ -213,6 +213,12 @@ export class Puts implements CallOwner {
     }
   }
 
+  /** Whether a put of the key has no reply yet. */
+  isWriting(key: string): boolean {
+    for (const put of this.#puts.values()) if (put.key === key && !put.isReplied) return true;
+    return false;
+  }
+
   answered(from: NodeId, answer: Answer): void {
     const put = this.#puts.get(answer.id);
     if (put === undefined) return;

@@ -45,6 +45,8 @@ export class ReplicaFeeds implements Feeds {
   readonly #indexes = new Map<string, Index>();
   /** The entries on their way to the disk that a hold has fetched. */
   readonly #fetched = new WeakSet<Entry>();
+  /** The entries that have come from a closed tab. */
+  readonly #inherited = new WeakSet<Entry>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
@@ -139,6 +141,16 @@ export class ReplicaFeeds implements Feeds {
     if (entry) this.#fetched.add(entry);
   }
 
+  /** The key's present entry has come from a closed tab. No owner may have it, so this node pushes it even if it only holds it. */
+  inherited(key: string): void {
+    const entry = this.#replica.entryOf(key);
+    if (entry) this.#inherited.add(entry);
+  }
+
+  #isPushed(entry: Entry | undefined): boolean {
+    return entry === undefined || this.#inherited.has(entry) || !(entry.heldOnly || this.#fetched.has(entry));
+  }
+
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
   stored(changes: readonly StoredChange[]): void {
     for (const index of this.#indexes.values()) {
@@ -149,7 +161,7 @@ export class ReplicaFeeds implements Feeds {
         index.buckets.set(key, after, this.#replica.place(key).bucket);
         const state = after ?? nothing;
         // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
-        if (lacks(before, state)) (after && (after.heldOnly || this.#fetched.has(after)) ? held : keys).push(key);
+        if (lacks(before, state)) (this.#isPushed(after) ? keys : held).push(key);
         else if (state.live.length < before.live.length && this.#env.holds(key)) held.push(key);
       }
       if (keys.length + held.length > 0) tell(index, keys, held);

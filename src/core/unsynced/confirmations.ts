@@ -35,6 +35,8 @@ interface Parts {
   readonly loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly devices: Devices;
   readonly unsynced: Unsynced;
+  /** Whether a put of the key by this node has no reply yet. */
+  isWriting(key: string): boolean;
   /** Sends the key's state to an owner. Its ack confirms the key. */
   refill(owner: NodeId, key: string): void;
 }
@@ -197,9 +199,10 @@ export class Confirmations {
 
   /** Counts the unsynced keys of another tab of this device. Returns the others: with `mayVouch`, those that are synced here. */
   #adopt(states: readonly SeenKey[], mayVouch: boolean): SeenKey[] {
-    const { unsynced } = this.#parts;
+    const { unsynced, isWriting } = this.#parts;
     return states.filter((state) => {
-      if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state)) return true;
+      // Another device may have brought this node's own write, which counts as unsynced only from its receipt on.
+      if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state) && !isWriting(state.key)) return true;
       const added = unsynced.add(state.key, state.seen);
       added.isShared = true;
       added.isHeard = includes(state.seen, added.seen);
