@@ -144,8 +144,10 @@ test('[SYNC-5] a writer does not call its put synced when another device has sho
   if (key === undefined) throw new Error('there is such a key');
   holder(cluster, writer).until('live');
   world.network.slow(tab.id, writer.id, 60);
-  world.network.slow(phone.id, writer.id, 400);
-  cluster.put(writer, key, 'tea', { w: 3 });
+  world.network.slow(phone.id, writer.id, 1000);
+  const asked = cluster.begin(writer, key, 'tea', { w: 3 });
+  cluster.wait(800);
+  expect([asked.replies, unsynced(tab)]).toEqual([[], [key]]);
   cluster.wait(3000);
   expect([writer, tab].map(unsynced)).toEqual([[key], [key]]);
 });
