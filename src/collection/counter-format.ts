@@ -1,14 +1,16 @@
 /**
- * The counters in an item's metadata. Tabs of 1.0.0 read `counters`, and drop `steps`.
+ * The counters in an item's metadata. Tabs of 1.0.0 read only `counters`, and tabs of 1.1.0 drop `gaps`.
  *
  *   "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …],
- *   "steps": [[index of the counter, of the share, settledUntil, settled, [[opening, pause, duration, sum], …]], …]
+ *   "steps": [[index of the counter, of the share, settledUntil, settled, [[opening, pause, duration, sum], …]], …],
+ *   "gaps": [[index of the counter, of the share, [[pause, duration], …], [the steps in the gaps, as above]], …]
  *
- * `opening` is the editor's name without its device. `pause` is the time in ms since the step before began, or since `settledUntil`.
+ * `opening` is the editor's name without its device. `pause` is the time in ms since the one before it in its list began. The first pause
+ * counts from `settledUntil` in `steps`, and from 0 in `gaps`.
  */
 import * as v from '../schema/valibot.ts';
 import { type Counter, mergeCounters } from './counter.ts';
-import { type Share, type Step, shareOf, wholeShare } from './share.ts';
+import { type Gap, type Share, type Step, shareOf, wholeShare } from './share.ts';
 import { deviceOf, editorName, openingOf, stampIn, stampPattern, stampText } from './stamp.ts';
 
 export const stampSchema = v.pipe(v.string(), v.regex(stampPattern));
@@ -24,18 +26,38 @@ export const sumSchema = v.pipe(
 const shareSchema = v.strictTuple([stampSchema, timeSchema, sumSchema]);
 const stepSchema = v.strictTuple([v.string(), timeSchema, timeSchema, sumSchema]);
 const stepsSchema = v.strictTuple([v.number(), v.number(), timeSchema, sumSchema, v.array(stepSchema)]);
+const gapSchema = v.strictTuple([timeSchema, timeSchema]);
+const gapsSchema = v.strictTuple([v.number(), v.number(), v.array(gapSchema), v.array(stepSchema)]);
 export const countersSchema = v.object({
   counters: v.optional(v.array(v.strictTuple([v.string(), timeSchema, sumSchema, v.array(shareSchema)]))),
   steps: v.optional(v.array(stepsSchema)),
+  gaps: v.optional(v.array(gapsSchema)),
 });
 type StoredCounters = v.InferOutput<typeof countersSchema>;
+type StoredStep = v.InferOutput<typeof stepSchema>;
 type StoredSteps = v.InferOutput<typeof stepsSchema>;
+type StoredGaps = v.InferOutput<typeof gapsSchema>;
 
 export function storedCounters(counters: ReadonlyMap<string, Counter>): StoredCounters {
   if (counters.size === 0) return {};
-  const steps = [...counters.values()].flatMap(({ shares }, ofCounter) =>
-    shares.flatMap((share, at) => (isWhole(share) ? [] : [storedSteps(ofCounter, at, share)])),
-  );
+  const steps: StoredSteps[] = [];
+  const gaps: StoredGaps[] = [];
+  for (const [ofCounter, { shares }] of [...counters.values()].entries()) {
+    for (const [ofShare, share] of shares.entries()) {
+      if (isWhole(share)) continue;
+      const { settledUntil, settled } = share;
+      const inGaps = share.steps.filter(({ first }) => first.time <= settledUntil);
+      steps.push([
+        ofCounter,
+        ofShare,
+        settledUntil,
+        settled,
+        storedSteps(share.steps.slice(inGaps.length), settledUntil),
+      ]);
+      if (share.gaps.length + inGaps.length > 0)
+        gaps.push([ofCounter, ofShare, storedGaps(share.gaps), storedSteps(inGaps, 0)]);
+    }
+  }
   return {
     counters: Array.from(counters, ([name, { foldedUntil, folded, shares }]) => [
       name,
@@ -44,39 +66,63 @@ export function storedCounters(counters: ReadonlyMap<string, Counter>): StoredCo
       shares.map(({ first, time, sum }) => [stampText(first), time, sum]),
     ]),
     ...(steps.length > 0 && { steps }),
+    ...(gaps.length > 0 && { gaps }),
   };
 }
 
 const isWhole = ({ first, time, steps }: Share): boolean => steps.length === 0 || time === first.time;
 
-function storedSteps(ofCounter: number, ofShare: number, { settledUntil, settled, steps }: Share): StoredSteps {
-  const stored = steps.map(({ first, time, sum }, at): v.InferOutput<typeof stepSchema> => {
-    const pause = first.time - (steps[at - 1]?.first.time ?? settledUntil);
+const storedSteps = (steps: readonly Step[], since: number): StoredStep[] =>
+  steps.map(({ first, time, sum }, at) => {
+    const pause = first.time - (steps[at - 1]?.first.time ?? since);
     return [openingOf(first.editor), pause, time - first.time, sum];
   });
-  return [ofCounter, ofShare, settledUntil, settled, stored];
-}
 
-export function countersIn({ counters = [], steps = [] }: StoredCounters): [name: string, counter: Counter][] {
-  const stepsByPlace = new Map(steps.map((stored) => [`${stored[0]} ${stored[1]}`, stored]));
+const storedGaps = (gaps: readonly Gap[]): StoredGaps[2] =>
+  gaps.map(([after, before], at) => [after - (gaps[at - 1]?.[0] ?? 0), before - after]);
+
+export function countersIn({
+  counters = [],
+  steps = [],
+  gaps = [],
+}: StoredCounters): [name: string, counter: Counter][] {
+  const [stepsByPlace, gapsByPlace] = [byPlace(steps), byPlace(gaps)];
   return counters.map(([name, foldedUntil, folded, stored], ofCounter) => {
-    const shares = stored.map(([first, time, sum], at) =>
-      shareIn({ first: stampIn(first), time, sum }, stepsByPlace.get(`${ofCounter} ${at}`)),
-    );
+    const shares = stored.map(([first, time, sum], at) => {
+      const place = `${ofCounter} ${at}`;
+      return shareIn({ first: stampIn(first), time, sum }, stepsByPlace.get(place), gapsByPlace.get(place));
+    });
     return [name, mergeCounters([{ foldedUntil, folded, shares }])];
   });
 }
 
+const byPlace = <T extends StoredSteps | StoredGaps>(all: readonly T[]): Map<string, T> =>
+  new Map(all.map((stored) => [`${stored[0]} ${stored[1]}`, stored]));
+
 /** Steps that do not add up to their share are ignored. */
-function shareIn(whole: Step, stored: StoredSteps | undefined): Share {
-  const device = deviceOf(whole.first.editor);
+function shareIn(whole: Step, stored: StoredSteps | undefined, ofGaps: StoredGaps | undefined): Share {
+  const { first } = whole;
+  const device = deviceOf(first.editor);
   if (stored === undefined || device === undefined) return wholeShare(whole);
-  const [, , settledUntil, settled, ofOpenings] = stored;
-  const steps: Step[] = [];
-  for (const [opening, pause, duration, sum] of ofOpenings) {
-    const time = (steps.at(-1)?.first.time ?? settledUntil) + pause;
-    steps.push({ first: { editor: editorName(device, opening), time }, time: time + duration, sum });
-  }
-  const share = shareOf({ first: whole.first, settledUntil, settled, steps });
+  const [, , settledUntil, settled, recent] = stored;
+  const [, , gaps = [], inGaps = []] = ofGaps ?? [];
+  const steps = [...stepsIn(inGaps, device, 0), ...stepsIn(recent, device, settledUntil)];
+  const share = shareOf({ first, settledUntil, settled, gaps: gapsIn(gaps), steps });
   return share.time === whole.time && share.sum === whole.sum ? share : wholeShare(whole);
+}
+
+function stepsIn(stored: readonly StoredStep[], device: string, since: number): Step[] {
+  let time = since;
+  return stored.map(([opening, pause, duration, sum]) => {
+    time += pause;
+    return { first: { editor: editorName(device, opening), time }, time: time + duration, sum };
+  });
+}
+
+function gapsIn(stored: StoredGaps[2]): Gap[] {
+  let after = 0;
+  return stored.map(([pause, duration]) => {
+    after += pause;
+    return [after, after + duration];
+  });
 }

@@ -25,8 +25,8 @@ export function mergeCounters(counters: readonly Counter[]): Counter {
   const [{ foldedUntil, folded } = noIncrements] = counters.toSorted(
     (one, other) => other.foldedUntil - one.foldedUntil || other.folded - one.folded,
   );
-  const all = counters.flatMap(({ shares }) => shares);
-  return { foldedUntil, folded, shares: mergeByName(all, foldedUntil, mergeShares) };
+  const all = counters.flatMap(({ shares }) => shares).filter(({ first }) => first.time > foldedUntil);
+  return { foldedUntil, folded, shares: mergeByName(all, mergeShares) };
 }
 
 /** `stamp` is later than all shares of the counter. */

@@ -7,7 +7,7 @@
  *       "fields": [[name, checksum of the value above, stamp]  or  [name, checksum, [[stamp, counted, value], …]], …],
  *       "sets": [[name, [the tags of each element above, …]], …],
  *       "horizons": [stamp with a device as its editor, …], "removedAt": time,
- *       "counters" and "steps": see counter-format.ts } }
+ *       "counters", "steps" and "gaps": see counter-format.ts } }
  *
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
  * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.

@@ -35,6 +35,8 @@ export const collectionLimits = {
   /** [COLL-31] A share keeps its part of a counter's steps apart, and at least `stepsOfShare`. */
   stepsOfCounter: 64,
   stepsOfShare: 16,
+  /** [COLL-31] The longest pauses between its settled steps that a share remembers. */
+  gapsOfShare: 8,
   /** [COLL-9] The counters of removed fields that an item remembers. */
   removedCounters: 8,
 } as const;

@@ -194,7 +194,7 @@ test('[COLL-9] metadata stops growing with page loads, and all their increments 
     return sizeIn(last);
   });
   expect(last.item?.likes).toBe(200);
-  expect(sizes.at(-1)).toBeLessThan((sizes[70] ?? 0) + 20);
+  expect(sizes.at(-1)).toBeLessThan((sizes[80] ?? 0) + 20);
 });
 
 test('[COLL-7] an increment counts once although a restored disk is older than the settled steps', () => {

@@ -8,7 +8,7 @@ import { emptyItem, type Item, mergeItems } from './item.ts';
 import { readFields, readItem, textOf } from './item-format.ts';
 import { collectionLimits as limits } from './limits.ts';
 import { increment, meet, patch, Tab, tabsWith, unset } from './model.fixture.ts';
-import { recorded } from './recorded-items.fixture.ts';
+import { recorded, recordedSteps } from './recorded-items.fixture.ts';
 import { wholeShare } from './share.ts';
 
 const tea = { title: 'tea', likes: 0, note: 'hot' };
@@ -55,6 +55,27 @@ test('[COLL-31] the increments of two copies of a disk count, also those of the 
     expect(afterLoads(united, 2).item?.likes).toBe(70 + here + there + 2);
   });
   fc.assert(law, { seed: 73, numRuns: 10 });
+});
+
+test('[COLL-31] the increments between a backup and its restoration count, however late the restored disk hears of them', () => {
+  const law = fc.property(fc.integer({ min: 1, max: limits.stepsOfShare }), fc.nat(200), (lost, later) => {
+    const backup = afterLoads(tabsWith(tea)[0], 70);
+    const replaced = afterLoads(backup, lost);
+    const restored = afterLoads(backup.reload(replaced.now - backup.now + 1).edit(like), later);
+    const total = 70 + lost + 1 + later;
+    expect(readFields([...replaced.texts, ...restored.texts])?.likes).toBe(total);
+    // The replaced disk's item comes again: while its steps are apart, and after they are settled.
+    const united = restored.hear(replaced).edit(patch({ note: 'cold' }));
+    for (const loads of [0, 1, 70])
+      expect(readFields([...afterLoads(united, loads).texts, ...replaced.texts])?.likes).toBe(total + loads);
+  });
+  fc.assert(law, { seed: 73, numRuns: 10 });
+});
+
+test('[COLL-10] a counter of 1.1.0 counts on, and its steps count once', () => {
+  const tab = new Tab(1).putText(recordedSteps);
+  tab.now += 1e9;
+  expect(readFields([recordedSteps, ...afterLoads(tab, 70).texts])).toEqual({ likes: 140 });
 });
 
 test('[COLL-31] a late increment adds to a number that was written many page loads ago', () => {

@@ -2,8 +2,10 @@
  * The increments that one device has made of one counter ([COLL-7]). Each opening adds a *step*, and *settles* the oldest steps into one sum.
  *
  * The invariant: only the device settles its steps, and its disk has them all, so no absence loses one. The last steps stay apart
- * because a copy of that disk continues the same share: a merge then has the steps of both.
+ * because a copy of that disk continues the same share: a merge then has the steps of both. A restored backup lacks the steps of one long
+ * pause. So the sum leaves out its longest pauses, the *gaps*, and a step that began in one still counts.
  */
+import { collectionLimits as limits } from './limits.ts';
 import { compareStamps, type Stamp, stampText } from './stamp.ts';
 
 /** Some increments: the stamp of the first, which names them, the time of the last, and their sum. */
@@ -13,11 +15,16 @@ export interface Step {
   readonly sum: number;
 }
 
+/** No settled step began between these two times. */
+export type Gap = readonly [after: number, before: number];
+
 /** Tabs of 1.0.0 read a share as one step, and drop the rest. */
 export interface Share extends Step {
-  /** Steps that began at this time or earlier are in `settled`. */
+  /** Steps that began at this time or earlier are in `settled`, unless they began in a gap. */
   readonly settledUntil: number;
   readonly settled: number;
+  /** Oldest first. */
+  readonly gaps: readonly Gap[];
   /** Oldest first. All tabs add them in this order, so fractions round in the same way. */
   readonly steps: readonly Step[];
 }
@@ -25,22 +32,21 @@ export interface Share extends Step {
 export const sumOf = (steps: readonly Step[], initial: number): number =>
   steps.reduce((total, { sum }) => total + sum, initial);
 
-export function shareOf({ first, settledUntil, settled, steps }: Omit<Share, 'time' | 'sum'>): Share {
+export function shareOf({ first, settledUntil, settled, gaps, steps }: Omit<Share, 'time' | 'sum'>): Share {
   const time = steps.reduce((latest, step) => Math.max(latest, step.time), settledUntil);
-  return { first, time, sum: sumOf(steps, settled), settledUntil, settled, steps };
+  return { first, time, sum: sumOf(steps, settled), settledUntil, settled, gaps, steps };
 }
 
 /** A share of which only the whole is known. If it is from a single put, that is its one step. */
 export function wholeShare(whole: Step): Share {
-  if (whole.time === whole.first.time) return { ...whole, settledUntil: 0, settled: 0, steps: [whole] };
-  return { ...whole, settledUntil: whole.time, settled: whole.sum, steps: [] };
+  if (whole.time === whole.first.time) return { ...whole, settledUntil: 0, settled: 0, gaps: [], steps: [whole] };
+  return { ...whole, settledUntil: whole.time, settled: whole.sum, gaps: [], steps: [] };
 }
 
-/** Merges those of one name. The result has the ones that began after `after`, oldest first. */
-export function mergeByName<T extends Step>(all: readonly T[], after: number, merge: (one: T, other: T) => T): T[] {
+/** Merges those of one name. The result has the oldest first. */
+export function mergeByName<T extends Step>(all: readonly T[], merge: (one: T, other: T) => T): T[] {
   const merged = new Map<string, T>();
   for (const each of all) {
-    if (each.first.time <= after) continue;
     const name = stampText(each.first);
     const known = merged.get(name);
     merged.set(name, known ? merge(known, each) : each);
@@ -54,11 +60,17 @@ const laterStep = (one: Step, other: Step): Step => ((one.time - other.time || o
 const givesWay = (share: Share, other: Share): boolean =>
   share.steps.length === 0 && other.steps.length > 0 && other.time >= share.time;
 
+const isSettled = ({ settledUntil, gaps }: Share, { first: { time } }: Step): boolean =>
+  time <= settledUntil && !gaps.some(([after, before]) => after < time && time < before);
+
 export function mergeShares(one: Share, other: Share): Share {
   if (givesWay(one, other)) return other;
   if (givesWay(other, one)) return one;
-  const further = (one.settledUntil - other.settledUntil || one.settled - other.settled) >= 0 ? one : other;
-  return shareOf({ ...further, steps: mergeByName([...one.steps, ...other.steps], further.settledUntil, laterStep) });
+  const order =
+    one.settledUntil - other.settledUntil || one.settled - other.settled || one.gaps.length - other.gaps.length;
+  const further = order >= 0 ? one : other;
+  const steps = [...one.steps, ...other.steps].filter((step) => !isSettled(further, step));
+  return shareOf({ ...further, steps: mergeByName(steps, laterStep) });
 }
 
 /** `stamp` is later than all steps of the share. A new step settles all but the last `stepsMax`. */
@@ -70,7 +82,33 @@ export function withIncrement(share: Share, by: number, stamp: Stamp, stepsMax: 
     return shareOf({ ...share, steps });
   }
   const steps = [...share.steps, { first: stamp, time, sum: by }];
-  const settledUntil = steps.at(-stepsMax - 1)?.first.time ?? share.settledUntil;
-  const old = steps.filter(({ first }) => first.time <= settledUntil);
-  return shareOf({ ...share, settledUntil, settled: sumOf(old, share.settled), steps: steps.slice(old.length) });
+  // Each settling moves `settledUntil`, so that a merge knows the later one.
+  const last = steps.filter(({ first }) => first.time > share.settledUntil).at(-stepsMax - 1);
+  return shareOf(last ? settledUpTo({ ...share, steps }, last.first.time) : { ...share, steps });
+}
+
+function settledUpTo(share: Share, settledUntil: number): Share {
+  const old = share.steps.filter(({ first }) => first.time <= settledUntil);
+  const newGap: Gap = [Math.max(share.settledUntil, share.first.time), settledUntil];
+  const gaps = [...share.gaps, newGap].flatMap((gap) => splitAt(gap, old));
+  return {
+    ...share,
+    settledUntil,
+    settled: sumOf(old, share.settled),
+    gaps: longestOf(gaps),
+    steps: share.steps.slice(old.length),
+  };
+}
+
+/** The parts of a gap in which none of the steps began. */
+function splitAt([after, before]: Gap, steps: readonly Step[]): Gap[] {
+  const within = steps.map(({ first }) => first.time).filter((time) => after < time && time < before);
+  return [after, ...within].map((time, at): Gap => [time, within[at] ?? before]).filter((gap) => lengthOf(gap) > 1);
+}
+
+const lengthOf = ([after, before]: Gap): number => before - after;
+
+function longestOf(gaps: readonly Gap[]): Gap[] {
+  const longest = gaps.toSorted((one, other) => lengthOf(one) - lengthOf(other)).slice(-limits.gapsOfShare);
+  return gaps.filter((gap) => longest.includes(gap));
 }
