@@ -132,25 +132,33 @@ test('[SYNC-5] a tab with many unsynced keys names further ones to another tab a
   expect(cluster.sends('unsynced', since).length).toBeLessThanOrEqual(2 * 2 * 7);
 });
 
-test('[SYNC-5] a writer does not call its put synced when another device has shown it the key before the receipt', () => {
-  const { cluster, world, unsynced, start } = room(0, { syncedBy: 'keeper', times: { hedgeAfter: 2000 } });
-  const [writer, tab, laptop, phone] = ['here', 'here', 'laptop', 'phone'].map((zone) =>
-    start(world.addHost({ zone })),
-  );
-  if (!writer || !tab || !laptop || !phone) throw new Error('there are four nodes');
-  const key = Array.from({ length: 100 }, (_, at) => `todo/${at}`).find(
-    (each) => !cluster.owners(each).includes(writer),
-  );
-  if (key === undefined) throw new Error('there is such a key');
-  holder(cluster, writer).until('live');
-  world.network.slow(tab.id, writer.id, 60);
-  world.network.slow(phone.id, writer.id, 1000);
-  const asked = cluster.begin(writer, key, 'tea', { w: 3 });
-  cluster.wait(800);
-  expect([asked.replies, unsynced(tab)]).toEqual([[], [key]]);
-  cluster.wait(3000);
-  expect([writer, tab].map(unsynced)).toEqual([[key], [key]]);
-});
+test.each([
+  ['put', false],
+  ['bulk put', true],
+])(
+  '[SYNC-5] a writer does not call its %s synced when another device has shown it the key before the receipt',
+  (_, isBulk) => {
+    const { cluster, world, unsynced, start } = room(0, { syncedBy: 'keeper', isBulk, times: { hedgeAfter: 2000 } });
+    const [writer, tab, laptop, phone] = ['here', 'here', 'laptop', 'phone'].map((zone) =>
+      start(world.addHost({ zone })),
+    );
+    if (!writer || !tab || !laptop || !phone) throw new Error('there are four nodes');
+    const key = Array.from({ length: 100 }, (_, at) => `todo/${at}`).find(
+      (each) => !cluster.owners(each).includes(writer),
+    );
+    if (key === undefined) throw new Error('there is such a key');
+    holder(cluster, writer).until('live');
+    world.network.slow(tab.id, writer.id, 60);
+    world.network.slow(phone.id, writer.id, 1000);
+    const asked = cluster.begin(writer, key, 'tea', { w: 3 });
+    // A page has two keys or more.
+    cluster.begin(writer, 'other', 'rum', { w: 3 });
+    cluster.wait(800);
+    expect([asked.replies, unsynced(tab).includes(key)]).toEqual([[], true]);
+    cluster.wait(3000);
+    expect([writer, tab].map((host) => unsynced(host).includes(key))).toEqual([true, true]);
+  },
+);
 
 test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets another one', () => {
   const { cluster, world, unsynced, untilSynced, start } = room(1, { syncedBy: 'keeper' });

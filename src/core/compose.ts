@@ -198,7 +198,7 @@ export function compose(options: NodeOptions) {
       loader,
       devices,
       unsynced,
-      isWriting: (key) => puts.isWriting(key),
+      isWriting: (key) => puts.isWriting(key) || putPages.isWriting(key),
       refill: (owner, key) => refills.add(owner, key, []),
     }),
     feeds,

@@ -102,6 +102,12 @@ export class PutPages implements CallOwner {
     timers.at(now + times.requestTimeout, { kind: 'end', of: 'put-page', id });
   }
 
+  /** Whether a put of the key has no reply yet. `Puts` knows those of a page that was split. */
+  isWriting(key: string): boolean {
+    const isOpen = (put: PagedPut): boolean => put.key === key && !put.isReplied;
+    return [...this.#pages.values()].some(({ puts, isSplit }) => !isSplit && puts.some(isOpen));
+  }
+
   answered(from: NodeId, answer: Answer): void {
     const page = this.#pages.get(answer.id);
     const share = page?.shares.get(from);
