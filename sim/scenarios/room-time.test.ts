@@ -57,6 +57,26 @@ describe('the time of the room', () => {
     cluster.until(() => owners.every((host) => !keys.some((key) => remembers(host, key))), 'them to forget', 6 * day);
   });
 
+  test('[DEL-2] does not age a deletion that an absent node has got from a new tab after its return', () => {
+    const cluster = new Cluster(2, short());
+    const [staying, away] = [cluster.host(0), cluster.host(1)];
+    cluster.wait(2000);
+    cluster.world.stop(away, 'close');
+    cluster.wait(5 * day);
+    cluster.isolate(staying, 'wall');
+    cluster.world.start(away);
+    const tab = cluster.world.addHost();
+    cluster.cut([tab], [staying], 'wall');
+    cluster.world.start(tab);
+    cluster.until(() => tab.joined, 'the new tab to join');
+    cluster.put(tab, 'cart', undefined, cluster.put(tab, 'cart', 'apple'));
+    cluster.until(() => remembers(away), 'the returned node to have the deletion');
+    cluster.world.stop(tab, 'close');
+    cluster.heal();
+    cluster.wait(day);
+    expect([staying, away].map((host) => remembers(host))).toEqual([true, true]);
+  });
+
   /** A tab has founded a room of its own beside one of five days, and has deleted the cart. */
   function foundedApart(older: number, setup: Setup = {}) {
     const cluster = new Cluster(older, short(setup));

@@ -241,6 +241,7 @@ describe('a replaced or deleted write', () => {
       ['c', 30],
     ] as const)
       few.store('cart', deleted(writer, at), [], true);
+    few.stalled();
     few.date('cart', 1000, { from: 20, by: 0 });
     expect(few.state('cart').seen.map(([actor]) => actor)).toEqual(['b', 'c']);
   });

@@ -56,6 +56,8 @@ export class Replica extends KeyIndex {
   /** How many writers an entry has at present ([VER-5], [VER-27]). */
   writersMax: number;
   readonly #second: () => number;
+  /** The sightings that were news in this visit. The node's absence before it has not aged them ([DEL-2]). */
+  #heard = new WeakSet<Sighting>();
   #open = false;
   /** Counts the openings of the storage. */
   epoch = 0;
@@ -150,10 +152,15 @@ export class Replica extends KeyIndex {
       return confirm && write === undefined ? this.apply(key, before, [], strict) : write;
     }
     const serial = this.serials?.serialAfter(key, before, merged.seen, seen);
-    if (before === undefined)
-      return this.apply(key, withSerial({ ...compacted(merged), ...role }, serial), live, strict);
-    const own = before.live === merged.live ? before.live : merged.live.map((version) => ownOf(before, version));
-    return this.apply(key, withSerial({ seen: merged.seen, live: own, ...role }, serial), live, strict);
+    const own = before === undefined ? compacted(merged) : withOwnVersions(before, merged);
+    const known = new Set(before?.seen);
+    for (const sighting of own.seen) if (!known.has(sighting)) this.#heard.add(sighting);
+    return this.apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);
+  }
+
+  /** The node has stood still. The room may have run on meanwhile, which ages all that the node has heard. */
+  stalled(): void {
+    this.#heard = new WeakSet();
   }
 
   /** Removes the `suspects` that were replaced or deleted so long ago that only the reaped set knows it ([REAP-2]). */
@@ -256,14 +263,22 @@ export class Replica extends KeyIndex {
     this.out.mark('forgotten');
   }
 
-  /** Corrects the seconds at which writes were seen. Undated ones and those after `from` become `now`; all others move by `by`. */
+  /**
+   * Corrects the seconds at which writes were seen. Undated ones become `now`. After a long jump, so do those after `from` and the news
+   * of this visit. All others move by `by`.
+   */
   date(key: string, now: number, { from, by } = { from: Number.POSITIVE_INFINITY, by: 0 }): number | undefined {
     const before = this.entryOf(key);
-    const dated = ([actor, at, spans]: Sighting): Sighting => [
-      actor,
-      at === UNDATED || at > from ? Math.max(at, now) : Math.max(at, Math.min(at + by, now)),
-      spans,
-    ];
+    const dated = (sighting: Sighting): Sighting => {
+      const [actor, at, spans] = sighting;
+      const isHeard = this.#heard.has(sighting);
+      const isLater = at === UNDATED || at > from || (isHeard && Number.isFinite(from));
+      const date = Math.max(at, isLater ? now : Math.min(at + by, now));
+      if (date === at) return sighting;
+      const moved: Sighting = [actor, date, spans];
+      if (isHeard) this.#heard.add(moved);
+      return moved;
+    };
     const seen = before?.seen.map(dated);
     if (!before || !seen?.some(([, at], place) => at !== before.seen[place]?.[1])) return undefined;
     return this.apply(key, this.#withinWriterLimit(key, { ...before, seen }), [], false);
@@ -338,8 +353,12 @@ export class Replica extends KeyIndex {
 }
 
 /** A known version stays the same object. A new one is kept without its value. */
-const ownOf = (before: Entry, version: VersionMetadata): VersionMetadata =>
-  versionAt(before.live, version.dot) === version ? version : metadataOf(version);
+function withOwnVersions(before: Entry, merged: KeyState): KeyState {
+  if (before.live === merged.live) return merged;
+  const own = (version: VersionMetadata) =>
+    versionAt(before.live, version.dot) === version ? version : metadataOf(version);
+  return { seen: merged.seen, live: merged.live.map(own) };
+}
 
 /** Bytes that a version takes in a message beside its value, at most. */
 const metadataBytes = 64;
