@@ -65,8 +65,8 @@ export const versions: readonly Mutant[] = [
   {
     name: 'deleted keys are left out of the Merkle trees',
     file: 'replica/key-index.ts',
-    find: '!entry.heldOnly ? textOf(entry)',
-    replace: '!entry.heldOnly && entry.live.length > 0 ? textOf(entry)',
+    find: 'const isInTree = ({ hintFor, heldOnly }: Entry): boolean =>',
+    replace: 'const isInTree = ({ hintFor, heldOnly, live }: Entry): boolean => live.length > 0 &&',
   },
   {
     name: 'a writer has one name for all its lives',

@@ -131,6 +131,20 @@ describe('a comparison', () => {
     expect(after.some(({ at }) => at - Math.max(...found) < 2000)).toBe(true);
   });
 
+  test('[AE-15] costs equal owners one digest, and sends the roots if it differs', () => {
+    const cluster = new Cluster(3, { partitions: 256 });
+    for (const key of keys) cluster.put(cluster.host(0), key, key, { w: 3 });
+    cluster.settle();
+    cluster.wait(5000);
+    const since = cluster.world.now;
+    const roots = () => new Set(cluster.sends('compare', since).map(({ message }) => message.roots.length));
+    cluster.wait(20_000);
+    expect(roots()).toEqual(new Set([0]));
+    cluster.wipe(cluster.host(1));
+    cluster.settle();
+    expect(roots()).toContain(256);
+  });
+
   test('[AE-3] asks for at most 64 keys and 4 MiB at a time', () => {
     const cluster = new Cluster(3, { partitions: 1 });
     // The owner with the smaller id begins to compare. It lacks all keys, and asks for them.

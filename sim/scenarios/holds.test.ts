@@ -241,6 +241,48 @@ describe('a node that holds a prefix', () => {
   });
 });
 
+test('[PREFIX-12] a put reaches each holder at once by one message, and by the other owners if the first is frozen', () => {
+  const cluster = new Cluster(6);
+  const watchers = new Map(cluster.hosts.map((host) => [host, holder(cluster, host).until('live')]));
+  const { first, third, spare } = cluster.roles(key);
+  const pushes = (since: number) =>
+    cluster.sends('prefix-changed', since).filter(({ message }) => message.states.length > 0);
+  // A tick may send the keys that wait at any moment, so not each put shows it.
+  const counts = ['a', 'b', 'c', 'd', 'e'].map((value) => {
+    cluster.wait(1130);
+    const since = cluster.world.now;
+    replace(cluster, third, key, value);
+    for (const watcher of watchers.values()) watcher.shows([`${key}=${value}`], 100);
+    return pushes(since).length;
+  });
+  expect(Math.min(...counts)).toBe(3);
+  cluster.wait(1000);
+  const read = cluster.get(third, key);
+  cluster.freeze(first);
+  cluster.put(third, key, 'rum', read);
+  watchers.get(spare)?.shows([`${key}=rum`], 600);
+});
+
+test('[PREFIX-13] a holder on slow links does not compare with a dozen peers one after the other', () => {
+  const cluster = new Cluster(12);
+  fill(cluster, 40);
+  for (const host of cluster.hosts) holder(cluster, host).until('live').close();
+  const [host, ...others] = cluster.hosts as [Host, ...Host[]];
+  for (const [at, other] of others.entries()) {
+    meet(cluster, other);
+    cluster.put(other, `todo/${at}`, 'jam');
+  }
+  meet(cluster, host);
+  for (const other of others) {
+    cluster.world.start(other);
+    for (const peer of others) if (peer !== other) cluster.cut([other], [peer], 'wall');
+    cluster.world.network.slow(other.id, host.id, 200);
+  }
+  const watcher = holder(cluster, host);
+  const jams = () => watcher.items.filter((item) => item.includes('jam')).length;
+  cluster.until(() => jams() === others.length, 'the edits of all peers', 3500);
+});
+
 test('[HOLD-8] a new holder gets each value once, and catches up without the keys that were deleted earlier', () => {
   const cluster = new Cluster(5);
   const [writer, host] = [cluster.host(0), cluster.host(4)];

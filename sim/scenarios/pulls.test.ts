@@ -168,6 +168,8 @@ test('[AE-13] [HOLD-8] a new owner that holds a prefix gets its values once, and
   const early = 4 * PAGES_ASKED;
   expect(pagedKeys(cluster, newcomer, since).length).toBeLessThanOrEqual(early + 1);
   expect(valuesIn(trafficOf(cluster, since))).toBeLessThanOrEqual(120 + early);
+  const pushed = cluster.sends('prefix-changed', since).filter(({ from }) => from === newcomer.id);
+  expect(valuesIn(pushed.map(({ message }) => message))).toBe(0);
   expect([...newcomer.disk.keys()]).toHaveLength(121);
   expect(singleCopies(cluster, since)).toEqual([]);
 });

@@ -113,7 +113,7 @@ export function sizeOf(message: Message): number {
     case 'history':
       return 40 + 80 * message.events.length;
     case 'compare':
-      return 40 + 20 * message.roots.length;
+      return 40 + 20 * message.roots.length + 2 * (message.brief?.partitions.length ?? 0);
     default:
       return 60;
   }

@@ -289,8 +289,10 @@ export class Vocabulary {
       case 'absence-vote':
         return `${message.agrees ? 'no, nor have I heard of' : 'yes, I have heard of'} ${this.node(message.node)}`;
       case 'compare':
+        if (message.brief) return `compare: a digest of ${many(message.brief.partitions.length, 'root')}`;
         return `compare: roots of ${many(message.roots.length, 'partition')}`;
       case 'compared': {
+        if (message.wantsRoots) return 'send me the roots';
         const differ = message.differ.map(({ partition }) => partition).join(' ');
         return differ === '' ? 'equal' : `differ in partition ${differ}`;
       }

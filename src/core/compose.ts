@@ -141,13 +141,18 @@ export function compose(options: NodeOptions) {
     knowsPages,
     merge: (key, state) => {
       writer.hears(key, state.seen);
-      return answers.merge(key, state);
+      const hasOtherNews = replica.uncommitted(key) !== undefined;
+      const write = answers.merge(key, state);
+      if (!hasOtherNews) feeds.came(key, 'fetched');
+      return write;
     },
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
     completeHolds: () => holds.complete(),
   });
-  const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls);
+  const knowsDigests = (peer: NodeId) =>
+    peers.directLinks.knows(peer, 'rootDigests') && peers.detector.via(peer) === undefined;
+  const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls, knowsDigests);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);
   const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
@@ -219,7 +224,7 @@ export function compose(options: NodeOptions) {
       writer.hears(key, state.seen);
       const merge = () => (heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state));
       const write = unsynced.inheriting(key, state.seen, syncedBy, merge);
-      feeds.inherited(key);
+      feeds.came(key, 'inherited');
       return write;
     }),
     scrub: new Scrub(env, replica, values),

@@ -36,7 +36,7 @@ export interface Sources {
     readonly isOpen: boolean;
     readonly size: number;
     place(key: string): { readonly partition: Partition };
-    readonly forest: { root(partition: Partition): string; partitions(): readonly Partition[] };
+    readonly forest: { has(partition: Partition): boolean; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
   };
   readonly holds: { prefixOf(key: string): string | undefined; isHandedOver(): boolean };
@@ -334,6 +334,6 @@ export class Environment {
   #mayHold(node: NodeId, partition: Partition): boolean {
     const { membership, replica } = this.#sources;
     if (node !== this.self) return membership.partitionHolders.mayHold(node, partition);
-    return this.isReading || replica.forest.root(partition) !== '';
+    return this.isReading || replica.forest.has(partition);
   }
 }

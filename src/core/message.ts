@@ -284,6 +284,8 @@ export type Relayed =
       /** As in `status`. Two nodes compare only if both have forgotten the same ([DEL-2]). */
       readonly uptime: number;
       readonly roots: readonly (readonly [Partition, string])[];
+      /** In place of the roots, which are mostly equal: their partitions, and one digest of them all ([AE-15]). */
+      readonly brief?: { readonly partitions: readonly Partition[]; readonly digest: string };
       /** Whether the sender may drop its copies. Then the answer waits until all that is equal is durable. */
       readonly strict: boolean;
       /** The partitions of which the sender may lack something. */
@@ -294,7 +296,9 @@ export type Relayed =
       readonly id: number;
       /** Sent if the two nodes cannot compare yet: the receiver tries again. */
       readonly uptime?: number;
-      /** The same for the responder. */
+      /** The answer to a `brief` whose digest differs: the receiver sends the roots. */
+      readonly wantsRoots?: true;
+      /** As `partial` of `compare`, for the responder. */
       readonly partial?: readonly Partition[];
       /** The 16 branch hashes of each partition that differs. Partitions left out are equal. */
       readonly differ: readonly { readonly partition: Partition; readonly branches: readonly string[] }[];

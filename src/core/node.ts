@@ -109,10 +109,9 @@ export class RingNode {
         return this.#parts.presence.setOwn(input.own);
       case 'hidden':
         membership.announce(input.hidden);
-        this.#parts.unsynced.mayEnd();
-        return;
+        return this.#reactions.mayEnd();
       case 'wake':
-        if (input.isLast) this.#parts.unsynced.mayEnd();
+        if (input.isLast) this.#reactions.mayEnd();
         return this.#reactions.wallIs(input.wall);
       default:
         input satisfies never;

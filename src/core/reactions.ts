@@ -416,6 +416,12 @@ export class Reactions {
     for (const peer of env.reached()) if (partners.has(peer)) sync.due(peer);
   }
 
+  /** The page may be frozen or closed without another step. */
+  mayEnd(): void {
+    this.#parts.unsynced.mayEnd();
+    this.#parts.subscriptions.flush();
+  }
+
   noteAlive(): void {
     this.#parts.noteAlive();
   }

@@ -212,8 +212,13 @@ function answerAbout(message: Message, key: string | undefined): Message | undef
 function treePartOf(message: Message): TreePart | undefined {
   switch (message.type) {
     case 'compare':
-      return { level: 'partitions', partition: undefined, numbers: message.roots.map(([partition]) => partition) };
+      return {
+        level: 'partitions',
+        partition: undefined,
+        numbers: [...(message.brief?.partitions ?? message.roots.map(([partition]) => partition))],
+      };
     case 'compared':
+      if (message.wantsRoots) return undefined;
       return { level: 'partitions', partition: undefined, numbers: message.differ.map(({ partition }) => partition) };
     case 'descend':
       return { level: 'branches', partition: message.partition, numbers: [...message.branches] };

@@ -325,6 +325,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       id: counter,
       uptime: ms,
       roots: fc.array(fc.tuple(partition, hash), { maxLength: 30 }),
+      brief: fc.record({ partitions, digest: hash }),
       strict: fc.boolean(),
       partial: partitions,
     },
@@ -333,6 +334,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   compared: fc.record(
     {
       type: type('compared'),
+      wantsRoots: fc.constant(true as const),
       id: counter,
       uptime: ms,
       differ: fc.array(fc.record({ partition, branches: fc.array(hash, { minLength: 16, maxLength: 16 }) }), {

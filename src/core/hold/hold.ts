@@ -14,7 +14,7 @@ import type { Feed } from '../prefix/feed.ts';
 import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
 import type { PrefixWatches } from '../prefix/prefix-watches.ts';
-import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
+import type { ReplicaFeed, ReplicaFeeds } from '../prefix/replica-feeds.ts';
 import { hasValue, missingValues, type Origin, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
@@ -25,7 +25,7 @@ import type { Refills } from './refills.ts';
 export interface HoldParts {
   readonly env: Environment;
   readonly replica: Replica;
-  readonly feeds: Pick<ReplicaFeeds, 'open' | 'fetched'>;
+  readonly feeds: Pick<ReplicaFeeds, 'open' | 'came'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
   /** Merges a state into the replica, which owes it to no other node. Returns the write that stores it, if any. */
@@ -35,7 +35,7 @@ export interface HoldParts {
 export class Hold implements ReplicaSink {
   readonly kind = 'replica';
   readonly #parts: HoldParts;
-  readonly #feed: Feed;
+  readonly #feed: ReplicaFeed;
   readonly #watch: PrefixWatch;
   readonly #views = new Set<HeldView>();
   /** By write, the states that the views get if the disk refuses it. */
@@ -129,7 +129,7 @@ export class Hold implements ReplicaSink {
     if (missing.length > 0) return missing;
     const hasOtherNews = replica.uncommitted(key) !== undefined;
     const write = merge(key, partOf(told, told.live.filter(hasValue)));
-    if (origin === 'fetched' && write !== undefined && !hasOtherNews) feeds.fetched(key);
+    if (origin === 'fetched' && write !== undefined && !hasOtherNews) feeds.came(key, 'fetched');
     if (write === undefined || !this.isViewed) return [];
     const states = this.#unsaved.get(write) ?? [];
     states.push([key, withValuesOf(told, replica.atHand(key))]);

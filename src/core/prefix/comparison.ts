@@ -12,13 +12,16 @@ import type { Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { BucketRange, PrefixQuery } from '../prefix-messages.ts';
 import type { Feed } from './feed.ts';
-import { joined, rangeOf, rangesFrom, split } from './ranges.ts';
+import { BUCKETS, joined, rangeOf, rangesFrom, split } from './ranges.ts';
 
 /** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
 export type Method = 'plain' | 'exact' | 'listing';
 
 /** The states of so many keys take about as many bytes as the checksums of a split, and save a round trip. */
 const FEW_KEYS = 3;
+
+/** A search in more ranges finds so many keys that no second source should list them too. */
+const FEW_RANGES = 256;
 
 export class Comparison {
   /** The partitions that it compares. The source owns or holds them. Empty if it lists the source's hints and extras. */
@@ -28,6 +31,7 @@ export class Comparison {
   #toSum: readonly BucketRange[] = [];
   #toLoad: readonly BucketRange[] = [];
   #toList: readonly BucketRange[] = [];
+  #isLarge = false;
 
   private constructor(buckets: Feed['buckets'], partitions: readonly Partition[], method: Method) {
     this.#buckets = buckets;
@@ -54,6 +58,11 @@ export class Comparison {
     return comparison;
   }
 
+  /** Whether it is known to cost more than a few small messages. */
+  get isCostly(): boolean {
+    return this.#isLarge || this.#toLoad.length > 0;
+  }
+
   /** Undefined when the comparison is over. */
   get query(): PrefixQuery | undefined {
     if (this.#toLoad.length > 0) return { kind: 'list', ranges: this.#toLoad, brief: false };
@@ -70,6 +79,7 @@ export class Comparison {
       this.#summed(checksums);
       return [];
     }
+    this.#isLarge ||= next < BUCKETS;
     if (query.brief) this.#toList = rangesFrom(query.ranges, next);
     else this.#toLoad = rangesFrom(query.ranges, next);
     if (this.partitions.length === 0) return [];
@@ -89,6 +99,7 @@ export class Comparison {
       else if (theirs === 0 || range[1] - range[0] === 1 || this.#hasFewKeys(range)) toList.push(range);
       else toSum.push(...split(range));
     }
+    this.#isLarge ||= toSum.length > FEW_RANGES;
     this.#toSum = toSum;
     this.#toLoad = joined(toLoad);
     this.#toList = joined(toList);

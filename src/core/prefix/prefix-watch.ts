@@ -24,6 +24,9 @@ import { Source } from './source.ts';
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
 const EXAMINE_AGAIN_MS = 60_000;
 
+/** In ms. For so long, a source waits for its turn behind any comparison. */
+const TURN_MS = 1000;
+
 /** The pages of one source that may be on their way to the disk. Otherwise a slow disk would let them pile up in memory. */
 const UNSAVED_PAGES = 4;
 
@@ -233,16 +236,24 @@ export class PrefixWatch {
     source.isSynced = true;
   }
 
-  /** A partition is compared with one source at a time. So only the first one sends its values, and the others are found equal. */
+  /**
+   * A partition is compared with one source at a time. So only the first one sends its values, and the others are found equal. But each
+   * phone may have edits of its own, so a source that has waited for a while waits only for costly comparisons ([PREFIX-13]).
+   */
   #nextComparison(source: Source): Comparison | undefined {
     const { buckets } = this.#sink;
     if (source.due.size > 0) {
       const method = this.#methodFor(source);
       if (method !== 'listing' && this.#differenceTo(source) === 0) source.due.clear();
-      const inTime = [...this.#sources.values()].filter(({ isLate }) => !isLate);
-      const taken = new Set(inTime.flatMap(({ comparison }) => comparison?.partitions ?? []));
+      const { now } = this.#env;
+      const isPatient = now - (source.waitsSince ?? now) < TURN_MS;
+      const ahead = [...this.#sources.values()].filter(
+        ({ isLate, comparison, unsaved }) => !isLate && (isPatient || comparison?.isCostly || unsaved.size > 0),
+      );
+      const taken = new Set(ahead.flatMap(({ comparison }) => comparison?.partitions ?? []));
       const free = [...source.due].filter((partition) => !taken.has(partition));
       for (const partition of free) source.due.delete(partition);
+      source.waitsSince = source.due.size > 0 ? (source.waitsSince ?? now) : undefined;
       if (free.length > 0) return Comparison.ofCovered(buckets, free, this.#partitions, method);
     }
     const { foreign } = source;

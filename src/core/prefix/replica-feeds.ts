@@ -19,9 +19,19 @@ import type { Feed, FeedListener, Feeds } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
 import { hasValue } from './sink.ts';
 
-/** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
-const INDEXED_COST = 1 / 4;
-const SKIPPED_COST = 1 / 64;
+/** So many keys are listed for the cost of one key of other sliced work. */
+const LISTED_AT_ONCE = 32;
+
+export interface ReplicaFeed extends Feed {
+  /** Whether the buckets have all keys. They have their checksums only when the feed is ready. */
+  readonly isListed: boolean;
+}
+
+/**
+ * `fetched`: by a hold or a pull. If this node pushed these, a new tab would send the whole prefix back ([HOLD-8]).
+ * `inherited`: from a closed tab. No owner may have the key, so this node pushes it even if it only holds it.
+ */
+type EntryOrigin = 'fetched' | 'inherited';
 
 interface Index {
   readonly prefix: string;
@@ -29,6 +39,7 @@ interface Index {
   /** Whether the node held the prefix when the listeners were last told. */
   isHeld: boolean;
   buckets: Buckets;
+  isListed: boolean;
   isReady: boolean;
 }
 
@@ -43,10 +54,8 @@ export class ReplicaFeeds implements Feeds {
   readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly #isComplete: (partition: Partition) => boolean;
   readonly #indexes = new Map<string, Index>();
-  /** The entries on their way to the disk that a hold has fetched. */
-  readonly #fetched = new WeakSet<Entry>();
-  /** The entries that have come from a closed tab. */
-  readonly #inherited = new WeakSet<Entry>();
+  /** Where the entries on their way to the disk have come from, if that decides whether they are pushed. */
+  readonly #origins = new WeakMap<Entry, EntryOrigin>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
@@ -65,12 +74,15 @@ export class ReplicaFeeds implements Feeds {
     this.#isComplete = isComplete;
   }
 
-  open(prefix: string, listener: FeedListener): Feed {
+  open(prefix: string, listener: FeedListener): ReplicaFeed {
     const index = this.#indexes.get(prefix) ?? this.#newIndex(prefix);
     index.listeners.add(listener);
     return {
       get buckets() {
         return index.buckets;
+      },
+      get isListed() {
+        return index.isListed;
       },
       get isReady() {
         return index.isReady;
@@ -85,7 +97,14 @@ export class ReplicaFeeds implements Feeds {
   }
 
   #newIndex(prefix: string): Index {
-    const index: Index = { prefix, listeners: new Set(), isHeld: false, buckets: new Buckets(), isReady: false };
+    const index: Index = {
+      prefix,
+      listeners: new Set(),
+      isHeld: false,
+      buckets: new Buckets(),
+      isListed: false,
+      isReady: false,
+    };
     this.#indexes.set(prefix, index);
     this.#fill(index);
     return index;
@@ -106,6 +125,7 @@ export class ReplicaFeeds implements Feeds {
   reopened(): void {
     for (const index of this.#indexes.values()) {
       index.buckets = new Buckets();
+      index.isListed = false;
       index.isReady = false;
       tell(index);
       this.#fill(index);
@@ -119,15 +139,24 @@ export class ReplicaFeeds implements Feeds {
     });
   }
 
+  /** A list can show the keys before they have their checksums, which take far longer. */
   *#indexAll(index: Index): SlicedWork {
-    let cost = 0;
+    const isClosed = (): boolean => index !== this.#indexes.get(index.prefix);
+    const keys: string[] = [];
+    let count = 0;
     for (const [key, { bucket }] of this.#replica.keys()) {
-      if (index !== this.#indexes.get(index.prefix)) return;
-      const isOfPrefix = key.startsWith(index.prefix);
-      if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key), bucket);
-      cost += isOfPrefix ? INDEXED_COST : SKIPPED_COST;
-      if (cost < 1) continue;
-      cost = 0;
+      if (isClosed()) return;
+      if (key.startsWith(index.prefix) && this.#replica.storedEntry(key)) {
+        keys.push(key);
+        index.buckets.list(key, bucket);
+      }
+      if (++count % LISTED_AT_ONCE === 0) yield;
+    }
+    index.isListed = true;
+    tell(index);
+    for (const key of keys) {
+      if (isClosed()) return;
+      index.buckets.set(key, this.#replica.storedEntry(key), this.#replica.place(key).bucket);
       yield;
     }
     index.isReady = true;
@@ -135,20 +164,15 @@ export class ReplicaFeeds implements Feeds {
     tell(index);
   }
 
-  /** A hold has fetched the key's present entry. If this node pushed it, a new holder would send the whole prefix back ([HOLD-8]). */
-  fetched(key: string): void {
+  /** Notes where the key's present entry has come from. */
+  came(key: string, origin: EntryOrigin): void {
     const entry = this.#replica.entryOf(key);
-    if (entry) this.#fetched.add(entry);
-  }
-
-  /** The key's present entry has come from a closed tab. No owner may have it, so this node pushes it even if it only holds it. */
-  inherited(key: string): void {
-    const entry = this.#replica.entryOf(key);
-    if (entry) this.#inherited.add(entry);
+    if (entry && this.#replica.uncommitted(key) !== undefined) this.#origins.set(entry, origin);
   }
 
   #isPushed(entry: Entry | undefined): boolean {
-    return entry === undefined || this.#inherited.has(entry) || !(entry.heldOnly || this.#fetched.has(entry));
+    const origin = entry && this.#origins.get(entry);
+    return origin === undefined ? !entry?.heldOnly : origin === 'inherited';
   }
 
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */
@@ -166,7 +190,7 @@ export class ReplicaFeeds implements Feeds {
       }
       if (keys.length + held.length > 0) tell(index, keys, held);
     }
-    for (const { after } of changes) if (after) this.#fetched.delete(after);
+    for (const { after } of changes) if (after) this.#origins.delete(after);
   }
 
   /** Tells the listeners if the ring, what this node lacks of it, or what it holds, has changed. */

@@ -45,6 +45,8 @@ export class Source {
   due = new Set<Partition>();
   foreign: readonly BucketRange[] = [];
   comparison: Comparison | undefined;
+  /** Since when due partitions have waited for comparisons with other sources. */
+  waitsSince: number | undefined;
   readonly questions: KeyQuestions;
   /** The writes under way that store its answers. */
   readonly unsaved = new Set<number>();

@@ -40,6 +40,8 @@ interface Subscriber {
   since: number | undefined;
   /** The keys that have changed and are not sent yet, the oldest first. */
   readonly changed: Set<string>;
+  /** Whether these keys go as soon as they can. Otherwise other nodes bring them sooner, and they wait for the next tick ([PREFIX-12]). */
+  isDue: boolean;
   /** Whether a renewal waits for its answer. */
   isAsking: boolean;
   /** The summary that was sent last. */
@@ -110,6 +112,7 @@ export class Subscriptions {
       until: 0,
       since: undefined,
       changed: new Set(),
+      isDue: false,
       isAsking: false,
       told: undefined,
       unconfirmed: undefined,
@@ -185,10 +188,20 @@ export class Subscriptions {
       // The feed loads its keys again. The subscriber has to compare all of them afterwards.
       subscriber.since = undefined;
       subscriber.changed.clear();
+      subscriber.isDue = false;
       subscriber.isAsking = true;
     }
     if (subscriber.since !== undefined) for (const key of keys) subscriber.changed.add(key);
+    subscriber.isDue ||= subscriber.changed.size > 0 && keys.some((key) => !this.#hasSoonerSource(subscriber, key));
     this.#push(subscriber);
+  }
+
+  /** All owners commit a put at about the same time. A watcher that is one of them has the key from its own disk, any other from the first. */
+  #hasSoonerSource({ node, topic }: Subscriber, key: string): boolean {
+    const env = this.#env;
+    if (topic.isShared || node === env.self) return false;
+    const owners = env.preferenceOf(key).primaries.filter((owner) => env.isUsable(owner));
+    return owners.includes(env.self) && (owners.includes(node) || owners[0] !== env.self);
   }
 
   #confirmed(subscriber: Subscriber, seq: number): void {
@@ -204,7 +217,7 @@ export class Subscriptions {
     const { feed } = topic;
     const summary = feed.isReady ? feed.summary() : undefined;
     const isNews = summary !== undefined && (subscriber.since === undefined || differs(summary, subscriber.told));
-    if (changed.size === 0 && !subscriber.isAsking && !isNews) return;
+    if (!subscriber.isDue && !subscriber.isAsking && !isNews) return;
     const seq = this.#env.calls.nextId();
     if (summary) subscriber.since ??= seq;
     const page = new Page(feed, this.#env.limits);
@@ -217,6 +230,7 @@ export class Subscriptions {
     const last = changed.size === 0 && summary && { summary };
     const since = subscriber.since !== undefined && { since: subscriber.since };
     if (last) subscriber.told = summary;
+    subscriber.isDue = changed.size > 0;
     subscriber.isAsking = false;
     subscriber.unconfirmed = 'reading';
     page.read((states) => {
@@ -235,7 +249,17 @@ export class Subscriptions {
     );
   }
 
-  /** Ends leases that are over, and repeats pages that are not confirmed. */
+  /** Sends the keys that have waited. */
+  flush(): void {
+    for (const { subscribers } of this.#topics) {
+      for (const subscriber of subscribers) {
+        subscriber.isDue = subscriber.changed.size > 0;
+        if (subscriber.isDue) this.#push(subscriber);
+      }
+    }
+  }
+
+  /** Ends leases that are over, repeats pages that are not confirmed, and sends the keys that have waited. */
   tick(): void {
     const { now } = this.#env;
     for (const topic of this.#topics) {
@@ -246,6 +270,7 @@ export class Subscriptions {
       const isUnused = topic.subscribers.size === 0 && now - topic.usedAt >= LINGER_MS;
       if (isUnused || (topic.isShared && !this.#isMember)) this.#close(topic);
     }
+    this.flush();
   }
 
   #repeat({ node, unconfirmed }: Subscriber): void {

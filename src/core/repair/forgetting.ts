@@ -117,6 +117,8 @@ export class Forgetting {
     }
     this.#replica.oldest = oldest;
     yield* this.#reap(oldest);
+    // Comparisons wait for this work. Otherwise the first one would hash all keys in one step ([OVR-5]).
+    yield* this.#replica.forest.hashAll();
   }
 
   /** The reaped set takes the records of all keys before any key forgets: otherwise each slice would write its shards again. */

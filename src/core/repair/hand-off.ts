@@ -301,7 +301,7 @@ export class HandOff {
     return partitionsOf(ring, peer).filter((partition) => {
       if (this.#env.owns(partition)) return begins;
       // Also what the peer had already: its storage may have lost some of it since.
-      return this.#replica.forest.root(partition) !== '' && this.#dropping !== partition;
+      return this.#replica.forest.has(partition) && this.#dropping !== partition;
     });
   }
 
@@ -314,7 +314,7 @@ export class HandOff {
   }
 
   #isUncovered(peer: NodeId, partition: Partition): boolean {
-    if (this.#replica.forest.root(partition) === '' || this.#dropping === partition) return false;
+    if (!this.#replica.forest.has(partition) || this.#dropping === partition) return false;
     return this.#covered.get(peer)?.get(partition) !== this.#replica.revision(partition);
   }
 

@@ -103,8 +103,7 @@ export class Pulls {
   }
 
   #isNew(partition: Partition): boolean {
-    if (this.#replica.forest.root(partition) !== '' || this.#tried.has(partition) || this.isUnderWay(partition))
-      return false;
+    if (this.#replica.forest.has(partition) || this.#tried.has(partition) || this.isUnderWay(partition)) return false;
     // If the partition is whole, the peer's keys are most likely puts that are on their way here.
     return this.#env.owns(partition) && !this.#handOff.isWhole(partition);
   }
@@ -192,7 +191,7 @@ export class Pulls {
     const env = this.#env;
     // A partition that this node gives away is new again if it comes back.
     for (const partition of this.#tried) if (!env.owns(partition)) this.#tried.delete(partition);
-    const empty = partitionsOf(env.ring, env.self).filter((partition) => this.#replica.forest.root(partition) === '');
+    const empty = partitionsOf(env.ring, env.self).filter((partition) => !this.#replica.forest.has(partition));
     for (const peer of withManyKeys) {
       const isAtPeer = (partition: Partition): boolean =>
         env.preference(partition).primaries.includes(peer) || env.holders(partition).includes(peer);

@@ -61,22 +61,25 @@ export class SyncAnswers {
     }
   }
 
-  #compare(from: NodeId, { id, roots, strict, partial = [] }: MessageOf<'compare'>): void {
+  #compare(from: NodeId, { id, roots: told, brief, strict, partial = [] }: MessageOf<'compare'>): void {
     const env = this.#env;
-    if (this.#replica.isOpen && !this.#forgetting.catchUp()) {
+    const { forest, isOpen } = this.#replica;
+    if (isOpen && !this.#forgetting.catchUp()) {
       env.out.send(from, { type: 'compared', id, uptime: env.uptime, differ: [], foreign: [] });
       return;
     }
+    if (brief && !(isOpen && brief.digest === forest.digest(brief.partitions)))
+      return env.out.send(from, { type: 'compared', id, wantsRoots: true, differ: [], foreign: [] });
+    const roots = brief ? forest.roots(brief.partitions) : told;
     this.#handOff.doubts(partial);
     this.#pulls.offered(
       from,
       roots.flatMap(([partition, root]) => (root === '' ? [] : [partition])),
     );
-    const { forest } = this.#replica;
     const differ: { partition: Partition; branches: readonly string[] }[] = [];
     const foreign: Partition[] = [];
     for (const [partition, root] of roots) {
-      if (!this.#env.owns(partition) || !this.#replica.isOpen) foreign.push(partition);
+      if (!this.#env.owns(partition) || !isOpen) foreign.push(partition);
       // The peer asks again for a foreign partition, and sends nothing of it meanwhile.
       else if (this.#pulls.isUnderWay(partition)) foreign.push(partition);
       else if (root === forest.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));

@@ -44,6 +44,9 @@ import { WindowedSender } from './windowed-sender.ts';
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
 const SIDE_BY_SIDE = 48;
 
+/** So many roots cost less than the round trip after a digest that differs ([AE-15]). */
+const FEW_ROOTS = 16;
+
 export class Sync implements CallOwner {
   readonly #env: Environment;
   readonly #replica: Replica;
@@ -52,6 +55,7 @@ export class Sync implements CallOwner {
   readonly #refusing: RefusingPeers;
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
+  readonly #knowsDigests: (peer: NodeId) => boolean;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -69,6 +73,7 @@ export class Sync implements CallOwner {
     refusing: RefusingPeers,
     forgetting: Forgetting,
     pulls: Pulls,
+    knowsDigests: (peer: NodeId) => boolean,
   ) {
     this.#env = env;
     this.#replica = replica;
@@ -77,6 +82,7 @@ export class Sync implements CallOwner {
     this.#refusing = refusing;
     this.#forgetting = forgetting;
     this.#pulls = pulls;
+    this.#knowsDigests = knowsDigests;
   }
 
   /** Compares with a peer as soon as that is possible. */
@@ -139,7 +145,7 @@ export class Sync implements CallOwner {
   }
 
   #begin(peer: NodeId): void {
-    const { now, out, calls } = this.#env;
+    const { now, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.isUsable(peer) || !this.#replica.isOpen) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
     this.#due.delete(peer);
@@ -150,13 +156,22 @@ export class Sync implements CallOwner {
     const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, heardAt: now });
     this.rounds += 1;
     this.#sessions.set(peer, session);
-    const roots = partitions.map((partition) => [partition, this.#replica.forest.root(partition)] as const);
+    const isLikelyEqual = toHandOver.size === 0 && !this.#busyRounds.has(peer);
+    this.#sendRoots(session, isLikelyEqual && partitions.length > FEW_ROOTS && this.#knowsDigests(peer));
+  }
+
+  #sendRoots(session: Comparison, isBrief: boolean): void {
+    const { id, peer, revisions, toHandOver } = session;
+    session.isBrief = isBrief;
+    const { forest } = this.#replica;
+    const partitions = [...revisions.keys()];
     const strict = toHandOver.size > 0;
-    out.send(peer, {
+    this.#env.out.send(peer, {
       type: 'compare',
-      id: session.id,
+      id,
       uptime: this.#env.uptime,
-      roots,
+      roots: isBrief ? [] : forest.roots(partitions),
+      ...(isBrief && { brief: { partitions, digest: forest.digest(partitions) } }),
       strict,
       ...this.#handOff.partial(partitions),
     });
@@ -186,7 +201,8 @@ export class Sync implements CallOwner {
     else this.#listed(session, message);
   }
 
-  #compared(session: Comparison, { differ, foreign, partial = [], uptime }: MessageOf<'compared'>): void {
+  #compared(session: Comparison, { differ, foreign, partial = [], uptime, wantsRoots }: MessageOf<'compared'>): void {
+    if (wantsRoots) return session.isBrief ? this.#sendRoots(session, false) : undefined;
     if (uptime !== undefined) {
       this.#close(session.peer);
       this.#due.set(session.peer, this.#env.now + this.#env.times.syncAgain);

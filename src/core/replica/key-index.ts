@@ -101,7 +101,10 @@ export class KeyIndex {
   /** Adds an entry of the storage that was opened. */
   load(key: string, entry: Entry): void {
     this.#set(key, entry);
-    this.#plant(key, entry);
+    const indexed = this.#index.get(key);
+    if (indexed === undefined || entry.heldOnly) return;
+    if (isInTree(entry)) this.forest.setLater(indexed.partition, key, indexed);
+    this.#revise(indexed.partition);
   }
 
   /**
@@ -329,16 +332,20 @@ export class KeyIndex {
     const underWay = this.#pending.get(key)?.slice(1);
     const isBeingRemoved = underWay?.some((state) => isGivenUp(state.entry));
     this.#updateForest(key, isBeingRemoved ? undefined : entry);
-    if (entry?.heldOnly) return;
-    const { partition } = this.place(key);
+    if (!entry?.heldOnly) this.#revise(this.place(key).partition);
+  }
+
+  #revise(partition: Partition): void {
     this.#revisions.set(partition, this.revision(partition) + 1);
   }
 
   #updateForest(key: string, entry: Entry | undefined): void {
     const { partition, leaf } = this.place(key);
-    this.forest.set(partition, leaf, key, entry?.hintFor.length === 0 && !entry.heldOnly ? textOf(entry) : undefined);
+    this.forest.set(partition, leaf, key, entry && isInTree(entry) ? textOf(entry) : undefined);
   }
 }
+
+const isInTree = ({ hintFor, heldOnly }: Entry): boolean => hintFor.length === 0 && !heldOnly;
 
 const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length === 0 || entry?.heldOnly === true;
 

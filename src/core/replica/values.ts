@@ -28,7 +28,8 @@ export class ValueCache {
   get(key: string, dot: Dot): Uint8Array | undefined {
     const name = ValueCache.#name(key, dot);
     const cached = this.#cached.get(name);
-    if (cached === undefined) return undefined;
+    // The order matters only for an eviction, and keeping it takes longer than the lookup.
+    if (cached === undefined || this.#bytes < this.#limit / 2) return cached?.bytes;
     this.#cached.delete(name);
     this.#cached.set(name, cached);
     return cached.bytes;
