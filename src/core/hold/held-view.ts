@@ -4,9 +4,9 @@
  */
 import type { Environment } from '../environment.ts';
 import type { Told } from '../message.ts';
+import type { Feed } from '../prefix/feed.ts';
 import type { PrefixView, ViewListener, ViewStatus } from '../prefix/prefix-clients.ts';
 import { allBuckets } from '../prefix/ranges.ts';
-import type { ReplicaFeed } from '../prefix/replica-feeds.ts';
 import { ShownKeys } from '../prefix/shown-keys.ts';
 import { hasValue, withValuesOf } from '../prefix/sink.ts';
 import type { PrefixStatus } from '../prefix-messages.ts';
@@ -16,7 +16,7 @@ import { type KeyState, partOf, type Version } from '../version/state.ts';
 
 /** What a view needs of its hold. */
 export interface ViewedHold {
-  readonly feed: ReplicaFeed;
+  readonly feed: Feed;
   status(): PrefixStatus;
   later(work: () => void): void;
   began(): void;
@@ -76,12 +76,12 @@ export class HeldView implements PrefixView {
 
   /** These keys have changed on disk. With none, only the feed or the status may have. */
   update(keys: readonly string[] = []): void {
-    const { buckets, isListed } = this.#hold.feed;
+    const { buckets, isReady } = this.#hold.feed;
     for (const key of keys) this.#toRead.add(key);
-    if (isListed && !this.#hasListed)
+    if (isReady && !this.#hasListed)
       for (const bucket of buckets.usedIn(allBuckets)) for (const key of buckets.keysIn(bucket)) this.#toRead.add(key);
-    this.#hasListed = isListed;
-    if (isListed && this.#toRead.size > 0 && this.#reading === 0 && !this.#isPaused) this.#readPage();
+    this.#hasListed = isReady;
+    if (isReady && this.#toRead.size > 0 && this.#reading === 0 && !this.#isPaused) this.#readPage();
     else this.#report();
   }
 

@@ -14,7 +14,7 @@ import type { Feed } from '../prefix/feed.ts';
 import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
 import type { PrefixWatches } from '../prefix/prefix-watches.ts';
-import type { ReplicaFeed, ReplicaFeeds } from '../prefix/replica-feeds.ts';
+import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
 import { hasValue, missingValues, type Origin, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
@@ -35,7 +35,7 @@ export interface HoldParts {
 export class Hold implements ReplicaSink {
   readonly kind = 'replica';
   readonly #parts: HoldParts;
-  readonly #feed: ReplicaFeed;
+  readonly #feed: Feed;
   readonly #watch: PrefixWatch;
   readonly #views = new Set<HeldView>();
   /** By write, the states that the views get if the disk refuses it. */

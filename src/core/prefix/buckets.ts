@@ -73,12 +73,6 @@ export class Buckets {
   /** By bucket, the hashes of each key. */
   readonly #hashes = new Map<number, Map<string, Hashes>>();
 
-  /** Adds a key that counts for no checksum until it is `set`. */
-  list(key: string, bucket: number): void {
-    const hashes = this.#hashes.get(bucket) ?? new Map<string, Hashes>();
-    if (!hashes.has(key)) this.#hashes.set(bucket, hashes.set(key, noHashes));
-  }
-
   /** Without a state, the key is removed. */
   set(key: string, state: KeyContext | undefined, bucket = bucketOf(key)): void {
     const hashes = this.#hashes.get(bucket) ?? new Map<string, Hashes>();

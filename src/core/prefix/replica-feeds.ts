@@ -19,13 +19,9 @@ import type { Feed, FeedListener, Feeds } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
 import { hasValue } from './sink.ts';
 
-/** So many keys are listed for the cost of one key of other sliced work. */
-const LISTED_AT_ONCE = 32;
-
-export interface ReplicaFeed extends Feed {
-  /** Whether the buckets have all keys. They have their checksums only when the feed is ready. */
-  readonly isListed: boolean;
-}
+/** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
+const INDEXED_COST = 1 / 4;
+const SKIPPED_COST = 1 / 64;
 
 /**
  * `fetched`: by a hold or a pull. If this node pushed these, a new tab would send the whole prefix back ([HOLD-8]).
@@ -39,7 +35,6 @@ interface Index {
   /** Whether the node held the prefix when the listeners were last told. */
   isHeld: boolean;
   buckets: Buckets;
-  isListed: boolean;
   isReady: boolean;
 }
 
@@ -74,15 +69,12 @@ export class ReplicaFeeds implements Feeds {
     this.#isComplete = isComplete;
   }
 
-  open(prefix: string, listener: FeedListener): ReplicaFeed {
+  open(prefix: string, listener: FeedListener): Feed {
     const index = this.#indexes.get(prefix) ?? this.#newIndex(prefix);
     index.listeners.add(listener);
     return {
       get buckets() {
         return index.buckets;
-      },
-      get isListed() {
-        return index.isListed;
       },
       get isReady() {
         return index.isReady;
@@ -97,14 +89,7 @@ export class ReplicaFeeds implements Feeds {
   }
 
   #newIndex(prefix: string): Index {
-    const index: Index = {
-      prefix,
-      listeners: new Set(),
-      isHeld: false,
-      buckets: new Buckets(),
-      isListed: false,
-      isReady: false,
-    };
+    const index: Index = { prefix, listeners: new Set(), isHeld: false, buckets: new Buckets(), isReady: false };
     this.#indexes.set(prefix, index);
     this.#fill(index);
     return index;
@@ -125,7 +110,6 @@ export class ReplicaFeeds implements Feeds {
   reopened(): void {
     for (const index of this.#indexes.values()) {
       index.buckets = new Buckets();
-      index.isListed = false;
       index.isReady = false;
       tell(index);
       this.#fill(index);
@@ -139,24 +123,15 @@ export class ReplicaFeeds implements Feeds {
     });
   }
 
-  /** A list can show the keys before they have their checksums, which take far longer. */
   *#indexAll(index: Index): SlicedWork {
-    const isClosed = (): boolean => index !== this.#indexes.get(index.prefix);
-    const keys: string[] = [];
-    let count = 0;
+    let cost = 0;
     for (const [key, { bucket }] of this.#replica.keys()) {
-      if (isClosed()) return;
-      if (key.startsWith(index.prefix) && this.#replica.storedEntry(key)) {
-        keys.push(key);
-        index.buckets.list(key, bucket);
-      }
-      if (++count % LISTED_AT_ONCE === 0) yield;
-    }
-    index.isListed = true;
-    tell(index);
-    for (const key of keys) {
-      if (isClosed()) return;
-      index.buckets.set(key, this.#replica.storedEntry(key), this.#replica.place(key).bucket);
+      if (index !== this.#indexes.get(index.prefix)) return;
+      const isOfPrefix = key.startsWith(index.prefix);
+      if (isOfPrefix) index.buckets.set(key, this.#replica.storedEntry(key), bucket);
+      cost += isOfPrefix ? INDEXED_COST : SKIPPED_COST;
+      if (cost < 1) continue;
+      cost = 0;
       yield;
     }
     index.isReady = true;

@@ -68,9 +68,10 @@ export class SyncAnswers {
       env.out.send(from, { type: 'compared', id, uptime: env.uptime, differ: [], foreign: [] });
       return;
     }
-    if (brief && !(isOpen && brief.digest === forest.digest(brief.partitions)))
+    if (brief && isOpen && brief.digest !== forest.digest(brief.partitions))
       return env.out.send(from, { type: 'compared', id, wantsRoots: true, differ: [], foreign: [] });
-    const roots = brief ? forest.roots(brief.partitions) : told;
+    // A node that is still loading answers that all partitions are foreign, whatever their roots.
+    const roots = brief?.partitions.map((each) => [each, isOpen ? forest.root(each) : ''] as const) ?? told;
     this.#handOff.doubts(partial);
     this.#pulls.offered(
       from,
