@@ -105,8 +105,8 @@ export const writers: readonly Mutant[] = [
   {
     name: 'collection: a merge takes the steps of one copy of a disk',
     file: '../collection/share.ts',
-    find: '[...one.steps, ...other.steps]',
-    replace: 'further.steps',
+    find: 'shares.flatMap((share) => share.steps)',
+    replace: 'furthest.steps',
     test: 'src/collection/page-loads.test.ts',
   },
   {

@@ -3,14 +3,14 @@
  *
  *   "counters": [[name, foldedUntil, folded, [[first stamp, time, sum], …]], …],
  *   "steps": [[index of the counter, of the share, settledUntil, settled, [[opening, pause, duration, sum], …]], …],
- *   "gaps": [[index of the counter, of the share, [[pause, duration], …], [the steps in the gaps, as above]], …]
+ *   "gaps": [[index of the counter, of the share, settled, [[pause, duration], …], [the steps in the gaps, as above]], …]
  *
- * `opening` is the editor's name without its device. `pause` is the time in ms since the one before it in its list began. The first pause
- * counts from `settledUntil` in `steps`, and from 0 in `gaps`.
+ * `opening` is the editor's name without its device. `pause` is the time in ms since the previous step or gap began. The first pause
+ * counts from `settledUntil` in `steps`, and from 0 in `gaps`. In `steps`, `settled` includes the steps in gaps, so that it adds up without them.
  */
 import * as v from '../schema/valibot.ts';
 import { type Counter, mergeCounters } from './counter.ts';
-import { type Gap, type Share, type Step, shareOf, wholeShare } from './share.ts';
+import { type Gap, type Share, type Step, shareOf, sumOf, wholeShare } from './share.ts';
 import { deviceOf, editorName, openingOf, stampIn, stampPattern, stampText } from './stamp.ts';
 
 export const stampSchema = v.pipe(v.string(), v.regex(stampPattern));
@@ -27,7 +27,7 @@ const shareSchema = v.strictTuple([stampSchema, timeSchema, sumSchema]);
 const stepSchema = v.strictTuple([v.string(), timeSchema, timeSchema, sumSchema]);
 const stepsSchema = v.strictTuple([v.number(), v.number(), timeSchema, sumSchema, v.array(stepSchema)]);
 const gapSchema = v.strictTuple([timeSchema, timeSchema]);
-const gapsSchema = v.strictTuple([v.number(), v.number(), v.array(gapSchema), v.array(stepSchema)]);
+const gapsSchema = v.strictTuple([v.number(), v.number(), sumSchema, v.array(gapSchema), v.array(stepSchema)]);
 export const countersSchema = v.object({
   counters: v.optional(v.array(v.strictTuple([v.string(), timeSchema, sumSchema, v.array(shareSchema)]))),
   steps: v.optional(v.array(stepsSchema)),
@@ -51,11 +51,11 @@ export function storedCounters(counters: ReadonlyMap<string, Counter>): StoredCo
         ofCounter,
         ofShare,
         settledUntil,
-        settled,
+        sumOf(inGaps, settled),
         storedSteps(share.steps.slice(inGaps.length), settledUntil),
       ]);
       if (share.gaps.length + inGaps.length > 0)
-        gaps.push([ofCounter, ofShare, storedGaps(share.gaps), storedSteps(inGaps, 0)]);
+        gaps.push([ofCounter, ofShare, settled, storedGaps(share.gaps), storedSteps(inGaps, 0)]);
     }
   }
   return {
@@ -78,7 +78,7 @@ const storedSteps = (steps: readonly Step[], since: number): StoredStep[] =>
     return [openingOf(first.editor), pause, time - first.time, sum];
   });
 
-const storedGaps = (gaps: readonly Gap[]): StoredGaps[2] =>
+const storedGaps = (gaps: readonly Gap[]): StoredGaps[3] =>
   gaps.map(([after, before], at) => [after - (gaps[at - 1]?.[0] ?? 0), before - after]);
 
 export function countersIn({
@@ -104,8 +104,8 @@ function shareIn(whole: Step, stored: StoredSteps | undefined, ofGaps: StoredGap
   const { first } = whole;
   const device = deviceOf(first.editor);
   if (stored === undefined || device === undefined) return wholeShare(whole);
-  const [, , settledUntil, settled, recent] = stored;
-  const [, , gaps = [], inGaps = []] = ofGaps ?? [];
+  const [, , settledUntil, withGaps, recent] = stored;
+  const [, , settled = withGaps, gaps = [], inGaps = []] = ofGaps ?? [];
   const steps = [...stepsIn(inGaps, device, 0), ...stepsIn(recent, device, settledUntil)];
   const share = shareOf({ first, settledUntil, settled, gaps: gapsIn(gaps), steps });
   return share.time === whole.time && share.sum === whole.sum ? share : wholeShare(whole);
@@ -119,7 +119,7 @@ function stepsIn(stored: readonly StoredStep[], device: string, since: number): 
   });
 }
 
-function gapsIn(stored: StoredGaps[2]): Gap[] {
+function gapsIn(stored: StoredGaps[3]): Gap[] {
   let after = 0;
   return stored.map(([pause, duration]) => {
     after += pause;

@@ -3,7 +3,7 @@
  * state of each share. So a put that arrives twice counts once, and a counter grows with devices alone ([COLL-9]).
  */
 import { collectionLimits as limits } from './limits.ts';
-import { mergeByName, mergeShares, type Share, sumOf, wholeShare, withIncrement } from './share.ts';
+import { byName, mergeShares, type Share, sumOf, wholeShare, withIncrement } from './share.ts';
 import { deviceOf, type Stamp } from './stamp.ts';
 
 export interface Counter {
@@ -26,7 +26,7 @@ export function mergeCounters(counters: readonly Counter[]): Counter {
     (one, other) => other.foldedUntil - one.foldedUntil || other.folded - one.folded,
   );
   const all = counters.flatMap(({ shares }) => shares).filter(({ first }) => first.time > foldedUntil);
-  return { foldedUntil, folded, shares: mergeByName(all, mergeShares) };
+  return { foldedUntil, folded, shares: byName(all).map(mergeShares) };
 }
 
 /** `stamp` is later than all shares of the counter. */

@@ -72,7 +72,7 @@ export function timeAfter({ seen, counters }: Item): number {
   return latest + 1;
 }
 
-/** Commutative, associative and idempotent. Changes none of the items. */
+/** Commutative and idempotent, and associative unless copies of a disk have settled apart ([COLL-31]). Changes none of the items. */
 export function mergeItems(items: readonly Item[]): Item {
   const merged = emptyItem();
   for (const { seen } of items) for (const [editor, time] of seen) noteSeen(merged, { editor, time });

@@ -72,6 +72,22 @@ test('[COLL-31] the increments between a backup and its restoration count, howev
   fc.assert(law, { seed: 73, numRuns: 10 });
 });
 
+test('[COLL-31] a step in a gap counts in any order of the siblings, and leaves steps that add up for tabs of 1.1.0', () => {
+  const backup = afterLoads(tabsWith(tea)[0], 3);
+  const replaced = backup.reload().edit(like);
+  const restored = afterLoads(backup.reload(1e9).edit(like), 80);
+  const withoutGaps = (text = '') =>
+    JSON.stringify(JSON.parse(text), (name, value) => (name === 'gaps' ? undefined : value));
+  const [here = '', there = '', older = withoutGaps(here)] = [...restored.texts, ...replaced.texts];
+  for (const siblings of [
+    [here, there, older],
+    [older, there, here],
+  ])
+    expect(readFields(siblings)?.likes).toBe(85);
+  const united = withoutGaps(restored.hear(replaced).edit(patch({ note: 'cold' })).texts[0]);
+  expect(readFields([united, ...replaced.reload(1e12).edit(like).texts])?.likes).toBe(86);
+});
+
 test('[COLL-10] a counter of 1.1.0 counts on, and its steps count once', () => {
   const tab = new Tab(1).putText(recordedSteps);
   tab.now += 1e9;

@@ -5,6 +5,7 @@
  * because a copy of that disk continues the same share: a merge then has the steps of both. A restored backup lacks the steps of one long
  * pause. So the sum leaves out its longest pauses, the *gaps*, and a step that began in one still counts.
  */
+import { compareTexts } from './json.ts';
 import { collectionLimits as limits } from './limits.ts';
 import { compareStamps, type Stamp, stampText } from './stamp.ts';
 
@@ -43,16 +44,17 @@ export function wholeShare(whole: Step): Share {
   return { ...whole, settledUntil: whole.time, settled: whole.sum, gaps: [], steps: [] };
 }
 
-/** Merges those of one name. The result has the oldest first. */
-export function mergeByName<T extends Step>(all: readonly T[], merge: (one: T, other: T) => T): T[] {
-  const merged = new Map<string, T>();
+/** Groups those of one name. The oldest group comes first. */
+export function byName<T extends Step>(all: readonly T[]): Group<T>[] {
+  const groups = new Map<string, Group<T>>();
   for (const each of all) {
     const name = stampText(each.first);
-    const known = merged.get(name);
-    merged.set(name, known ? merge(known, each) : each);
+    groups.set(name, [each, ...(groups.get(name) ?? [])]);
   }
-  return [...merged.values()].sort((one, other) => compareStamps(one.first, other.first));
+  return [...groups.values()].sort(([one], [other]) => compareStamps(one.first, other.first));
 }
+
+type Group<T> = readonly [T, ...T[]];
 
 const laterStep = (one: Step, other: Step): Step => ((one.time - other.time || one.sum - other.sum) >= 0 ? one : other);
 
@@ -63,14 +65,21 @@ const givesWay = (share: Share, other: Share): boolean =>
 const isSettled = ({ settledUntil, gaps }: Share, { first: { time } }: Step): boolean =>
   time <= settledUntil && !gaps.some(([after, before]) => after < time && time < before);
 
-export function mergeShares(one: Share, other: Share): Share {
-  if (givesWay(one, other)) return other;
-  if (givesWay(other, one)) return one;
+/** Of two shares that have settled the same, a tab of 1.1.0 may have written one without its gaps. */
+function furtherShare(one: Share, other: Share): Share {
   const order =
-    one.settledUntil - other.settledUntil || one.settled - other.settled || one.gaps.length - other.gaps.length;
-  const further = order >= 0 ? one : other;
-  const steps = [...one.steps, ...other.steps].filter((step) => !isSettled(further, step));
-  return shareOf({ ...further, steps: mergeByName(steps, laterStep) });
+    one.settledUntil - other.settledUntil ||
+    one.settled - other.settled ||
+    compareTexts(`${one.gaps}`, `${other.gaps}`);
+  return order >= 0 ? one : other;
+}
+
+/** Merges all at once: a step that one share has settled may lie in a gap of a further one. */
+export function mergeShares(all: Group<Share>): Share {
+  const shares = all.filter((share) => !all.some((other) => givesWay(share, other)));
+  const furthest = shares.reduce(furtherShare);
+  const steps = shares.flatMap((share) => share.steps).filter((step) => !isSettled(furthest, step));
+  return shareOf({ ...furthest, steps: byName(steps).map((group) => group.reduce(laterStep)) });
 }
 
 /** `stamp` is later than all steps of the share. A new step settles all but the last `stepsMax`. */

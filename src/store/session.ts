@@ -46,16 +46,13 @@ export class Session {
   saw(key: string, { seen, live }: KeyContext): void {
     const time = this.#now();
     const news = { seen, live: live.map(({ dot }) => ({ dot, time, at: dateOf(seen, dot[0]) ?? 0 })) };
-    const known = this.#seen.get(key);
-    const state = known || live.length > 1 ? this.#recent(merge<SeenVersion>(known ?? nothing, news)) : news;
-    if (known) this.#seen.delete(key);
+    const state = this.#recent(merge<SeenVersion>(this.#seen.get(key) ?? nothing, news));
+    this.#seen.delete(key);
     this.#seen.set(key, withLastWriters(state, limits.writersMax));
-    if (this.#seen.size > this.#limit) this.#forgetOldest();
-  }
-
-  #forgetOldest(): void {
-    const [oldest] = this.#seen.keys();
-    if (oldest !== undefined) this.#seen.delete(oldest);
+    for (const oldest of this.#seen.keys()) {
+      if (this.#seen.size <= this.#limit) return;
+      this.#seen.delete(oldest);
+    }
   }
 
   /**

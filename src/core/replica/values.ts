@@ -28,8 +28,7 @@ export class ValueCache {
   get(key: string, dot: Dot): Uint8Array | undefined {
     const name = ValueCache.#name(key, dot);
     const cached = this.#cached.get(name);
-    // The order matters only for an eviction, and keeping it takes longer than the lookup.
-    if (cached === undefined || this.#bytes < this.#limit / 2) return cached?.bytes;
+    if (cached === undefined) return undefined;
     this.#cached.delete(name);
     this.#cached.set(name, cached);
     return cached.bytes;
