@@ -292,7 +292,7 @@ export class Vocabulary {
         if (message.brief) return `compare: a digest of ${many(message.brief.partitions.length, 'root')}`;
         return `compare: roots of ${many(message.roots.length, 'partition')}`;
       case 'compared': {
-        if (message.wantsRoots) return 'send me the roots';
+        if (message.needsRoots) return 'send me the roots';
         const differ = message.differ.map(({ partition }) => partition).join(' ');
         return differ === '' ? 'equal' : `differ in partition ${differ}`;
       }

@@ -33,6 +33,7 @@ import { ReplicaFeeds } from './prefix/replica-feeds.ts';
 import { SharedFeeds } from './prefix/shared-feeds.ts';
 import { Subscriptions } from './prefix/subscriptions.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
+import type { Feature } from './protocol.ts';
 import { DirectLinks } from './relay/direct-links.ts';
 import { Relay } from './relay/relay.ts';
 import { RelayRole } from './relay/relay-role.ts';
@@ -127,8 +128,9 @@ export function compose(options: NodeOptions) {
     });
   });
   const gets = new Gets(env, writer, loads, budget, replica);
-  const takesPages = (node: NodeId) =>
-    node === env.self || (peers.directLinks.knows(node, 'requestPages') && peers.detector.via(node) === undefined);
+  const knowsDirectly = (peer: NodeId, feature: Feature) =>
+    peers.directLinks.knows(peer, feature) && peers.detector.via(peer) === undefined;
+  const takesPages = (node: NodeId) => node === env.self || knowsDirectly(node, 'requestPages');
   const isReady = (node: NodeId) => takesPages(node) && env.isUsable(node);
   const putPages = new PutPages(env, puts, isReady);
   const getPages = new GetPages(env, gets, writer, replica, isReady);
@@ -136,23 +138,18 @@ export function compose(options: NodeOptions) {
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
   const hints = new Hints(env, replica, sender, refusing);
-  const knowsPages = (peer: NodeId) => peers.directLinks.knows(peer, 'pulls') && peers.detector.via(peer) === undefined;
+  const knowsPages = (peer: NodeId) => knowsDirectly(peer, 'pulls');
   const pulls: Pulls = new Pulls(env, replica, handOff, {
     knowsPages,
     merge: (key, state) => {
       writer.hears(key, state.seen);
-      const hasOtherNews = replica.uncommitted(key) !== undefined;
-      const write = answers.merge(key, state);
-      if (!hasOtherNews) feeds.came(key, 'fetched');
-      return write;
+      return feeds.fetching(key, () => answers.merge(key, state));
     },
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
     completeHolds: () => holds.complete(),
   });
-  const knowsDigests = (peer: NodeId) =>
-    peers.directLinks.knows(peer, 'rootDigests') && peers.detector.via(peer) === undefined;
-  const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls, knowsDigests);
+  const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls);
   const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);
   const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
@@ -224,7 +221,7 @@ export function compose(options: NodeOptions) {
       writer.hears(key, state.seen);
       const merge = () => (heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state));
       const write = unsynced.inheriting(key, state.seen, syncedBy, merge);
-      feeds.came(key, 'inherited');
+      feeds.inherited(key);
       return write;
     }),
     scrub: new Scrub(env, replica, values),

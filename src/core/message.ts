@@ -296,8 +296,8 @@ export type Relayed =
       readonly id: number;
       /** Sent if the two nodes cannot compare yet: the receiver tries again. */
       readonly uptime?: number;
-      /** The answer to a `brief` whose digest differs: the receiver sends the roots. */
-      readonly wantsRoots?: true;
+      /** Answers a `brief`. Only false lets the rest stand for its partitions: an earlier node or relay drops both fields. */
+      readonly needsRoots?: boolean;
       /** As `partial` of `compare`, for the responder. */
       readonly partial?: readonly Partition[];
       /** The 16 branch hashes of each partition that differs. Partitions left out are equal. */

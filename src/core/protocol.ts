@@ -16,8 +16,6 @@ const firstWith = {
   requestPages: 7,
   /** [VER-27] */
   fewWriters: 8,
-  /** [AE-15] */
-  rootDigests: 9,
 } as const;
 
 export type Feature = keyof typeof firstWith;

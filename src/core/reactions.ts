@@ -55,7 +55,7 @@ export class Reactions {
     const { detector, outVoting, lifecycle, uptime } = this.#parts;
     uptime.stalled(ms);
     uptime.resumed(this.#parts.env.now);
-    this.#parts.replica.stalled();
+    if (ms > this.#parts.env.times.day) this.#parts.replica.stalled();
     detector.stalled();
     outVoting.stalled();
     lifecycle.stalled();

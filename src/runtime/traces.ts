@@ -218,7 +218,6 @@ function treePartOf(message: Message): TreePart | undefined {
         numbers: [...(message.brief?.partitions ?? message.roots.map(([partition]) => partition))],
       };
     case 'compared':
-      if (message.wantsRoots) return undefined;
       return { level: 'partitions', partition: undefined, numbers: message.differ.map(({ partition }) => partition) };
     case 'descend':
       return { level: 'branches', partition: message.partition, numbers: [...message.branches] };

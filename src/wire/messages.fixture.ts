@@ -334,7 +334,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   compared: fc.record(
     {
       type: type('compared'),
-      wantsRoots: fc.constant(true as const),
+      needsRoots: fc.boolean(),
       id: counter,
       uptime: ms,
       differ: fc.array(fc.record({ partition, branches: fc.array(hash, { minLength: 16, maxLength: 16 }) }), {

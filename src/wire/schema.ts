@@ -215,7 +215,7 @@ const direct = {
   compared: message('compared', {
     id,
     uptime: v.exactOptional(uptime),
-    wantsRoots: v.exactOptional(v.literal(true)),
+    needsRoots: v.exactOptional(v.boolean()),
     partial: v.exactOptional(partitions),
     differ: listOf(v.object({ partition, branches: listOf(hash, 16) }), limits.partitionsMax),
     foreign: partitions,

@@ -19,7 +19,7 @@
  *       Checkpoints name the regulars, which an earlier node ignores.
  *       Values and presence may be longer by a nonce and a tag, in sealed rooms, which no earlier node can enter.
  *       Nodes name their zones, and confirm unsynced keys. An earlier owner gets such a key once more, and its ack confirms it
- *   9   a comparison begins with one digest of its roots. An earlier node gets the roots at once
+ *   9   a comparison begins with one digest of its roots. An earlier node or relay drops it, and the roots follow
  */
 import type { Protocols } from '../core/protocol.ts';
 
@@ -35,5 +35,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   6: 'b41f2eee3459fb67',
   7: '84b77df1576d8224',
   8: '46e99666b037c82f',
-  9: '68f1b0bb102ffac6',
+  9: 'd1142a4432ae4816',
 };

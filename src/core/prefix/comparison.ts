@@ -20,7 +20,7 @@ export type Method = 'plain' | 'exact' | 'listing';
 /** The states of so many keys take about as many bytes as the checksums of a split, and save a round trip. */
 const FEW_KEYS = 3;
 
-/** A search in more ranges finds so many keys that no second source should list them too. */
+/** A search in more ranges than this finds many keys, which no second source should list too. */
 const FEW_RANGES = 256;
 
 export class Comparison {

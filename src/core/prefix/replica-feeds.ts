@@ -139,8 +139,19 @@ export class ReplicaFeeds implements Feeds {
     tell(index);
   }
 
-  /** Notes where the key's present entry has come from. */
-  came(key: string, origin: EntryOrigin): void {
+  /** `merge` merges a fetched state, and returns its write. If other news of the key is under way, the entry is pushed all the same. */
+  fetching(key: string, merge: () => number | undefined): number | undefined {
+    const hasOtherNews = this.#replica.uncommitted(key) !== undefined;
+    const write = merge();
+    if (!hasOtherNews) this.#came(key, 'fetched');
+    return write;
+  }
+
+  inherited(key: string): void {
+    this.#came(key, 'inherited');
+  }
+
+  #came(key: string, origin: EntryOrigin): void {
     const entry = this.#replica.entryOf(key);
     if (entry && this.#replica.uncommitted(key) !== undefined) this.#origins.set(entry, origin);
   }

@@ -139,6 +139,7 @@ export class Source {
   restart(): void {
     this.isSynced = false;
     this.comparison = undefined;
+    this.waitsSince = undefined;
     this.#call = undefined;
     this.compareAgain();
   }

@@ -196,7 +196,7 @@ export class Subscriptions {
     this.#push(subscriber);
   }
 
-  /** All owners commit a put at about the same time. A watcher that is one of them has the key from its own disk, any other from the first. */
+  /** A watcher that owns the key gets a put at the same time as this node. Other watchers get it from the first owner. */
   #hasSoonerSource({ node, topic }: Subscriber, key: string): boolean {
     const env = this.#env;
     if (topic.isShared || node === env.self) return false;

@@ -39,8 +39,8 @@ export interface Comparison {
   readonly peer: NodeId;
   /** The revision of each partition when its root was sent. A partition is taken out when this node gains or loses it. */
   readonly revisions: Map<Partition, number>;
-  /** Whether this node has sent only a digest of the roots so far. */
-  isBrief?: boolean;
+  /** Whether this node has sent only a digest of the roots. */
+  readonly isBrief: boolean;
   /** The partitions that this node did not own at the beginning. */
   readonly toHandOver: ReadonlySet<Partition>;
   readonly differ: { readonly partition: Partition; readonly branches: readonly string[] }[];
@@ -60,7 +60,7 @@ export interface Comparison {
   heardAt: number;
 }
 
-type Beginning = Pick<Comparison, 'id' | 'peer' | 'revisions' | 'toHandOver' | 'heardAt'>;
+type Beginning = Pick<Comparison, 'id' | 'peer' | 'revisions' | 'toHandOver' | 'isBrief' | 'heardAt'>;
 
 export const newComparison = (beginning: Beginning): Comparison => ({
   ...beginning,

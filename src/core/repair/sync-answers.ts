@@ -69,7 +69,7 @@ export class SyncAnswers {
       return;
     }
     if (brief && isOpen && brief.digest !== forest.digest(brief.partitions))
-      return env.out.send(from, { type: 'compared', id, wantsRoots: true, differ: [], foreign: [] });
+      return env.out.send(from, { type: 'compared', id, needsRoots: true, differ: [], foreign: [] });
     // A node that is still loading answers that all partitions are foreign, whatever their roots.
     const roots = brief?.partitions.map((each) => [each, isOpen ? forest.root(each) : ''] as const) ?? told;
     this.#handOff.doubts(partial);
@@ -94,7 +94,11 @@ export class SyncAnswers {
     const isRelaxed = roots.some(([partition]) => this.#env.owns(partition) && !this.#replica.isDurable(partition));
     const write = strict && isRelaxed ? this.#replica.flush() : undefined;
     const partialHere = this.#handOff.partial(roots.map(([partition]) => partition).filter((each) => env.owns(each)));
-    this.#env.out.send(from, { type: 'compared', id, differ, foreign, ...partialHere }, write);
+    this.#env.out.send(
+      from,
+      { type: 'compared', id, differ, foreign, ...partialHere, ...(brief && { needsRoots: false }) },
+      write,
+    );
   }
 
   #descend(from: NodeId, { id, partition, branches }: MessageOf<'descend'>): void {

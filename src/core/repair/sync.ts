@@ -44,7 +44,7 @@ import { WindowedSender } from './windowed-sender.ts';
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
 const SIDE_BY_SIDE = 48;
 
-/** So many roots cost less than the round trip after a digest that differs ([AE-15]). */
+/** Up to this many roots cost less than the round trip after a digest that differs ([AE-15]). */
 const FEW_ROOTS = 16;
 
 export class Sync implements CallOwner {
@@ -55,7 +55,6 @@ export class Sync implements CallOwner {
   readonly #refusing: RefusingPeers;
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
-  readonly #knowsDigests: (peer: NodeId) => boolean;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -73,7 +72,6 @@ export class Sync implements CallOwner {
     refusing: RefusingPeers,
     forgetting: Forgetting,
     pulls: Pulls,
-    knowsDigests: (peer: NodeId) => boolean,
   ) {
     this.#env = env;
     this.#replica = replica;
@@ -82,7 +80,6 @@ export class Sync implements CallOwner {
     this.#refusing = refusing;
     this.#forgetting = forgetting;
     this.#pulls = pulls;
-    this.#knowsDigests = knowsDigests;
   }
 
   /** Compares with a peer as soon as that is possible. */
@@ -144,8 +141,9 @@ export class Sync implements CallOwner {
     this.#sessions.delete(peer);
   }
 
-  #begin(peer: NodeId): void {
-    const { now, calls } = this.#env;
+  /** `isLikelyEqual`: the comparison may begin with a digest of the roots. */
+  #begin(peer: NodeId, isLikelyEqual = !this.#busyRounds.has(peer)): void {
+    const { now, out, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.isUsable(peer) || !this.#replica.isOpen) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
     this.#due.delete(peer);
@@ -153,22 +151,15 @@ export class Sync implements CallOwner {
     if (partitions.length === 0) return;
     const revisions = new Map(partitions.map((partition) => [partition, this.#replica.revision(partition)]));
     const toHandOver = new Set(partitions.filter((partition) => this.#handsOver(partition)));
-    const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, heardAt: now });
+    const strict = toHandOver.size > 0;
+    const isBrief = isLikelyEqual && !strict && partitions.length > FEW_ROOTS;
+    const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, isBrief, heardAt: now });
     this.rounds += 1;
     this.#sessions.set(peer, session);
-    const isLikelyEqual = toHandOver.size === 0 && !this.#busyRounds.has(peer);
-    this.#sendRoots(session, isLikelyEqual && partitions.length > FEW_ROOTS && this.#knowsDigests(peer));
-  }
-
-  #sendRoots(session: Comparison, isBrief: boolean): void {
-    const { id, peer, revisions, toHandOver } = session;
-    session.isBrief = isBrief;
     const { forest } = this.#replica;
-    const partitions = [...revisions.keys()];
-    const strict = toHandOver.size > 0;
-    this.#env.out.send(peer, {
+    out.send(peer, {
       type: 'compare',
-      id,
+      id: session.id,
       uptime: this.#env.uptime,
       roots: isBrief ? [] : forest.roots(partitions),
       ...(isBrief && { brief: { partitions, digest: forest.digest(partitions) } }),
@@ -183,12 +174,17 @@ export class Sync implements CallOwner {
   }
 
   /** If a peer is silent, its session is dropped, and begun again later. */
-  #dropIfSilent({ peer, heardAt }: Comparison): void {
+  #dropIfSilent(session: Comparison): void {
     const { now, times, out } = this.#env;
-    if (now < heardAt + patienceFor(this.bytesWith(peer), times)) return;
-    this.#close(peer);
-    this.#due.set(peer, now);
+    if (now < session.heardAt + patienceFor(this.bytesWith(session.peer), times)) return;
+    this.#putOff(session, 0);
     out.mark('sync-interrupted');
+  }
+
+  /** Drops the session. The next one is due after so many ms. */
+  #putOff({ peer }: Comparison, ms: number): void {
+    this.#close(peer);
+    this.#due.set(peer, this.#env.now + ms);
   }
 
   /** The peer's answers to a comparison. */
@@ -201,12 +197,11 @@ export class Sync implements CallOwner {
     else this.#listed(session, message);
   }
 
-  #compared(session: Comparison, { differ, foreign, partial = [], uptime, wantsRoots }: MessageOf<'compared'>): void {
-    if (wantsRoots) return session.isBrief ? this.#sendRoots(session, false) : undefined;
-    if (uptime !== undefined) {
-      this.#close(session.peer);
-      this.#due.set(session.peer, this.#env.now + this.#env.times.syncAgain);
-      return;
+  #compared(session: Comparison, { differ, foreign, partial = [], uptime, needsRoots }: MessageOf<'compared'>): void {
+    if (uptime !== undefined) return this.#putOff(session, this.#env.times.syncAgain);
+    if (session.isBrief && needsRoots !== false) {
+      this.#putOff(session, 0);
+      return this.#begin(session.peer, false);
     }
     session.partial = new Set(partial);
     this.#handOff.doubts(partial);

@@ -106,17 +106,18 @@ export class ReplicaAnswers {
 
   /** Merges a state of a page as a plain copy. Returns the write that stores it, if any. */
   merge(key: string, state: KeyState<Version>, isStrict = mustBeStrict(this.#env.options)): number | undefined {
-    const before = this.#replica.entryOf(key);
-    const write = this.#replica.store(key, state, [], isStrict);
-    if (this.#replica.entryOf(key) !== before) this.notify(key);
-    return write;
+    return this.#notifying(key, () => this.#replica.store(key, state, [], isStrict));
   }
 
   /** As `merge`, for a key of a held prefix. If this node does not own it, it owes it to no other node. */
   hold(key: string, state: KeyState<Version>): number | undefined {
     if (this.#env.owns(this.#env.partitionOf(key))) return this.merge(key, state);
+    return this.#notifying(key, () => this.#replica.hold(key, state, mustBeStrict(this.#env.options)));
+  }
+
+  #notifying(key: string, change: () => number | undefined): number | undefined {
     const before = this.#replica.entryOf(key);
-    const write = this.#replica.hold(key, state, mustBeStrict(this.#env.options));
+    const write = change();
     if (this.#replica.entryOf(key) !== before) this.notify(key);
     return write;
   }

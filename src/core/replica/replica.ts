@@ -56,7 +56,7 @@ export class Replica extends KeyIndex {
   /** How many writers an entry has at present ([VER-5], [VER-27]). */
   writersMax: number;
   readonly #second: () => number;
-  /** The sightings that were news in this visit. The node's absence before it has not aged them ([DEL-2]). */
+  /** The sightings merged since the node started, or stood still for long. The absence before that has not aged them ([DEL-2]). */
   #heard = new WeakSet<Sighting>();
   #open = false;
   /** Counts the openings of the storage. */
@@ -158,7 +158,7 @@ export class Replica extends KeyIndex {
     return this.apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);
   }
 
-  /** The node has stood still. The room may have run on meanwhile, which ages all that the node has heard. */
+  /** The node has stood still for long. If the room has run on meanwhile, all sightings have aged. */
   stalled(): void {
     this.#heard = new WeakSet();
   }
@@ -264,8 +264,8 @@ export class Replica extends KeyIndex {
   }
 
   /**
-   * Corrects the seconds at which writes were seen. Undated ones become `now`. After a long jump, so do those after `from` and the news
-   * of this visit. All others move by `by`.
+   * Corrects the seconds at which writes were seen. Undated ones become `now`. After a long jump, so do those after `from` and those
+   * in `#heard`. All others move by `by`.
    */
   date(key: string, now: number, { from, by } = { from: Number.POSITIVE_INFINITY, by: 0 }): number | undefined {
     const before = this.entryOf(key);
