@@ -1,11 +1,9 @@
 /** Ids of nodes, stores and zones: 12 characters `a-z2-7`, 60 bits. */
 import type { NodeId } from '../core/ids.ts';
 import { md5Of } from '../core/utf8.ts';
+import { lettersOf } from '../core/version/writer-name.ts';
 
-const alphabet = 'abcdefghijklmnopqrstuvwxyz234567';
-
-const idOf = (bytes: Uint8Array): string =>
-  Array.from(bytes.subarray(0, 12), (byte) => alphabet.charAt(byte & 31)).join('');
+const idOf = (bytes: Uint8Array): string => lettersOf(bytes.subarray(0, 12));
 
 /** No two are ever the same. */
 export const randomId = (): string => idOf(crypto.getRandomValues(new Uint8Array(12)));

@@ -28,7 +28,7 @@ import { earlierEntry } from './stored-legacy.ts';
 /** By place: the names in `meta`, and the records of each key. */
 export const storedSchemas = {
   meta: {
-    storeId: v.pipe(v.string(), v.regex(/^[a-z2-7]{12}$/)),
+    storeId: nodeId,
     epoch: counter,
     history,
     alive: v.object({
