@@ -4,6 +4,7 @@ import { defaultTimes } from '../../src/core/config.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { day, deleted, erase, keysOf, ownersRemember, remembers, short } from './forgetting.fixture.ts';
+import { holder } from './prefix.fixture.ts';
 
 describe('the time of the room', () => {
   test('[DEL-3] goes on for a node that is away while others run', () => {
@@ -75,6 +76,26 @@ describe('the time of the room', () => {
     cluster.heal();
     cluster.wait(day);
     expect([staying, away].map((host) => remembers(host))).toEqual([true, true]);
+  });
+
+  test('[DEL-2] reaches a holder with the deletion of a tab whose disk does not have the new dates yet', () => {
+    const cluster = new Cluster(1, short({ replication: { n: 1, r: 1, w: 1 }, times: { reapMemory: 7 * day } }));
+    const older = cluster.host(0);
+    holder(cluster, older).until('live');
+    cluster.wait(5 * day);
+    const younger = cluster.world.addHost();
+    cluster.isolate(younger, 'wall');
+    cluster.world.start(younger);
+    cluster.until(() => younger.joined, 'it to found a room of its own');
+    holder(cluster, younger);
+    const keys = keysOf(20).map((key) => `todo/${key}`);
+    for (const key of keys) cluster.put(younger, key, undefined, cluster.put(younger, key, 'apple'));
+    younger.disk.latency = 1000;
+    cluster.heal();
+    cluster.until(() => keys.every((key) => remembers(older, key)), 'the holder to have the deletions');
+    cluster.crash(younger);
+    cluster.wait(4 * day);
+    expect(keys.filter((key) => !remembers(older, key))).toEqual([]);
   });
 
   /** A tab has founded a room of its own beside one of five days, and has deleted the cart. */

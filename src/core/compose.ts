@@ -143,7 +143,7 @@ export function compose(options: NodeOptions) {
     knowsPages,
     merge: (key, state) => {
       writer.hears(key, state.seen);
-      return feeds.fetching(key, () => answers.merge(key, state));
+      return feeds.merging(key, 'fetched', () => answers.merge(key, state));
     },
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
@@ -220,9 +220,7 @@ export function compose(options: NodeOptions) {
     inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, syncedBy, ...state }) => {
       writer.hears(key, state.seen);
       const merge = () => (heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state));
-      const write = unsynced.inheriting(key, state.seen, syncedBy, merge);
-      feeds.inherited(key);
-      return write;
+      return feeds.merging(key, 'inherited', () => unsynced.inheriting(key, state.seen, syncedBy, merge));
     }),
     scrub: new Scrub(env, replica, values),
   };

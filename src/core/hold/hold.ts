@@ -25,7 +25,7 @@ import type { Refills } from './refills.ts';
 export interface HoldParts {
   readonly env: Environment;
   readonly replica: Replica;
-  readonly feeds: Pick<ReplicaFeeds, 'open' | 'fetching'>;
+  readonly feeds: Pick<ReplicaFeeds, 'open' | 'merging'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
   /** Merges a state into the replica, which owes it to no other node. Returns the write that stores it, if any. */
@@ -127,8 +127,7 @@ export class Hold implements ReplicaSink {
     const told = replica.withoutReaped(key, heard);
     const missing = missingValues(replica.state(key), told);
     if (missing.length > 0) return missing;
-    const store = () => merge(key, partOf(told, told.live.filter(hasValue)));
-    const write = origin === 'fetched' ? feeds.fetching(key, store) : store();
+    const write = feeds.merging(key, origin, () => merge(key, partOf(told, told.live.filter(hasValue))));
     if (write === undefined || !this.isViewed) return [];
     const states = this.#unsaved.get(write) ?? [];
     states.push([key, withValuesOf(told, replica.atHand(key))]);

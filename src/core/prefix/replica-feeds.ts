@@ -13,11 +13,12 @@ import type { ValueReader } from '../replica/value-reader.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Entry } from '../storage.ts';
-import { lacks, nothing, type Version } from '../version/state.ts';
+import { dateOf } from '../version/seen.ts';
+import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
 import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
-import { hasValue } from './sink.ts';
+import { hasValue, type Origin } from './sink.ts';
 
 /** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
 const INDEXED_COST = 1 / 4;
@@ -27,7 +28,7 @@ const SKIPPED_COST = 1 / 64;
  * `fetched`: by a hold or a pull. If this node pushed these, a new tab would send the whole prefix back ([HOLD-8]).
  * `inherited`: from a closed tab. No owner may have the key, so this node pushes it even if it only holds it.
  */
-type EntryOrigin = 'fetched' | 'inherited';
+type EntryOrigin = Origin | 'inherited' | undefined;
 
 interface Index {
   readonly prefix: string;
@@ -79,12 +80,23 @@ export class ReplicaFeeds implements Feeds {
       get isReady() {
         return index.isReady;
       },
-      state: (key) => this.#replica.storedEntry(key) ?? nothing,
+      state: (key) => this.#stateOf(key),
       read: (key, versions, then) => this.#read(key, versions, then),
       summary: () => this.#summaryOf(index),
       close: () => {
         if (index.listeners.delete(listener) && index.listeners.size === 0) this.#indexes.delete(prefix);
       },
+    };
+  }
+
+  /** The state on disk, with the dates in memory. A watcher would keep dates that this node is just correcting ([DEL-2]). */
+  #stateOf(key: string): KeyState {
+    const stored = this.#replica.storedEntry(key) ?? nothing;
+    const { seen } = this.#replica.state(key);
+    if (seen === stored.seen) return stored;
+    return {
+      live: stored.live,
+      seen: stored.seen.map(([writer, at, spans]) => [writer, dateOf(seen, writer) ?? at, spans]),
     };
   }
 
@@ -139,26 +151,18 @@ export class ReplicaFeeds implements Feeds {
     tell(index);
   }
 
-  /** `merge` merges a fetched state, and returns its write. If other news of the key is under way, the entry is pushed all the same. */
-  fetching(key: string, merge: () => number | undefined): number | undefined {
-    const hasOtherNews = this.#replica.uncommitted(key) !== undefined;
+  /** `merge` merges a state of this origin, and returns its write. A fetched state is pushed if other news of the key is under way. */
+  merging(key: string, origin: EntryOrigin, merge: () => number | undefined): number | undefined {
+    const isNoted = origin === 'inherited' || this.#replica.uncommitted(key) === undefined;
     const write = merge();
-    if (!hasOtherNews) this.#came(key, 'fetched');
-    return write;
-  }
-
-  inherited(key: string): void {
-    this.#came(key, 'inherited');
-  }
-
-  #came(key: string, origin: EntryOrigin): void {
     const entry = this.#replica.entryOf(key);
-    if (entry && this.#replica.uncommitted(key) !== undefined) this.#origins.set(entry, origin);
+    if (isNoted && entry && write !== undefined) this.#origins.set(entry, origin);
+    return write;
   }
 
   #isPushed(entry: Entry | undefined): boolean {
     const origin = entry && this.#origins.get(entry);
-    return origin === undefined ? !entry?.heldOnly : origin === 'inherited';
+    return origin === 'inherited' || (origin !== 'fetched' && !entry?.heldOnly);
   }
 
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */

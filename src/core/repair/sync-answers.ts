@@ -8,6 +8,7 @@ import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Listed, MessageOf } from '../message.ts';
 import { withoutRuns } from '../replica/listed-runs.ts';
+import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf, type Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
 import { firstOf } from '../sorted.ts';
@@ -68,10 +69,10 @@ export class SyncAnswers {
       env.out.send(from, { type: 'compared', id, uptime: env.uptime, differ: [], foreign: [] });
       return;
     }
-    if (brief && isOpen && brief.digest !== forest.digest(brief.partitions))
-      return env.out.send(from, { type: 'compared', id, needsRoots: true, differ: [], foreign: [] });
     // A node that is still loading answers that all partitions are foreign, whatever their roots.
     const roots = brief?.partitions.map((each) => [each, isOpen ? forest.root(each) : ''] as const) ?? told;
+    if (brief && isOpen && brief.digest !== digestOfRoots(roots))
+      return env.out.send(from, { type: 'compared', id, needsRoots: true, differ: [], foreign: [] });
     this.#handOff.doubts(partial);
     this.#pulls.offered(
       from,

@@ -21,6 +21,7 @@ import { mustBeStrict, patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';
 import type { Listed, MessageOf } from '../message.ts';
+import { digestOfRoots } from '../replica/merkle.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
 import { dateOf } from '../version/seen.ts';
@@ -156,13 +157,12 @@ export class Sync implements CallOwner {
     const session = newComparison({ id: calls.nextId(), peer, revisions, toHandOver, isBrief, heardAt: now });
     this.rounds += 1;
     this.#sessions.set(peer, session);
-    const { forest } = this.#replica;
+    const roots = partitions.map((partition) => [partition, this.#replica.forest.root(partition)] as const);
     out.send(peer, {
       type: 'compare',
       id: session.id,
       uptime: this.#env.uptime,
-      roots: isBrief ? [] : forest.roots(partitions),
-      ...(isBrief && { brief: { partitions, digest: forest.digest(partitions) } }),
+      ...(isBrief ? { roots: [], brief: { partitions, digest: digestOfRoots(roots) } } : { roots }),
       strict,
       ...this.#handOff.partial(partitions),
     });

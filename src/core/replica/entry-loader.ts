@@ -8,7 +8,6 @@ import type { Environment } from '../environment.ts';
 import { dotName } from '../ids.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Opened, OpenedEntry, StoredEntries } from '../storage.ts';
-import { UNDATED } from '../version/seen.ts';
 import { compacted } from '../version/state.ts';
 import type { Replica } from './replica.ts';
 
@@ -73,7 +72,7 @@ export class EntryLoader {
       const value = preloaded?.get(dotName(dot));
       if (value?.length === size) this.#replica.cache(key, dot, value);
     }
-    if (entry.seen.some(([, at]) => at === UNDATED)) this.#replica.date(key, this.#env.second);
+    this.#replica.date(key, this.#env.second);
     this.#known(key);
   }
 

@@ -96,14 +96,6 @@ export class MerkleForest {
     return hexOf(this.#treeOf(partition)?.root);
   }
 
-  roots(partitions: readonly Partition[]): [Partition, string][] {
-    return partitions.map((partition) => [partition, this.root(partition)]);
-  }
-
-  digest(partitions: readonly Partition[]): string {
-    return digest(this.roots(partitions).join());
-  }
-
   /** 16 hashes. */
   branches(partition: Partition): readonly string[] {
     const branches = this.#treeOf(partition)?.branches;
@@ -146,6 +138,8 @@ export class MerkleForest {
     this.#unhashed.clear();
   }
 }
+
+export const digestOfRoots = (roots: readonly (readonly [Partition, string])[]): string => digest(roots.join());
 
 const noHash = (): Hash => ({ high: 0, low: 0, count: 0 });
 
