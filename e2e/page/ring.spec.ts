@@ -460,7 +460,8 @@ test('[AE-1] the ring shows how two tabs found the keys that one of them lacked,
   await openRing(page, 'Links');
   await expect(page.getByTestId('compared')).toContainText('All copies were equal');
   await cluster.cut([nth(tabs, 0)], [other]);
-  expect((await other.put('tea', 1)).quorum).toBe('under');
+  // A short unsynced value would be sent before a comparison finds it ([AE-14]).
+  expect((await other.put('tea', 'green'.repeat(20_000))).quorum).toBe('under');
   await cluster.heal();
   const trees = page.getByTestId('trees');
   await expect(trees.getByRole('listitem')).toHaveText('tea⟵');
