@@ -175,6 +175,27 @@ test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets an
   expect(cluster.onDisk(second, 'cart')).toEqual(cluster.dots(tab, 'cart'));
 });
 
+test('[SYNC-6] a tab passes no confirmation of another device on as that of a keeper that has just come', () => {
+  const { cluster, world, unsynced, untilSynced, start } = room(0);
+  const [writer, tab, laptop] = ['here', 'here', 'laptop'].map((zone) => start(world.addHost({ zone })));
+  if (!writer || !tab || !laptop) throw new Error('there are three nodes');
+  const status = cluster.sends('status', 0).findLast(({ from }) => from === laptop.id)?.message;
+  if (!status) throw new Error('the laptop has sent its status');
+  laptop.disk.latency = 600;
+  world.network.slow(laptop.id, writer.id, 1500);
+  cluster.put(writer, 'cart', 'tea');
+  cluster.until(() => unsynced(tab).length === 1, 'the other tab to count the key');
+  untilSynced(tab);
+  cluster.freeze(laptop);
+  // The laptop stands in for a keeper, which both tabs meet before the confirmation is passed on.
+  for (const host of [writer, tab])
+    host.feed({ type: 'message', from: laptop.id, message: { ...status, zone: keeperZone } });
+  const since = world.now;
+  cluster.wait(300);
+  const passedOn = cluster.sends('confirmed', since).filter(({ from }) => from === tab.id);
+  expect(passedOn.flatMap(({ message }) => message.states)).toEqual([]);
+});
+
 test('[SYNC-1] a put that no disk has taken is not unsynced', () => {
   const { cluster, unsynced } = room(1);
   const tab = cluster.host(0);

@@ -146,11 +146,11 @@ export class ReapedSet {
     return result;
   }
 
-  /** Whether the set has all writes of this sighting of the key. */
-  includes(key: string, [writer, at, spans]: Sighting): boolean {
+  /** Whether the set on disk has all writes of this sighting of the key. */
+  isStored(key: string, [writer, at, spans]: Sighting): boolean {
     if (this.isEmpty) return false;
     const fingerprint = fingerprintOf(key, writer);
-    return includes(this.recordsOf(shardOf(fingerprint)), [[fingerprint, at, spans]]);
+    return includes(this.#shards[shardOf(fingerprint)]?.stored ?? [], [[fingerprint, at, spans]]);
   }
 
   #has(key: string, [writer, seq]: Dot): boolean {

@@ -214,7 +214,7 @@ export class Confirmations {
   readonly #isStored = ({ key, seen }: SeenKey): boolean => {
     const { replica } = this.#parts;
     const stored = replica.storedEntry(key)?.seen ?? [];
-    return includes(stored, seen) || seen.every((one) => includes(stored, [one]) || replica.reaped.includes(key, one));
+    return includes(stored, seen) || seen.every((one) => includes(stored, [one]) || replica.reaped.isStored(key, one));
   };
 
   #answer(peer: NodeId, states: readonly SeenKey[]): void {

@@ -263,6 +263,7 @@ export class Unsynced implements Serials {
     env.out.notice({ kind: 'membership' });
     if (before !== 'keeper') {
       this.#opened = undefined;
+      this.news.confirmed.length = 0;
       for (const [key, { entry }] of replica.keys()) this.#addEntry(key, entry);
     }
     note();
