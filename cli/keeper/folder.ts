@@ -25,9 +25,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
+import { parseJson } from '../../src/schema/parse.ts';
 import * as v from '../../src/schema/valibot.ts';
 import { isSecret } from '../../src/secret/keys.ts';
-import { parseJson } from '../../src/signaling/protocol.ts';
 
 const recordSchema = v.object({
   app: v.string(),

@@ -5,9 +5,11 @@
  *
  * The invariant: without `force`, no unsynced write is deleted. The records go last, so that an erasure that was cut short can be repeated.
  */
+
 import type { StoreOptions } from '../api/api.ts';
 import { StorageError, UnsyncedError } from '../api/errors.ts';
 import type { StoredRoom } from '../api/stored-room.ts';
+import { sleep } from '../async/sleep.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { evict, markErased } from './evictions.ts';
 import { browserApis, hold, nodesAmong } from './identity/identity.ts';
@@ -69,7 +71,7 @@ async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
   for (;;) {
     const count = await countUnsynced(prefixes);
     if (count === 0 || performance.now() >= until) return count;
-    await new Promise((resolve) => setTimeout(resolve, lookMs));
+    await sleep(lookMs);
   }
 }
 

@@ -1,6 +1,7 @@
 /**
  * valibot, as code that runs in a page imports it ([API-15]). Its object schemas loop with `for…in`, and so take a
  * method that a script has added to `Object.prototype` for a field. These schemas give it objects without a prototype.
+ * Any further kind of object schema needs such a wrapper before it is used.
  */
 import * as v from 'valibot';
 
@@ -11,10 +12,6 @@ const withoutPrototype = <T extends object>(fields: T): T => Object.assign(Objec
 
 export const object = <const Entries extends v.ObjectEntries>(entries: Entries): v.ObjectSchema<Entries, undefined> =>
   v.object(withoutPrototype(entries));
-
-export const looseObject = <const Entries extends v.ObjectEntries>(
-  entries: Entries,
-): v.LooseObjectSchema<Entries, undefined> => v.looseObject(withoutPrototype(entries));
 
 /** This schema also loops over its input, to find unknown fields. */
 export function strictObject<const Entries extends v.ObjectEntries>(

@@ -3,6 +3,7 @@
  * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
  * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-10]).
  */
+import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 
 /** Close codes of the introducer that a tab understands. */
@@ -145,16 +146,3 @@ export const parseLineage = (text: string): readonly string[] | undefined => par
 
 /** The type that the text names, of this or another build; undefined if it names none. */
 export const typeOf = (text: string): string | undefined => parseJson(typed, text)?.type;
-
-/** Undefined if the text is no JSON, or does not fit the schema. */
-export function parseJson<Schema extends v.GenericSchema>(
-  schema: Schema,
-  text: string,
-): v.InferOutput<Schema> | undefined {
-  try {
-    const result = v.safeParse(schema, JSON.parse(text), { abortEarly: true });
-    return result.success ? result.output : undefined;
-  } catch {
-    return undefined;
-  }
-}

@@ -5,7 +5,7 @@
 
 import { limits } from '../core/limits.ts';
 import type { Message } from '../core/message.ts';
-import * as v from '../schema/valibot.ts';
+import { parse } from '../schema/parse.ts';
 import { pack } from './pack.ts';
 import { type Rejected, rejected } from './rejected.ts';
 import { schemaByType, type WireMessage } from './schema.ts';
@@ -42,9 +42,7 @@ export function decode(bytes: Uint8Array, unsound: (events: number) => void = ()
 
 function parsed(type: string, raw: unknown): Message | undefined {
   const schema = schemaByType.get(type);
-  if (schema === undefined) return undefined;
-  const result = v.safeParse(schema, raw, { abortEarly: true, abortPipeEarly: true });
-  return result.success ? result.output : undefined;
+  return schema && parse(schema, raw);
 }
 
 /** A peer of another build may send invalid events. Only those are dropped, since its history also has the events of all other nodes. */

@@ -4,6 +4,7 @@
  */
 
 import { utf8Of } from '../core/utf8.ts';
+import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { counter, nodeId } from './schema-parts.ts';
 
@@ -55,11 +56,5 @@ export function encodeDigest({ actor, members, hints, keys, p99, commits }: v.In
 
 /** Undefined if the bytes are neither. */
 export function decodePayload(bytes: Uint8Array): Payload | undefined {
-  if (bytes.length > bytesMax) return undefined;
-  try {
-    const result = v.safeParse(payload, JSON.parse(new TextDecoder().decode(bytes)), { abortEarly: true });
-    return result.success ? result.output : undefined;
-  } catch {
-    return undefined;
-  }
+  return bytes.length > bytesMax ? undefined : parseJson(payload, new TextDecoder().decode(bytes));
 }

@@ -48,6 +48,7 @@ const isKey = (key: string): boolean =>
   (key.length * 3 <= limits.keyBytes || utf8Of(key).length <= limits.keyBytes);
 
 export const key = v.pipe(v.string(), v.check(isKey));
+export const keyOrNone = v.union([v.literal(''), key]);
 
 /** A part of something longer is copied, so that a small value does not keep a whole frame in memory. */
 export const value = v.pipe(

@@ -17,6 +17,7 @@ import {
   history,
   isSound,
   key,
+  keyOrNone,
   leaf,
   leafCount,
   lease,
@@ -46,7 +47,6 @@ const id = counter;
 /** In ms. */
 const duration = v.pipe(v.number(), v.minValue(0), v.maxValue(limits.timeMax));
 const leaves = listOf(leaf, leafCount);
-const keyOrNone = v.union([v.literal(''), key]);
 
 /** No page has more links. */
 const links = v.pipe(counter, v.maxValue(4096));

@@ -6,6 +6,7 @@
 
 import type { Entry } from '../core/storage.ts';
 import { joinSeen, type Seen, seenOf, UNDATED } from '../core/version/seen.ts';
+import { parse } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { dotsInOrder, inDotOrder, metadataEntries, nodeIds, vector } from './schema-parts.ts';
 
@@ -29,9 +30,9 @@ export const seenOfContext = ({ vector, dots }: v.InferOutput<typeof earlierCont
 
 /** Undefined for anything else. */
 export function earlierEntry(stored: unknown): Entry | undefined {
-  const result = v.safeParse(schema, stored, { abortEarly: true, abortPipeEarly: true });
-  if (!result.success) return undefined;
-  const { versions, hintFor, reapRecord } = result.output;
+  const entry = parse(schema, stored);
+  if (entry === undefined) return undefined;
+  const { versions, hintFor, reapRecord } = entry;
   const { context, earlier } = reapRecord ?? {};
   const held = { vector: [], dots: versions.map(({ dot }) => dot) };
   const seen = [...versions.map((version) => version.context), context, earlier, held].reduce<Seen>(

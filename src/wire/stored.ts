@@ -6,12 +6,14 @@
 
 import { bytesOf } from '../core/bytes.ts';
 import type { Alive, Entry, ReapedShard } from '../core/storage.ts';
+import { parse } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import {
   counter,
   history,
   isSound,
   key,
+  keyOrNone,
   nodeId,
   nodeIds,
   partition,
@@ -37,7 +39,7 @@ export const storedSchemas = {
       missed: v.exactOptional(uptime),
       partial: v.exactOptional(v.array(partition)),
       ring: v.exactOptional(v.string()),
-      holds: v.exactOptional(v.array(v.union([v.literal(''), key]))),
+      holds: v.exactOptional(v.array(keyOrNone)),
       roll: v.exactOptional(
         v.object({
           at: wallTime,
@@ -68,14 +70,9 @@ export const storedSchemas = {
 
 const { meta, entry, value } = storedSchemas;
 
-function soundOr<S extends v.GenericSchema>(schema: S, stored: unknown): v.InferOutput<S> | undefined {
-  const result = v.safeParse(schema, stored, { abortEarly: true, abortPipeEarly: true });
-  return result.success ? result.output : undefined;
-}
-
 /** Each is undefined for unsound data. An entry of an earlier build is upgraded as it is read. */
-export const soundEntry = (stored: unknown): Entry | undefined => soundOr(entry, stored) ?? earlierEntry(stored);
-export const soundValue = (stored: unknown): Uint8Array | undefined => soundOr(value, bytesOf(stored));
+export const soundEntry = (stored: unknown): Entry | undefined => parse(entry, stored) ?? earlierEntry(stored);
+export const soundValue = (stored: unknown): Uint8Array | undefined => parse(value, bytesOf(stored));
 export const isKey = (stored: unknown): stored is string => v.is(key, stored);
-export const soundShard = (stored: unknown): ReapedShard | undefined => soundOr(meta.reaped, stored);
-export const soundAlive = (stored: unknown): Alive | undefined => soundOr(meta.alive, stored);
+export const soundShard = (stored: unknown): ReapedShard | undefined => parse(meta.reaped, stored);
+export const soundAlive = (stored: unknown): Alive | undefined => parse(meta.alive, stored);

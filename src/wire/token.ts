@@ -9,6 +9,7 @@
 
 import { positionOf } from '../core/ring/position.ts';
 import type { KeyContext } from '../core/version/state.ts';
+import { parse } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import { pack } from './pack.ts';
@@ -37,9 +38,9 @@ export const encodeToken = (key: string, { seen, live }: KeyContext): string =>
 export function decodeToken(token: string, key: string): KeyContext | undefined {
   const bytes = token.length <= longest ? fromBase64Url(token) : undefined;
   if (bytes === undefined) return undefined;
-  const result = v.safeParse(schema, unpack(bytes), { abortEarly: true, abortPipeEarly: true });
-  if (!result.success || result.output[1] !== tagOf(key)) return undefined;
-  const context = result.output[0] === 4 ? contextOf(result.output) : contextOfEarlier(result.output);
+  const fields = parse(schema, unpack(bytes));
+  if (fields?.[1] !== tagOf(key)) return undefined;
+  const context = fields[0] === 4 ? contextOf(fields) : contextOfEarlier(fields);
   return isSound(context) ? context : undefined;
 }
 

@@ -5,6 +5,7 @@
 
 import { limits } from '../core/limits.ts';
 import { compareStamps, type MembershipHistory, type RingEvent } from '../core/ring/history.ts';
+import { parse } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { nodeId, ringConfig, ringEvent, weight, zone } from './schema-parts.ts';
 
@@ -14,15 +15,12 @@ export interface SoundHistory {
   readonly unsound: number;
 }
 
-/** Junk has as many issues as items: one is enough. */
-const first = { abortEarly: true, abortPipeEarly: true } as const;
-
 export function soundHistory(given: unknown): SoundHistory {
   if (!Array.isArray(given)) return { events: [], unsound: 1 };
   let mended = 0;
   const sound = given.flatMap((event, at) => {
-    const result = v.safeParse(ringEvent, event, first);
-    if (result.success) return [result.output];
+    const valid = parse(ringEvent, event);
+    if (valid) return [valid];
     const checkpoint = at === 0 ? mendedCheckpoint(event) : undefined;
     if (checkpoint) mended += 1;
     return checkpoint ? [checkpoint] : [];
@@ -48,10 +46,9 @@ function inOrder(events: readonly RingEvent[]): RingEvent[] {
  * while it was a single node. The owners stay, and the members say their weights and zones when they are back.
  */
 function mendedCheckpoint(given: unknown): RingEvent | undefined {
-  const loose = v.safeParse(looseCheckpoint, given, first);
-  if (!loose.success) return undefined;
-  const { config, members, ...rest } = loose.output;
-  const checkpoint = {
+  if (!v.is(looseCheckpoint, given)) return undefined;
+  const { config, members, ...rest } = given;
+  return parse(ringEvent, {
     ...rest,
     ...(v.is(ringConfig, config) && { config }),
     members: members.map((member) => ({
@@ -60,13 +57,14 @@ function mendedCheckpoint(given: unknown): RingEvent | undefined {
       zone: v.is(zone, member.zone) ? member.zone : member.node,
       ...(member.onProbation === true && { onProbation: true }),
     })),
-  };
-  const result = v.safeParse(ringEvent, checkpoint, first);
-  return result.success ? result.output : undefined;
+  });
 }
 
-const looseCheckpoint = v.looseObject({
+/** The fields that may need mending. */
+const looseCheckpoint = v.object({
   kind: v.literal('checkpoint'),
   config: v.optional(v.unknown()),
-  members: v.array(v.looseObject({ node: nodeId, weight: v.unknown(), zone: v.unknown() })),
+  members: v.array(
+    v.object({ node: nodeId, weight: v.unknown(), zone: v.unknown(), onProbation: v.optional(v.unknown()) }),
+  ),
 });

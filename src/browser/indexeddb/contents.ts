@@ -2,7 +2,9 @@
  * Looks into a node's database, for a tab that looks for a node ([ID-1]). The
  * invariant: looking makes no database, upgrades none, and keeps none open.
  */
+
 import { deleteDB, openDB } from 'idb';
+import { sleep } from '../../async/sleep.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { databaseVersion } from './version.ts';
 
@@ -21,7 +23,7 @@ export async function contentsOf(name: string): Promise<Contents> {
   for (let tries = 1; ; tries++) {
     const contents = await readContents(name);
     if (contents !== 'closed' || tries === triesMax) return contents;
-    await new Promise((resolve) => setTimeout(resolve, againMs));
+    await sleep(againMs);
   }
 }
 

@@ -10,7 +10,9 @@
  * A blocked deletion cannot be cancelled, and a second deletion queues behind it without any event. So a tab also asks the
  * other tabs. An answer proves that the lock is held; silence proves nothing.
  */
+
 import { deleteDB, type IDBPDatabase, openDB } from 'idb';
+import { sleep } from '../../async/sleep.ts';
 
 /** Milliseconds without an event after which a lock counts as held: a frozen tab is not told of a deletion. */
 const silentMs = 2000;
@@ -66,7 +68,7 @@ export class DatabaseLocks {
       if (Array.isArray(data)) for (const name of data) names.add(String(name));
     });
     asking.postMessage('who holds what?');
-    await new Promise((resolve) => setTimeout(resolve, rollCallMs));
+    await sleep(rollCallMs);
     asking.close();
     return { held: [...names].map((name) => ({ name })), pending: [] };
   }
@@ -85,7 +87,7 @@ export class DatabaseLocks {
    * another tab has it. If the browser has closed the lock's database, it says so before the page's first timer.
    */
   async renew(name: string): Promise<void> {
-    await new Promise((resolve) => setTimeout(resolve));
+    await sleep(0);
     if ((await this.#retaken.get(name)) === false) throw taken(name);
   }
 
@@ -158,7 +160,7 @@ export class DatabaseLocks {
       try {
         return await this.#take(name, { ifAvailable: true });
       } catch {
-        await new Promise((resolve) => setTimeout(resolve, againMs));
+        await sleep(againMs);
       }
     }
     return undefined;

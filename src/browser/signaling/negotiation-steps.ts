@@ -2,8 +2,9 @@
  * The steps by which two ends of a connection describe themselves to each other: those
  * that simple-peer needs, and nothing else that it would take from a stranger ([NET-3]).
  */
+
+import { parseJson } from '../../schema/parse.ts';
 import * as v from '../../schema/valibot.ts';
-import { parseJson } from '../../signaling/protocol.ts';
 
 const step = v.variant('type', [
   v.object({
