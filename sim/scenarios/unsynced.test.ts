@@ -4,11 +4,18 @@ import { keeperZone } from '../../src/core/ring/kept.ts';
 import { isUnsynced } from '../../src/core/sync-note.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
-import { Cluster, type Setup } from './cluster.ts';
+import { Cluster, must, type Setup } from './cluster.ts';
+import { SmallCrowd } from './crowd.fixture.ts';
+import { day, short } from './forgetting.fixture.ts';
 import { holder } from './prefix.fixture.ts';
 
 function room(nodes: number, setup: Setup = {}) {
-  const cluster = new Cluster(0, { syncedBy: 'devices', ...setup });
+  const observed = observe(new Cluster(0, { syncedBy: 'devices', ...setup }));
+  for (let at = 0; at < nodes; at++) observed.cluster.join();
+  return observed;
+}
+
+function observe<T extends Cluster>(cluster: T) {
   const { world } = cluster;
   const said = new Map<Host, Set<string>>();
   world.observe(new UnsyncedChecker(world), {
@@ -20,7 +27,6 @@ function room(nodes: number, setup: Setup = {}) {
         if (notice.kind === 'unsynced') keys[notice.isUnsynced ? 'add' : 'delete'](notice.key);
     },
   });
-  for (let at = 0; at < nodes; at++) cluster.join();
   const unsynced = (host: Host): string[] => [...(said.get(host) ?? [])].sort();
   const untilSynced = (host: Host, ms = 10_000) =>
     cluster.until(() => unsynced(host).length === 0, 'all to be synced', ms);
@@ -101,6 +107,31 @@ test('[SYNC-3] a put that other devices have waits for the keeper, also at a wri
   expect([unsynced(writer), unsynced(cluster.host(1))]).toEqual([keys, []]);
   start(keeper);
   untilSynced(writer, 30_000);
+});
+
+test.each([
+  { what: 'replaced', value: 'rum' },
+  { what: 'deleted', value: undefined },
+])('[SYNC-4] a keeper behind a gateway confirms a write that was $what so long ago that it is reaped', ({ value }) => {
+  const { cluster, world, unsynced, untilSynced, start } = observe(new SmallCrowd(16, short({ syncedBy: 'keeper' })));
+  const keeper = start(world.addKeptNode(keeperZone));
+  cluster.wait(10_000);
+  const visitor = must(
+    cluster.visitors.find((host) => !cluster.linksOf(host).includes(keeper)),
+    'a visitor without a link to the keeper',
+  );
+  holder(cluster, visitor).until('live');
+  cluster.crash(keeper);
+  cluster.wait(4000);
+  const first = cluster.put(visitor, 'todo/milk', 'tea');
+  const { dot } = must(first.context.live[0], 'a version');
+  cluster.put(cluster.host(0), 'todo/milk', value, first);
+  cluster.wait(4 * day);
+  expect([unsynced(visitor), visitor.disk.hasReaped('todo/milk', dot)]).toEqual([['todo/milk'], true]);
+  start(keeper);
+  untilSynced(visitor);
+  expect(cluster.linksOf(visitor)).not.toContain(keeper);
+  expect(keeper.disk.hasReaped('todo/milk', dot)).toBe(true);
 });
 
 test('[SYNC-5] tabs of one device hear of a key once from its writer, and ask nothing more at rest', () => {

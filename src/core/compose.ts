@@ -83,7 +83,7 @@ export function compose(options: NodeOptions) {
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing);
   const values = new ValueReader(env, replica, loader);
-  const sender = new StateSender(env, replica, values);
+  const sender = new StateSender(env, values);
   const answers = new ReplicaAnswers(env, replica, values, handOff);
 
   const prefixWatches = new PrefixWatches(env);
@@ -92,7 +92,7 @@ export function compose(options: NodeOptions) {
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
   const writer = new Writer(env.limits, env.random);
-  const refills = new Refills(env, replica, sender);
+  const refills = new Refills(env, { state: (key) => unsynced.stateOf(key) }, sender);
   const holds: Holds = new Holds({
     env,
     replica,

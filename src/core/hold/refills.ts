@@ -7,8 +7,7 @@ import type { Answer, CallOwner } from '../calls.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { Dot, NodeId } from '../ids.ts';
-import { WindowedSender } from '../repair/windowed-sender.ts';
-import type { Replica } from '../replica/replica.ts';
+import { type States, WindowedSender } from '../repair/windowed-sender.ts';
 import type { StateSender } from '../replica/state-sender.ts';
 
 /** The keys under way to one owner. With round trips of 100 ms, a visit of ten seconds can refill some 20,000. */
@@ -20,9 +19,9 @@ export class Refills implements CallOwner {
   /** By owner, the keys that wait, each with the versions that the owner has. */
   readonly #queues = new Map<NodeId, Map<string, readonly Dot[]>>();
 
-  constructor(env: Environment, replica: Replica, sender: StateSender) {
+  constructor(env: Environment, states: States, sender: StateSender) {
     this.#env = env;
-    this.#sender = new WindowedSender(env, replica, sender, { purpose: 'refill', reason: 'repair', window: WINDOW });
+    this.#sender = new WindowedSender(env, states, sender, { purpose: 'refill', reason: 'repair', window: WINDOW });
   }
 
   get isBusy(): boolean {

@@ -52,7 +52,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   const sent = (): number[] => {
     return parts.env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' ? [message.id] : []));
   };
-  const sender = new StateSender(parts.env, replica, new ValueReader(parts.env, replica, parts.loader));
+  const sender = new StateSender(parts.env, new ValueReader(parts.env, replica, parts.loader));
   return { node, replica, sent, delivery: new Hints(parts.env, replica, sender, new RefusingPeers(parts.env)) };
 }
 

@@ -146,7 +146,7 @@ export class SyncAnswers {
     const { options, calls, out } = this.#env;
     const about = { nextId: () => calls.nextId(), reason: 'sync', strict: mustBeStrict(options) } as const;
     for (const [key, known] of keys.slice(0, WINDOW)) {
-      this.#sender.send(key, from, about, known);
+      this.#sender.send(key, this.#replica.state(key), from, about, known);
       out.mark('sync-push');
       this.sent += 1;
     }

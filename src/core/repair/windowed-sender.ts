@@ -10,7 +10,6 @@ import type { Environment } from '../environment.ts';
 import type { Dot, NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { StoreReason } from '../message.ts';
-import type { Replica } from '../replica/replica.ts';
 import type { StateSender } from '../replica/state-sender.ts';
 import { type KeyState, sizeOf } from '../version/state.ts';
 
@@ -57,6 +56,11 @@ export class SendWindow<K> {
   }
 }
 
+/** Has the states to send. */
+export interface States {
+  state(key: string): KeyState;
+}
+
 interface Task {
   readonly purpose: PeerPurpose;
   readonly reason: StoreReason;
@@ -83,7 +87,7 @@ const SLOWDOWN = { step: 4, most: 16 };
 
 export class WindowedSender {
   readonly #env: Environment;
-  readonly #replica: Replica;
+  readonly #states: States;
   readonly #sender: StateSender;
   readonly #task: Task;
   /** By the ids of their messages. */
@@ -92,9 +96,9 @@ export class WindowedSender {
   /** For peers whose link seems slower than the slowest one, because other copies share it: by which factor ([NET-14]). */
   readonly #slowdowns = new Map<NodeId, number>();
 
-  constructor(env: Environment, replica: Replica, sender: StateSender, task: Task) {
+  constructor(env: Environment, states: States, sender: StateSender, task: Task) {
     this.#env = env;
-    this.#replica = replica;
+    this.#states = states;
     this.#sender = sender;
     this.#task = task;
   }
@@ -126,7 +130,7 @@ export class WindowedSender {
   send(key: string, to: NodeId, strict: boolean, known: readonly Dot[] = []): void {
     const { calls, now, times } = this.#env;
     const { purpose, reason, window } = this.#task;
-    const state = this.#replica.state(key);
+    const state = this.#states.state(key);
     const underWay = this.#windows.get(to) ?? new SendWindow<SentCopy>(window);
     const bytes = sizeOf(state.live);
     const patience = patienceFor((underWay.bytes + bytes) * (this.#slowdowns.get(to) ?? 1), times);
@@ -139,7 +143,7 @@ export class WindowedSender {
       this.#copies.set(id, copy);
       return id;
     };
-    this.#sender.send(key, to, { nextId, reason, strict }, known, () => (copy.lacksValue = true));
+    this.#sender.send(key, state, to, { nextId, reason, strict }, known, () => (copy.lacksValue = true));
   }
 
   /** The peer has answered. Returns the copy if all of it is acknowledged, or some is refused. */

@@ -7,7 +7,7 @@ test('[SYNC-4] a reaped write counts as stored only when the disk has its record
   const sighting = ['writer', 0, [1, 2]] as const;
   reaped.add(reaped.lacking('cart', [sighting], 0));
   const write = reaped.save(false) ?? 0;
-  expect(reaped.isStored('cart', sighting)).toBe(false);
+  expect(reaped.storedOf('cart', [sighting])).toEqual([]);
   reaped.ended(write, true);
-  expect(reaped.isStored('cart', sighting)).toBe(true);
+  expect(reaped.storedOf('cart', [sighting])).toEqual([sighting]);
 });

@@ -146,11 +146,14 @@ export class ReapedSet {
     return result;
   }
 
-  /** Whether the set on disk has all writes of this sighting of the key. */
-  isStored(key: string, [writer, at, spans]: Sighting): boolean {
-    if (this.isEmpty) return false;
-    const fingerprint = fingerprintOf(key, writer);
-    return includes(this.#shards[shardOf(fingerprint)]?.stored ?? [], [[fingerprint, at, spans]]);
+  /** The writes that the set on disk has of these writers of the key. */
+  storedOf(key: string, writers: Seen): Seen {
+    if (this.isEmpty) return [];
+    return writers.flatMap(([writer, at]): Sighting[] => {
+      const fingerprint = fingerprintOf(key, writer);
+      const spans = spansOf(this.#shards[shardOf(fingerprint)]?.stored ?? [], fingerprint);
+      return spans.length > 0 ? [[writer, at, spans]] : [];
+    });
   }
 
   #has(key: string, [writer, seq]: Dot): boolean {

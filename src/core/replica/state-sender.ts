@@ -6,18 +6,16 @@
 import type { Environment } from '../environment.ts';
 import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import { partOf, type VersionMetadata } from '../version/state.ts';
-import { partsOf, type Replica } from './replica.ts';
+import { type KeyState, partOf, type VersionMetadata } from '../version/state.ts';
+import { partsOf } from './replica.ts';
 import type { ValueReader } from './value-reader.ts';
 
 export class StateSender {
   readonly #env: Pick<Environment, 'out' | 'limits'>;
-  readonly #replica: Replica;
   readonly #values: ValueReader;
 
-  constructor(env: Pick<Environment, 'out' | 'limits'>, replica: Replica, values: ValueReader) {
+  constructor(env: Pick<Environment, 'out' | 'limits'>, values: ValueReader) {
     this.#env = env;
-    this.#replica = replica;
     this.#values = values;
   }
 
@@ -27,12 +25,12 @@ export class StateSender {
    */
   send(
     key: string,
+    state: KeyState,
     to: NodeId,
     { nextId, ...about }: Pick<MessageOf<'store'>, 'reason' | 'strict'> & { readonly nextId: () => number },
     known: readonly Dot[] = [],
     onValueMissing?: () => void,
   ): void {
-    const state = this.#replica.state(key);
     const isNews = ({ dot }: VersionMetadata): boolean => !known.some((other) => sameDot(other, dot));
     for (const part of partsOf(state.live.filter(isNews), this.#env.limits.partBytes)) {
       const id = nextId();

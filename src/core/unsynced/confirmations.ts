@@ -13,7 +13,7 @@ import type { NodeId } from '../ids.ts';
 import type { MessageOf, SeenKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
-import { includes } from '../version/seen.ts';
+import { includes, joinSeen } from '../version/seen.ts';
 import { sizeOf } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import type { Unsynced } from './unsynced.ts';
@@ -142,12 +142,12 @@ export class Confirmations {
 
   /** Another tab says by itself when it learns more, so it gets one round. */
   #beginRound(peer: NodeId, asking: Asking): void {
-    const { env, devices, replica, unsynced, refill } = this.#parts;
+    const { env, devices, unsynced, refill } = this.#parts;
     const { keys } = unsynced;
     if (!devices.answers(peer)) {
       asking.roundAt = env.now + (asking.rounds++ === 0 ? PAUSE.most : REFILL_PAUSE_MS);
       for (const key of keys.keys())
-        if (replica.entryOf(key) && env.preferenceOf(key).primaries.includes(peer)) refill(peer, key);
+        if (unsynced.stateOf(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(peer)) refill(peer, key);
       return;
     }
     const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
@@ -214,7 +214,7 @@ export class Confirmations {
   readonly #isStored = ({ key, seen }: SeenKey): boolean => {
     const { replica } = this.#parts;
     const stored = replica.storedEntry(key)?.seen ?? [];
-    return includes(stored, seen) || seen.every((one) => includes(stored, [one]) || replica.reaped.isStored(key, one));
+    return includes(stored, seen) || includes(joinSeen(stored, replica.reaped.storedOf(key, seen)), seen);
   };
 
   #answer(peer: NodeId, states: readonly SeenKey[]): void {

@@ -15,6 +15,7 @@ import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
 import { isUnsynced, type SyncedBy, type SyncNote, spansOver } from '../sync-note.ts';
 import { includes, joinSeen, type Seen } from '../version/seen.ts';
+import { type KeyState, merge } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 
 /** The least ms between two notes that only confirm keys. */
@@ -229,6 +230,13 @@ export class Unsynced implements Serials {
   }
 
   // Witnesses
+
+  /** The key's state with the unsynced writes that its entry has forgotten. An ack of less would not confirm the key. */
+  stateOf(key: string): KeyState {
+    const { replica } = this.#parts;
+    const forgotten = replica.reaped.storedOf(key, this.#keys.get(key)?.seen ?? []);
+    return merge(replica.state(key), { seen: forgotten, live: [] });
+  }
 
   /** A node has committed these writes of the key. */
   committed(node: NodeId, key: string, seen: Seen): void {
