@@ -51,4 +51,11 @@ export const forgetting: readonly Mutant[] = [
     replace: '',
     test: 'sim/scenarios/forgetting.test.ts',
   },
+  {
+    name: 'a write keeps the early date of a peer that is behind',
+    file: 'node.ts',
+    find: 'uptime.lagOf(from) > env.times.day',
+    replace: 'false',
+    test: 'sim/scenarios/room-time.test.ts',
+  },
 ];

@@ -1,6 +1,7 @@
 /** How long the room has run, for nodes that were away, asleep or in a younger room ([DEL-3], [DEL-7]). */
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
+import { covers } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { day, deleted, erase, keysOf, ownersRemember, remembers, short } from './forgetting.fixture.ts';
@@ -76,6 +77,36 @@ describe('the time of the room', () => {
     cluster.heal();
     cluster.wait(day);
     expect([staying, away].map((host) => remembers(host))).toEqual([true, true]);
+  });
+
+  test.each([
+    { what: 'deletion', value: undefined },
+    { what: 'replacement', value: 'pear' },
+  ])('[DEL-11] does not age a $what that is under way while its receiver hears of it', ({ value }) => {
+    const cluster = new Cluster(3, short());
+    const [staying, receiver, writer] = [cluster.host(0), cluster.host(1), cluster.host(2)];
+    const apple = cluster.put(writer, 'cart', 'apple', { w: 3 });
+    const { dot } = must(apple.context.live[0], 'a version');
+    cluster.wait(2000);
+    for (const host of [receiver, writer]) cluster.world.stop(host, 'close');
+    cluster.wait(8 * day);
+    cluster.isolate(staying, 'wall');
+    for (const host of [receiver, writer]) cluster.world.start(host);
+    cluster.until(() => cluster.status(writer, receiver) === 'up', 'a link');
+    cluster.wait(1000);
+    // The receiver hears the time of the room, and the writer's last words come after that.
+    const status = must(
+      cluster.sends('status', 0).findLast(({ from }) => from === staying.id),
+      'a status',
+    ).message;
+    cluster.world.network.slow(writer.id, receiver.id, 200);
+    cluster.begin(writer, 'cart', value, apple);
+    cluster.wait(100);
+    receiver.feed({ type: 'message', from: staying.id, message: { ...status, uptime: cluster.world.now } });
+    cluster.wait(day);
+    const isRemembered = (host: Host): boolean => covers(host.disk.entry('cart')?.seen ?? [], dot);
+    expect([receiver, writer].map(isRemembered)).toEqual([true, true]);
+    expect(receiver.disk.hasReaped('cart', dot)).toBe(false);
   });
 
   test('[DEL-2] reaches a holder with the deletion of a tab whose disk does not have the new dates yet', () => {

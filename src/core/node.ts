@@ -171,14 +171,16 @@ export class RingNode {
   }
 
   #message(from: NodeId, message: Message): void {
-    const { env, unsynced } = this.#parts;
+    const { env, unsynced, replica, uptime } = this.#parts;
     unsynced.source = from;
+    replica.isSenderBehind = uptime.lagOf(from) > env.times.day;
     if (isAnswer(message)) this.#answer(from, message);
     else if (message.type === 'relay') this.#relayed(from, message);
     else if (message.type === 'relay-request') this.#parts.relayRole.requested(from, message.nodes);
     else if (message.type === 'relay-offer') this.#reactions.relayOffered(from, message);
     else if (!this.#parts.topics.takes(from, message)) this.#asked(from, message);
     unsynced.source = env.self;
+    replica.isSenderBehind = false;
   }
 
   #relayed(peer: NodeId, { to, from, message }: MessageOf<'relay'>): void {
@@ -261,9 +263,10 @@ export class RingNode {
       'status' | 'history' | 'news' | 'ping' | 'pong' | 'probe' | 'probed' | 'absence' | 'absence-vote'
     >,
   ): void {
-    const { membership, detector, outVoting } = this.#parts;
+    const { env, uptime, membership, detector, outVoting } = this.#parts;
     switch (message.type) {
       case 'status':
+        uptime.said(from, message.uptime, env.now);
         this.#reactions.roomHasRun(message.uptime);
         membership.receive(from, message);
         this.#reactions.status(from, message);

@@ -188,12 +188,11 @@ export class Reactions {
   }
 
   #peerDown(peer: NodeId, saidGoodbye: boolean): void {
-    const { detector, membership, crowd, topics, outVoting } = this.#parts;
+    const { detector, membership, crowd, topics, devices, uptime, outVoting } = this.#parts;
     detector.down(peer);
     this.#parts.reapedSync.peerDown(peer);
     this.#parts.forgetting.peerDown(peer);
-    for (const part of [membership, crowd, topics]) part.lost(peer);
-    this.#parts.devices.lost(peer);
+    for (const part of [membership, crowd, topics, devices, uptime]) part.lost(peer);
     this.#parts.confirmations.peerChanged(peer);
     this.#parts.subscriptions.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);
@@ -280,7 +279,7 @@ export class Reactions {
 
   /** A peer says how long the room has run ([DEL-3]). */
   roomHasRun(ms: number): void {
-    const { env, uptime, replica, forgetting } = this.#parts;
+    const { env, uptime, replica, forgetting, membership } = this.#parts;
     if (this.#ahead !== undefined) this.#ahead = Math.max(this.#ahead, ms - env.now);
     if (!replica.isOpen) return;
     // Clocks that differ by less are in step. But all nodes must have the same day ([DEL-2]).
@@ -293,6 +292,8 @@ export class Reactions {
     forgetting.catchUp();
     this.#parts.reapedSync.offer();
     this.noteAlive();
+    // Peers that are behind catch up at once, and the others trust this node's dates again.
+    if (isLong) for (const peer of env.linked()) membership.greet(peer);
   }
 
   /** The history may have changed, and with it the ring. */

@@ -5,6 +5,7 @@
  * nothing. It only tells whether the node was away for long.
  * Scenarios: sim/scenarios/room-time.test.ts.
  */
+import type { NodeId } from './ids.ts';
 import { limits } from './limits.ts';
 import type { Alive } from './storage.ts';
 
@@ -19,6 +20,8 @@ export class Uptime {
   #visitAt = 0;
   /** Node time at which the room's time was 0, or would have been. */
   #bornAt = 0;
+  /** The same for each linked peer, by its last `status`. */
+  readonly #peersBornAt = new Map<NodeId, number>();
   /** How many ms the node has stood still in this run. */
   #stalled = 0;
   /** How many ms the room may have run without this node, beside those that it has learnt of since. */
@@ -70,6 +73,20 @@ export class Uptime {
     const unexplained = Math.max(0, ms - this.#missed);
     this.#missed = Math.max(0, this.#missed - ms);
     return unexplained;
+  }
+
+  /** A linked peer has said how long the room has run. */
+  said(peer: NodeId, uptime: number, now: number): void {
+    this.#peersBornAt.set(peer, now - uptime);
+  }
+
+  lost(peer: NodeId): void {
+    this.#peersBornAt.delete(peer);
+  }
+
+  /** By how many ms the peer's time of the room is behind this node's, as far as it has said. */
+  lagOf(peer: NodeId): number {
+    return (this.#peersBornAt.get(peer) ?? this.#bornAt) - this.#bornAt;
   }
 
   /** The node is not cut off, and does not sleep. */

@@ -6,7 +6,7 @@ import { type Dot, type NodeId, type Partition, sameDot } from '../ids.ts';
 import { type Limits, limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
 import type { Entry } from '../storage.ts';
-import { includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
+import { covers, includes, joinSeen, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
 import {
   compacted,
   type KeyState,
@@ -58,6 +58,8 @@ export class Replica extends KeyIndex {
   readonly #second: () => number;
   /** The sightings merged since the node started, or stood still for long. The absence before that has not aged them ([DEL-2]). */
   #heard = new WeakSet<Sighting>();
+  /** Whether the states that are merged now come from a peer that has not heard yet how long the room has run. */
+  isSenderBehind = false;
   #open = false;
   /** Counts the openings of the storage. */
   epoch = 0;
@@ -141,7 +143,8 @@ export class Replica extends KeyIndex {
     confirm: boolean,
   ): number | undefined {
     const before = this.entryOf(key);
-    const united = mergeDated<VersionMetadata>(this.state(key), { seen, live }, this.writersMax);
+    const arriving = { seen: this.isSenderBehind ? this.#datedNow(key, { seen, live }) : seen, live };
+    const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.writersMax);
     const whole = this.withoutReaped(key, united, live);
     const merged = this.#bounded(before, whole);
     // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
@@ -156,6 +159,18 @@ export class Replica extends KeyIndex {
     const known = new Set(before?.seen);
     for (const sighting of own.seen) if (!known.has(sighting)) this.#heard.add(sighting);
     return this.apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);
+  }
+
+  /** The sightings of a state with early dates. Those that this node has yet to hear of may be a moment old ([DEL-11]). */
+  #datedNow(key: string, state: KeyState): Seen {
+    const own = this.state(key);
+    const known = joinSeen(own.seen, this.reaped.storedOf(key, state.seen));
+    const replaced = own.live.filter(({ dot }) => covers(state.seen, dot) && !versionAt(state.live, dot));
+    return state.seen.map((sighting) => {
+      const [writer, at, spans] = sighting;
+      const isNews = !includes(known, [sighting]) || replaced.some(({ dot }) => dot[0] === writer);
+      return isNews ? [writer, Math.max(at, Math.floor(this.#second())), spans] : sighting;
+    });
   }
 
   /** The node has stood still for long. If the room has run on meanwhile, all sightings have aged. */
