@@ -4,7 +4,8 @@
  */
 import { performance } from 'node:perf_hooks';
 import { type RawData, WebSocket } from 'ws';
-import { type ClientMessage, parseClientMessage, type ServerMessage } from '../src/signaling/protocol.ts';
+import { type ClientMessage, parseClientMessage } from '../src/signaling/client-messages.ts';
+import type { ServerMessage } from '../src/signaling/protocol.ts';
 import { TokenBucket } from '../src/signaling/token-bucket.ts';
 import type { ClientSocket } from './dispatcher.ts';
 import type { Limits } from './limits.ts';

@@ -4,13 +4,8 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import {
-  type ClientMessage,
-  closeCodes,
-  type KeepAnswer,
-  type KeepRequest,
-  type ServerMessage,
-} from '../src/signaling/protocol.ts';
+import type { ClientMessage, KeepRequest } from '../src/signaling/client-messages.ts';
+import { closeCodes, type KeepAnswer, type ServerMessage } from '../src/signaling/protocol.ts';
 import type { Delivery, Rooms } from './rooms.ts';
 
 export type Join = Extract<ClientMessage, { type: 'join' }>;

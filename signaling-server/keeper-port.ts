@@ -1,5 +1,6 @@
 /** The interface between the signaling server and the keeper of `tabring serve --keep`. `room` is a room's name at the server. */
-import type { KeepAnswer, KeeperWelcome, KeepRequest } from '../src/signaling/protocol.ts';
+import type { KeepRequest } from '../src/signaling/client-messages.ts';
+import type { KeepAnswer, KeeperWelcome } from '../src/signaling/protocol.ts';
 
 export interface KeeperPort {
   /** Called before any other method, and again if the server is started on another port. */

@@ -1,7 +1,8 @@
 /** A raw client for tests: it can send anything, and waits for messages. */
 import type { EventEmitter } from 'node:events';
 import { WebSocket } from 'ws';
-import { type ClientMessage, parseServerMessage, type ServerMessage } from '../src/signaling/protocol.ts';
+import type { ClientMessage } from '../src/signaling/client-messages.ts';
+import { parseServerMessage, type ServerMessage } from '../src/signaling/protocol.ts';
 
 const tokenOf = (id: string): string => `the token of ${id}`;
 

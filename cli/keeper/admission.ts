@@ -1,5 +1,5 @@
 /** Decides whether the keeper takes a new room ([KEEP-5], [KEEP-6]). The invariant: a refused request costs its address nothing. */
-import type { KeepRequest } from '../../src/signaling/protocol.ts';
+import type { KeepRequest } from '../../src/signaling/client-messages.ts';
 import { TokenBucket } from '../../src/signaling/token-bucket.ts';
 import type { RoomRecord } from './folder.ts';
 import type { KeeperSettings } from './settings.ts';

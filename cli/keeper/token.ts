@@ -5,7 +5,7 @@
  *                        SIGNATURE   HMAC-SHA-256 of EXPIRES, app and room, joined by line feeds; in hex
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { KeepRequest } from '../../src/signaling/protocol.ts';
+import type { KeepRequest } from '../../src/signaling/client-messages.ts';
 
 /** Undefined if the token is good. `now`: wall time in ms. */
 export function tokenRefusal(

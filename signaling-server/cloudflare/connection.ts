@@ -2,7 +2,8 @@
  * One client's socket in a Durable Object. Invariants: the socket's attachment has all that the object needs after
  * hibernation ([EDGE-2]), and no timer runs for a client that rests in its room, since a timer prevents hibernation.
  */
-import { type ClientMessage, parseClientMessage, type ServerMessage } from '../../src/signaling/protocol.ts';
+import { type ClientMessage, parseClientMessage } from '../../src/signaling/client-messages.ts';
+import type { ServerMessage } from '../../src/signaling/protocol.ts';
 import { TokenBucket } from '../../src/signaling/token-bucket.ts';
 import type { ClientSocket, Join } from '../dispatcher.ts';
 import type { Limits } from '../limits.ts';

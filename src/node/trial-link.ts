@@ -9,7 +9,8 @@ import { parseSteps, type SignalStep } from '../browser/signaling/negotiation-st
 import { type Connection, connectionsOf, type Natives } from '../browser/webrtc/connection.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { openGate } from '../secret/open-gate.ts';
-import { type ClientMessage, type PeerName, parseServerMessage } from '../signaling/protocol.ts';
+import type { ClientMessage } from '../signaling/client-messages.ts';
+import { type PeerName, parseServerMessage } from '../signaling/protocol.ts';
 
 export const newTrialRoom = (): string => `keeper-trial-${randomUUID()}`;
 export const isTrialRoom = (name: string): boolean => /^keeper-trial-[\da-f-]{36}$/.test(name);

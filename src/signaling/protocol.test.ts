@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type ClientMessage, parseClientMessage, parseServerMessage, type ServerMessage } from './protocol.ts';
+import { type ClientMessage, parseClientMessage } from './client-messages.ts';
+import { parseServerMessage, type ServerMessage } from './protocol.ts';
 
 fc.configureGlobal({ seed: 20_071_014 });
 

@@ -2,6 +2,7 @@
  * The messages between a tab and the introducer ([SIG-1]), as JSON text frames. The introducer relays `signal` within a room and
  * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
  * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-10]).
+ * client-messages.ts has those that only the introducer reads.
  */
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
@@ -19,8 +20,8 @@ export const closeCodes = {
 /** A tab's heartbeat and its answer, as exact texts: Cloudflare's runtime answers only a text that it knows ([EDGE-3]). */
 export const heartbeat = { ping: '{"type":"ping"}', pong: '{"type":"pong"}' } as const;
 
-const id = v.pipe(v.string(), v.regex(/^[a-z2-7]{12}$/));
-const instance = v.pipe(v.string(), v.minLength(1), v.maxLength(32));
+export const id = v.pipe(v.string(), v.regex(/^[a-z2-7]{12}$/));
+export const instance = v.pipe(v.string(), v.minLength(1), v.maxLength(32));
 
 const peerName = v.object({ id, instance });
 
@@ -33,13 +34,8 @@ const signal = v.object({
   data: v.pipe(v.string(), v.maxLength(49_152)),
 });
 
-/** The options of `openStore` that name a room, and the token of `keep()`. */
-const keepRequest = v.object({
-  app: v.pipe(v.string(), v.maxLength(128)),
-  room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
-  secret: v.optional(v.pipe(v.string(), v.maxLength(64))),
-  token: v.optional(v.pipe(v.string(), v.maxLength(256))),
-});
+/** A signal on its way to the introducer, or to a peer that passes it on ([SIG-8]). */
+export const addressedSignal = v.object({ type: v.literal('signal'), to: id, payload: signal });
 
 /** Without a `refusal`, the room is kept. `overflows`: how often its node has refused a write because of the room's limit. */
 const keepAnswer = v.object({
@@ -63,32 +59,7 @@ const keeperWelcome = v.object({
   lineage: v.optional(lineage),
 });
 
-const requestId = v.pipe(v.number(), v.safeInteger());
-
-const clientMessage = v.variant('type', [
-  /**
-   * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
-   * by it, the introducer recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
-   * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). `answersPings`: whether it knows the
-   * introducer's `ping`. Earlier builds have none of these.
-   */
-  v.object({
-    type: v.literal('join'),
-    room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
-    id,
-    instance,
-    token: v.optional(v.pipe(v.string(), v.minLength(16), v.maxLength(64))),
-    isMember: v.optional(v.boolean()),
-    isKept: v.optional(v.boolean()),
-    answersPings: v.optional(v.boolean()),
-  }),
-  v.object({ type: v.literal('signal'), to: id, payload: signal }),
-  /** Asks for a `pong`. `isMember`: as in `join`, if it may have changed. */
-  v.object({ type: v.literal('ping'), isMember: v.optional(v.boolean()) }),
-  v.object({ type: v.literal('pong') }),
-  /** Asks for a kept node in the sender's room. Sent only after a welcome with `keeper` ([KEEP-4]). */
-  v.object({ type: v.literal('keep'), id: requestId, ...keepRequest.entries }),
-]);
+export const requestId = v.pipe(v.number(), v.safeInteger());
 
 const serverMessage = v.variant('type', [
   /**
@@ -125,18 +96,16 @@ const typed = v.object({ type: v.string() });
 export type PeerName = v.InferOutput<typeof peerName>;
 /** One step of introducing two instances. */
 export type Signal = v.InferOutput<typeof signal>;
-export type KeepRequest = v.InferOutput<typeof keepRequest>;
 export type KeepAnswer = v.InferOutput<typeof keepAnswer>;
 export type KeeperWelcome = v.InferOutput<typeof keeperWelcome>;
-export type ClientMessage = v.InferOutput<typeof clientMessage>;
 export type ServerMessage = v.InferOutput<typeof serverMessage>;
 export type TabMessage = v.InferOutput<typeof tabMessage>;
 
-/** Undefined if the text is no message of a client. */
-export const parseClientMessage = (text: string): ClientMessage | undefined => parseJson(clientMessage, text);
-
 /** Undefined if the text is no message of the introducer. */
 export const parseServerMessage = (text: string): ServerMessage | undefined => parseJson(serverMessage, text);
+
+/** Undefined if the text is no signal that is to be passed on. */
+export const parseAddressedSignal = (text: string) => parseJson(addressedSignal, text);
 
 /** Undefined if the text is no message of a tab. */
 export const parseTabMessage = (text: string): TabMessage | undefined => parseJson(tabMessage, text);

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { createSecret } from '../secret/keys.ts';
-import { parseClientMessage } from '../signaling/protocol.ts';
+import { parseClientMessage } from '../signaling/client-messages.ts';
 import { MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { asGiven, settingsOf } from './settings.ts';

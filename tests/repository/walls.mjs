@@ -317,7 +317,7 @@ export const walls = {
       'src/invitations',
       'src/api',
       'src/runtime',
-      'src/signaling/{ice-url,protocol}.ts',
+      'src/signaling/{client-messages,ice-url,protocol}.ts',
       'src/browser/rooms.ts',
       'src/browser/webrtc/connection.ts',
       'src/browser/signaling/negotiation-steps.ts',

@@ -11,7 +11,8 @@
 import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import { backoff } from '../../core/backoff.ts';
-import { type ClientMessage, type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
+import type { ClientMessage } from '../../signaling/client-messages.ts';
+import { type PeerName, parseServerMessage, type Signal } from '../../signaling/protocol.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
 import { onForbidden } from './content-security-policy.ts';
 import { Heartbeat } from './heartbeat.ts';

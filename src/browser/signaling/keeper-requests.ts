@@ -1,6 +1,7 @@
 /** A tab's requests to the keeper of its signaling server ([KEEP-4]). The invariant: each request ends, at the latest with its socket. */
 import type { KeeperAnswer, KeeperState } from '../../api/ports.ts';
-import type { ClientMessage, KeepAnswer, KeeperWelcome, KeepRequest } from '../../signaling/protocol.ts';
+import type { ClientMessage, KeepRequest } from '../../signaling/client-messages.ts';
+import type { KeepAnswer, KeeperWelcome } from '../../signaling/protocol.ts';
 
 export class KeeperRequests {
   /** As the last welcome or answer has said. */

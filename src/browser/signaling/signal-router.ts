@@ -8,10 +8,10 @@
 import type { NodeId } from '../../core/ids.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { newSecretIn } from '../../secret/rotation.ts';
+import type { ClientMessage } from '../../signaling/client-messages.ts';
 import {
-  type ClientMessage,
   type PeerName,
-  parseClientMessage,
+  parseAddressedSignal,
   parseLineage,
   parseServerMessage,
   type ServerMessage,
@@ -87,8 +87,8 @@ export class SignalRouter {
     if (type === 'lineage') return this.#receiveLineage(text);
     if (type === 'ask' || type === 'digest') return this.#host.other(from.peer, bytes);
     if (type !== 'signal') return type !== undefined;
-    const toRelay = parseClientMessage(text);
-    if (toRelay?.type === 'signal') return this.#relay(from, toRelay.to, toRelay.payload);
+    const toRelay = parseAddressedSignal(text);
+    if (toRelay) return this.#relay(from, toRelay.to, toRelay.payload);
     const relayedHere = parseServerMessage(text);
     if (relayedHere?.type !== 'signal') return false;
     this.#host.receive(relayedHere.from, relayedHere.payload, from.peer);

@@ -2,7 +2,7 @@ import '../page.fixture.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { gateOf } from '../../secret/gate.fixture.ts';
 import { keysOf } from '../../secret/keys.ts';
-import { parseClientMessage } from '../../signaling/protocol.ts';
+import { parseClientMessage } from '../../signaling/client-messages.ts';
 import { FakeChannel } from '../signaling/channel.fixture.ts';
 import type { Connection, ConnectionEvents } from './connection.ts';
 import { WebRtcTransport } from './transport.ts';
