@@ -195,6 +195,20 @@ describe('roll calls', () => {
     expect(room.ring.regulars).toContain(lost.id);
   });
 
+  test('[MEM-34] remove the former keepers of a server that keeps losing its folder, and no keeper that is only away', () => {
+    const room = new Family(2);
+    const former = Array.from({ length: 8 }, () => {
+      room.keeper = undefined;
+      return room.keep().id;
+    });
+    const last = former.pop();
+    for (let i = 0; i < 3; i++) room.visit([room.host(0)]);
+    expect(room.dismissed.toSorted()).toEqual(former.toSorted());
+    room.keeper = undefined;
+    for (let day = 0; day < 10; day++) room.visit([room.host(0), room.host(1)], 5000, DAY);
+    expect(room.dismissed).not.toContain(last);
+  });
+
   test('[MEM-34] do not count the months in which the room is not used', () => {
     const room = new Family(3);
     for (let i = 0; i < 5; i++) room.visit(room.hosts.slice(0, 2), 5000, 40 * DAY);

@@ -9,6 +9,7 @@
 import { spareMembers } from '../crowd/crowd.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import { keeperZone } from '../ring/kept.ts';
 import type { Absence, Alive } from '../storage.ts';
 import { BREAK_MS, type Uptime } from '../uptime.ts';
 
@@ -108,9 +109,13 @@ export class Attendance {
     // The ring waits for only so many guests: those that were there last.
     const guests = absent.filter(({ node }) => this.#isGuest(node) || ring.out.has(node));
     const surplus = new Set(guests.slice(ring.n + spareMembers));
+    // A server has one keeper for a room. Any other one is from before the server lost its folder.
+    const keepers = [...ring.members].flatMap(([node, { zone }]) => (zone === keeperZone ? [node] : []));
+    const hasKeeper = keepers.some((node) => this.#env.isUsable(node));
     const gone = new Map<NodeId, number>();
     for (const absence of absent) {
-      const patience = times.removeAfter || this.#patience(absence.node, surplus.has(absence));
+      const isSurplus = surplus.has(absence) || (hasKeeper && keepers.includes(absence.node));
+      const patience = times.removeAfter || this.#patience(absence.node, isSurplus);
       if (absence.missed >= MISSED_LEAST && absence.ms >= patience) gone.set(absence.node, patience);
     }
     return gone;
