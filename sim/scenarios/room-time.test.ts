@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
 import { covers } from '../../src/core/version/seen.ts';
+import { writeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { day, deleted, erase, keysOf, ownersRemember, remembers, short } from './forgetting.fixture.ts';
@@ -107,6 +108,31 @@ describe('the time of the room', () => {
     const isRemembered = (host: Host): boolean => covers(host.disk.entry('cart')?.seen ?? [], dot);
     expect([receiver, writer].map(isRemembered)).toEqual([true, true]);
     expect(receiver.disk.hasReaped('cart', dot)).toBe(false);
+  });
+
+  test('[DEL-11] does not reap a version at once if the hint that replaces it has left before its sender heard of it', () => {
+    const cluster = new Cluster(2, short());
+    const [staying, away] = [cluster.host(0), cluster.host(1)];
+    const apple = cluster.put(away, 'cart', 'apple', { w: 2 });
+    const { dot } = must(apple.context.live[0], 'a version');
+    cluster.world.stop(away, 'close');
+    cluster.wait(8 * day);
+    cluster.world.start(away);
+    cluster.wait(5000);
+    const { seen } = writeOf(apple.context, ['aaaaaaaaaa', 1], undefined, 0);
+    const hint = {
+      type: 'store',
+      id: 1,
+      key: 'cart',
+      seen,
+      live: [],
+      hintFor: [],
+      reason: 'hint',
+      strict: true,
+    } as const;
+    staying.feed({ type: 'message', from: away.id, message: hint });
+    cluster.wait(day);
+    expect([remembers(staying), staying.disk.hasReaped('cart', dot)]).toEqual([true, false]);
   });
 
   test('[DEL-2] reaches a holder with the deletion of a tab whose disk does not have the new dates yet', () => {

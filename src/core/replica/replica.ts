@@ -6,7 +6,7 @@ import { type Dot, type NodeId, type Partition, sameDot } from '../ids.ts';
 import { type Limits, limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
 import type { Entry } from '../storage.ts';
-import { covers, includes, joinSeen, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
+import { covers, dateOf, includes, joinSeen, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
 import {
   compacted,
   type KeyState,
@@ -143,7 +143,7 @@ export class Replica extends KeyIndex {
     confirm: boolean,
   ): number | undefined {
     const before = this.entryOf(key);
-    const arriving = { seen: this.isSenderBehind ? this.#datedNow(key, { seen, live }) : seen, live };
+    const arriving = { seen: this.#redated(key, { seen, live }), live };
     const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.writersMax);
     const whole = this.withoutReaped(key, united, live);
     const merged = this.#bounded(before, whole);
@@ -161,11 +161,16 @@ export class Replica extends KeyIndex {
     return this.apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);
   }
 
-  /** The sightings of a state with early dates. Those that this node has yet to hear of may be a moment old ([DEL-11]). */
-  #datedNow(key: string, state: KeyState): Seen {
+  /**
+   * The sightings of an arriving state. If its dates are early, its news may be a moment old, and are dated now ([DEL-11]).
+   * A message can be older than its sender's last `status`. It then shows by a replacement that would be forgotten at once.
+   */
+  #redated(key: string, state: KeyState): Seen {
     const own = this.state(key);
-    const known = joinSeen(own.seen, this.reaped.storedOf(key, state.seen));
     const replaced = own.live.filter(({ dot }) => covers(state.seen, dot) && !versionAt(state.live, dot));
+    const isExpired = ({ dot }: VersionMetadata): boolean => (dateOf(state.seen, dot[0]) ?? 0) < this.oldest;
+    if (!this.isSenderBehind && !replaced.some(isExpired)) return state.seen;
+    const known = joinSeen(own.seen, this.reaped.storedOf(key, state.seen));
     return state.seen.map((sighting) => {
       const [writer, at, spans] = sighting;
       const isNews = !includes(known, [sighting]) || replaced.some(({ dot }) => dot[0] === writer);
