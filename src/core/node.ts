@@ -58,7 +58,7 @@ export class RingNode {
     this.#input(input);
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
-    for (let said = out.next(); said; said = out.next()) this.#message(said.from, said.message);
+    for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
     this.#parts.confirmations.stepped();
     const taken = out.take(timers.next);
     for (const { to, message } of taken.sends) detector.sent(to, message);

@@ -41,7 +41,7 @@ describe('the effects of one step', () => {
     out.send('self', ping);
     const after = out.write(epoch, true);
     out.send('self', { type: 'pong', seq: 1 }, after);
-    expect(out.next()).toEqual({ from: 'self', message: ping });
+    expect(out.next()).toEqual(ping);
     expect(out.next()).toBeUndefined();
     expect(out.take(0).sends).toEqual([{ to: 'self', message: { type: 'pong', seq: 1 }, after }]);
   });

@@ -24,8 +24,8 @@ const noEffects = () => ({
 export class Outbox {
   readonly #self: NodeId;
   #effects = noEffects();
-  /** Messages that the node takes within the same step, mostly its own. */
-  readonly #toSelf: { readonly from: NodeId; readonly message: Message }[] = [];
+  /** The node takes its messages to itself within the same step. */
+  readonly #toSelf: Message[] = [];
   #writeId = 1;
 
   constructor(self: NodeId) {
@@ -52,17 +52,17 @@ export class Outbox {
 
   send(to: NodeId, message: Message, after?: number): void {
     if (after !== undefined) this.#effects.sends.push({ to, message, after });
-    else if (to === this.#self) this.handOn(to, message);
+    else if (to === this.#self) this.#toSelf.push(message);
     else this.#effects.sends.push({ to, message });
-  }
-
-  /** The node takes this message within the step, as if it had come from a peer. */
-  handOn(from: NodeId, message: Message): void {
-    this.#toSelf.push({ from, message });
   }
 
   reply(id: number, reply: ClientReply): void {
     this.#effects.replies.push({ id, reply });
+  }
+
+  /** Ends a request that has waited for the disk. */
+  replyStored(id: number, isStored: boolean): void {
+    this.reply(id, isStored ? { kind: 'done' } : { kind: 'failed', error: 'storage' });
   }
 
   notice(notice: Notice): void {
@@ -79,7 +79,7 @@ export class Outbox {
     this.#effects.links = links;
   }
 
-  next(): { readonly from: NodeId; readonly message: Message } | undefined {
+  next(): Message | undefined {
     return this.#toSelf.shift();
   }
 

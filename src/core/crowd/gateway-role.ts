@@ -178,7 +178,7 @@ export class GatewayRole {
 
   /** Members call in the order of their ids, and a change of the ring starts the turns again. So most often only one calls. */
   #call(): void {
-    const { now, self, ring, times, out } = this.#env;
+    const { now, self, ring, times } = this.#env;
     const called = this.#toCall();
     if (called.length === 0 || this.#missing?.hash !== ring.hash) this.#missing = { since: now, hash: ring.hash };
     const turn = this.#loads.filter(([node, links]) => node < self && links > 0).length;
@@ -188,7 +188,6 @@ export class GatewayRole {
     if (called.length === 0 || now < Math.max(turnAt, nextCallAt)) return;
     this.#calledAt = now;
     this.#missing = undefined;
-    out.mark('visitor-called');
     this.#greet(called, { join: true });
   }
 

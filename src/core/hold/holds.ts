@@ -124,8 +124,7 @@ export class Holds {
 
   #commit(request: number, change: () => void): void {
     const { env, loader, replica, note } = this.#parts;
-    const reply = (isStored: boolean): void =>
-      env.out.reply(request, isStored ? { kind: 'done' } : { kind: 'failed', error: 'storage' });
+    const reply = (isStored: boolean): void => env.out.replyStored(request, isStored);
     loader.whenAllKnown(() => {
       change();
       note();

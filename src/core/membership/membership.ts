@@ -210,7 +210,7 @@ export class Membership {
     const at = this.#waiting.indexOf(request);
     if (at < 0) return;
     this.#waiting.splice(at, 1);
-    this.#env.out.reply(request, { kind: 'failed', error: 'storage' });
+    this.#env.out.replyStored(request, false);
   }
 
   /** Whether a peer knows no ring either, and has the larger id: then this node founds the ring. */
@@ -395,9 +395,7 @@ export class Membership {
   /** `part` was just merged into the history. Repeats those of its events that a checkpoint has dropped ([RING-16]). */
   #repeatDropped(part: MembershipHistory): void {
     const facts = droppedFacts(part, this.#history);
-    if (facts.length === 0) return;
-    this.#env.out.mark('event-repeated');
-    this.say(facts);
+    if (facts.length > 0) this.say(facts);
   }
 
   /** Tells the linked peers about this node if anything has changed. Returns whether it has. */

@@ -291,7 +291,7 @@ export class PrefixWatch {
   }
 
   #check(source: Source): void {
-    const { now, out } = this.#env;
+    const { now } = this.#env;
     const { examined } = source;
     const difference = this.#differenceTo(source);
     if (difference === undefined) return;
@@ -300,7 +300,6 @@ export class PrefixWatch {
     if (difference === 0 || (isLasting && now - examined.at < EXAMINE_AGAIN_MS)) return;
     source.examined = { difference, at: now, isLasting };
     source.compareAll();
-    out.mark('prefix-compared-again');
     this.#ask(source);
   }
 

@@ -39,13 +39,13 @@ export class Inheritance {
     for (const [id, writes] of this.#waiting) {
       if (!writes.delete(write) || (complete && writes.size > 0)) continue;
       this.#waiting.delete(id);
-      this.#env.out.reply(id, complete ? { kind: 'done' } : { kind: 'failed', error: 'storage' });
+      this.#env.out.replyStored(id, complete);
     }
   }
 
   /** Storage was opened again: writes on their way to the old one are void. */
   clear(): void {
-    for (const id of this.#waiting.keys()) this.#env.out.reply(id, { kind: 'failed', error: 'storage' });
+    for (const id of this.#waiting.keys()) this.#env.out.replyStored(id, false);
     this.#waiting.clear();
   }
 }

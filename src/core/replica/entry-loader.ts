@@ -107,10 +107,7 @@ export class EntryLoader {
       // The key has come with the other entries meanwhile, and may have been dropped again: this answer is outdated.
       if (this.#waiting.get(key) !== runs) return;
       const isKnown = this.isKnown(key);
-      if (!isKnown) {
-        this.#env.out.mark('key-read-early');
-        this.#early.add(key);
-      }
+      if (!isKnown) this.#early.add(key);
       if (entry && !isKnown) this.#load(key, entry);
       else this.#known(key);
     });
