@@ -26,8 +26,8 @@ const inTest: readonly Mutant[] = [
   {
     name: 'everyday: only an ack makes a write synced',
     file: 'unsynced/confirmations.ts',
-    find: 'if (counts) for (const { key, seen } of states) unsynced.confirm(key, seen);',
-    replace: '',
+    find: 'of counts ? states : []',
+    replace: 'of states.slice(0, 0)',
   },
 ];
 

@@ -6,7 +6,7 @@ import { UnsyncedChecker } from '../checkers/unsynced.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { SmallCrowd } from './crowd.fixture.ts';
-import { day, short } from './forgetting.fixture.ts';
+import { day, keysOf, short } from './forgetting.fixture.ts';
 import { holder } from './prefix.fixture.ts';
 
 function room(nodes: number, setup: Setup = {}) {
@@ -190,6 +190,31 @@ test.each([
     expect([writer, tab].map((host) => unsynced(host).includes(key))).toEqual([true, true]);
   },
 );
+
+test.each([
+  ['before the writer asks that tab', 100],
+  ['while the writer asks that tab', 400],
+])('[SYNC-5] a write that returns by a laptop and another tab stays unsynced, with a receipt %s', (_, ms) => {
+  const { cluster, world, unsynced, start } = room(0, { syncedBy: 'keeper', times: { hedgeAfter: 3000 } });
+  const [writer, tab, laptop, phone] = ['here', 'here', 'laptop', 'phone'].map((zone) =>
+    start(world.addHost({ zone })),
+  );
+  if (!writer || !tab || !laptop || !phone) throw new Error('there are four nodes');
+  const key = must(
+    keysOf(100)
+      .map((each) => `todo/${each}`)
+      .find((each) => cluster.owners(each).includes(tab) && !cluster.owners(each).includes(writer)),
+    'a key of the other tab',
+  );
+  for (const host of [writer, tab]) holder(cluster, host).until('live');
+  world.network.slow(writer.id, tab.id, 700);
+  for (const host of [laptop, phone]) world.network.slow(host.id, writer.id, ms);
+  const asked = cluster.begin(writer, key, 'tea');
+  cluster.until(() => unsynced(writer).includes(key), 'the other tab to show the write');
+  expect(asked.replies).toEqual([]);
+  cluster.wait(6000);
+  expect([writer, tab].map((host) => unsynced(host))).toEqual([[key], [key]]);
+});
 
 test('[SYNC-6] a write that the old keeper had is unsynced when the ring gets another one', () => {
   const { cluster, world, unsynced, untilSynced, start } = room(1, { syncedBy: 'keeper' });

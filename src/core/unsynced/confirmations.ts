@@ -168,6 +168,8 @@ export class Confirmations {
       // A third tab would count a copy that may be synced.
       if (isTab && known.copyOf !== undefined && known.copyOf !== peer && env.isUsable(known.copyOf)) continue;
       known.isShared ||= isTab;
+      if (known.copyOf === peer) known.askedAsCopy = peer;
+      else if (known.askedAsCopy === peer) known.askedAsCopy = undefined;
       (known.copyOf === peer ? copies : states).push({ key, seen: known.seen });
     }
     if (states.length + copies.length === 0) return;
@@ -186,24 +188,24 @@ export class Confirmations {
     if (!devices.answers(from)) return;
     if (!unsynced.isOn || !devices.isHere(from))
       return this.#answer(from, [...states, ...copies].filter(this.#isStored));
-    // A write may have come here by another device, which says nothing about the keeper. A copy that left here had been synced.
-    const synced = [...this.#adopt(states, devices.by === 'devices'), ...this.#adopt(copies, true)];
-    this.#answer(from, synced);
+    this.#answer(from, [...this.#adopt(states), ...this.#adopt(copies, true)]);
   }
 
   ofOtherTab(request: number, states: readonly SeenKey[]): void {
-    const { env, devices, unsynced } = this.#parts;
-    if (unsynced.isOn) this.#adopt(states, devices.by === 'devices');
+    const { env, unsynced } = this.#parts;
+    if (unsynced.isOn) this.#adopt(states);
     env.out.reply(request, { kind: 'done' });
   }
 
-  /** Counts the unsynced keys of another tab of this device. Returns the others: with `mayVouch`, those that are synced here. */
-  #adopt(states: readonly SeenKey[], mayVouch: boolean): SeenKey[] {
-    const { unsynced, isWriting } = this.#parts;
+  /** Counts the unsynced keys of another tab of this device. Returns the others, which are synced here. */
+  #adopt(states: readonly SeenKey[], areCopies = false): SeenKey[] {
+    const { devices, unsynced, isWriting } = this.#parts;
+    // A write may have come here by another device, which says nothing about the keeper. A copy that left here had been synced.
+    const mayVouch = areCopies || devices.by === 'devices';
     return states.filter((state) => {
       // Another device may have brought this node's own write, which counts as unsynced only from its receipt on.
       if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state) && !isWriting(state.key)) return true;
-      const added = unsynced.add(state.key, state.seen);
+      const added = unsynced.add(state.key, state.seen, areCopies);
       added.isShared = true;
       added.isHeard = includes(state.seen, added.seen);
       return false;
@@ -226,7 +228,10 @@ export class Confirmations {
   #confirmed(from: NodeId, { states, by, at }: MessageOf<'confirmed'>): void {
     const { devices, unsynced } = this.#parts;
     const counts = devices.isHere(from) ? devices.accepts(by) : devices.isWitness(from);
-    if (counts) for (const { key, seen } of states) unsynced.confirm(key, seen);
+    for (const { key, seen } of counts ? states : []) {
+      const known = unsynced.keys.get(key);
+      if (known?.askedAsCopy !== from || known.copyOf === from) unsynced.confirm(key, seen);
+    }
     if (counts && at !== undefined) unsynced.syncedAt = Math.max(at, unsynced.syncedAt ?? at);
     unsynced.mayBeInStep();
     const asking = this.#peers.get(from);

@@ -28,6 +28,8 @@ export interface UnsyncedKey {
   seen: Seen;
   /** Set if all of them came from this other tab. They may have been synced there long ago. */
   copyOf: NodeId | undefined;
+  /** The tab that was last asked about the key as a copy. Its answer counts only while the key is one. */
+  askedAsCopy?: NodeId | undefined;
   /** Whether some are known to be on a disk. If not, a refusal of this node's disk ends them. */
   isStored: boolean;
   /** Whether another tab of this device may count the key too. */
@@ -153,9 +155,16 @@ export class Unsynced implements Serials {
     return this.#keys.get(key)?.serial || before?.serial;
   }
 
-  /** Another tab of this device has these writes, and no witness is known to. This node need not store the key. */
-  add(key: string, seen: Seen): UnsyncedKey {
+  /**
+   * A tab of this device has these writes, and no witness is known to. This node need not store the key. Unless that tab has
+   * only copied them, no other tab can vouch for them: one that has got them from another device takes them for that device's.
+   */
+  add(key: string, seen: Seen, isCopy = false): UnsyncedKey {
     const unsynced = this.#grow(key, seen, undefined);
+    if (!isCopy && unsynced.copyOf !== undefined) {
+      unsynced.copyOf = undefined;
+      this.news.grown.add(key);
+    }
     unsynced.isStored = true;
     return unsynced;
   }
