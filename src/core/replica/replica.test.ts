@@ -200,6 +200,15 @@ describe('a replaced or deleted write', () => {
     expect(replica.held('cart')).toBeUndefined();
   });
 
+  test('[STO-1] [REAP-1] is acknowledged only by a write with the entry, if it comes beside a write that is under way', () => {
+    replica.oldest = 15;
+    const refused = store(deleted('b', 20));
+    const awaited = store(merge(deleted('a', 10), deleted('b', 20)));
+    replica.ended(refused, false, 0);
+    replica.ended(awaited, true, 0);
+    expect(replica.storedEntry('cart')?.seen.map(([actor]) => actor)).toEqual(['b']);
+  });
+
   test('[DEL-2] leaves no empty key if another old write comes before it is forgotten', () => {
     store(deleted('a', 10));
     replica.oldest = 15;

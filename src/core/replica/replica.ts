@@ -151,8 +151,9 @@ export class Replica extends KeyIndex {
     const reaping = this.#reap(key, whole, strict);
     if (merged.seen.length === 0) return before ? this.apply(key, undefined, [], strict) : reaping;
     if (before && merged === before && hasRole(before, role)) {
-      const write = reaping ?? this.committing(key, strict);
-      return confirm && write === undefined ? this.apply(key, before, [], strict) : write;
+      // The disk may take the reaped set and refuse the entry's earlier write. So the sender waits for a write with both.
+      if (reaping !== undefined) return this.apply(key, before, [], strict);
+      return this.committing(key, strict) ?? (confirm ? this.apply(key, before, [], strict) : undefined);
     }
     const serial = this.serials?.serialAfter(key, before, merged.seen, seen);
     const own = before === undefined ? compacted(merged) : withOwnVersions(before, merged);
