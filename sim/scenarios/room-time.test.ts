@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
 import { covers } from '../../src/core/version/seen.ts';
-import { writeOf } from '../../src/core/version/state.ts';
+import { type Version, writeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
 import { day, deleted, erase, keysOf, ownersRemember, remembers, short } from './forgetting.fixture.ts';
@@ -110,29 +110,25 @@ describe('the time of the room', () => {
     expect(receiver.disk.hasReaped('cart', dot)).toBe(false);
   });
 
-  test('[DEL-11] does not reap a version at once if the hint that replaces it has left before its sender heard of it', () => {
+  test.each([
+    { what: 'a version that it has', key: 'cart' },
+    { what: 'a key that it has never had', key: 'other' },
+  ])('[DEL-11] does not make a node reap at once what a hint with an old date says of $what', ({ key }) => {
     const cluster = new Cluster(2, short());
-    const [staying, away] = [cluster.host(0), cluster.host(1)];
-    const apple = cluster.put(away, 'cart', 'apple', { w: 2 });
-    const { dot } = must(apple.context.live[0], 'a version');
-    cluster.world.stop(away, 'close');
+    const [receiver, sender] = [cluster.host(0), cluster.host(1)];
+    const { context } = cluster.put(sender, 'cart', 'apple', { w: 2 });
+    const { dot } = must(context.live[0], 'a version');
     cluster.wait(8 * day);
-    cluster.world.start(away);
-    cluster.wait(5000);
-    const { seen } = writeOf(apple.context, ['aaaaaaaaaa', 1], undefined, 0);
-    const hint = {
-      type: 'store',
-      id: 1,
-      key: 'cart',
-      seen,
-      live: [],
-      hintFor: [],
-      reason: 'hint',
-      strict: true,
-    } as const;
-    staying.feed({ type: 'message', from: away.id, message: hint });
+    // A hint may arrive before the first `status` of its sender, or after the second.
+    const state = writeOf<Version>(context, ['aaaaaaaaaa', 1], undefined, 0);
+    const message = { type: 'store', id: 1, key, ...state, hintFor: [], reason: 'hint', strict: true } as const;
+    receiver.feed({ type: 'message', from: sender.id, message });
     cluster.wait(day);
-    expect([remembers(staying), staying.disk.hasReaped('cart', dot)]).toEqual([true, false]);
+    expect([remembers(receiver, key), receiver.disk.hasReaped(key, dot)]).toEqual([true, false]);
+    cluster.until(() => !remembers(receiver, key), 'it to forget', 3 * day);
+    receiver.feed({ type: 'message', from: sender.id, message });
+    cluster.wait(1000);
+    expect(remembers(receiver, key)).toBe(false);
   });
 
   test('[DEL-2] reaches a holder with the deletion of a tab whose disk does not have the new dates yet', () => {

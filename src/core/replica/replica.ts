@@ -6,7 +6,7 @@ import { type Dot, type NodeId, type Partition, sameDot } from '../ids.ts';
 import { type Limits, limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
 import type { Entry } from '../storage.ts';
-import { covers, dateOf, includes, joinSeen, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
+import { covers, includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
 import {
   compacted,
   type KeyState,
@@ -163,18 +163,19 @@ export class Replica extends KeyIndex {
   }
 
   /**
-   * The sightings of an arriving state. If its dates are early, its news may be a moment old, and are dated now ([DEL-11]).
-   * A message can be older than its sender's last `status`. It then shows by a replacement that would be forgotten at once.
+   * The sightings of an arriving state. News with an early date may be a moment old, and are dated now ([DEL-11]). A date is early
+   * if its sender is behind, or if it has had its time: a node that is in step would have forgotten it.
    */
-  #redated(key: string, state: KeyState): Seen {
+  #redated(key: string, { seen, live }: KeyState): Seen {
+    const { isSenderBehind, oldest } = this;
+    if (!isSenderBehind && remembered(seen, live, oldest, seen.length) === seen) return seen;
     const own = this.state(key);
-    const replaced = own.live.filter(({ dot }) => covers(state.seen, dot) && !versionAt(state.live, dot));
-    const isExpired = ({ dot }: VersionMetadata): boolean => (dateOf(state.seen, dot[0]) ?? 0) < this.oldest;
-    if (!this.isSenderBehind && !replaced.some(isExpired)) return state.seen;
-    const known = joinSeen(own.seen, this.reaped.storedOf(key, state.seen));
-    return state.seen.map((sighting) => {
+    const replaced = own.live.filter(({ dot }) => covers(seen, dot) && !versionAt(live, dot));
+    return seen.map((sighting) => {
       const [writer, at, spans] = sighting;
-      const isNews = !includes(known, [sighting]) || replaced.some(({ dot }) => dot[0] === writer);
+      if (!isSenderBehind && at >= oldest) return sighting;
+      const isUnknown = !includes(own.seen, [sighting]) && this.reaped.lacking(key, [sighting], oldest).length > 0;
+      const isNews = isUnknown || replaced.some(({ dot }) => dot[0] === writer);
       return isNews ? [writer, Math.max(at, Math.floor(this.#second())), spans] : sighting;
     });
   }
