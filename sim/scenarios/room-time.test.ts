@@ -131,6 +131,26 @@ describe('the time of the room', () => {
     expect(remembers(receiver, key)).toBe(false);
   });
 
+  test('[DEL-2] does not age what a node has deleted offline, if its clock was set back while it was away', () => {
+    const cluster = new Cluster(2, short());
+    const [staying, away] = [cluster.host(0), cluster.host(1)];
+    cluster.wait(2000);
+    cluster.world.stop(away, 'close');
+    cluster.wait(3 * day);
+    away.clock.wallOffset = -30 * day;
+    cluster.isolate(staying, 'wall');
+    cluster.world.start(away);
+    cluster.until(() => away.joined, 'it to open');
+    cluster.put(away, 'cart', undefined, cluster.put(away, 'cart', 'apple'));
+    cluster.wait(2000);
+    cluster.world.stop(away, 'close');
+    away.clock.wallOffset = 0;
+    cluster.heal();
+    cluster.world.start(away);
+    cluster.wait(day);
+    expect(cluster.hosts.map((host) => remembers(host))).toEqual([true, true]);
+  });
+
   test('[DEL-2] reaches a holder with the deletion of a tab whose disk does not have the new dates yet', () => {
     const cluster = new Cluster(1, short({ replication: { n: 1, r: 1, w: 1 }, times: { reapMemory: 7 * day } }));
     const older = cluster.host(0);

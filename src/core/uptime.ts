@@ -26,6 +26,8 @@ export class Uptime {
   #stalled = 0;
   /** How many ms the room may have run without this node, beside those that it has learnt of since. */
   #missed = 0;
+  /** Whether the wall clock was set back before the opening. Then the node cannot tell for how long it was away. */
+  #isSetBack = false;
   /** Wall time at node time 0, once it is known. */
   #wallOffset: number | undefined;
   /** Wall time at which the node last heard of another member, or had none; in this run or an earlier one. */
@@ -49,7 +51,10 @@ export class Uptime {
     const last = offset === undefined ? this.#heardAt : now + offset;
     const away = wall - (last ?? wall);
     this.#missed += Math.max(0, away);
-    if (offset === undefined) this.away = Math.max(this.away, away);
+    if (offset === undefined) {
+      this.away = Math.max(this.away, away);
+      this.#isSetBack = away < 0;
+    }
     this.#wallOffset = wall - now;
     return last === undefined;
   }
@@ -131,7 +136,7 @@ export class Uptime {
    * The longest that the room can have run: what is dated by it is not forgotten too soon. More missed time than `most` makes no difference.
    */
   atMost(now: number, most: number): number {
-    return this.at(now) + Math.min(this.#missed, most);
+    return this.at(now) + (this.#isSetBack ? most : Math.min(this.#missed, most));
   }
 
   /** Node time without the time in which the node stood still. */
