@@ -72,13 +72,6 @@ export function compose(options: NodeOptions) {
   const devices = new Devices(env);
   const unsynced = new Unsynced({ env, replica, devices, note: () => noteAlive(), wall: () => uptime.wall(env.now) });
   replica.serials = unsynced;
-  Object.assign(sources, {
-    ...peers,
-    uptime,
-    replica,
-    unsynced,
-    holds: { prefixOf: (key) => holds.prefixOf(key), isHandedOver: () => holds.isHandedOver },
-  } satisfies Sources);
   const loader = new EntryLoader(env, replica);
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing);
@@ -92,7 +85,7 @@ export function compose(options: NodeOptions) {
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
   const writer = new Writer(env.limits, env.random);
-  const refills = new Refills(env, { state: (key) => unsynced.stateOf(key) }, sender);
+  const refills = new Refills(env, unsynced, sender);
   const holds: Holds = new Holds({
     env,
     replica,
@@ -106,6 +99,7 @@ export function compose(options: NodeOptions) {
     },
     note: () => noteAlive(),
   });
+  Object.assign(sources, { ...peers, uptime, replica, unsynced, holds } satisfies Sources);
   const noteAlive = (): number | undefined => {
     const alive = uptime.note(env.now);
     if (!alive || !replica.isOpen) return undefined;

@@ -39,7 +39,7 @@ export interface Sources {
     readonly forest: { has(partition: Partition): boolean; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
   };
-  readonly holds: { prefixOf(key: string): string | undefined; isHandedOver(): boolean };
+  readonly holds: { prefixOf(key: string): string | undefined; readonly isHandedOver: boolean };
   readonly unsynced: {
     committed(node: NodeId, key: string, seen: Seen): void;
     copied(key: string, seen: Seen, acks: readonly NodeId[]): void;
@@ -231,7 +231,7 @@ export class Environment {
 
   /** Whether the held keys no longer keep this node from leaving. */
   get hasHandedOverHeld(): boolean {
-    return this.#sources.holds.isHandedOver();
+    return this.#sources.holds.isHandedOver;
   }
 
   heldPrefixOf(key: string): string | undefined {

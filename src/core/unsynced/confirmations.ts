@@ -147,7 +147,7 @@ export class Confirmations {
     if (!devices.answers(peer)) {
       asking.roundAt = env.now + (asking.rounds++ === 0 ? PAUSE.most : REFILL_PAUSE_MS);
       for (const key of keys.keys())
-        if (unsynced.stateOf(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(peer)) refill(peer, key);
+        if (unsynced.state(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(peer)) refill(peer, key);
       return;
     }
     const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
