@@ -395,3 +395,16 @@ test('[PREFIX-9] a prefix that is too large to watch is released', () => {
   cluster.until(() => watcher.refusal === 'size', 'the refusal');
   expect(cluster.host(0).core?.env.holds(key)).toBe(false);
 });
+
+test('[PREFIX-4] a holder that finds a value lost while it loads is live only when it has that value again', () => {
+  const cluster = new Cluster(2);
+  const tab = cluster.host(1);
+  fill(cluster, 3);
+  holder(cluster, tab).until('live');
+  cluster.crash(tab);
+  expect(tab.disk.rot(tab.disk.entry('todo/0')?.live.map(({ dot }) => dot))).toBeGreaterThan(0);
+  tab.disk.latency = 300;
+  cluster.world.start(tab);
+  cluster.until(() => tab.joined, 'the node to open');
+  expect(holder(cluster, tab).until('live').sizeWhenLive).toBe(3);
+});

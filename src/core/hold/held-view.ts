@@ -20,6 +20,8 @@ export interface ViewedHold {
   status(): PrefixStatus;
   later(work: () => void): void;
   began(): void;
+  /** Makes the hold compare with its sources anew. */
+  restart(): void;
   ended(isTooLarge: boolean): void;
 }
 
@@ -38,12 +40,15 @@ export class HeldView implements PrefixView {
   /** The keys of the present page that the storage has yet to answer for. */
   #reading = 0;
   #isPaused = false;
+  /** The last write that the disk had taken at the last report. */
+  #written: number;
   #status: ViewStatus = 'reading';
 
   constructor(env: Environment, replica: Replica, hold: ViewedHold, listener: ViewListener) {
     this.#env = env;
     this.#replica = replica;
     this.#hold = hold;
+    this.#written = replica.lastWritten;
     this.listener = listener;
     this.shown = new ShownKeys(env, replica.reaped, (key, news) => {
       if (news === 'versions') this.#changed.add(key);
@@ -127,6 +132,10 @@ export class HeldView implements PrefixView {
   }
 
   #report(): void {
+    const { lastLoss, lastWritten, isRefusing } = this.#replica;
+    // A comparison finds a lost value only once the disk has noted the loss ([PREFIX-4]).
+    if (lastLoss > this.#written && this.#status !== 'live' && !isRefusing) this.#hold.restart();
+    this.#written = lastWritten;
     const status = this.#hold.status();
     const isBehind = !this.#hasListed || this.#toRead.size + this.#reading > 0;
     const waits = isBehind && (this.#status === 'reading' || status === 'live');

@@ -77,6 +77,7 @@ export class Hold implements ReplicaSink {
         this.#views.add(view);
         this.update();
       },
+      restart: () => this.#watch.end(),
       ended: (isTooLarge) => {
         this.#views.delete(view);
         ended(isTooLarge);

@@ -49,6 +49,8 @@ export class Replica extends KeyIndex {
   isRefusing = false;
   /** The last write that the disk has taken. */
   lastWritten = 0;
+  /** The last write that notes a lost value. */
+  lastLoss = 0;
   /** By key, writes that the disk has refused lately ([STO-12]), the oldest first: other nodes may have it. */
   readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
   /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
@@ -329,6 +331,7 @@ export class Replica extends KeyIndex {
     const live = before.live.filter(({ dot }) => !dots.some((lost) => sameDot(lost, dot)));
     const seen = without(before.seen, dots);
     this.rewrite(key, seen.length > 0 ? { ...before, seen, live } : undefined, siblings);
+    this.lastLoss = this.uncommitted(key) ?? 0;
     this.losses.add(key, this.place(key).partition);
     this.out.mark('value-lost');
     // The version may have been all that kept its writer from expiring. The other owners would not take that writer back.
