@@ -10,6 +10,7 @@
  * localStorage, which names no room, and which that tab removes.
  */
 import type { Eviction, Orphans, StoreHost } from '../runtime/host.ts';
+import { parse } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { browserApis, nodeOf, nodesAmong } from './identity/identity.ts';
 import { forgetRoom, type RoomHere } from './identity/room-notes.ts';
@@ -80,15 +81,15 @@ export function awaitEviction(database: string, here: () => RoomHere): Evictions
     localStorage.removeItem(markOf(database));
   };
   channel?.addEventListener('message', ({ data }) => {
-    const { success, output } = v.safeParse(notice, data);
-    if (!success) return;
-    const { kind, prefixes } = output;
+    const heard = parse(notice, data);
+    if (heard === undefined) return;
+    const { kind, prefixes } = heard;
     // A store that has followed a new secret keeps its database under the old one.
     const hasDatabase = kind !== 'replaced' && nodesAmong([database], prefixes).length > 0;
     if (!hasDatabase && !prefixes.includes(here().prefixes[0] ?? '')) return;
     isErasing ||= kind === 'erasing';
     if (kind === 'counting') hurry();
-    else if (kind === 'erased') removeRest(output).catch(() => undefined);
+    else if (kind === 'erased') removeRest(heard).catch(() => undefined);
     else end(kind === 'replaced' ? replaced : erased);
   });
   return {
