@@ -42,3 +42,6 @@ export function checksumOf(text: string): number {
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
   return hash >>> 0;
 }
+
+/** The value as JSON in UTF-8. */
+export const jsonBytes = (value: unknown): Uint8Array => utf8Of(JSON.stringify(value));

@@ -3,12 +3,12 @@
  * It has only the new secret's admission, since a keeper gets it too. Each tab of a sealed room adds its own root ([SEAL-4]).
  */
 import { equalBytes } from '@noble/ciphers/utils.js';
-import { utf8Of } from '../core/utf8.ts';
+import { jsonBytes, utf8Of } from '../core/utf8.ts';
 import { isSecret } from './keys.ts';
 import { admissionOf, isKeeperSecret, isSealed, rootOf, withEpochOf } from './sealed-secret.ts';
 
 export const newSecretPayload = (secret: string): Uint8Array =>
-  utf8Of(JSON.stringify({ type: 'secret', secret: admissionOf(secret) }));
+  jsonBytes({ type: 'secret', secret: admissionOf(secret) });
 
 /** The admission of the new secret; undefined if the payload, a JSON object, has none. */
 export function newSecretIn(payload: string): string | undefined {

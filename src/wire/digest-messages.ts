@@ -3,7 +3,7 @@
  * The invariant: an answer has at most 64 KiB and 1,000 members. A longer one is refused, and of a larger room a part is sent.
  */
 
-import { utf8Of } from '../core/utf8.ts';
+import { jsonBytes } from '../core/utf8.ts';
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { counter, nodeId } from './schema-parts.ts';
@@ -35,7 +35,7 @@ const payload = v.variant('type', [
 
 type Payload = v.InferOutput<typeof payload>;
 
-const encode = (what: Payload): Uint8Array => utf8Of(JSON.stringify(what));
+const encode: (what: Payload) => Uint8Array = jsonBytes;
 
 export const whatDoYouSee: Uint8Array = encode({ type: 'ask' });
 

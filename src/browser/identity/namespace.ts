@@ -10,7 +10,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { StoreOptions } from '../../api/api.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { jsonBytes, utf8Of } from '../../core/utf8.ts';
 import { keysOf } from '../../secret/keys.ts';
 
 export interface Namespace {
@@ -50,7 +50,7 @@ export function namespaceOf({
   const prefix = `tabring:${[app, server, room].map(encodeURIComponent).join('/')}/`;
   // 0.1.0 had no applications, and always a server.
   if (app === '') return { room, prefix, prefixes: signaling === false ? [prefix] : [prefix, `tabring/${room}/`] };
-  return { room: bytesToHex(sha256(utf8Of(JSON.stringify([app, room])))), prefix, prefixes: [prefix] };
+  return { room: bytesToHex(sha256(jsonBytes([app, room]))), prefix, prefixes: [prefix] };
 }
 
 /**

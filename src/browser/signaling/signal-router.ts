@@ -6,7 +6,7 @@
  *     A ──{to: C, payload}──► B ──{from: A, payload}──► C
  */
 import type { NodeId } from '../../core/ids.ts';
-import { utf8Of } from '../../core/utf8.ts';
+import { jsonBytes } from '../../core/utf8.ts';
 import { newSecretIn } from '../../secret/rotation.ts';
 import type { ClientMessage } from '../../signaling/client-messages.ts';
 import {
@@ -124,9 +124,7 @@ export class SignalRouter {
   }
 }
 
-function encode(message: ClientMessage | ServerMessage): Uint8Array {
-  return utf8Of(JSON.stringify(message));
-}
+const encode: (message: ClientMessage | ServerMessage) => Uint8Array = jsonBytes;
 
 function decode(bytes: Uint8Array): string | undefined {
   if (bytes.length > payloadBytes) return undefined;

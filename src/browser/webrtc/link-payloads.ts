@@ -1,7 +1,7 @@
 /** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-10]). */
-import { utf8Of } from '../../core/utf8.ts';
+import { jsonBytes } from '../../core/utf8.ts';
 
-const payload = (type: string): Uint8Array => utf8Of(JSON.stringify({ type }));
+const payload = (type: string): Uint8Array => jsonBytes({ type });
 
 /** This node closes its links: the peer need not wait for it ([NET-2]). */
 export const goodbye: Uint8Array = payload('bye');
@@ -14,8 +14,7 @@ export const ping: Uint8Array = payload('ping');
 export const pong: Uint8Array = payload('pong');
 
 /** Lists the earlier secrets of the room ([SEC-20]). */
-export const lineagePayload = (lineage: readonly string[]): Uint8Array =>
-  utf8Of(JSON.stringify({ type: 'lineage', lineage }));
+export const lineagePayload = (lineage: readonly string[]): Uint8Array => jsonBytes({ type: 'lineage', lineage });
 
 /** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');
