@@ -54,7 +54,7 @@ export const forgetting: readonly Mutant[] = [
   {
     name: 'a write keeps the early date of a peer that is behind',
     file: 'node.ts',
-    find: 'uptime.lagOf(from) > env.times.day',
+    find: 'uptime.lagOf(from) > env.options.times.day',
     replace: 'false',
     test: 'sim/scenarios/room-time.test.ts',
   },

@@ -173,7 +173,7 @@ export class RingNode {
   #message(from: NodeId, message: Message): void {
     const { env, unsynced, replica, uptime } = this.#parts;
     unsynced.source = from;
-    replica.isSenderBehind = uptime.lagOf(from) > env.times.day;
+    replica.isSenderBehind = uptime.lagOf(from) > env.options.times.day;
     if (isAnswer(message)) this.#answer(from, message);
     else if (message.type === 'relay') this.#relayed(from, message);
     else if (message.type === 'relay-request') this.#parts.relayRole.requested(from, message.nodes);
