@@ -11,16 +11,23 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a state in memory is taken to be on disk',
     file: 'replica/replica.ts',
-    find: 'this.apply(key, before, [], strict) : write;',
-    replace: 'this.apply(key, before, [], strict) : undefined;',
+    find: 'return this.committing(key, strict) ?? (',
+    replace: 'return this.committing(key, strict) ? undefined : (',
     seed: 33,
   },
   {
     name: 'a strict ack for a state that was committed relaxed',
     file: 'replica/replica.ts',
-    find: 'const write = reaping ?? this.committing(key, strict);',
-    replace: 'const write = reaping ?? this.uncommitted(key);',
+    find: 'return this.committing(key, strict) ?? (',
+    replace: 'return this.uncommitted(key) ?? (',
     test: 'sim/scenarios/durability.test.ts',
+  },
+  {
+    name: 'an ack waits for the reaped set, and not for the entry',
+    file: 'replica/replica.ts',
+    find: 'if (reaping !== undefined) return this.apply(key, before, [], strict);',
+    replace: 'if (reaping !== undefined) return reaping;',
+    test: 'src/core/replica/replica.test.ts',
   },
   {
     name: 'a strict store is committed relaxed',
