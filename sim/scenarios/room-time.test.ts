@@ -84,13 +84,14 @@ describe('the time of the room', () => {
     { what: 'deletion', value: undefined },
     { what: 'replacement', value: 'pear' },
   ])('[DEL-11] does not age a $what that is under way while its receiver hears of it', ({ value }) => {
-    const cluster = new Cluster(3, short());
+    const cluster = new Cluster(3, short({ times: { reapMemory: 4 * day } }));
     const [staying, receiver, writer] = [cluster.host(0), cluster.host(1), cluster.host(2)];
     const apple = cluster.put(writer, 'cart', 'apple', { w: 3 });
     const { dot } = must(apple.context.live[0], 'a version');
     cluster.wait(2000);
     for (const host of [receiver, writer]) cluster.world.stop(host, 'close');
-    cluster.wait(8 * day);
+    // The writer's date is then three days early, and has not had its time yet.
+    cluster.wait(7 * day);
     cluster.isolate(staying, 'wall');
     for (const host of [receiver, writer]) cluster.world.start(host);
     cluster.until(() => cluster.status(writer, receiver) === 'up', 'a link');
@@ -104,7 +105,7 @@ describe('the time of the room', () => {
     cluster.begin(writer, 'cart', value, apple);
     cluster.wait(100);
     receiver.feed({ type: 'message', from: staying.id, message: { ...status, uptime: cluster.world.now } });
-    cluster.wait(day);
+    cluster.wait(3 * day);
     const isRemembered = (host: Host): boolean => covers(host.disk.entry('cart')?.seen ?? [], dot);
     expect([receiver, writer].map(isRemembered)).toEqual([true, true]);
     expect(receiver.disk.hasReaped('cart', dot)).toBe(false);
