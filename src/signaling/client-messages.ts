@@ -1,4 +1,7 @@
-/** What a tab says to the introducer, by the rules of protocol.ts. A page needs only the types, so its bundle has none of this. */
+/**
+ * The schemas by which the signaling server checks the messages of a tab. protocol.ts has the rules for all messages.
+ * A page imports only the types from here, so its bundle lacks these schemas.
+ */
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 import { addressedSignal, id, instance, requestId } from './protocol.ts';

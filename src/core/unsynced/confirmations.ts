@@ -230,6 +230,7 @@ export class Confirmations {
     const counts = devices.isHere(from) ? devices.accepts(by) : devices.isWitness(from);
     for (const { key, seen } of counts ? states : []) {
       const known = unsynced.keys.get(key);
+      // If the key has stopped being a copy since this node asked, the tab's answer proves nothing.
       if (known?.askedAsCopy !== from || known.copyOf === from) unsynced.confirm(key, seen);
     }
     if (counts && at !== undefined) unsynced.syncedAt = Math.max(at, unsynced.syncedAt ?? at);

@@ -156,8 +156,9 @@ export class Unsynced implements Serials {
   }
 
   /**
-   * A tab of this device has these writes, and no witness is known to. This node need not store the key. Unless that tab has
-   * only copied them, no other tab can vouch for them: one that has got them from another device takes them for that device's.
+   * A tab of this device has these writes, and no witness is known to. This node need not store the key.
+   * Unless that tab has only copied the writes (`isCopy`), this node stops taking them for a copy. The tab from which they came
+   * may have got them from another device, and would then call them synced.
    */
   add(key: string, seen: Seen, isCopy = false): UnsyncedKey {
     const unsynced = this.#grow(key, seen, undefined);
