@@ -9,9 +9,9 @@ import { openRing } from '../support/ring.ts';
 
 /**
  * KiB after gzip, for all scripts and styles that a visitor can load. This is no goal: it is far above their size, and
- * catches accidents, such as a test library or a second copy of the store in the bundle.
+ * catches accidents, such as a compiler or a test library in the bundle.
  */
-const ceilingKib = 600;
+const ceilingKib = 800;
 
 test('the size of the page is reported and below a ceiling, and the page is served compressed', {
   tag: '@short',

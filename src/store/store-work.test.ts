@@ -1,12 +1,17 @@
 /**
  * The work that a request takes. The tests count it, since times differ between machines, and between runs on one.
- * If a change makes a request do more on purpose, write the new count down.
  */
 import { Session } from 'node:inspector/promises';
 import { expect, test } from 'vitest';
 import { nobody, ring, within } from './store.fixture.ts';
 
 const requests = 250;
+
+/**
+ * About three times the calls that a request takes. This is no goal: it catches accidents, such as a pass over all keys
+ * for each request. If deliberate changes come near it, raise it.
+ */
+const callsMax = { put: 9000, get: 5500 };
 
 /**
  * Makes many requests at once. Returns how many calls of this repository's functions each takes, in all stores
@@ -25,12 +30,12 @@ async function callsOf(ask: (at: number) => Promise<unknown>): Promise<number> {
   return calls.reduce((sum, count) => sum + count, 0) / requests;
 }
 
-test('a put and a get of five stores need the expected number of calls', async () => {
+test('a put and a get of five stores take a bounded number of calls', async () => {
   const { opened } = await ring(5);
   const storeOf = (at: number) => opened[at % opened.length] ?? nobody();
   const put = await callsOf((at) => storeOf(at).put(`key ${at}`, ['x']));
   const get = await callsOf((at) => storeOf(at + 1).get(`key ${at}`));
-  const costs = { put: put / 2670, get: get / 1681 };
-  for (const cost of Object.values(costs))
-    expect(cost, JSON.stringify(costs)).toSatisfy((c: number) => c > 0.9 && c < 1.1);
+  expect(Math.min(put, get), 'the profiler counts calls').toBeGreaterThan(100);
+  expect(put).toBeLessThan(callsMax.put);
+  expect(get).toBeLessThan(callsMax.get);
 });

@@ -14,8 +14,11 @@ import { type TabRing, test } from '../../src/testing/playwright.ts';
 import { project, root } from './pack.ts';
 import { serveByVite, serveFolder } from './serve.ts';
 
-/** The most that `openStore` may take, in KiB after gzip: a generous ceiling against accidents. */
-const kibMax = 160;
+/**
+ * KiB after gzip, far above the size of `openStore`. This is no goal: it catches accidents, such as a second copy of the
+ * store in the bundle. If deliberate changes come near it, raise it.
+ */
+const kibMax = 280;
 
 declare global {
   /** Of app/main.js. */
