@@ -3,8 +3,8 @@
  * record-family.ts has recorded it.
  */
 import { readFileSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { RecordedNode } from './recording.ts';
 
@@ -38,14 +38,25 @@ export interface Family {
 export const familyFile = new URL('tabring-1.0.0.family.json.gz', import.meta.url);
 
 /** With `url`, the profiles are those of a browser that has used this server. */
-export function recordedFamily(url?: string): Family {
-  const text = gunzipSync(readFileSync(familyFile)).toString();
-  const family: Family = JSON.parse(text);
-  if (url === undefined) return family;
-  return JSON.parse(text.replaceAll(encodeURIComponent(family.host), encodeURIComponent(new URL(url).host)));
+export const recordedFamily = (url?: string): Family => parseAt(gunzipSync(readFileSync(familyFile)).toString(), url);
+
+/** Parses a recording, with the host of `url` in place of its own. */
+export function parseAt<T extends Pick<Family, 'host'>>(text: string, url: string | undefined): T {
+  const recording: T = JSON.parse(text);
+  if (url === undefined) return recording;
+  return JSON.parse(text.replaceAll(encodeURIComponent(recording.host), encodeURIComponent(new URL(url).host)));
 }
 
-export async function restoreFolder({ folder }: Family, target: string): Promise<void> {
+export async function filesIn(folder: string): Promise<Family['folder']> {
+  const files: Record<string, string> = {};
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+    const path = join(entry.parentPath, entry.name);
+    if (entry.isFile()) files[relative(folder, path)] = await readFile(path, 'base64');
+  }
+  return files;
+}
+
+export async function restoreFolder({ folder }: Pick<Family, 'folder'>, target: string): Promise<void> {
   for (const [path, base64] of Object.entries(folder)) {
     await mkdir(dirname(join(target, path)), { recursive: true, mode: 0o700 });
     await writeFile(join(target, path), Buffer.from(base64, 'base64'), { mode: 0o600 });

@@ -1,15 +1,9 @@
-/**
- * Bundles the library of a checkout as one module that a plain page can load. The library is of an earlier build, to be
- * kept as compressed test data (`npx tsx e2e/builds/library.ts <checkout> <file.js.gz>`), or of this build, changed by a
- * plugin.
- */
-import { writeFile } from 'node:fs/promises';
-import { gzipSync } from 'node:zlib';
+/** Bundles the library of a checkout as one module that a plain page can load. A plugin may change it. */
 import { build, type Plugin } from 'vite';
 import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 
 const banner = `/*! Tabring (MIT) with @noble/ciphers and @noble/hashes (MIT), idb (ISC), pure-rand (MIT),
- * simple-peer (MIT) and what that contains, and valibot (MIT); their licenses are in LICENSES.txt. */`;
+ * simple-peer (MIT) and what that contains, valibot (MIT), and perhaps Yjs (MIT); their licenses are in LICENSES.txt. */`;
 
 export async function bundleLibrary(root: string, plugins: Plugin[] = []): Promise<string> {
   const built = await build({
@@ -30,7 +24,12 @@ export async function bundleLibrary(root: string, plugins: Plugin[] = []): Promi
   return module;
 }
 
-const [, script, checkout, file] = process.argv;
-if (script === import.meta.filename && checkout !== undefined && file !== undefined) {
-  await writeFile(file, gzipSync(await bundleLibrary(checkout), { level: 9 }));
-}
+/** Adds the exports of `tabring/files` and `tabring/yjs`, and Yjs itself as `Y`. */
+export const withFilesAndYjs: Plugin = {
+  name: 'with files and Yjs',
+  enforce: 'pre',
+  transform: (code, id) =>
+    id.endsWith('/src/index.ts')
+      ? `${code} export * from './files/index.ts'; export * from './yjs/index.ts'; export * as Y from 'yjs';`
+      : undefined,
+};

@@ -3,16 +3,16 @@
  *
  *   npx tsx e2e/builds/record-family.ts <checkout of 1.0.0, with lib/ built>
  */
-import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium, expect as impatient, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import { lightLaunchOptions } from '../support/launch.ts';
 import { readDatabases } from './databases.ts';
-import { type Family, familyFile, type Profile } from './family.ts';
+import { type Family, familyFile, filesIn, type Profile } from './family.ts';
 import { conflictsIn, itemsIn, itemsOf, openList, setAll } from './list-page.ts';
 
 const expect = impatient.configure({ timeout: 40_000 });
@@ -49,15 +49,6 @@ async function profileOf(page: Page): Promise<Profile> {
   await close(page);
   const databases = await page.evaluate(readDatabases, '');
   return { node, ...shown, databases, localStorage: await page.evaluate(() => ({ ...localStorage })) };
-}
-
-async function filesIn(folder: string): Promise<Family['folder']> {
-  const files: Record<string, string> = {};
-  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-    const path = join(entry.parentPath, entry.name);
-    if (entry.isFile()) files[relative(folder, path)] = await readFile(path, 'base64');
-  }
-  return files;
 }
 
 const browser = await chromium.launch(lightLaunchOptions);

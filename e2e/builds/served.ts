@@ -30,14 +30,18 @@ if (asked.has('room')) await openRoom(asked.get('room'));
 `;
 
 /** `builds`: the code of each by its name. */
-export async function serveBuilds(builds: Readonly<Record<string, string>>, page?: string): Promise<RunningServer> {
-  const dist = await mkdtemp(join(tmpdir(), 'tabring-builds-'));
-  if (page !== undefined) await cp(page, dist, { recursive: true });
+export async function writeBuilds(dist: string, builds: Readonly<Record<string, string>>): Promise<void> {
   const folder = join(dist, 'builds');
-  await mkdir(folder);
+  await mkdir(folder, { recursive: true });
   await writeFile(join(folder, 'index.html'), html);
   await writeFile(join(folder, 'open.js'), script);
   for (const [name, code] of Object.entries(builds)) await writeFile(join(folder, `${name}.js`), code);
+}
+
+export async function serveBuilds(builds: Readonly<Record<string, string>>, page?: string): Promise<RunningServer> {
+  const dist = await mkdtemp(join(tmpdir(), 'tabring-builds-'));
+  if (page !== undefined) await cp(page, dist, { recursive: true });
+  await writeBuilds(dist, builds);
   const server = await startServer({ dist });
   return {
     ...server,
@@ -48,7 +52,7 @@ export async function serveBuilds(builds: Readonly<Record<string, string>>, page
   };
 }
 
-export const addressOf = ({ url }: RunningServer, build: string, room?: string): string => {
+export const addressOf = ({ url }: { readonly url: string }, build: string, room?: string): string => {
   const asked = new URLSearchParams({ build, ...(room === undefined ? {} : { room }) });
   return `${url}/builds/?${asked}`;
 };

@@ -18,6 +18,10 @@ const entries = {
   node: './node',
   inspector: './inspector',
   cloudflare: './cloudflare',
+  files: './files',
+  filesReact: './files/react',
+  filesLit: './files/lit',
+  yjs: './yjs',
 };
 
 /** Differences that docs/COMPATIBILITY.md leaves open, or that no program notices. */
@@ -32,7 +36,7 @@ const unnoticed = [
   /^lit\.StoreController\..*followed\.options\.signaling may be false$/,
 ];
 
-for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0']) {
+for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0', 'tabring-336c95d3']) {
   test(`a program written against ${build} still compiles`, async () => {
     const installed = join(project(), 'node_modules/tabring');
     const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
@@ -48,8 +52,8 @@ test('programs of earlier builds compile and run', async () => {
   const folder = join(project(), 'earlier');
   const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
   await run(folder, process.execPath, compiler, '--outDir', 'compiled');
-  expect(await run(folder, process.execPath, 'compiled/of-12d161e.js')).toBe('as before\n');
-  expect(await run(folder, process.execPath, 'compiled/of-4fdff1c.js')).toBe('as before\n');
+  for (const build of ['12d161e', '4fdff1c', '336c95d3'])
+    expect(await run(folder, process.execPath, `compiled/of-${build}.js`), build).toBe('as before\n');
 });
 
 const before = `

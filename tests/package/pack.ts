@@ -47,6 +47,8 @@ export default async function pack(): Promise<() => Promise<void>> {
     'react',
     'react-dom',
     'vue',
+    'y-protocols',
+    'yjs',
   ]) {
     await mkdir(dirname(join(folder, 'node_modules', name)), { recursive: true });
     await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name));

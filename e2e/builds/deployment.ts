@@ -1,0 +1,52 @@
+/** `tabring serve --keep` of a recorded build or of this one, with a page for the library of each. */
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { buildCli } from '../../scripts/build-cli.mjs';
+import { type Served, Tabring } from '../../tests/servers/keeper.fixture.ts';
+import { bundleLibrary, withFilesAndYjs } from './library.ts';
+import { recorded } from './other-builds.ts';
+import { writeBuilds } from './served.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** The last build of protocol 9. */
+export const ofProtocol9 = 'tabring-336c95d3';
+
+export type ServerBuild = typeof ofProtocol9 | 'this';
+export type PageBuild = ServerBuild | 'tabring-1.0.0';
+
+export interface Deployment extends AsyncDisposable {
+  /** An empty folder for a keeper. */
+  newFolder(): Promise<string>;
+  /** Without `rooms`, the server has no keeper. With `after`, it stops that server and takes its address. */
+  serve(build: ServerBuild, options?: { rooms?: string; after?: Served }): Promise<Served>;
+}
+
+/** `node`: a Node.js with SQLite. `addressOf` in served.ts gives the address of a `PageBuild`. */
+export async function prepareDeployment(node: string): Promise<Deployment> {
+  // Here the commands find the packages that they import.
+  const cache = join(root, 'node_modules/.cache');
+  await mkdir(cache, { recursive: true });
+  const folder = await mkdtemp(join(cache, 'tabring-builds-'));
+  const site = join(folder, 'site');
+  await writeBuilds(site, {
+    'tabring-1.0.0': await recorded('tabring-1.0.0'),
+    [ofProtocol9]: await recorded(ofProtocol9),
+    this: await bundleLibrary(root, [withFilesAndYjs]),
+  } satisfies Record<PageBuild, string>);
+  await writeFile(join(site, 'index.html'), '<!doctype html><title>Builds</title>');
+  await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
+  const commands = { [ofProtocol9]: join(folder, 'recorded.js'), this: join(folder, 'cli/main.js') };
+  await writeFile(commands[ofProtocol9], await recorded(`${ofProtocol9}.cli`));
+  buildCli(join(folder, 'cli'));
+  return {
+    newFolder: () => mkdtemp(join(folder, 'rooms-')),
+    async serve(build, { rooms, after } = {}) {
+      await after?.stop('SIGTERM');
+      const options = ['--static', site, ...(rooms === undefined ? [] : ['--keep', rooms])];
+      return new Tabring(node, commands[build]).serve(options, { PORT: after ? new URL(after.url).port : '0' });
+    },
+    [Symbol.asyncDispose]: () => rm(folder, { recursive: true }),
+  };
+}

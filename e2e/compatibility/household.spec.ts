@@ -1,0 +1,145 @@
+/** The last build of protocol 9 in a real browser: its profiles, its keeper's folder, its exported file, its tabs and its server. */
+import { expect, type Page } from '@playwright/test';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { type TabRing, test } from '../../src/testing/playwright.ts';
+import type { Served } from '../../tests/servers/keeper.fixture.ts';
+import { writeDatabases } from '../builds/databases.ts';
+import { type Deployment, ofProtocol9, prepareDeployment } from '../builds/deployment.ts';
+import { restoreFolder } from '../builds/family.ts';
+import { type Device, recordedHousehold } from '../builds/household.ts';
+import { attach, openHousehold, savedIn, shownIn, unsyncedCardsIn, write } from '../builds/household-page.ts';
+import { addressOf } from '../builds/served.ts';
+import { skip } from '../support/fixtures.ts';
+
+let deployment: Deployment;
+test.beforeAll(async () => {
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  deployment = await prepareDeployment(node);
+});
+test.afterAll(() => deployment?.[Symbol.asyncDispose]());
+
+const dayMs = 86_400_000;
+const newDevice = async (ring: TabRing): Promise<Page> => (await ring.newContext()).newPage();
+const open = (page: Page, server: Served, hash = '') => openHousehold(page, addressOf(server, 'this') + hash);
+const close = (page: Page) => page.evaluate(() => tabring.close());
+
+async function restored(ring: TabRing, server: Served, device: Device): Promise<Page> {
+  const page = await newDevice(ring);
+  await page.goto(server.url);
+  await page.evaluate(writeDatabases, ['', device.databases] as const);
+  await page.evaluate((stored) => void Object.assign(localStorage, stored), device.localStorage);
+  return page;
+}
+
+for (const days of [1, 90])
+  test(`[STO-4] [INV-2] profiles of protocol 9 find their room on day ${days}, open whole, and merge`, async ({
+    ring,
+  }) => {
+    await using server = await deployment.serve('this');
+    const { at, phone, laptop, united } = recordedHousehold(server.url);
+    const pages: Page[] = [];
+    for (const device of [phone, laptop]) {
+      const page = await restored(ring, server, device);
+      pages.push(page);
+      await page.clock.setSystemTime(at + days * dayMs);
+      for (const opening of ['first opening', 'second opening']) {
+        await open(page, server);
+        await expect.poll(shownIn(page), opening).toEqual(device.shown);
+        await expect.poll(unsyncedCardsIn(page), opening).toEqual(device.unsyncedCards);
+        expect(await page.evaluate(() => tabring.view().self.id)).toBe(device.node);
+        await close(page);
+      }
+    }
+    for (const page of pages) await open(page, server);
+    for (const page of pages) await expect.poll(shownIn(page)).toEqual(united);
+  });
+
+test('[KEEP-20] [BLOB-5] a keeper’s folder of protocol 9 opens whole, and takes the unsynced writes of a profile', async ({
+  ring,
+}) => {
+  const rooms = await deployment.newFolder();
+  await restoreFolder(recordedHousehold(), rooms);
+  await using server = await deployment.serve('this', { rooms });
+  const { invitation, formerInvitation, united, ...devices } = recordedHousehold(server.url);
+  const guest = await newDevice(ring);
+  await open(guest, server, invitation);
+  await expect.poll(shownIn(guest)).toEqual(devices.laptop.shown);
+  await close(guest);
+
+  const phone = await restored(ring, server, devices.phone);
+  await open(phone, server);
+  await expect.poll(shownIn(phone)).toEqual(united);
+  expect(await phone.evaluate(() => household.cards.conflicts('tea'))).toEqual({ title: ['tea of the phone'] });
+  // The phone frees the upload that it has not finished.
+  const files = () => phone.evaluate(async () => (await household.files.list()).map(({ name }) => name).sort());
+  await expect.poll(files).toEqual(['empty.png', 'photo.png', 'receipt.png']);
+  await expect.poll(savedIn(phone)).toBe('server');
+  await close(phone);
+
+  await using restarted = await deployment.serve('this', { rooms, after: server });
+  const late = await newDevice(ring);
+  await open(late, restarted, formerInvitation);
+  await late.waitForFunction(() => household.sync.snapshot().replaced);
+  await open(late, restarted, invitation);
+  await expect.poll(shownIn(late)).toEqual(united);
+});
+
+test('a file that protocol 9 has exported fills a new room', async ({ ring }) => {
+  await using server = await deployment.serve('this');
+  const { exported, laptop } = recordedHousehold();
+  const page = await newDevice(ring);
+  await open(page, server);
+  await page.evaluate(async (text) => {
+    for await (const line of library.importRoom(tabring, text)) if (line.status === 'rejected') throw line.reason;
+    // The file has the tombstone of this seed.
+    await household.cards.seed('unwanted', { title: 'unwanted' });
+  }, exported);
+  await expect.poll(shownIn(page)).toEqual(laptop.shown);
+});
+
+test('[NET-5] tabs of protocol 9 and of this build share a kept room, before and after the server’s upgrade', async ({
+  ring,
+}) => {
+  const rooms = await deployment.newFolder();
+  await using server = await deployment.serve(ofProtocol9, { rooms });
+  const pages = { [ofProtocol9]: await newDevice(ring), this: await newDevice(ring) };
+  let invitation = '';
+  const visits: string[] = [];
+
+  async function expectVisits(page: Page): Promise<void> {
+    const files = Object.fromEntries(visits.map((id) => [id, expect.stringContaining(`${id}.png image/png `)]));
+    await expect.poll(shownIn(page)).toMatchObject({ files, notes: { recipes: visits.join('') } });
+  }
+  async function edit(page: Page): Promise<void> {
+    await expectVisits(page);
+    const id = `visit ${visits.length}`;
+    await attach(page, id, 1000);
+    await write(page, 'recipes', id);
+    visits.push(id);
+    await expect.poll(savedIn(page)).toBe('server');
+  }
+  /** Only the keeper can pass the edits on. */
+  async function visitInTurns(): Promise<void> {
+    for (const [build, page] of Object.entries(pages)) {
+      const opened = await openHousehold(page, addressOf(server, build) + invitation);
+      invitation ||= opened;
+      await edit(page);
+      await close(page);
+    }
+  }
+
+  await visitInTurns();
+  await using upgraded = await deployment.serve('this', { rooms, after: server });
+  await visitInTurns();
+
+  for (const [build, page] of Object.entries(pages)) await openHousehold(page, addressOf(upgraded, build));
+  for (const page of Object.values(pages)) await edit(page);
+  for (const page of Object.values(pages)) {
+    await expectVisits(page);
+    expect(await page.evaluate(() => tabring.view().rejected)).toEqual({});
+  }
+  await open(pages[ofProtocol9], upgraded);
+  await edit(pages[ofProtocol9]);
+  await expectVisits(pages.this);
+});
