@@ -36,8 +36,8 @@ const inTest: readonly Mutant[] = [
   {
     name: 'everyday: an heir leaves out the deletes of a closed tab',
     file: 'repair/inheritance.ts',
-    find: 'states.map(this.#merge)',
-    replace: 'states.filter(({ live }) => live.length > 0).map(this.#merge)',
+    find: 'states.map(',
+    replace: 'states.filter(({ live }) => live.length > 0).map(',
   },
   {
     name: 'everyday: no guest is ever removed',

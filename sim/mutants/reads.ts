@@ -100,9 +100,8 @@ export const reads: readonly Mutant[] = [
   {
     name: 'read repair replaces all that its receiver has',
     file: 'replica/replica-answers.ts',
-    find: "const confirm = reason === 'hint' || reason === 'sync';",
-    replace:
-      "const confirm = reason === 'hint' || reason === 'sync'; if (reason === 'repair') this.#replica.drop(key);",
+    find: 'const isHint = hintFor.length > 0 && !isMine;',
+    replace: "const isHint = hintFor.length > 0 && !isMine; if (reason === 'repair') this.#replica.drop(key);",
     seed: 2,
   },
   {

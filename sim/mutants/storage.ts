@@ -32,8 +32,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a strict store is committed relaxed',
     file: 'replica/replica-answers.ts',
-    find: 'isMine ? [] : hintFor, strict, confirm);',
-    replace: 'isMine ? [] : hintFor, false, confirm);',
+    find: 'from, hintFor, strict });',
+    replace: 'from, hintFor, strict: false });',
     needs: { faults: ['power-cut-of-all'] },
   },
   {

@@ -285,3 +285,34 @@ test.each([
   const early = cluster.sends('store', since).filter(({ at }) => at < (firstList?.at ?? Number.POSITIVE_INFINITY));
   expect(early).toHaveLength(unasked);
 });
+
+test("[SYNC-1] another device's write is not unsynced if it comes while the node reads its disk", () => {
+  const { cluster, world, unsynced } = room(2, { keysAtOnce: 2 });
+  const [tab, other] = [cluster.host(0), cluster.host(1)];
+  for (let at = 10; at < 70; at++) cluster.put(other, `key ${at}`, 'old');
+  cluster.wait(5000);
+  world.stop(tab, 'close');
+  tab.disk.latency = 100;
+  world.start(tab);
+  cluster.until(() => tab.joined && cluster.status(other, tab) === 'up', 'the link');
+  cluster.wait(600);
+  cluster.put(other, 'key 69', 'new');
+  expect(tab.core?.state('key 68').live).toEqual([]);
+  world.stop(other, 'close');
+  cluster.wait(20_000);
+  expect(unsynced(tab)).toEqual([]);
+});
+
+test("[SYNC-1] another device's write is not unsynced if a view gives it to a disk that has refused it", () => {
+  const { cluster, world, unsynced } = room(2);
+  const [tab, other] = [cluster.host(0), cluster.host(1)];
+  holder(cluster, tab);
+  cluster.wait(2000);
+  tab.disk.full = true;
+  cluster.put(other, 'todo/tea', 'green');
+  cluster.wait(1000);
+  world.stop(other, 'close');
+  tab.disk.full = false;
+  cluster.until(() => tab.core?.state('todo/tea').live.length === 1, 'the view to give the key back', 120_000);
+  expect(unsynced(tab)).toEqual([]);
+});

@@ -1,7 +1,8 @@
 /** The parts of one node, made and wired together. The invariant: a part is given only what it needs. */
+
 import { Alarms } from './alarms.ts';
 import type { CallOwner, PeerPurpose } from './calls.ts';
-import type { NodeOptions } from './config.ts';
+import { mustBeStrict, type NodeOptions } from './config.ts';
 import { Bulk } from './coordinator/bulk.ts';
 import { Gets } from './coordinator/get.ts';
 import { GetPages } from './coordinator/get-pages.ts';
@@ -49,6 +50,7 @@ import { RefusingPeers } from './repair/refusing-peers.ts';
 import { Scrub } from './repair/scrub.ts';
 import { Sync } from './repair/sync.ts';
 import { SyncAnswers } from './repair/sync-answers.ts';
+import { Entrance } from './replica/entrance.ts';
 import { EntryLoader } from './replica/entry-loader.ts';
 import { PageAnswers } from './replica/page-answers.ts';
 import { Replica } from './replica/replica.ts';
@@ -71,20 +73,33 @@ export function compose(options: NodeOptions) {
   const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
   const devices = new Devices(env);
   const unsynced = new Unsynced({ env, replica, devices, note: () => noteAlive(), wall: () => uptime.wall(env.now) });
-  replica.serials = unsynced;
-  const loader = new EntryLoader(env, replica);
+  const writer = new Writer(env.limits, env.random);
+  const entrance: Entrance = new Entrance({
+    replica,
+    serials: unsynced,
+    writer,
+    isStrict: mustBeStrict(options),
+    owns: (key) => env.owns(env.partitionOf(key)),
+    holds: (key) => env.holds(key),
+    isBehind: (peer) => uptime.lagOf(peer) > options.times.day,
+    second: () => env.second,
+    changed: (key, origin, isOnlyNews) => {
+      feeds.entered(key, origin, isOnlyNews);
+      answers.notify(key);
+    },
+  });
+  const loader = new EntryLoader(env, replica, entrance);
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing);
   const values = new ValueReader(env, replica, loader);
   const sender = new StateSender(env, values);
-  const answers = new ReplicaAnswers(env, replica, values, handOff);
+  const answers = new ReplicaAnswers(env, replica, entrance, values, handOff);
 
   const prefixWatches = new PrefixWatches(env);
   const feeds = new ReplicaFeeds(env, replica, values, loader, (partition) => handOff.coversWatch(partition));
   const shared = new SharedFeeds(env, replica.reaped, prefixWatches);
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
-  const writer = new Writer(env.limits, env.random);
   const refills = new Refills(env, unsynced, sender);
   const holds: Holds = new Holds({
     env,
@@ -93,10 +108,7 @@ export function compose(options: NodeOptions) {
     feeds,
     watches: prefixWatches,
     refills,
-    merge: (key, state) => {
-      writer.hears(key, state.seen);
-      return answers.hold(key, state);
-    },
+    entrance,
     note: () => noteAlive(),
   });
   Object.assign(sources, { ...peers, uptime, replica, unsynced, holds } satisfies Sources);
@@ -112,13 +124,11 @@ export function compose(options: NodeOptions) {
   const loads = new Loads(env, budget);
   const seenHere = (key: string) => replica.state(key).seen;
   const puts = new Puts(env, writer, budget, seenHere, (key, write, acks, reply) => {
-    const isSynced = acks.some((node) => devices.isWitness(node));
-    unsynced.merging(key, write.seen, isSynced, () => {
-      if (unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => answers.merge(key, write));
-      holds.wrote(key, write, () => {
-        prefixClients.wrote(key, write);
-        reply();
-      });
+    unsynced.acknowledged(key, write.seen, acks);
+    if (unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => entrance.enter(key, write, { way: 'receipt' }));
+    holds.wrote(key, write, () => {
+      prefixClients.wrote(key, write);
+      reply();
     });
   });
   const gets = new Gets(env, writer, loads, budget, replica);
@@ -135,10 +145,7 @@ export function compose(options: NodeOptions) {
   const knowsPages = (peer: NodeId) => knowsDirectly(peer, 'pulls');
   const pulls: Pulls = new Pulls(env, replica, handOff, {
     knowsPages,
-    merge: (key, state) => {
-      writer.hears(key, state.seen);
-      return feeds.merging(key, 'fetched', () => answers.merge(key, state));
-    },
+    entrance,
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
     completeHolds: () => holds.complete(),
@@ -177,7 +184,7 @@ export function compose(options: NodeOptions) {
     putPages,
     getPages,
     bulk: new Bulk(env.limits, { pages: putPages, singles: puts }, { pages: getPages, singles: gets }),
-    pageAnswers: new PageAnswers(env, replica, answers, writer, takesPages),
+    pageAnswers: new PageAnswers(env, replica, answers, entrance, takesPages),
     inspections,
     listings,
     watches,
@@ -211,11 +218,7 @@ export function compose(options: NodeOptions) {
     syncAnswers,
     pulls,
     pullAnswers: new PullAnswers(env, replica, values, knowsPages),
-    inheritance: new Inheritance(env, replica, forgetting, ({ key, heldOnly, syncedBy, ...state }) => {
-      writer.hears(key, state.seen);
-      const merge = () => (heldOnly && env.holds(key) ? answers.hold(key, state) : answers.merge(key, state));
-      return feeds.merging(key, 'inherited', () => unsynced.inheriting(key, state.seen, syncedBy, merge));
-    }),
+    inheritance: new Inheritance(env, replica, forgetting, entrance),
     scrub: new Scrub(env, replica, values),
   };
 }

@@ -42,7 +42,7 @@ export interface Sources {
   readonly holds: { prefixOf(key: string): string | undefined; readonly isHandedOver: boolean };
   readonly unsynced: {
     committed(node: NodeId, key: string, seen: Seen): void;
-    copied(key: string, seen: Seen, acks: readonly NodeId[]): void;
+    acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void;
   };
   readonly crowd: {
     readonly isOn: boolean;
@@ -119,7 +119,7 @@ export class Environment {
 
   /** The client's copy of an earlier write has these acks. It is a write of this device, like any other ([SYNC-1]). */
   copied(key: string, seen: Seen, acks: readonly NodeId[]): void {
-    this.#sources.unsynced.copied(key, seen, acks);
+    this.#sources.unsynced.acknowledged(key, seen, acks);
   }
 
   get ring(): Ring {

@@ -171,16 +171,11 @@ export class RingNode {
   }
 
   #message(from: NodeId, message: Message): void {
-    const { env, unsynced, replica, uptime } = this.#parts;
-    unsynced.source = from;
-    replica.isSenderBehind = uptime.lagOf(from) > env.options.times.day;
     if (isAnswer(message)) this.#answer(from, message);
     else if (message.type === 'relay') this.#relayed(from, message);
     else if (message.type === 'relay-request') this.#parts.relayRole.requested(from, message.nodes);
     else if (message.type === 'relay-offer') this.#reactions.relayOffered(from, message);
     else if (!this.#parts.topics.takes(from, message)) this.#asked(from, message);
-    unsynced.source = env.self;
-    replica.isSenderBehind = false;
   }
 
   #relayed(peer: NodeId, { to, from, message }: MessageOf<'relay'>): void {
@@ -193,7 +188,7 @@ export class RingNode {
   }
 
   #asked(from: NodeId, message: Exclude<Relayed, Answer>): void {
-    const { env, replica, loader, answers, watches, syncAnswers, sync, listings, writer } = this.#parts;
+    const { env, replica, loader, answers, watches, syncAnswers, sync, listings } = this.#parts;
     switch (message.type) {
       case 'store':
       case 'fetch':
@@ -201,11 +196,8 @@ export class RingNode {
       case 'watch': {
         const take = (): void => {
           answers.receive(from, message);
-          if (message.type !== 'store') return;
-          // This node may hand the key over, and then not know what it has heard ([VER-20]).
-          writer.hears(message.key, message.seen);
           // Anti-entropy may have asked for it.
-          if (message.reason === 'sync') sync.received(from, message.key);
+          if (message.type === 'store' && message.reason === 'sync') sync.received(from, message.key);
         };
         return replica.isOpen ? take() : loader.whenKnown(message.key, take);
       }

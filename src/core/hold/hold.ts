@@ -7,6 +7,7 @@
  * to the disk again when that takes writes ([HOLD-6]).
  * Scenarios: sim/scenarios/holds.test.ts.
  */
+
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
@@ -15,21 +16,22 @@ import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
 import type { PrefixWatches } from '../prefix/prefix-watches.ts';
 import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
-import { hasValue, missingValues, type Origin, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
+import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
+import type { Entrance } from '../replica/entrance.ts';
+import type { Watched } from '../replica/origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
-import { dotsInBoth, type KeyState, lacks, partOf, type Version } from '../version/state.ts';
+import { dotsInBoth, type KeyState, lacks, partOf } from '../version/state.ts';
 import { HeldView, type ViewedHold } from './held-view.ts';
 import type { Refills } from './refills.ts';
 
 export interface HoldParts {
   readonly env: Environment;
   readonly replica: Replica;
-  readonly feeds: Pick<ReplicaFeeds, 'open' | 'merging'>;
+  readonly feeds: Pick<ReplicaFeeds, 'open'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
-  /** Merges a state into the replica, which owes it to no other node. Returns the write that stores it, if any. */
-  merge(key: string, state: KeyState<Version>): number | undefined;
+  readonly entrance: Entrance;
 }
 
 export class Hold implements ReplicaSink {
@@ -123,12 +125,12 @@ export class Hold implements ReplicaSink {
     return this.#parts.replica.state(key);
   }
 
-  take(key: string, heard: KeyState<Told>, origin?: Origin): readonly Told[] {
-    const { replica, feeds, merge } = this.#parts;
+  take(key: string, heard: KeyState<Told>, origin: Watched): readonly Told[] {
+    const { replica, entrance } = this.#parts;
     const told = replica.withoutReaped(key, heard);
     const missing = missingValues(replica.state(key), told);
     if (missing.length > 0) return missing;
-    const write = feeds.merging(key, origin, () => merge(key, partOf(told, told.live.filter(hasValue))));
+    const write = entrance.enter(key, partOf(told, told.live.filter(hasValue)), origin);
     if (write === undefined || !this.isViewed) return [];
     const states = this.#unsaved.get(write) ?? [];
     states.push([key, withValuesOf(told, replica.atHand(key))]);
@@ -168,7 +170,8 @@ export class Hold implements ReplicaSink {
   *restore(): SlicedWork {
     for (const { shown } of this.#views) {
       for (const [key, state] of shown.states()) {
-        if (this.#parts.env.holds(key) && lacks(this.context(key), state)) this.#parts.merge(key, state);
+        if (this.#parts.env.holds(key) && lacks(this.context(key), state))
+          this.#parts.entrance.enter(key, state, { way: 'view' });
         yield;
       }
     }

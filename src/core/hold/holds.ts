@@ -108,11 +108,11 @@ export class Holds {
 
   /** Replies when the hold and the states are on disk. */
   hold(request: number, { prefix, states = [] }: HoldRequest): void {
-    const { env, merge } = this.#parts;
+    const { env, entrance } = this.#parts;
     if (env.leaves) return env.out.reply(request, { kind: 'failed', error: 'closed' });
     this.#use(prefix).update();
     this.#commit(request, () => {
-      for (const { key, seen, live } of states) merge(key, { seen, live });
+      for (const { key, seen, live } of states) entrance.enter(key, { seen, live }, { way: 'client' });
     });
   }
 
@@ -134,12 +134,12 @@ export class Holds {
 
   /** Another node may have committed a write of this node's client. Its receipt also waits for this disk, unless that stalls. */
   wrote(key: string, write: KeyState<Version>, reply: () => void): void {
-    const { env, loader, replica, merge } = this.#parts;
+    const { env, loader, replica, entrance } = this.#parts;
     if (!env.holds(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
     const wait: Wait = { write: undefined, until: env.now + env.times.suspectAfter, reply };
     this.#waits.add(wait);
     loader.whenKnown(key, () => {
-      wait.write = merge(key, write);
+      wait.write = entrance.enter(key, write, { way: 'receipt' });
       if (wait.write === undefined) this.#endWait(wait, true);
     });
   }

@@ -2,15 +2,18 @@
  * The keys that a watch has to ask one source for: for values that the source has only named, or since it may lack something.
  * The invariant: a state waits here until it has all its values, and holds up no state of another source.
  */
-import { type Dot, sameDot } from '../ids.ts';
+
+import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import type { Told } from '../message.ts';
 import type { KeyQuestion } from '../prefix-messages.ts';
+import type { Watched } from '../replica/origin.ts';
 import { type KeyState, merge, sizeOf } from '../version/state.ts';
-import { type Origin, type Sink, withValuesOf } from './sink.ts';
+import { type Sink, withValuesOf } from './sink.ts';
 
 export class KeyQuestions {
   readonly #sink: Sink;
+  readonly #source: NodeId;
   /** The keys to ask for once, whatever comes meanwhile, each with the source's versions that the watcher knows as replaced. */
   readonly #toLookUp = new Map<string, readonly Dot[]>();
   /** The source's states that wait for values. */
@@ -18,7 +21,8 @@ export class KeyQuestions {
   /** Those of them whose values this source was asked for. */
   readonly #fetching = new Set<string>();
 
-  constructor(sink: Sink) {
+  constructor(sink: Sink, source: NodeId) {
+    this.#source = source;
     this.#sink = sink;
   }
 
@@ -35,10 +39,10 @@ export class KeyQuestions {
   }
 
   /** Passes a state of the source to the sink, or keeps it. Returns the versions whose values it waits for. */
-  hear(key: string, told: KeyState<Told>, origin?: Origin): readonly Told[] {
+  hear(key: string, told: KeyState<Told>, way: Watched['way'] = 'pushed'): readonly Told[] {
     const earlier = this.#incomplete.get(key);
     const state = earlier ? withValuesOf(merge(earlier, told), told.live) : told;
-    const missing = this.#sink.take(key, state, origin);
+    const missing = this.#sink.take(key, state, { way, from: this.#source });
     if (missing.length > 0) this.#incomplete.set(key, state);
     else this.#drop(key);
     return missing;

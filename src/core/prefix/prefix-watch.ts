@@ -9,16 +9,18 @@
  * an owner what that owner lacks ([HOLD-3]). Another holder fetches that by its own watch.
  * Scenarios: sim/scenarios/prefix-watch.test.ts. docs/decisions/prefix-watch.md has the reasons.
  */
+
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
+import type { Watched } from '../replica/origin.ts';
 import { covers } from '../version/seen.ts';
 import { type Dotted, type KeyState, lacks, merge, nothing, versionAt } from '../version/state.ts';
 import { differenceOf } from './buckets.ts';
 import { Comparison, type Method } from './comparison.ts';
 import { isComplete, lacksOwners, mayBeApart, missesNodes, staysComplete } from './coverage.ts';
-import type { Origin, Sink } from './sink.ts';
+import type { Sink } from './sink.ts';
 import { Source } from './source.ts';
 
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
@@ -151,9 +153,8 @@ export class PrefixWatch {
     this.#goOn();
   }
 
-  #hear({ questions }: Source, states: readonly KeyedState[], origin: Origin): void {
-    for (const { key, seen, live } of states)
-      if (key.startsWith(this.prefix)) questions.hear(key, { seen, live }, origin);
+  #hear({ questions }: Source, states: readonly KeyedState[], way: Watched['way']): void {
+    for (const { key, seen, live } of states) if (key.startsWith(this.prefix)) questions.hear(key, { seen, live }, way);
   }
 
   /** A source that has not seen a version may have it in its reaped set. So the watch asks before it refills. */

@@ -2,12 +2,14 @@
  * For each watched prefix, an index of the keys that this node has on disk, in any role: owned and held keys, hints and extras.
  * The invariant: a feed shows only what is on disk ([PREFIX-2]).
  */
+
 import type { Environment } from '../environment.ts';
 import type { Partition } from '../ids.ts';
 import type { Told } from '../message.ts';
 import type { Completeness, SourceSummary } from '../prefix-messages.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { StoredChange } from '../replica/key-index.ts';
+import type { Origin } from '../replica/origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { partitionsOf } from '../ring/preference.ts';
@@ -18,17 +20,14 @@ import { type KeyState, lacks, nothing, type Version } from '../version/state.ts
 import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
-import { hasValue, type Origin } from './sink.ts';
+import { hasValue } from './sink.ts';
 
 /** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
 const INDEXED_COST = 1 / 4;
 const SKIPPED_COST = 1 / 64;
 
-/**
- * `fetched`: by a hold or a pull. If this node pushed these, a new tab would send the whole prefix back ([HOLD-8]).
- * `inherited`: from a closed tab. No owner may have the key, so this node pushes it even if it only holds it.
- */
-type EntryOrigin = Origin | 'inherited' | undefined;
+/** If this node pushed what it has asked for, a new tab would send the whole prefix back ([HOLD-8]). */
+const isFetch = (way: Origin['way'] | undefined): boolean => way === 'fetched' || way === 'pull';
 
 interface Index {
   readonly prefix: string;
@@ -51,7 +50,7 @@ export class ReplicaFeeds implements Feeds {
   readonly #isComplete: (partition: Partition) => boolean;
   readonly #indexes = new Map<string, Index>();
   /** Where the entries on their way to the disk have come from, if that decides whether they are pushed. */
-  readonly #origins = new WeakMap<Entry, EntryOrigin>();
+  readonly #origins = new WeakMap<Entry, Origin['way']>();
   /** Kept between two calls of `update`, since it is costly while partitions move. */
   #completeness: Extract<Completeness, { kind: 'replica' }> = { kind: 'replica', ring: '', partial: [] };
 
@@ -151,18 +150,16 @@ export class ReplicaFeeds implements Feeds {
     tell(index);
   }
 
-  /** `merge` merges a state of this origin, and returns its write. A fetched state is pushed if other news of the key is under way. */
-  merging(key: string, origin: EntryOrigin, merge: () => number | undefined): number | undefined {
-    const isNoted = origin === 'inherited' || this.#replica.uncommitted(key) === undefined;
-    const write = merge();
+  /** A state has changed the key's entry. Unless it is the only news of the key, even a fetched state is pushed. */
+  entered(key: string, { way }: Origin, isOnlyNews: boolean): void {
     const entry = this.#replica.entryOf(key);
-    if (isNoted && entry && write !== undefined) this.#origins.set(entry, origin);
-    return write;
+    if (entry && (way === 'heir' || (isOnlyNews && isFetch(way)))) this.#origins.set(entry, way);
   }
 
+  /** No owner may have an inherited key, so this node pushes it even if it only holds it. */
   #isPushed(entry: Entry | undefined): boolean {
-    const origin = entry && this.#origins.get(entry);
-    return origin === 'inherited' || (origin !== 'fetched' && !entry?.heldOnly);
+    const way = entry && this.#origins.get(entry);
+    return way === 'heir' || (!isFetch(way) && !entry?.heldOnly);
   }
 
   /** A write is on disk. Watchers do not hear of keys that it has only dated, forgotten or dropped. */

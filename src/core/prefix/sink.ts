@@ -1,11 +1,10 @@
 /** Where a watch puts the states that it hears: into memory (watched-keys.ts), or into the node's replica (hold/hold.ts). */
+
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
+import type { Watched } from '../replica/origin.ts';
 import { type KeyContext, type KeyState, merge, type Version, versionAt } from '../version/state.ts';
 import type { Feed } from './feed.ts';
-
-/** `pushed`: news of a write. `fetched`: the answer to a query, which other watchers can get in the same way. */
-export type Origin = 'pushed' | 'fetched';
 
 interface AnySink {
   readonly buckets: Feed['buckets'];
@@ -13,7 +12,7 @@ interface AnySink {
   readonly isReady: boolean;
   context(key: string): KeyContext;
   /** Merges a state if it has the values of all new versions. Otherwise it changes nothing, and returns the versions without one. */
-  take(key: string, told: KeyState<Told>, origin?: Origin): readonly Told[];
+  take(key: string, told: KeyState<Told>, origin: Watched): readonly Told[];
 }
 
 export interface MemorySink extends AnySink {

@@ -66,7 +66,7 @@ export class Source {
   constructor(env: Environment, { prefix, sink }: { prefix: string; sink: Sink }, node: NodeId, isHome: boolean) {
     this.#env = env;
     this.#subscription = { prefix, shared: isHome, holds: sink.kind === 'replica' };
-    this.questions = new KeyQuestions(sink);
+    this.questions = new KeyQuestions(sink, node);
     this.node = node;
     this.id = env.calls.nextId();
     this.isHome = isHome;

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { RingNode } from '../node.ts';
+import { asCopy } from '../replica/opened.fixture.ts';
 import type { RingEvent } from '../ring/history.ts';
 import { HandOff } from './hand-off.ts';
 
@@ -25,7 +26,7 @@ function holder() {
   const key = Array.from({ length: 50 }, (_, i) => `key${i}`).find(isForeign) ?? '';
   const { partition } = replica.place(key);
   const state = { seen: [['x', 0, [1, 1]]], live: [] } as const;
-  replica.ended(replica.store(key, state, [], true) ?? 0, true, 0);
+  replica.ended(replica.merge(key, state, asCopy) ?? 0, true, 0);
   const { primaries } = parts.env.preference(partition);
   const cover = () => {
     for (const peer of primaries) handOff.cover(peer, partition, replica.revision(partition));
@@ -111,7 +112,7 @@ test('[GET-13] a former owner says that it has all only until it drops the parti
   const state = { seen: [['x', 0, [1, 1]]], live: [] } as const;
   for (let i = 0; i < 100; i++) {
     if (before.includes(replica.place(`key${i}`).partition))
-      replica.ended(replica.store(`key${i}`, state, [], true) ?? 0, true, 0);
+      replica.ended(replica.merge(`key${i}`, state, asCopy) ?? 0, true, 0);
   }
 
   const successor = 'ffffffffffff';

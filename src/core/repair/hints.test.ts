@@ -3,7 +3,7 @@ import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { limits } from '../limits.ts';
 import { RingNode } from '../node.ts';
-import { open } from '../replica/opened.fixture.ts';
+import { asHint, open } from '../replica/opened.fixture.ts';
 import { Replica } from '../replica/replica.ts';
 import { StateSender } from '../replica/state-sender.ts';
 import { ValueReader } from '../replica/value-reader.ts';
@@ -46,7 +46,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
     const key = Array.from({ length: 100 }, (_, i) => `${name}.${i}`).find(isForeign) ?? '';
     const version = { dot: ['x', 1], size, time: 0, value: new Uint8Array(size) } as const;
     const state = { seen: [['x', 0, [1, 1]]], live: size === 0 ? [] : [version] } as const;
-    replica.ended(replica.store(key, state, [owner], true) ?? 0, true, 0);
+    replica.ended(replica.merge(key, state, asHint([owner])) ?? 0, true, 0);
     parts.env.out.take(0);
   }
   const sent = (): number[] => {
@@ -88,7 +88,7 @@ test('[HINT-1] a hint of several messages stays until each is acknowledged, even
   const [key = ''] = replica.hints.keys();
   const seen = [['y', 0, [1, 2]]] as const;
   const live = [1, 2].map((n) => ({ dot: ['y', n], size: 900_000, time: 0, value: new Uint8Array(900_000) }) as const);
-  replica.ended(replica.store(key, { seen, live }, [back], true) ?? 0, true, 0);
+  replica.ended(replica.merge(key, { seen, live }, asHint([back])) ?? 0, true, 0);
   sent();
   delivery.deliver(back);
   const [first = 0, second = 0] = sent();

@@ -4,34 +4,36 @@
  * other database is then deleted.
  * Tests: src/browser/heirs.test.ts.
  */
-import type { ClientRequest, InheritedState } from '../client-requests.ts';
+
+import type { ClientRequest } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
+import type { Entrance } from '../replica/entrance.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Forgetting } from './forgetting.ts';
-
-/** Merges a state. Returns the write that stores it, if any. */
-type Merge = (state: InheritedState) => number | undefined;
 
 export class Inheritance {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
-  readonly #merge: Merge;
+  readonly #entrance: Entrance;
   /** By request, the writes that it waits for. */
   readonly #waiting = new Map<number, Set<number>>();
 
-  constructor(env: Environment, replica: Replica, forgetting: Forgetting, merge: Merge) {
+  constructor(env: Environment, replica: Replica, forgetting: Forgetting, entrance: Entrance) {
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;
-    this.#merge = merge;
+    this.#entrance = entrance;
   }
 
   request(id: number, { states, reaped }: Extract<ClientRequest, { kind: 'inherit' }>): void {
     if (this.#env.leaves) return this.#env.out.reply(id, { kind: 'failed', error: 'closed' });
     const replica = this.#replica;
     if (replica.reaped.add(reaped)) this.#forgetting.purge();
-    const writes = [...states.map(this.#merge), replica.reaped.save(true), replica.flush()];
+    const merged = states.map(({ key, heldOnly, syncedBy, ...state }) =>
+      this.#entrance.enter(key, state, { way: 'heir', heldOnly, syncedBy }),
+    );
+    const writes = [...merged, replica.reaped.save(true), replica.flush()];
     this.#waiting.set(id, new Set(writes.filter((write) => write !== undefined)));
   }
 

@@ -13,9 +13,9 @@ import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
+import type { Entrance } from '../replica/entrance.ts';
 import type { Replica } from '../replica/replica.ts';
 import { partitionsOf } from '../ring/preference.ts';
-import type { KeyState, Version } from '../version/state.ts';
 import type { HandOff } from './hand-off.ts';
 
 /** Pages that are under way from one peer, on the link or to the disk. So the peer, the link and the disk all work at once. */
@@ -46,10 +46,9 @@ interface Pull {
 }
 
 interface Neighbours {
+  readonly entrance: Entrance;
   /** Whether this node and the peer can exchange pages now. */
   knowsPages(peer: NodeId): boolean;
-  /** Merges a state into this node's. Returns the write after which it is on disk, if it is not yet. */
-  merge(key: string, state: KeyState<Version>): number | undefined;
   /** A pull is over, complete or not. */
   ended(): void;
   /** Whether a prefix watch of this node is loading its keys for the first time. */
@@ -138,7 +137,7 @@ export class Pulls {
     for (const { key, seen, live } of states) {
       // The ring may have changed since this node asked.
       if (!this.#env.owns(this.#env.partitionOf(key))) continue;
-      write = Math.max(write, this.#neighbours.merge(key, { seen, live }) ?? 0);
+      write = Math.max(write, this.#neighbours.entrance.enter(key, { seen, live }, { way: 'pull', from }) ?? 0);
     }
     // This stream's next page is asked for after the commit. Otherwise a slow disk would let pages pile up in memory.
     if (write > 0) stream.state = { kind: 'committing', write, done };

@@ -6,6 +6,7 @@ import { Outbox } from '../outbox.ts';
 import type { Entry, Found } from '../storage.ts';
 import { metadataOf, type Version } from '../version/state.ts';
 import { EntryLoader } from './entry-loader.ts';
+import { asHint } from './opened.fixture.ts';
 import { Replica } from './replica.ts';
 
 const value = new Uint8Array([7, 7]);
@@ -19,7 +20,8 @@ function halfRead() {
   /** Answers the first read that is not answered yet. */
   const answers: ((found: Found) => void)[] = [];
   const answer = (entry: Entry) => answers.shift()?.({ entry, values: [] });
-  const loader = new EntryLoader({ out, read: (_, then) => answers.push(then), second: 0 }, replica);
+  const entrance = { enter: (key: string, ..._: unknown[]) => void replica.load(key, hint) };
+  const loader = new EntryLoader({ read: (_, then) => answers.push(then) }, replica, entrance);
   const opened = { storeId: 'store', epoch: 1, history: [], entries: [] };
   replica.open(1, 16);
   loader.begin(opened, true);
@@ -39,7 +41,7 @@ test('[STO-7] an early read does not bring back a key that was dropped since', (
   answer(hint);
   replica.ended(write, true, 0);
   // The disk no longer has the key.
-  const stored = replica.store('key', state, ['owner'], true);
+  const stored = replica.merge('key', state, asHint(['owner']));
   expect(stored).toBeDefined();
 });
 

@@ -5,15 +5,15 @@
  * Scenarios: sim/scenarios/opening.test.ts.
  */
 import type { Environment } from '../environment.ts';
-import { dotName } from '../ids.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Opened, OpenedEntry, StoredEntries } from '../storage.ts';
-import { compacted } from '../version/state.ts';
+import type { Entrance } from './entrance.ts';
 import type { Replica } from './replica.ts';
 
 export class EntryLoader {
-  readonly #env: Pick<Environment, 'out' | 'read' | 'second'>;
+  readonly #env: Pick<Environment, 'read'>;
   readonly #replica: Replica;
+  readonly #entrance: Pick<Entrance, 'enter'>;
   /** Parts that have come and are not loaded yet. `more`: further parts follow. */
   #parts: StoredEntries[] = [];
   #more = false;
@@ -27,7 +27,8 @@ export class EntryLoader {
   /** Counts the entries that have come from storage. */
   loaded = 0;
 
-  constructor(env: Pick<Environment, 'out' | 'read' | 'second'>, replica: Replica) {
+  constructor(env: Pick<Environment, 'read'>, replica: Replica, entrance: Pick<Entrance, 'enter'>) {
+    this.#entrance = entrance;
     this.#env = env;
     this.#replica = replica;
   }
@@ -66,13 +67,8 @@ export class EntryLoader {
     if (!this.#more && !this.isBehind) this.#end();
   }
 
-  #load(key: string, { preloaded, ...entry }: OpenedEntry): void {
-    this.#replica.load(key, Object.assign(entry, compacted(entry)));
-    for (const { dot, size } of entry.live) {
-      const value = preloaded?.get(dotName(dot));
-      if (value?.length === size) this.#replica.cache(key, dot, value);
-    }
-    this.#replica.date(key, this.#env.second);
+  #load(key: string, entry: OpenedEntry): void {
+    this.#entrance.enter(key, entry, 'disk');
     this.#known(key);
   }
 

@@ -1,13 +1,15 @@
-/** Opens a replica that has read all of its storage. */
-import { Outbox } from '../outbox.ts';
+/** A replica by itself, without a node around it. */
+import type { NodeId } from '../ids.ts';
 import type { Opened } from '../storage.ts';
-import { EntryLoader } from './entry-loader.ts';
-import type { Replica } from './replica.ts';
+import type { Replica, Terms } from './replica.ts';
 
-export function open(replica: Replica, opened: Opened): void {
-  const env = { out: new Outbox('self'), read: () => undefined, second: 0 };
-  const loader = new EntryLoader(env, replica);
-  replica.open(opened.epoch, 16);
-  loader.begin(opened, false);
-  for (const _ of loader.take());
+/** Opens a replica that has read all of its storage. */
+export function open(replica: Replica, { epoch, entries }: Opened): void {
+  replica.open(epoch, 16);
+  for (const [key, entry] of entries) replica.load(key, entry);
+  replica.complete();
 }
+
+export const asHint = (owners: readonly NodeId[]): Terms => ({ keptFor: owners, strict: true });
+
+export const asCopy = asHint([]);

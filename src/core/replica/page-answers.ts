@@ -7,8 +7,8 @@ import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
 import type { KeyedState } from '../prefix-messages.ts';
-import type { Seen } from '../version/seen.ts';
 import { sizeOf } from '../version/state.ts';
+import type { Entrance } from './entrance.ts';
 import { pagedBytes } from './paged-bytes.ts';
 import type { Replica } from './replica.ts';
 import type { ReplicaAnswers } from './replica-answers.ts';
@@ -17,16 +17,11 @@ import { hasTooManySiblings } from './sibling-limit.ts';
 /** A message is repeated within seconds, if at all. */
 const refusalsKept = 256;
 
-/** This node's writer, which must hear what others have seen of its writes ([VER-20]). */
-interface Listener {
-  hears(key: string, seen: Seen): void;
-}
-
 export class PageAnswers {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #answers: ReplicaAnswers;
-  readonly #writer: Listener;
+  readonly #entrance: Entrance;
   readonly #takesPages: (node: NodeId) => boolean;
   /** The last pages that were refused. A client may have been told since that its put is not stored ([VER-6]). */
   #refused: readonly string[] = [];
@@ -35,13 +30,13 @@ export class PageAnswers {
     env: Environment,
     replica: Replica,
     answers: ReplicaAnswers,
-    writer: Listener,
+    entrance: Entrance,
     takesPages: (node: NodeId) => boolean,
   ) {
     this.#env = env;
     this.#replica = replica;
     this.#answers = answers;
-    this.#writer = writer;
+    this.#entrance = entrance;
     this.#takesPages = takesPages;
   }
 
@@ -57,10 +52,9 @@ export class PageAnswers {
       return this.#env.out.send(from, { type: 'refused', id, why: 'page' });
     }
     let write = 0;
-    for (const { key, seen, live } of states) {
-      write = Math.max(write, this.#answers.merge(key, { seen, live }, strict) ?? 0);
-      this.#writer.hears(key, seen);
-    }
+    const origin = { way: 'put', from, hintFor: [], strict } as const;
+    for (const { key, seen, live } of states)
+      write = Math.max(write, this.#entrance.enter(key, { seen, live }, origin) ?? 0);
     this.#answers.acknowledge(from, id, strict, write > 0 ? write : undefined);
   }
 

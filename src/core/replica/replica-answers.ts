@@ -3,13 +3,14 @@
  * earlier one of that key, is complete ([PUT-3]). If the disk refuses the write, `refused` leaves instead ([STO-2]).
  * Scenarios: sim/scenarios/puts.test.ts.
  */
-import { mustBeStrict } from '../config.ts';
+
 import type { Environment } from '../environment.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import { digest } from '../utf8.ts';
 import { covers, digestOf, newsOf } from '../version/seen.ts';
 import { type KeyState, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
+import type { Entrance } from './entrance.ts';
 import { Leases } from './leases.ts';
 import { partsOf, type Replica } from './replica.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';
@@ -41,6 +42,7 @@ interface Completeness {
 export class ReplicaAnswers {
   readonly #env: Environment;
   readonly #replica: Replica;
+  readonly #entrance: Entrance;
   readonly #values: ValueReader;
   readonly #completeness: Completeness;
   readonly #leases: Leases;
@@ -49,9 +51,10 @@ export class ReplicaAnswers {
   /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
   #refusedForSiblings: readonly string[] = [];
 
-  constructor(env: Environment, replica: Replica, values: ValueReader, completeness: Completeness) {
+  constructor(env: Environment, replica: Replica, entrance: Entrance, values: ValueReader, completeness: Completeness) {
     this.#env = env;
     this.#replica = replica;
+    this.#entrance = entrance;
     this.#values = values;
     this.#completeness = completeness;
     this.#leases = new Leases(env);
@@ -75,9 +78,7 @@ export class ReplicaAnswers {
   #store(from: NodeId, message: MessageOf<'store'>): void {
     const { id, key, hintFor, reason, strict } = message;
     const { out } = this.#env;
-    // If the sender's ring is outdated, it may ask an owner to hold a hint. The owner then stores a copy of its own.
     const isMine = this.#env.owns(this.#replica.place(key).partition);
-    const before = this.#replica.entryOf(key);
     // A node that acks a write must know all that the writer had seen ([VER-9]).
     const state = wholeOf(message, this.#replica.state(key).seen);
     if (state === undefined) {
@@ -94,32 +95,12 @@ export class ReplicaAnswers {
       out.send(from, { type: 'refused', id });
       return;
     }
-    const confirm = reason === 'hint' || reason === 'sync';
     // The entry of a key with many writers forgets within days. An import must not undo its replacements ([REAP-5]).
     const mayRename = message.copy && this.#replica.state(key).seen.length < this.#env.limits.writersMax;
     const arriving = mayRename ? this.#replica.reaped.renamed(key, state, this.#replica.state(key)) : state;
-    const write = this.#replica.store(key, arriving, isMine ? [] : hintFor, strict, confirm);
+    const write = this.#entrance.enter(key, arriving, { way: reason, from, hintFor, strict });
     if (isHint) out.mark('hint-stored');
     this.acknowledge(from, id, strict, write);
-    if (this.#replica.entryOf(key) !== before) this.notify(key);
-  }
-
-  /** Merges a state of a page as a plain copy. Returns the write that stores it, if any. */
-  merge(key: string, state: KeyState<Version>, isStrict = mustBeStrict(this.#env.options)): number | undefined {
-    return this.#notifying(key, () => this.#replica.store(key, state, [], isStrict));
-  }
-
-  /** As `merge`, for a key of a held prefix. If this node does not own it, it owes it to no other node. */
-  hold(key: string, state: KeyState<Version>): number | undefined {
-    if (this.#env.owns(this.#env.partitionOf(key))) return this.merge(key, state);
-    return this.#notifying(key, () => this.#replica.hold(key, state, mustBeStrict(this.#env.options)));
-  }
-
-  #notifying(key: string, change: () => number | undefined): number | undefined {
-    const before = this.#replica.entryOf(key);
-    const write = change();
-    if (this.#replica.entryOf(key) !== before) this.notify(key);
-    return write;
   }
 
   #refusesForSiblings(from: NodeId, { id, key }: MessageOf<'store'>, put: KeyState): boolean {

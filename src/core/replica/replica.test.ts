@@ -5,7 +5,7 @@ import { Outbox } from '../outbox.ts';
 import type { Entry, WriteBatch } from '../storage.ts';
 import { covers, seenOf } from '../version/seen.ts';
 import { contextOf, type KeyState, merge, metadataOf, nothing, type Version, writeOf } from '../version/state.ts';
-import { open } from './opened.fixture.ts';
+import { asCopy, asHint, open } from './opened.fixture.ts';
 import { Replica } from './replica.ts';
 
 const value = new Uint8Array([7, 7]);
@@ -26,7 +26,7 @@ let replica: Replica;
 const dots = (key = 'cart') => replica.state(key).live.map(({ dot }) => dot.join(':'));
 const batch = (): WriteBatch | undefined => out.take(0).writes;
 const store = (state: KeyState<Version>, hintFor: string[] = []) => {
-  const write = replica.store('cart', state, hintFor, true);
+  const write = replica.merge('cart', state, asHint(hintFor));
   batch();
   return write ?? 0;
 };
@@ -112,11 +112,11 @@ describe('the Merkle forest', () => {
 describe('a state that comes', () => {
   test('[PUT-3] without news needs no write, but waits for the one that is under way', () => {
     const state = versions(version('x', 1));
-    const write = replica.store('cart', state, [], true);
+    const write = replica.merge('cart', state, asCopy);
     batch();
-    expect(replica.store('cart', state, [], true)).toBe(write);
+    expect(replica.merge('cart', state, asCopy)).toBe(write);
     replica.ended(write ?? 0, true, 0);
-    expect(replica.store('cart', state, [], true)).toBeUndefined();
+    expect(replica.merge('cart', state, asCopy)).toBeUndefined();
     expect(batch()).toBeUndefined();
   });
 
@@ -133,13 +133,13 @@ describe('a state that comes', () => {
   });
 
   test('[AE-1] and is empty makes no key', () => {
-    expect(replica.store('cart', nothing, [], true, true)).toBeUndefined();
+    expect(replica.merge('cart', nothing, { ...asCopy, confirm: true })).toBeUndefined();
     expect([batch(), replica.size, replica.forest.partitions()]).toEqual([undefined, 0, []]);
   });
 
   test('is written with the new values, and without those that it made obsolete', () => {
     replica.ended(store(versions(version('x', 1), version('y', 1))), true, 0);
-    replica.store('cart', writeOf({ seen: [], live: [{ dot: ['x', 1] }] }, ['z', 1], version('z', 1), 0), [], true);
+    replica.merge('cart', writeOf({ seen: [], live: [{ dot: ['x', 1] }] }, ['z', 1], version('z', 1), 0), asCopy);
     const [write] = batch()?.writes ?? [];
     expect(write).toMatchObject({ values: [[['z', 1], value]], drop: [['x', 1]] });
     expect(dots()).toEqual(['y:1', 'z:1']);
@@ -150,7 +150,7 @@ test('[STO-2] a key that is written all the time drops only values that may stil
   let write = put();
   for (let at = 0; at < 20; at++) {
     const next = version('a', ++seq);
-    replica.store('cart', writeOf(contextOf(replica.state('cart')), next.dot, next, 0), [], true);
+    replica.merge('cart', writeOf(contextOf(replica.state('cart')), next.dot, next, 0), asCopy);
     const made = batch();
     const drop = at === 0 ? [['a', 1]] : [at, at + 1].map((old) => ['a', old]);
     expect(made?.writes).toMatchObject([{ drop }]);
@@ -164,7 +164,7 @@ test('[STO-2] a value that comes back while its key is being dropped is written 
   replica.ended(store(versions(elder)), true, 0);
   replica.drop('cart');
   batch();
-  replica.store('cart', versions(elder), [], true);
+  replica.merge('cart', versions(elder), asCopy);
   expect(batch()?.writes).toMatchObject([{ values: [[elder.dot, value]] }]);
 });
 
@@ -174,11 +174,11 @@ test('[STO-3] a value that was read stays in memory while a write that stores it
   const elder = version('a', 1);
   replica.ended(store(versions(elder)), true, 0);
   replica.drop('cart');
-  replica.store('cart', versions(elder), [], true);
+  replica.merge('cart', versions(elder), asCopy);
   replica.cache('cart', elder.dot, elder.value);
-  replica.store('other', versions(version('a', 2)), [], true);
+  replica.merge('other', versions(version('a', 2)), asCopy);
   batch();
-  replica.store('cart', versions(version('b', 1)), [], true);
+  replica.merge('cart', versions(version('b', 1)), asCopy);
   const values = [elder.dot, ['b', 1]].map((dot) => [dot, value]);
   expect(batch()?.writes).toMatchObject([{ values }]);
 });
@@ -249,7 +249,7 @@ describe('a replaced or deleted write', () => {
       ['b', 30],
       ['c', 30],
     ] as const)
-      few.store('cart', deleted(writer, at), [], true);
+      few.merge('cart', deleted(writer, at), asCopy);
     few.stalled();
     few.date('cart', 1000, { from: 20, by: 0 });
     expect(few.state('cart').seen.map(([actor]) => actor)).toEqual(['b', 'c']);
@@ -258,9 +258,9 @@ describe('a replaced or deleted write', () => {
   test('[VER-5] is remembered for the last writers, if there are too many', () => {
     const few = new Replica(out, { ...limits, writersMax: 3 });
     open(few, opened());
-    for (let at = 0; at < 10; at++) few.store('cart', deleted(`w${at}`, at * 100), [], true);
+    for (let at = 0; at < 10; at++) few.merge('cart', deleted(`w${at}`, at * 100), asCopy);
     expect(few.state('cart').seen.map(([actor]) => actor)).toEqual(['w7', 'w8', 'w9']);
-    expect(few.store('cart', deleted('w1', 100), [], true)).toBe(few.uncommitted('cart'));
+    expect(few.merge('cart', deleted('w1', 100), asCopy)).toBe(few.uncommitted('cart'));
     expect(few.state('cart').seen).toHaveLength(3);
   });
 });
@@ -298,7 +298,7 @@ test('[VER-8] of two writes under one dot, all nodes keep the same one', () => {
   ].map((order) => {
     const one = new Replica(out, limits);
     open(one, opened());
-    for (const each of order) one.store('cart', versions(each), [], true);
+    for (const each of order) one.merge('cart', versions(each), asCopy);
     const [kept] = one.state('cart').live;
     return [kept, kept && one.value('cart', kept)];
   });

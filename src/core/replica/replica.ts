@@ -2,10 +2,10 @@
  * The rules by which this node's entries change: merging, dropping, forgetting. The invariant:
  * a node has one state of a key, and never claims to have seen a write that it has not.
  */
-import { type Dot, type NodeId, type Partition, sameDot } from '../ids.ts';
+import { type Dot, dotName, type NodeId, type Partition, sameDot } from '../ids.ts';
 import { type Limits, limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
-import type { Entry } from '../storage.ts';
+import type { Entry, OpenedEntry } from '../storage.ts';
 import { covers, includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
 import {
   compacted,
@@ -32,17 +32,26 @@ const onlyHeld: Role = { hintFor: [], heldOnly: true };
 const hasRole = (entry: Entry, { hintFor, heldOnly }: Role): boolean =>
   entry.heldOnly ? heldOnly === true : entry.hintFor === hintFor;
 
-/** The part that numbers the entries with writes of this device ([SYNC-2]). */
-export interface Serials {
-  loaded(key: string, entry: Entry): void;
-  /** The serial of an entry that has seen `after`, once the state `arriving` is merged into it. */
-  serialAfter(key: string, before: Entry | undefined, after: Seen, arriving: Seen): number | undefined;
+/** How a state is merged. The entrance derives this from the state's origin. */
+export interface Terms {
+  /**
+   * The absent owners of a hint, or none for a plain copy, which ends a hint. With `hold`, the node owes the state to no
+   * owner, but a hint or a plain copy stays one until it is handed over.
+   */
+  readonly keptFor: readonly NodeId[] | 'hold';
+  /** The state must survive a power cut, even if a relaxed write has stored it already ([STO-10]). */
+  readonly strict: boolean;
+  /** The sender may drop its copy, so the disk must confirm the state, not memory. */
+  readonly confirm?: boolean;
+  /** The sender has not heard yet how long the room has run ([DEL-11]). */
+  readonly hasEarlyDates?: boolean;
+  /** Set if the key is unsynced ([SYNC-2]). */
+  readonly serial?: number | undefined;
 }
 
 const withSerial = (entry: Entry, serial: number | undefined): Entry => (serial ? { ...entry, serial } : entry);
 
 export class Replica extends KeyIndex {
-  serials: Serials | undefined;
   readonly losses = new Losses();
   readonly reaped: ReapedSet;
   /** Whether the disk has refused the last write. */
@@ -60,8 +69,6 @@ export class Replica extends KeyIndex {
   readonly #second: () => number;
   /** The sightings merged since the node started, or stood still for long. The absence before that has not aged them ([DEL-2]). */
   #heard = new WeakSet<Sighting>();
-  /** Whether the states that are merged now come from a peer that has not heard yet how long the room has run. */
-  isSenderBehind = false;
   #open = false;
   /** Counts the openings of the storage. */
   epoch = 0;
@@ -83,9 +90,14 @@ export class Replica extends KeyIndex {
     this.refused.clear();
   }
 
-  override load(key: string, entry: Entry): void {
-    super.load(key, entry);
-    this.serials?.loaded(key, entry);
+  /** Adds an entry of the storage that was opened, and returns it as it is kept. Only the entrance calls this. */
+  override load(key: string, { preloaded, ...entry }: OpenedEntry): Entry {
+    super.load(key, Object.assign(entry, compacted(entry)));
+    for (const { dot, size } of entry.live) {
+      const value = preloaded?.get(dotName(dot));
+      if (value?.length === size) this.cache(key, dot, value);
+    }
+    return entry;
   }
 
   /** All entries are loaded. */
@@ -116,36 +128,18 @@ export class Replica extends KeyIndex {
     return this.heldOnly.has(key) ? undefined : this.entryOf(key);
   }
 
-  /**
-   * Merges a state, or a part of one, into the entry. Returns the number of the write that `stored` must wait for, if any.
-   * `hintFor`: empty for a plain copy, which ends a hint. `strict`: the state must survive a power cut, even if a relaxed write
-   * has stored it already ([STO-10]). `confirm`: the sender may drop its copy, so the disk must confirm the state, not memory.
-   */
-  store(
-    key: string,
-    state: KeyState<Version>,
-    hintFor: readonly NodeId[],
-    strict: boolean,
-    confirm = false,
-  ): number | undefined {
-    return this.#merge(key, state, { hintFor: hintForAfter(this.ringEntry(key), hintFor) }, strict, confirm);
-  }
-
-  /** As `store`, for a key that this node holds and does not own. A hint or a plain copy stays one, until it is handed over. */
-  hold(key: string, state: KeyState<Version>, strict: boolean): number | undefined {
+  #roleAfter(key: string, keptFor: Terms['keptFor']): Role {
     const owed = this.ringEntry(key);
-    return this.#merge(key, state, owed ? { hintFor: owed.hintFor } : onlyHeld, strict, false);
+    if (keptFor !== 'hold') return { hintFor: hintForAfter(owed, keptFor) };
+    return owed ? { hintFor: owed.hintFor } : onlyHeld;
   }
 
-  #merge(
-    key: string,
-    { seen, live }: KeyState<Version>,
-    role: Role,
-    strict: boolean,
-    confirm: boolean,
-  ): number | undefined {
+  /** Merges a state into the entry. Returns the write that an ack must wait for, if any. Only the entrance calls this. */
+  merge(key: string, { seen, live }: KeyState<Version>, terms: Terms): number | undefined {
+    const { strict, confirm = false, hasEarlyDates = false } = terms;
+    const role = this.#roleAfter(key, terms.keptFor);
     const before = this.entryOf(key);
-    const arriving = { seen: this.#redated(key, { seen, live }), live };
+    const arriving = { seen: this.#redated(key, { seen, live }, hasEarlyDates), live };
     const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.writersMax);
     const whole = this.withoutReaped(key, united, live);
     const merged = this.#bounded(before, whole);
@@ -157,7 +151,7 @@ export class Replica extends KeyIndex {
       if (reaping !== undefined) return this.apply(key, before, [], strict);
       return this.committing(key, strict) ?? (confirm ? this.apply(key, before, [], strict) : undefined);
     }
-    const serial = this.serials?.serialAfter(key, before, merged.seen, seen);
+    const serial = terms.serial ?? before?.serial;
     const own = before === undefined ? compacted(merged) : withOwnVersions(before, merged);
     const known = new Set(before?.seen);
     for (const sighting of own.seen) if (!known.has(sighting)) this.#heard.add(sighting);
@@ -168,18 +162,23 @@ export class Replica extends KeyIndex {
    * The sightings of an arriving state. News with an early date may be a moment old, and are dated now ([DEL-11]). A date is early
    * if its sender is behind, or if it has had its time: a node that is in step would have forgotten it.
    */
-  #redated(key: string, { seen, live }: KeyState): Seen {
-    const { isSenderBehind, oldest } = this;
-    if (!isSenderBehind && remembered(seen, live, oldest, seen.length) === seen) return seen;
+  #redated(key: string, { seen, live }: KeyState, hasEarlyDates: boolean): Seen {
+    const { oldest } = this;
+    if (!hasEarlyDates && remembered(seen, live, oldest, seen.length) === seen) return seen;
     const own = this.state(key);
     const replaced = own.live.filter(({ dot }) => covers(seen, dot) && !versionAt(live, dot));
     return seen.map((sighting) => {
       const [writer, at, spans] = sighting;
-      if (!isSenderBehind && at >= oldest) return sighting;
-      const isUnknown = !includes(own.seen, [sighting]) && this.reaped.lacking(key, [sighting], oldest).length > 0;
-      const isNews = isUnknown || replaced.some(({ dot }) => dot[0] === writer);
+      if (!hasEarlyDates && at >= oldest) return sighting;
+      const isNews = this.isUnknown(key, sighting) || replaced.some(({ dot }) => dot[0] === writer);
       return isNews ? [writer, Math.max(at, Math.floor(this.#second())), spans] : sighting;
     });
+  }
+
+  /** Whether neither the key's entry nor the reaped set has all these writes. */
+  isUnknown(key: string, sighting: Sighting): boolean {
+    if (includes(this.state(key).seen, [sighting])) return false;
+    return this.reaped.isEmpty || this.reaped.lacking(key, [sighting], this.oldest).length > 0;
   }
 
   /** The node has stood still for long. If the room has run on meanwhile, all sightings have aged. */

@@ -10,7 +10,9 @@
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { SeenKey } from '../message.ts';
-import type { Replica, Serials } from '../replica/replica.ts';
+import type { Serials } from '../replica/entrance.ts';
+import type { Origin } from '../replica/origin.ts';
+import type { Replica } from '../replica/replica.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
 import { isUnsynced, type SyncedBy, type SyncNote, spansOver } from '../sync-note.ts';
@@ -50,6 +52,8 @@ interface Parts {
 export class Unsynced implements Serials {
   readonly #parts: Parts;
   readonly #keys = new Map<string, UnsyncedKey>();
+  /** The keys that were unsynced when a database was lost. Views may give them to the next one ([HOLD-6]). */
+  readonly #ofLostDatabase = new Set<string>();
   /** The note that the entries are judged by as they are loaded. */
   #opened: SyncNote | undefined;
   #lastSerial = 0;
@@ -60,18 +64,15 @@ export class Unsynced implements Serials {
   #mayNoteAt = 0;
   /** A keeper waits for no other node. */
   readonly isOn: boolean;
-  /** The node from which the states come that are merged now. Undefined if they are known to be synced. */
-  source: NodeId | undefined;
   /** For confirmations.ts: the keys that have further writes, and the shared keys that were confirmed. */
   readonly news = { grown: new Set<string>(), confirmed: [] as SeenKey[] };
   /** Wall time in ms. */
   syncedAt: number | undefined;
 
   constructor(parts: Parts) {
-    const { options, self } = parts.env;
+    const { options } = parts.env;
     this.#parts = parts;
     this.isOn = options.syncedBy !== undefined && options.zone !== keeperZone;
-    this.source = self;
   }
 
   get keys(): ReadonlyMap<string, UnsyncedKey> {
@@ -88,7 +89,10 @@ export class Unsynced implements Serials {
   /** Storage was opened. Its entries follow. */
   opened(alive: Alive | undefined): void {
     if (!this.isOn) return;
-    for (const key of this.#keys.keys()) this.#remove(key);
+    for (const key of this.#keys.keys()) {
+      this.#ofLostDatabase.add(key);
+      this.#remove(key);
+    }
     this.#noteWrite = undefined;
     this.#opened = alive?.synced;
     this.#lastSerial = this.#opened?.upTo ?? 0;
@@ -142,17 +146,25 @@ export class Unsynced implements Serials {
 
   // Writes of this device
 
-  serialAfter(key: string, before: Entry | undefined, after: Seen, arriving: Seen): number | undefined {
-    if (!this.isOn) return before?.serial;
-    const { env, devices } = this.#parts;
-    const { source } = this;
-    const isOfDevice = source !== undefined && devices.mayBeHere(source);
-    if (isOfDevice && !(before && includes(before.seen, after))) {
-      const unsynced = this.#grow(key, arriving, source === env.self ? undefined : source);
-      unsynced.isStored ||= source !== env.self;
+  arriving(key: string, seen: Seen, origin: Origin): number | undefined {
+    if (!this.isOn) return undefined;
+    const { env, replica } = this.#parts;
+    if (origin.way === 'heir') this.#inherited(key, seen, origin.syncedBy);
+    const tab = this.#tabOf(key, origin);
+    if (tab !== undefined && seen.some((sighting) => replica.isUnknown(key, sighting))) {
+      const unsynced = this.#grow(key, seen, tab === env.self ? undefined : tab);
+      unsynced.isStored ||= tab !== env.self;
       this.#number(unsynced);
     }
-    return this.#keys.get(key)?.serial || before?.serial;
+    return this.#keys.get(key)?.serial || undefined;
+  }
+
+  /** The node of this device whose unsynced writes a state of this origin may have. Receipts and heirs count their keys themselves. */
+  #tabOf(key: string, origin: Origin): NodeId | undefined {
+    const { env, devices } = this.#parts;
+    if ('from' in origin) return devices.mayBeHere(origin.from) ? origin.from : undefined;
+    const isOwn = origin.way === 'client' || (origin.way === 'view' && this.#ofLostDatabase.has(key));
+    return isOwn ? env.self : undefined;
   }
 
   /**
@@ -170,31 +182,24 @@ export class Unsynced implements Serials {
     return unsynced;
   }
 
-  /** Runs `merge` for writes of this device of which it is known whether they are synced: at a put's receipt, and for an heir. */
-  merging<T>(key: string, seen: Seen, isSynced: boolean, merge: () => T): T {
-    const { replica } = this.#parts;
-    if (this.isOn && !isSynced) {
-      const serial = this.#number(this.add(key, seen));
-      // The writes may have reached the entry by way of another device.
-      if (includes(replica.state(key).seen, seen)) replica.setSerial(key, serial);
-    }
-    const { source } = this;
-    this.source = undefined;
-    const result = merge();
-    this.source = source;
-    return result;
-  }
-
-  copied(key: string, seen: Seen, acks: readonly NodeId[]): void {
-    const isSynced = acks.some((node) => this.#parts.devices.isWitness(node));
-    this.merging(key, seen, isSynced, () => undefined);
+  /** A put of this node's client has these acks. */
+  acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void {
+    if (this.isOn && !acks.some((node) => this.#parts.devices.isWitness(node))) this.#count(key, seen);
   }
 
   /** `syncedBy`: set if the state was synced in the database of the closed tab. */
-  inheriting<T>(key: string, seen: Seen, syncedBy: SyncedBy | undefined, merge: () => T): T {
+  #inherited(key: string, seen: Seen, syncedBy: SyncedBy | undefined): void {
     const { devices, replica } = this.#parts;
     const isSyncedHere = devices.by === 'devices' && !this.#keys.has(key) && includes(replica.state(key).seen, seen);
-    return this.merging(key, seen, isSyncedHere || (syncedBy !== undefined && devices.accepts(syncedBy)), merge);
+    const wasSynced = syncedBy !== undefined && devices.accepts(syncedBy);
+    if (!isSyncedHere && !wasSynced) this.#count(key, seen);
+  }
+
+  #count(key: string, seen: Seen): void {
+    const { replica } = this.#parts;
+    const serial = this.#number(this.add(key, seen));
+    // The writes may have reached the entry by way of another device.
+    if (includes(replica.state(key).seen, seen)) replica.setSerial(key, serial);
   }
 
   /** Whether a put with these acks waits for the keeper, and has left no entry on this device that would say so after a reload. */

@@ -1,0 +1,87 @@
+/**
+ * The one way of a state into the replica. The state's origin decides why the node keeps the key, how the disk commits it, whether
+ * its dates can be trusted, whether it is unsynced, and which watchers hear of it.
+ *
+ * The invariant: none of that depends on the input that the node is working on. So a state may enter in any later step.
+ * Scenarios: sim/scenarios/unsynced.test.ts, sim/scenarios/holds.test.ts.
+ */
+import type { NodeId } from '../ids.ts';
+import type { Entry, OpenedEntry } from '../storage.ts';
+import type { Seen } from '../version/seen.ts';
+import type { KeyState, Version } from '../version/state.ts';
+import type { Origin } from './origin.ts';
+import type { Replica, Terms } from './replica.ts';
+
+/** The part that numbers the entries with writes of this device ([SYNC-2]). */
+export interface Serials {
+  loaded(key: string, entry: Entry): void;
+  /** A state with these writes is about to be merged. Returns the serial for the entry, if the key is unsynced. */
+  arriving(key: string, seen: Seen, origin: Origin): number | undefined;
+}
+
+interface Parts {
+  readonly replica: Replica;
+  readonly serials: Serials;
+  /** The node may hand the key over, and its writer would then not know what was seen of it ([VER-20]). */
+  readonly writer: { hears(key: string, seen: Seen): void };
+  /** How the disk commits a state whose sender does not say it. */
+  readonly isStrict: boolean;
+  owns(key: string): boolean;
+  holds(key: string): boolean;
+  /** Whether the peer has yet to hear how long the room has run ([DEL-11]). */
+  isBehind(peer: NodeId): boolean;
+  /** The room's time, for entries that an earlier build has stored without dates. */
+  second(): number;
+  /** The key has a new entry. `isOnlyNews`: no earlier write of the key is under way. */
+  changed(key: string, origin: Origin, isOnlyNews: boolean): void;
+}
+
+/** An entry of this node's own disk comes without its long values, and is not written again. */
+type Arrival = [state: KeyState<Version>, origin: Origin] | [state: OpenedEntry, origin: 'disk'];
+
+export class Entrance {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Merges a state, or a part of one. The node must know what its disk has of the key: see `EntryLoader.whenKnown`.
+   * Returns the write after which the disk has the state; undefined if it has.
+   */
+  enter(key: string, ...[state, origin]: Arrival): number | undefined {
+    return origin === 'disk' ? this.#load(key, state) : this.#merge(key, state, origin);
+  }
+
+  #load(key: string, entry: OpenedEntry): number | undefined {
+    const { replica, serials, second } = this.#parts;
+    serials.loaded(key, replica.load(key, entry));
+    return replica.date(key, second());
+  }
+
+  #merge(key: string, state: KeyState<Version>, origin: Origin): number | undefined {
+    const { replica, serials, writer, isStrict, isBehind, changed } = this.#parts;
+    const before = replica.entryOf(key);
+    const isOnlyNews = replica.uncommitted(key) === undefined;
+    writer.hears(key, state.seen);
+    const write = replica.merge(key, state, {
+      keptFor: this.#keptFor(key, origin),
+      strict: 'strict' in origin ? origin.strict : isStrict,
+      confirm: origin.way === 'hint' || origin.way === 'sync',
+      hasEarlyDates: 'from' in origin && isBehind(origin.from),
+      serial: serials.arriving(key, state.seen, origin),
+    });
+    if (replica.entryOf(key) !== before) changed(key, origin, isOnlyNews);
+    return write;
+  }
+
+  #keptFor(key: string, origin: Origin): Terms['keptFor'] {
+    const { owns, holds } = this.#parts;
+    // If the sender's ring is outdated, it may ask an owner to keep a hint. The owner then stores a copy of its own.
+    if (owns(key)) return [];
+    if ('hintFor' in origin) return origin.hintFor;
+    const isOwed = origin.way === 'pull' || (origin.way === 'heir' && !origin.heldOnly);
+    return isOwed || !holds(key) ? [] : 'hold';
+  }
+}

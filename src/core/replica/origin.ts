@@ -1,0 +1,42 @@
+/** Where a state comes from. The origin travels with its state, also while that waits for a value or for the disk. */
+import type { NodeId } from '../ids.ts';
+import type { StoreReason } from '../message.ts';
+import type { SyncedBy } from '../sync-note.ts';
+
+/** A node asks this one to store the state, and waits for the ack. `hintFor`: the absent owners; empty for a plain copy. */
+interface Sent {
+  readonly way: StoreReason;
+  readonly from: NodeId;
+  readonly hintFor: readonly NodeId[];
+  readonly strict: boolean;
+}
+
+/** This node copies a partition that it has come to own ([AE-7]). */
+interface Pulled {
+  readonly way: 'pull';
+  readonly from: NodeId;
+}
+
+/** A source of a held prefix has `pushed` news of a write, or this node has `fetched` the state from it. */
+export interface Watched {
+  readonly way: 'pushed' | 'fetched';
+  readonly from: NodeId;
+}
+
+/** From the database of a closed tab ([ID-2]). `heldOnly`: its node owed the key to no owner. `syncedBy`: set if the key was synced there. */
+interface Inherited {
+  readonly way: 'heir';
+  readonly heldOnly: boolean;
+  readonly syncedBy: SyncedBy | undefined;
+}
+
+/**
+ * - `receipt`: a put of this node's client, which other nodes have acknowledged.
+ * - `client`: a state that the client brings along when it holds a prefix.
+ * - `view`: a state that a view has shown, and that the disk has refused or lost ([HOLD-6]).
+ */
+interface Local {
+  readonly way: 'receipt' | 'client' | 'view';
+}
+
+export type Origin = Sent | Pulled | Watched | Inherited | Local;
