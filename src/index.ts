@@ -75,7 +75,7 @@ export {
   type InvitationOptions,
   readInvitation,
 } from './invitations/invitation.ts';
-export { pageInvitation } from './invitations/page-invitation.ts';
+export { type PageInvitationOptions, pageInvitation, pageLink } from './invitations/page-invitation.ts';
 export { openPresence, type Presence, type PresenceOptions } from './presence/open-presence.ts';
 export type { AddWinsMap } from './reconcile/add-wins-map.ts';
 export * as addWinsMap from './reconcile/add-wins-map.ts';
@@ -92,6 +92,6 @@ export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { createEditor } from './store/editor.ts';
 export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';
-export { eraseRoom, listRooms } from './store/rooms-on-device.ts';
+export { eraseRoom, listRooms, type PageRoom, pageRooms } from './store/rooms-on-device.ts';
 export type { Sync, SyncDevice, SyncState } from './sync/api.ts';
 export { openSync } from './sync/open-sync.ts';

@@ -37,8 +37,9 @@ test('the example of the README runs, and prints what it says', async () => {
   const todos = await openCollection<{ title: string; done: boolean }>(store, 'todo/');
   todos.subscribe(({ items }) => console.log([...items.values()])); // now, and after each change in any tab
 
-  await todos.set('tea', { title: 'Buy tea', done: false }); // shows at once, and works offline
-  const receipt = await todos.patch('tea', { done: true }); // concurrent changes of other fields stay
+  const id = todos.newId();
+  await todos.set(id, { title: 'Buy tea', done: false }); // shows at once, and works offline
+  const receipt = await todos.patch(id, { done: true }); // concurrent changes of other fields stay
   console.log(receipt.acks, receipt.quorum); // the nodes that have stored it; 'met' if they are enough
 
   await store.close(); // the data stays in this browser; the next openStore resumes the node
@@ -91,8 +92,9 @@ test('the example of the sync state in the guide runs, and prints what it says',
   const words = { checking: '', device: 'On this device only', devices: 'Synced', server: 'Saved on the server' };
   sync.subscribe(({ saved }) => console.log(words[saved])); // now, and after each change
 
-  await todos.set('tea', { title: 'Buy tea' });
-  console.log(todos.snapshot().unsynced); // Set { 'tea' } while only this device has the edit
+  const id = todos.newId();
+  await todos.set(id, { title: 'Buy tea' });
+  console.log(todos.snapshot().unsynced); // has the id while only this device has the edit
   await sync.whenSynced({ signal }); // resolves when another device has it
   // example ends
 
@@ -111,11 +113,12 @@ test('the example of files in the guide runs, and prints what it says', async ()
 
   const picked = new File(['2 × tea'], 'receipt.txt', { type: 'text/plain' }); // or input.files[0]
   const receipt = await files.put(picked); // works offline; { id, name, type, size }
-  await bills.set('tea', { receipt });
+  const id = bills.newId();
+  await bills.set(id, { receipt });
 
   const file = await files.get(receipt); // in any tab; options: onProgress, signal
   console.log(file.name, await file.text()); // 'receipt.txt' '2 × tea'
-  await bills.delete('tea');
+  await bills.delete(id);
   await files.delete(receipt); // deleting an item does not delete its file
   // example ends
 
@@ -310,14 +313,15 @@ test('the recipes for collections in the guide run, and print what they say', as
 
   // example begins
   const notes = await openCollection<{ tags: string[] }>(store, 'note/');
-  await notes.set('tea', { tags: ['hot'] });
-  await notes.add('tea', 'tags', 'green'); // a tag that another device adds meanwhile stays too
-  await notes.remove('tea', 'tags', 'hot');
-  console.log(notes.get('tea')?.tags); // ['green']
+  const id = notes.newId();
+  await notes.set(id, { tags: ['hot'] });
+  await notes.add(id, 'tags', 'green'); // a tag that another device adds meanwhile stays too
+  await notes.remove(id, 'tags', 'hot');
+  console.log(notes.get(id)?.tags); // ['green']
   // example ends
 
   // example begins
-  await notes.delete('tea');
+  await notes.delete(id);
   await notes.undo(); // the item is back
   console.log(notes.snapshot().canRedo); // true
   await notes.redo();
@@ -332,7 +336,7 @@ test('the recipes for collections in the guide run, and print what they say', as
   // example ends
 
   await expect.poll(() => tasks.get('old'), { timeout: 20_000 }).toEqual({ title: 'tea', priority: 0 });
-  expect([settings.get('main'), notes.get('tea')]).toEqual([{ theme: 'dark' }, undefined]);
+  expect([settings.get('main'), notes.get(id)]).toEqual([{ theme: 'dark' }, undefined]);
   expect(log.mock.calls).toEqual([[['green']], [true]]);
   await store.close();
 });

@@ -118,6 +118,8 @@ function wordsFor(wrong: WrongRoom, room: string): string {
   if (wrong === 'nameless') return msg('The address names no room.');
   if (wrong === 'long')
     return msg(str`The room’s name has ${room.length} characters; at most ${longestRoom} are possible.`);
+  if (wrong === 'changed')
+    return msg('This link was changed on its way, perhaps to small letters. Ask for the link again.');
   return wrong === 'cut' ? cutShort() : msg('The address has a secret, but names a room that needs none.');
 }
 

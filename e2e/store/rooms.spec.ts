@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { createInvitation, formatInvitation } from '../../src/invitations/invitation.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import type {} from '../support/bare-page/invited.ts';
 import { pageFolder, skip, test } from '../support/fixtures.ts';
@@ -77,6 +78,33 @@ test('[ID-9] [ID-10] a room is erased offline, with open and closed tabs and for
   expect(before.join()).not.toContain(left[0]?.id);
   await second.evaluate((left) => Promise.all(left.map((room) => invitedPage.library.eraseRoom(room))), left);
   for (const page of [first, second]) await expect.poll(() => traces(page)).toEqual([]);
+});
+
+test('[INV-2] [INV-4] a page without secrets in its address lists its rooms, and returns to each', async ({
+  cluster,
+  server,
+}) => {
+  const device = await cluster.newContext();
+  const home = `${server.url}/invited.html?hidden`;
+  const first = await visit(device, home);
+  const bookmark = first.url();
+  await add(first, 'tea');
+  const secret = await first.evaluate(() => tabring.rotate());
+  const own = await first.evaluate(() => invitedPage.library.pageLink('list'));
+  expect(own).toContain(secret);
+  expect(first.url()).not.toContain('s=');
+  await first.close();
+
+  const grans = formatInvitation(createInvitation('list'), home);
+  const second = await visit(device, grans);
+  const listed = await second.evaluate(() => invitedPage.library.pageRooms('list'));
+  expect(listed.map(({ link }) => link)).toEqual([grans, own]);
+  expect(await erase(second)).toBe('erased');
+  await expect(second).toHaveURL(home);
+  for (const url of [home, bookmark]) {
+    const again = await visit(device, url);
+    await expect.poll(() => titles(again)).toEqual(['tea']);
+  }
 });
 
 test('[ID-9] a tab that is frozen during an erasure leaves nothing when it wakes', async ({ cluster, server }) => {

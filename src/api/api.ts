@@ -73,6 +73,11 @@ export interface StoreOptions<T> {
    */
   invited?: boolean;
   /**
+   * Default false. With true, each put and delete rejects with a TypeError, other tabs do not see this tab's presence, and `keep` has no
+   * effect. The node still stores and passes on the room's data. `pageInvitation` sets it for a room with too little protection ([INV-5]).
+   */
+  readOnly?: boolean;
+  /**
    * How many replicas a key has (`n`), and how many nodes must answer a get (`r`) and commit a put (`w`); default 3, 2 and 2. Only
    * the node that founds the ring sets them. `configure` changes them later.
    */

@@ -1,7 +1,9 @@
 /**
- * The room of a link. A link ends with `#/r/ROOM`, perhaps with a page of that room, and with `?s=SECRET` if the room has a secret.
+ * The room of a link. A link ends with `#/r/ROOM`, perhaps with a page of that room, and with `?check=CHECKSUM&s=SECRET` if the room has
+ * a secret. The checksum may be missing.
  */
 
+import { isChanged } from './checksum.ts';
 import { secretIn } from './pasted-invitation.ts';
 import { decodeAll, nameIn, tidied, withoutInvisible } from './room-names.ts';
 
@@ -16,8 +18,8 @@ export interface RoomOfLink {
   readonly secret?: string;
 }
 
-/** `cut`: the secret is not whole. `open`: there is a secret, and the name is of a room without one. */
-export type WrongRoom = 'nameless' | 'long' | 'cut' | 'open';
+/** `cut`: the secret is not whole. `changed`: name or secret do not fit the checksum. `open`: there is a secret, and the name is of a room without one. */
+export type WrongRoom = 'nameless' | 'long' | 'cut' | 'changed' | 'open';
 
 /** Reads the part of the path that names the room, and the query. */
 export function roomIn(segment: string, query: string): RoomOfLink & { readonly wrong?: WrongRoom } {
@@ -27,7 +29,11 @@ export function roomIn(segment: string, query: string): RoomOfLink & { readonly 
   const secret = secretIn(query);
   if (typeof secret === 'number') return isClosed(room) ? { room, wrong: 'cut' } : { room };
   if (secret === undefined) return { room };
-  return isClosed(room) ? { room, secret } : { room, wrong: 'open' };
+  if (!isClosed(room)) return { room, wrong: 'open' };
+  if (!isChanged(room, secret, query)) return { room, secret };
+  // A line break in the name may have become a space.
+  const joined = room.replace(/[\s>]/g, '');
+  return isChanged(joined, secret, query) ? { room, wrong: 'changed' } : { room: joined, secret };
 }
 
 export function readRoom(segment: string): string {

@@ -1,8 +1,15 @@
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSealedSecret, keeperSecretOf } from '../secret/sealed-secret.ts';
 import { createInvitation, formatInvitation, InvitationError, readInvitation } from './invitation.ts';
-import { pageInvitation } from './page-invitation.ts';
+
+function outcomeOf(text: string): unknown {
+  try {
+    return readInvitation(text);
+  } catch (error) {
+    return error;
+  }
+}
 
 describe.each([
   ['an ordinary', createInvitation('board', { sealed: false }).secret],
@@ -21,15 +28,44 @@ describe.each([
     ['in Markdown', `[list](${link})`],
     ['with a tracking parameter', `${link}&utm_source=chat`],
     ['behind a redirect', `https://l.example/l.php?u=${encodeURIComponent(link)}&h=AT0`],
+    ['without a checksum', link.replace(/check=\w+&/, '')],
+    ['without a checksum, and with a tracker of that name', `${link.replace(/check=\w+&/, '')}&check=01234567`],
+    ['with a tracking parameter first', link.replace('?', '?fbclid=IwAR&')],
+    ['from HTML', `<a href="${link.replace('&', '&amp;')}">`],
+    ['from the source of a mail', link.replaceAll('=', '=3D')],
+    ['with an encoded query', link.replace(/\?.*/, encodeURIComponent)],
+    ['in curly quotes', `“${link}”!`],
     ['in two lines', `${link.slice(0, -20)}\r\n${link.slice(-20)}`],
     ['in a quoted mail', `> ${link.slice(0, -20)}\n> ${link.slice(-20)}`],
   ])('[INV-1] a link is read %s', (_, text) => {
     expect(readInvitation(text)).toEqual({ room: '~board', secret: made.secret, invited: true });
   });
 
-  test('[INV-1] a mail may break a link anywhere in its secret', () => {
-    for (let at = link.indexOf('s=') + 2; at < link.length; at++)
-      expect(readInvitation(`${link.slice(0, at)}=\r\n> ${link.slice(at)}`).secret).toBe(secret);
+  test.each(['\n', '\r\n> > ', '=\r\n', '=\r\n> ', ' ', '%20'])('[INV-1] a mail may break a link by %j', (end) => {
+    for (let at = link.indexOf('~') + 1; at < link.length; at++) {
+      const broken = link.slice(0, at) + end + link.slice(at);
+      expect(outcomeOf(broken), broken).toMatchObject(made);
+    }
+  });
+
+  test('[INV-1] no changed, missing or doubled character leads to another room', () => {
+    for (let at = link.indexOf('~'); at < link.length; at++) {
+      for (const typed of ['', 'x', '0', 'I', link.charAt(at).repeat(2)]) {
+        const changed = link.slice(0, at) + typed + link.slice(at + 1);
+        expect(outcomeOf(changed), changed).toBeOneOf([expect.any(InvitationError), { ...made, invited: true }]);
+      }
+    }
+  });
+
+  test('[INV-1] the words after a cut link do not complete its secret', () => {
+    expect(() => readInvitation(`${link.slice(0, -6)} see you`)).toThrow(InvitationError);
+  });
+
+  test('[INV-1] a link in small or capital letters is refused, also without a checksum', () => {
+    for (const each of [link, link.replace(/check=\w+&/, '')]) {
+      expect(() => readInvitation(each.toLowerCase())).toThrow('the link was changed');
+      expect(() => readInvitation(each.toUpperCase())).toThrow('the link was changed');
+    }
   });
 
   test('[INV-1] a link that is cut anywhere in its secret is refused, and not quoted', () => {
@@ -66,51 +102,4 @@ test('[INV-1] no link is written that could not be read', () => {
   for (const wrong of [{ room: '~board' }, { room: 'board', secret }, { room: '' }, { room: '~board', secret: 'x' }])
     expect(() => formatInvitation(wrong)).toThrow(TypeError);
   expect(() => createInvitation('')).toThrow(TypeError);
-});
-
-describe('in a page', () => {
-  const address = new URL('https://a.example/app/?lang=de');
-  const newBrowser = (): void => {
-    const items = new Map<string, string>();
-    vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
-  };
-
-  beforeEach(() => {
-    address.hash = '';
-    newBrowser();
-    vi.stubGlobal('location', address);
-    const replaceState = (_: unknown, __: string, to: string): void => {
-      address.href = new URL(to, address).href;
-    };
-    vi.stubGlobal('history', { replaceState });
-  });
-  afterEach(() => void vi.unstubAllGlobals());
-
-  test('[INV-2] the maker of a room is not invited after a reload, and another browser is', () => {
-    const { room, secret, invited } = pageInvitation('board');
-    expect([room, invited]).toEqual(['~board', false]);
-    expect(address.href).toBe(`https://a.example/app/?lang=de#/r/~board?s=${secret}`);
-    expect(pageInvitation('board')).toMatchObject({ secret, invited: false });
-    newBrowser();
-    expect(pageInvitation('board')).toMatchObject({ secret, invited: true });
-  });
-
-  test.each(['', '#/', '#settings'])('[INV-2] the hash %j leads to the last room, with its newest secret', (hash) => {
-    const { secret = '' } = createInvitation('board');
-    pageInvitation('board').onSecret(secret);
-    expect(address.hash).toBe(`#/r/~board?s=${secret}`);
-    address.hash = hash;
-    expect(pageInvitation('board')).toMatchObject({ secret });
-  });
-
-  test.each(['#/r/~board?s=abc', '#/r/~board', '#/r/'])('[INV-2] the damaged link %s opens no other room', (hash) => {
-    pageInvitation('board');
-    address.hash = hash;
-    expect(() => pageInvitation('board')).toThrow(InvitationError);
-  });
-
-  test('[INV-2] a browser without storage makes a room', () => {
-    vi.stubGlobal('localStorage', undefined);
-    expect(pageInvitation('board').invited).toBe(false);
-  });
 });

@@ -1,7 +1,8 @@
 /** Makes, reads and writes invitations ([INV-1]). The invariant: no error quotes a link, which may have a secret. */
 import { createSecret, isSecret } from '../secret/keys.ts';
 import { createSealedSecret } from '../secret/sealed-secret.ts';
-import { isClosed, longestRoom, type RoomOfLink, readRoom, roomIn, type WrongRoom } from './invitation-url.ts';
+import { checksumOf } from './checksum.ts';
+import { isClosed, longestRoom, type RoomOfLink, readRoom, roomIn } from './invitation-url.ts';
 import { ownPartOf } from './pasted-invitation.ts';
 import { decodeAll, segmentOf } from './room-names.ts';
 
@@ -31,17 +32,19 @@ const problems: Readonly<Record<InvitationError['reason'], string>> = {
   open: `the link has a secret, but the name of its room is that of a room without one (with one it begins with ~): ${askAgain}`,
 };
 
+const changed = `the link was changed on its way, perhaps to small or capital letters, and leads to no room: ${askAgain}`;
+
 /** A text has no whole invitation. The message says what the user can do. */
 export class InvitationError extends TypeError {
   override readonly name = 'InvitationError';
   readonly code = 'invitation';
   /**
    * 'no-link': the text has no link to a room. 'nameless' and 'long': the room's name is missing, or too long. 'cut': the secret is not
-   * whole. 'open': the link has a secret, and the name of a room without one.
+   * whole, or the link was changed. 'open': the link has a secret, and the name of a room without one.
    */
   readonly reason: 'no-link' | 'nameless' | 'long' | 'cut' | 'open';
-  constructor(reason: 'no-link' | WrongRoom) {
-    super(problems[reason]);
+  constructor(reason: InvitationError['reason'], message: string = problems[reason]) {
+    super(message);
     this.reason = reason;
   }
 }
@@ -70,8 +73,11 @@ export function readInvitation(text: string | URL): Invitation {
     if (++signs > signsMax) break;
     const [path, query] = ownPartOf(whole.slice(index, index + longestLink));
     const [kind = '', segment = ''] = path.replace(/^\//, '').split('/');
-    if (decodeAll(kind).replace(/\s/g, '') !== 'r') continue;
+    const letter = decodeAll(kind).replace(/\s/g, '');
+    if (letter === 'R' && isClosed(decodeAll(segment))) throw new InvitationError('cut', changed);
+    if (letter !== 'r') continue;
     const { wrong, ...found } = roomIn(segment, query);
+    if (wrong === 'changed') throw new InvitationError('cut', changed);
     if (wrong !== undefined) throw new InvitationError(wrong);
     if (isClosed(found.room) && !isSecret(found.secret)) throw new InvitationError('cut');
     return { ...found, invited: true };
@@ -80,8 +86,8 @@ export function readInvitation(text: string | URL): Invitation {
 }
 
 /**
- * Writes the link of a room: `page` without its own hash, then `#/r/ROOM?s=SECRET`. Browsers send nothing after the # to a server. Throws a
- * TypeError if `readInvitation` would refuse the link.
+ * Writes the link of a room: `page` without its own hash, then `#/r/ROOM?check=CHECKSUM&s=SECRET`. Browsers send nothing after the # to a
+ * server. Throws a TypeError if `readInvitation` would refuse the link.
  */
 export function formatInvitation(
   { room, secret }: { readonly room: string; readonly secret?: string | undefined },
@@ -93,7 +99,7 @@ export function formatInvitation(
     throw new TypeError(
       'formatInvitation: a room whose name begins with ~ needs its secret, and no other room has one',
     );
-  const query = secret === undefined ? '' : `?s=${secret}`;
+  const query = secret === undefined ? '' : `?check=${checksumOf(room, secret)}&s=${secret}`;
   return `${String(page).replace(/#.*/s, '')}#/r/${segmentOf(room, readRoom)}${query}`;
 }
 

@@ -8,17 +8,20 @@ const secretLength = 43;
 /** The secrets of a sealed room are a word, a dot, and so many characters (src/secret/sealed-secret.ts). */
 const lengthAfter = { sealed: 69, keeper: 48 };
 
+/** Mail ends a long line with `=`, and begins a quoted one with `>`. The `=` after the name of a parameter belongs to the link. */
+const mailBreak = /([?&;](?:s|check)=)?=?\r?\n(?: ?>)* ?/g;
+
 /** The page's own part, without the `#`, as path and query. */
 export function ownPartOf(link: string): readonly [path: string, query: string] {
-  // Browsers leave these out of an address, too.
-  const whole = link.replace(/[\t\r\n]/g, '');
+  // Browsers leave tabs and line ends out of an address, too.
+  const whole = link.replace(mailBreak, '$1').replace(/[\t\r\n]/g, '');
   // If the `#` was encoded, it is in the path of the address.
   const from = Math.max(0, whole.search(/#|%(?:25)*23/i));
   const own = whole.slice(from).replace(/^(?:#|%(?:25)*2[03]|\s)+/i, '');
   const text = decodeAll(own, (decoded) => !/^\/?\w*%(?:25)*2F/i.test(decoded));
   const [path, query] = splitAt(text, text.search(/\?/));
   // A room with a secret whose question mark was encoded.
-  const encoded = path.search(/%(?:25)*3Fs(?:=|%(?:25)*3D)[\w.-]{43}/i);
+  const encoded = path.search(/%(?:25)*3F(?:check[\w%=&]{8,40}?)?s(?:=|%(?:25)*3D)[\w.-]{43}/i);
   if (query === '' && encoded > 0 && /^\/?r\/(?:~|:7e|%(?:25)*7E)/i.test(path))
     return [path.slice(0, encoded), path.slice(encoded).replace(/^%(?:25)*3F/i, '')];
   return [path.replace(/&[\w.-]+=.*$/, ''), query];
@@ -30,7 +33,7 @@ const splitAt = (text: string, at: number): readonly [string, string] =>
 /** The secret, or how many of its characters are there; undefined if there is none. */
 export function secretIn(query: string): string | number | undefined {
   const found = [query, decodeAll(query)].flatMap((text) =>
-    [...text.matchAll(/(?:^|[?&;])s=([^?&;#]*)/g)].map(([, value = '']) =>
+    [...text.matchAll(/(?:^|[?&;])\s?s\s?=([^?&;#]*)/g)].map(([, value = '']) =>
       wholeSecret(withoutInvisible(decode(value))),
     ),
   );

@@ -21,15 +21,20 @@ type Options = Partial<Given<CallOptions>> & { readonly isBulk?: boolean };
 /** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
 const updateAttempts = 20;
 
+const readOnly =
+  'this room is open only for reading, as when it is less protected than the page demands: continue in a new room';
+
 export class KeyRequests {
   readonly session: Session;
   readonly #driver: Driver;
   readonly #cipher: Cipher;
   readonly #times: () => Times;
   readonly #unsynced: UnsyncedKeys;
+  readonly #isReadOnly: boolean;
 
   /** `times`: those of the ring. */
-  constructor(driver: Driver, cipher: Cipher, times: () => Times, unsynced: UnsyncedKeys) {
+  constructor(driver: Driver, cipher: Cipher, times: () => Times, unsynced: UnsyncedKeys, isReadOnly: boolean) {
+    this.#isReadOnly = isReadOnly;
     this.#unsynced = unsynced;
     this.#driver = driver;
     this.#cipher = cipher;
@@ -67,6 +72,7 @@ export class KeyRequests {
     { context, signal, w, isBulk }: Options,
     copied?: CopiedWrite,
   ): Promise<Receipt> {
+    if (this.#isReadOnly) throw new TypeError(readOnly);
     const request = {
       kind: 'put',
       key,

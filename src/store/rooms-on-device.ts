@@ -3,7 +3,9 @@ import type { StoreOptions } from '../api/api.ts';
 import { UnsupportedError } from '../api/errors.ts';
 import type { StoredRoom } from '../api/stored-room.ts';
 import { erase } from '../browser/erase-room.ts';
-import { storedRooms } from '../browser/identity/stored-rooms.ts';
+import { isNamedBy, storedRooms } from '../browser/identity/stored-rooms.ts';
+import { formatInvitation } from '../invitations/invitation.ts';
+import { Keyring } from '../invitations/keyring.ts';
 import { asGiven } from './settings.ts';
 import { checkNames, isObject, optionOf } from './validation.ts';
 
@@ -11,6 +13,28 @@ import { checkNames, isObject, optionOf } from './validation.ts';
 export async function listRooms(): Promise<StoredRoom[]> {
   checkIndexedDb('listRooms');
   return storedRooms();
+}
+
+/** A room that a page has opened by `pageInvitation`. */
+export interface PageRoom extends StoredRoom {
+  /** The room's invitation at this page, with its secret. */
+  readonly link: string;
+  /** Wall time in ms at which the page last opened the room; 0 if that is unknown. */
+  readonly openedAt: number;
+}
+
+/**
+ * Lists the rooms that `pageInvitation(name)` has opened, and of which this browser profile has data. The one that was opened last comes
+ * first. To return to a room, load its `link`. Rejects as `listRooms` does.
+ */
+export async function pageRooms(name: string): Promise<PageRoom[]> {
+  checkIndexedDb('pageRooms');
+  const stored = await storedRooms();
+  return new Keyring(name).all().flatMap((known) => {
+    const found = stored.find((room) => isNamedBy(room, known));
+    if (found === undefined) return [];
+    return { ...found, room: known.room, link: formatInvitation(known, location.href), openedAt: known.openedAt };
+  });
 }
 
 /**

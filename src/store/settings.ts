@@ -85,6 +85,7 @@ const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   ],
   onSecret: callable,
   invited: oneOf(true, false),
+  readOnly: oneOf(true, false),
   replication: [isObject, 'an object with n, r and w'],
   weight: [
     (given) => typeof given === 'number' && given >= weightMin && given <= weightMax,
@@ -170,7 +171,7 @@ export function settingsOf(options: StoreOptions<unknown>): StoreSettings {
     join,
     invited,
     zone,
-    keep: options.keep,
+    keep: options.readOnly ? false : options.keep,
   };
 }
 

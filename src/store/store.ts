@@ -114,7 +114,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   #node: RingNode | undefined;
   #storeId = '';
 
-  constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing) {
+  constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing, isReadOnly = false) {
     super();
     this.#codec = codec;
     this.#cipher = sealing.values;
@@ -127,14 +127,16 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       cleared: () => host.remember?.(),
       halted: (reason) => void this.#shutdown.close(reason).catch(() => undefined),
     });
-    this[presencePort] = new PresencePort(sealing.presence, (own) => this.#driver.presence(own));
+    this[presencePort] = new PresencePort(sealing.presence, (own) =>
+      this.#driver.presence(own && isReadOnly ? { ...own, state: undefined } : own),
+    );
     this.#shutdown = new Shutdown(this.#driver, host);
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
     this[attachments] = createAttachments(() => this.#storeId, closed);
     const keys = this[attachments].unsynced();
-    this.#requests = new KeyRequests(this.#driver, this.#cipher, () => this.#requireNode().env.times, keys);
+    this.#requests = new KeyRequests(this.#driver, this.#cipher, () => this.#requireNode().env.times, keys, isReadOnly);
     this.#sync = new StoreSync({
       keys,
       closed,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
-import { createSecret } from '../../src/index.ts';
+import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { add, buildBoard, cardsOf, commandIn } from './board.ts';
 import { project } from './pack.ts';
@@ -171,7 +171,7 @@ for (const fate of ['deleted', 'restored from a backup'])
     await using first = await command.serve(options);
     // A browser finds its databases only at the same port.
     const restart = () => command.serve(options, { PORT: new URL(first.url).port });
-    const url = `${first.url}/#/r/~board?s=${createSecret()}`;
+    const url = `${first.url}/#/r/~board?s=${createSealedSecret()}`;
     const visit = async (device?: BrowserContext) => ring.openIn(device ?? (await ring.newContext()), { url });
     const closeWhenKept = async (tab: RingTab, lines: readonly string[]): Promise<void> => {
       await expectCards([tab], lines);

@@ -59,7 +59,7 @@ function listen() {
 /** A busy machine makes Vite's bundler remark on its own speed. */
 const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_TIMINGS\][\s\S]*/m, '').trim();
 
-const invitation = /#\/r\/~\w+\?s=sealed\.[\w-]+$/;
+const invitation = /#\/r\/~\w+\?check=\w+&s=sealed\.[\w-]+$/;
 
 for (const template of Object.keys(templates))
   test(`[INIT-3] ${template}: its test passes, and only development has the inspector`, async ({ init, ring }) => {

@@ -123,8 +123,8 @@ test('a room that began while the server was away is kept when the server is bac
   await using server = await startKeeper();
   const earlier = await visit(server.url);
   await whenCached(earlier.page);
-  // Without its last room, the page makes a new one.
-  await earlier.page.evaluate(() => localStorage.removeItem('board'));
+  // Without its rooms, the page makes a new one.
+  await earlier.page.evaluate(() => localStorage.clear());
   await ring.closeTab(earlier);
   await server.stop('SIGTERM');
 
@@ -162,6 +162,22 @@ test('a replaced link says so, and its edits come along to the new link', async 
   await expect(noticeOf(ben)).toBeEmpty();
   await ring.closeTab(ben);
   await expectBoard(await visit(ann.page.url()), 'Saved on the server', ['hotel', 'taxi']);
+});
+
+test('[INV-4] [INV-5] a user returns to an earlier room, and cannot write into an open one', async ({ visit }) => {
+  await using server = await serveFolder(board);
+  const ann = await visit(server.url);
+  await add(ann, 'hotel');
+  await expectBoard(ann, 'Saved on this device', ['hotel*']);
+  const lured = await visit(`${server.url}/#/r/board`, deviceOf(ann));
+  await expect(lured.page.locator('#error')).toContainText('you can only read it');
+  await add(lured, 'door code');
+  await expect(lured.page.getByText('open only for reading').first()).toBeVisible();
+  expect(await lured.store.evaluate((store) => store.view().keys)).toBe(0);
+
+  await lured.page.getByText('Rooms', { exact: true }).click();
+  await lured.page.getByRole('link', { name: 'The room that you opened' }).click();
+  await expect(lured.page.getByLabel('Title')).toHaveValue('hotel');
 });
 
 /** Runs in the page. The names of all databases and cached pages, and all stored texts. */

@@ -66,6 +66,7 @@ export const walls = {
       'src/sync',
       'src/browser/{erase-room,ports}.ts',
       'src/browser/identity/stored-rooms.ts',
+      'src/invitations',
     ],
     tests: [
       'src/testing',
@@ -84,7 +85,7 @@ export const walls = {
   'src/presence': {
     is: '`openPresence`: the states of tabs as JSON, above the bytes that the core carries',
     imports: ['src/api', 'src/async', 'src/core', 'src/runtime/presence-port.ts', 'src/sealed'],
-    tests: ['src/store/store.fixture.ts', 'src/room-file'],
+    tests: ['src/store/store.fixture.ts', 'src/room-file', 'src/testing'],
   },
   'src/bindings': {
     is: 'the store in components: the code that React and Lit share',
@@ -290,6 +291,7 @@ export const walls = {
   'src/browser/identity': {
     is: 'which node a tab is: the names of databases, and the locks on them',
     imports: [
+      'src/invitations/keyring.ts',
       'src/browser/indexeddb',
       'src/api',
       'src/async',
@@ -305,7 +307,7 @@ export const walls = {
   },
   'src/invitations': {
     is: 'invitations as people pass them on, and the room of a link',
-    imports: ['src/secret'],
+    imports: ['src/secret', hashes],
     tests: ['fast-check'],
   },
   'src/node': {

@@ -333,6 +333,7 @@
 's4b64f11c4f0df71a': `Warten auf den Speicher dieses Browsers…`,
 's4bfca8305e63c9b8': `Gans`,
 's4c1ab8eff92b8107': `Einige gespeicherte Daten sind beschädigt`,
+'s4c7b1795343c2edb': `Dieser Link wurde unterwegs verändert, vielleicht zu Kleinbuchstaben. Bitte noch einmal um den Link.`,
 's4ce03081ff3d4b36': `Die Adresse enthält ein Geheimnis, nennt aber einen Raum, der keines braucht.`,
 's4ced9acdf7f8203b': `Öffne beim Ring „Schlüssel“, gib deinen Namen ein und drück auf „Finden“.`,
 's4d8ead28889439e6': `Dieser Tab hat nach einem Fehler angehalten`,

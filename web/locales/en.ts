@@ -333,6 +333,7 @@
 's4b64f11c4f0df71a': `Waiting for this browser’s storage…`,
 's4bfca8305e63c9b8': `Goose`,
 's4c1ab8eff92b8107': `Some stored data is damaged`,
+'s4c7b1795343c2edb': `This link was changed on its way, perhaps to small letters. Ask for the link again.`,
 's4ce03081ff3d4b36': `The address has a secret, but names a room that needs none.`,
 's4ced9acdf7f8203b': `On the ring, open “Key”, type your name, and press “Find”.`,
 's4d8ead28889439e6': `This tab has stopped after an error`,

@@ -12,7 +12,10 @@ declare global {
 
 allowOwnScripts();
 
-const options = library.pageInvitation('list', { sealed: location.search !== '?ordinary' });
+const options = library.pageInvitation('list', {
+  sealed: location.search !== '?ordinary',
+  secretInAddress: location.search !== '?hidden',
+});
 void library.openStore(options).then(async (store) => {
   const list = await library.openCollection<{ title: string }>(store, 'item/');
   Object.assign(globalThis, { invitedPage: { library, options, list }, tabring: store });

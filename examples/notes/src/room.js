@@ -1,4 +1,4 @@
-import { eraseRoom, pageInvitation, UnsyncedError } from 'tabring';
+import { eraseRoom, pageInvitation, pageLink, pageRooms, UnsyncedError } from 'tabring';
 
 /**
  * The options of `openStore` for the room in the address of the page. Without one, the tab returns to the last room of
@@ -7,7 +7,26 @@ import { eraseRoom, pageInvitation, UnsyncedError } from 'tabring';
 export function roomOptions(name, more = {}) {
   const options = { ...pageInvitation(name), keep: 'auto', ...more };
   document.querySelector('#remove').addEventListener('click', () => removeRoom(options));
+  document.querySelector('#rooms').addEventListener('toggle', () => showRooms(name));
+  document.querySelector('#new-room').addEventListener('click', () => {
+    pageInvitation(name, { newRoom: true });
+    location.reload();
+  });
+  if (options.readOnly) document.querySelector('#error').textContent = notSealed;
   return options;
+}
+
+const notSealed = 'This room is not encrypted, so you can only read it. To write, choose a room under "Rooms".';
+
+async function showRooms(name) {
+  const others = (await pageRooms(name)).filter(({ link }) => link !== pageLink(name));
+  const lines = others.map(({ link, openedAt }) => {
+    const text = openedAt ? `The room that you opened on ${new Date(openedAt).toLocaleString()}` : 'An earlier room';
+    const line = document.createElement('p');
+    line.append(Object.assign(document.createElement('a'), { href: link, text }));
+    return line;
+  });
+  document.querySelector('#rooms nav').replaceChildren(...lines);
 }
 
 async function removeRoom(options) {
@@ -25,7 +44,7 @@ async function removeRoom(options) {
 export function hideWhenRemoved(store) {
   store.closed.addEventListener('abort', () => {
     if (!store.view().alarms.some(({ code }) => code === 'erased')) return;
-    document.body.replaceChildren('The room is removed from this device. Reload the page to begin a new one.');
+    document.body.replaceChildren('The room is removed from this device. Reload the page to continue in another one.');
   });
 }
 

@@ -1,4 +1,5 @@
 /** Removes what names a room in this tab's web storage and address: notes of its nodes, its links and its secrets ([ID-9]). */
+import { isDangling } from '../../invitations/keyring.ts';
 import { isSecret, keysOf } from '../../secret/keys.ts';
 
 /** A room on this device. Earlier builds have not stored the names of rooms with a secret. */
@@ -22,7 +23,7 @@ export function forgetRoom(here: RoomHere): void {
     }
   }
   // With its link in the address, a tab that the browser restores would enter the room again.
-  if (globalThis.history !== undefined && leadsTo(here, location.hash))
+  if (globalThis.history !== undefined && (leadsTo(here, location.hash) || isDangling(location.hash)))
     history.replaceState(history.state, '', location.pathname + location.search);
 }
 
@@ -33,7 +34,7 @@ const longestLink = 4096;
 function leadsTo({ prefixes, app = '', room }: RoomHere, text: string): boolean {
   if (text.length > longestLink) return false;
   const isOpen = room !== undefined && !prefixes.some((prefix) => prefix.startsWith('tabring+secret:'));
-  if (isOpen) return text === `#/r/${encodeURIComponent(room)}`;
+  if (isOpen) return text.replace(/\?opened=\d+$/, '') === `#/r/${encodeURIComponent(room)}`;
   const [, named = '', secret = text] = /^[^\s"#]*#\/r\/([^/?]+)[^\s"#]*[?&]s=([\w.-]+)$/.exec(text) ?? [];
   if (!isSecret(secret)) return false;
   const end = `/${keysOf(secret, app, room ?? named).room}/`;

@@ -1,6 +1,7 @@
 /** The rooms of this browser profile, by the names of their databases and the records of their namespaces ([ID-10]). */
 import type { StoreOptions } from '../../api/api.ts';
 import type { StoredRoom } from '../../api/stored-room.ts';
+import { keysOf } from '../../secret/keys.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
 import { formerIn } from './former-namespaces.ts';
 import { browserApis, nodeOf, nodePattern } from './identity.ts';
@@ -19,6 +20,15 @@ export async function storedRooms(): Promise<StoredRoom[]> {
   );
   const ids = new Set(prefixes.map((prefix) => newestOf(prefix, records)));
   return [...ids].sort().map((id) => ({ id, hasSecret: id.startsWith('tabring+secret:'), ...namesOf(id, records) }));
+}
+
+/** Whether the stored room has this name, and this as its newest secret. */
+export function isNamedBy(
+  stored: StoredRoom,
+  { room, secret }: Pick<StoreOptions<unknown>, 'room' | 'secret'>,
+): boolean {
+  if (secret === undefined) return !stored.hasSecret && stored.room === room;
+  return stored.id.endsWith(`/${keysOf(secret, stored.app ?? '', room).room}/`);
 }
 
 /** A namespace has all earlier ones as former ones, so the newest has the most. */

@@ -1,0 +1,110 @@
+/**
+ * The invitations of all rooms that a page has opened in this browser ([INV-4]).
+ *
+ *   localStorage   NAME                              the link of the room for the page's plain address
+ *                  tabring/made/NAME                 the link of the last room that this browser has made
+ *                  tabring/keyring/NAME/FINGERPRINT  a link for each room and secret, with the time at which it was opened
+ *
+ * The invariant: no link replaces that of another room or secret. Each value is a link, by which `eraseRoom` finds and removes it.
+ */
+import { fingerprintOf } from './checksum.ts';
+import { formatInvitation, roomOfHash } from './invitation.ts';
+import type { RoomOfLink } from './invitation-url.ts';
+
+export interface KnownRoom extends RoomOfLink {
+  /** Wall time in ms; 0 if only an earlier build has opened the room. */
+  readonly openedAt: number;
+}
+
+const folder = 'tabring/keyring/';
+
+export class Keyring {
+  readonly #last: string;
+  readonly #made: string;
+  readonly #prefix: string;
+
+  constructor(name: string) {
+    this.#last = name;
+    this.#made = `tabring/made/${name}`;
+    this.#prefix = `${folder}${encodeURIComponent(name)}/`;
+    // Earlier builds write only these two entries.
+    for (const room of [read(this.#last), read(this.#made)])
+      if (room !== undefined && read(this.#entryOf(room)) === undefined) this.add(room, 0);
+  }
+
+  /** The room that was opened last comes first. */
+  all(): KnownRoom[] {
+    return readAll(this.#prefix).sort((a, b) => b.openedAt - a.openedAt);
+  }
+
+  /** Undefined unless exactly one room has this checksum. */
+  find(checksum: string): KnownRoom | undefined {
+    const [room, other] = readAll(this.#prefix + checksum);
+    return other === undefined ? room : undefined;
+  }
+
+  /** Returns false if the browser refuses to store the link. */
+  add(room: RoomOfLink, openedAt = Date.now()): boolean {
+    const link = formatInvitation(room);
+    const opened = `opened=${openedAt}`;
+    const dated = room.secret === undefined ? `${link}?${opened}` : link.replace('&s=', `&${opened}&s=`);
+    return write(this.#entryOf(room), dated);
+  }
+
+  last(): KnownRoom | undefined {
+    return read(this.#last);
+  }
+
+  setLast(room: RoomOfLink): void {
+    write(this.#last, formatInvitation(room));
+  }
+
+  isMadeHere({ room, secret }: RoomOfLink): boolean {
+    const made = read(this.#made);
+    return made?.room === room && made.secret === secret;
+  }
+
+  setMadeHere(room: RoomOfLink): void {
+    write(this.#made, formatInvitation(room));
+  }
+
+  #entryOf({ room, secret }: RoomOfLink): string {
+    return this.#prefix + fingerprintOf(room, secret);
+  }
+}
+
+/** Whether the hash names a room only by its checksum, and no keyring has that room. */
+export function isDangling(hash: string): boolean {
+  const [, checksum] = /^#\/r\/[^?]+\?check=(\w+)$/.exec(hash) ?? [];
+  return checksum !== undefined && !entriesBelow(folder).some((entry) => entry.includes(`/${checksum}`));
+}
+
+/** Undefined if the browser allows no storage, or its storage is full. */
+function withStorage<T>(use: (storage: Storage) => T): T | undefined {
+  try {
+    return use(localStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+function read(entry: string): KnownRoom | undefined {
+  const link = withStorage((storage) => storage.getItem(entry)) ?? '';
+  const room = roomOfHash(link);
+  return room && { ...room, openedAt: Number(/[?&]opened=(\d+)/.exec(link)?.[1] ?? 0) };
+}
+
+const readAll = (prefix: string): KnownRoom[] => entriesBelow(prefix).flatMap((entry) => read(entry) ?? []);
+
+function entriesBelow(prefix: string): string[] {
+  const entries = withStorage((storage) => Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? ''));
+  return (entries ?? []).filter((entry) => entry.startsWith(prefix));
+}
+
+function write(entry: string, link: string): boolean {
+  const isWritten = withStorage((storage) => {
+    storage.setItem(entry, link);
+    return true;
+  });
+  return isWritten ?? false;
+}

@@ -1,0 +1,136 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createSecret } from '../secret/keys.ts';
+import { createSealedSecret, keeperSecretOf } from '../secret/sealed-secret.ts';
+import { createInvitation, formatInvitation, InvitationError } from './invitation.ts';
+import { Keyring } from './keyring.ts';
+import { type PageInvitationOptions, pageInvitation, pageLink } from './page-invitation.ts';
+
+const address = new URL('https://a.example/app/?lang=de');
+const items = new Map<string, string>();
+
+beforeEach(() => {
+  items.clear();
+  vi.stubGlobal('localStorage', {
+    getItem: items.get.bind(items),
+    setItem: items.set.bind(items),
+    key: (at: number) => [...items.keys()][at],
+    get length() {
+      return items.size;
+    },
+  });
+  vi.stubGlobal('location', address);
+  const replaceState = (_: unknown, __: string, to: string): void => {
+    address.href = new URL(to, address).href;
+  };
+  vi.stubGlobal('history', { replaceState });
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+function visit(hash: string, options?: PageInvitationOptions) {
+  address.hash = hash;
+  return pageInvitation('board', options);
+}
+
+const knownSecrets = () => new Set(new Keyring('board').all().map(({ secret }) => secret));
+
+test('[INV-2] the maker of a room is not invited after a reload, and another browser is', () => {
+  const { room, secret, invited } = visit('');
+  expect([room, invited]).toEqual(['~board', false]);
+  expect(address.href).toBe(formatInvitation({ room, secret }, 'https://a.example/app/?lang=de'));
+  expect(visit(address.hash)).toMatchObject({ secret, invited: false });
+  items.clear();
+  expect(visit(address.hash)).toMatchObject({ secret, invited: true });
+});
+
+test.each(['', '#/', '#settings'])('[INV-2] the hash %j leads to the last room, with its newest secret', (hash) => {
+  const secret = createSealedSecret();
+  visit('').onSecret(secret);
+  expect(address.hash).toContain(secret);
+  expect(visit(hash)).toMatchObject({ secret });
+});
+
+test.each([
+  ['a cut secret', '#/r/~board?s=abc'],
+  ['no secret', '#/r/~board'],
+  ['no name', '#/r/'],
+  ['small letters', formatInvitation(createInvitation('board')).toLowerCase()],
+  ['capital letters', formatInvitation(createInvitation('board')).toUpperCase()],
+  ["a keeper's secret", `#/r/~board?s=${keeperSecretOf(createSealedSecret())}`],
+])('[INV-2] a link with %s opens no room, and changes nothing', (_, hash) => {
+  visit('');
+  const before = new Map(items);
+  expect(() => visit(hash)).toThrow(InvitationError);
+  expect(items).toEqual(before);
+});
+
+test('[INV-2] a damaged link of a known room opens that room', () => {
+  const { secret } = visit('');
+  const { hash } = address;
+  visit('', { newRoom: true });
+  for (const damaged of [hash.toLowerCase(), hash.toUpperCase(), hash.slice(0, -30)]) {
+    expect(visit(damaged).secret).toBe(secret);
+    expect(address.hash).toBe(hash);
+  }
+});
+
+test('[INV-2] an address without the secret leads to its room, and only in this browser', () => {
+  const hidden = { secretInAddress: false };
+  const made = createInvitation('board');
+  const { onSecret } = visit(formatInvitation(made), hidden);
+  const { hash } = address;
+  expect(hash).toMatch(/^#\/r\/~board\?check=\w{8}$/);
+  expect(pageLink('board')).toBe(formatInvitation(made, address));
+  const successor = createSealedSecret();
+  onSecret(successor);
+  expect(address.hash).not.toContain('s=');
+  expect(pageLink('board')).toContain(successor);
+  expect(visit(hash, hidden).secret).toBe(made.secret);
+  items.clear();
+  expect(() => visit(hash, hidden)).toThrow(InvitationError);
+});
+
+test('[INV-2] a browser without storage makes a room, and keeps its secret in the address', () => {
+  vi.stubGlobal('localStorage', undefined);
+  const { invited, secret } = visit('', { secretInAddress: false });
+  expect(invited).toBe(false);
+  expect(address.hash).toContain(secret);
+});
+
+test('[INV-4] further rooms replace no secret, also none that an earlier build has stored', () => {
+  const [made, last, invited] = [createSealedSecret(), createSecret(), createSealedSecret()];
+  items.set('tabring/made/board', `#/r/~board?s=${made}`).set('board', `#/r/~board?s=${last}`);
+  visit(`#/r/~board?s=${invited}`);
+  const { secret } = visit(address.hash, { newRoom: true });
+  expect(knownSecrets()).toEqual(new Set([made, last, invited, secret]));
+});
+
+const links = {
+  open: '#/r/board',
+  secret: `#/r/~board?s=${createSecret()}`,
+  sealed: `#/r/~board?s=${createSealedSecret()}`,
+};
+
+test.each<[PageInvitationOptions, string[]]>([
+  [{}, ['sealed']],
+  [{ sealed: false }, ['secret', 'sealed']],
+  [{ atLeast: 'secret' }, ['secret', 'sealed']],
+  [{ atLeast: 'open' }, ['open', 'secret', 'sealed']],
+])('[INV-5] with %j, a page writes only into %j rooms, linked or remembered', (options, writable) => {
+  for (const [kind, link] of Object.entries(links)) {
+    expect(!visit(link, options).readOnly).toBe(writable.includes(kind));
+    items.set('board', link);
+    expect(!visit('', options).readOnly).toBe(writable.includes(kind));
+  }
+});
+
+test("[INV-5] the link of a less protected room does not take the page's plain address", () => {
+  visit(links.open);
+  const { secret, readOnly } = visit('');
+  expect(readOnly).toBeUndefined();
+  visit(links.secret);
+  expect(visit('').secret).toBe(secret);
+});
+
+test('[INV-5] a page cannot demand more than its own rooms have', () => {
+  expect(() => visit('', { sealed: false, atLeast: 'sealed' })).toThrow('atLeast must be one of open, secret');
+});
