@@ -1,5 +1,5 @@
 /**
- * `npm run bench:bulk`: the cost of storing many keys at once.
+ * `npm run bench -- bulk`: the cost of storing many keys at once.
  *
  *   1,000 keys of 1 KB by eight tabs, which share the work: bytes on the wire, keys in each tab, bytes in IndexedDB
  *   2,000 keys of 300 B by one of two tabs: keys per second, each on both disks

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:hall`: a crowd of real tabs, each with a storage of its own. It measures how long all take to have their links,
+ * `npm run bench -- hall`: a crowd of real tabs, each with a storage of its own. It measures how long all take to have their links,
  * whether an Add in each tab within one second counts, and the share of a core that the idle room takes.
  *
  *   --tabs N       the size of the room (60)

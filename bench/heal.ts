@@ -1,5 +1,5 @@
 /**
- * `npm run bench:heal`: how soon tabs are linked and equal again after a cut, during which their links have died. Four
+ * `npm run bench -- heal`: how soon tabs are linked and equal again after a cut, during which their links have died. Four
  * browsers each have their own network (Linux, as root). No packet passes between two of them and the other two.
  *
  *   --seconds N    length of the cut, 60 by default: after some 20 s the links are dead

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:keeper`: the memory of `tabring serve --keep` with many rooms, and how long a fresh tab waits for a room that
+ * `npm run bench -- keeper`: the memory of `tabring serve --keep` with many rooms, and how long a fresh tab waits for a room that
  * is asleep. The floor is the same tab in a room that is open.
  *
  *   --rooms N     kept rooms; their files are copies of one room that a tab has filled

@@ -1,10 +1,10 @@
 /**
- * `npm run bench:load`: how a ring copes with requests that come at a fixed rate, however long its answers take.
+ * `npm run bench -- load`: how a ring copes with requests that come at a fixed rate, however long its answers take.
  *
- *   npm run bench:load                                       5 tabs, 500 requests a second for 15 s, half of them puts
- *   npm run bench:load -- --tabs 8 --rate 300 --puts 0.1     other values
- *   npm run bench:load -- --sweep                            raises the rate until it is too much (see `sweep`)
- *   npm run bench:load -- --report                           all figures of the service level (see service-level.ts)
+ *   npm run bench -- load                                    5 tabs, 500 requests a second for 15 s, half of them puts
+ *   npm run bench -- load --tabs 8 --rate 300 --puts 0.1     other values
+ *   npm run bench -- load --sweep                            raises the rate until it is too much (see `sweep`)
+ *   npm run bench -- load --report                           all figures of the service level (see service-level.ts)
  *
  *   --bare         the same requests over bare channels, without a store: what the machine can do
  *   --profiles N   number of browsers; the last one has the rest of the tabs

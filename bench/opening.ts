@@ -1,5 +1,5 @@
 /**
- * `npm run bench:open`: how soon a tab is useful, in ms since its page was requested.
+ * `npm run bench -- open`: how soon a tab is useful, in ms since its page was requested.
  *
  *   a new tab joins two others that have 1,000 keys of 300 B: its first put has its quorum, its first key is read, it has
  *   all of them; once with the demo, and once with a store alone (alone.ts); beside a bare page that does as much with one

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:page`: benchmarks that use the fixtures of the browser tests. They print times, and judge none. One runs
+ * `npm run bench -- page`: benchmarks that use the fixtures of the browser tests. They print times, and judge none. One runs
  * at a time, so that it has the processors for itself.
  */
 import { defineConfig } from '@playwright/test';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:rest`: the share of one core that a ring takes while nobody uses it. All processes of the browser count.
+ * `npm run bench -- rest`: the share of one core that a ring takes while nobody uses it. All processes of the browser count.
  * The tabs have a store alone (alone.ts), so the demo's interface does not count. The floor is the same ring with its
  * nodes paused: the browser still keeps their links alive.
  *

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:sealing`: what a sealed room costs beside an ordinary room with a secret. Both are measured in turns.
+ * `npm run bench -- sealing`: what a sealed room costs beside an ordinary room with a secret. Both are measured in turns.
  *
  *   a put of 300 B in a ring of three tabs
  *   a tab that is opened again shows a list of 10,000 items, from the request of its page and from the call of `openStore`

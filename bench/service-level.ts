@@ -1,5 +1,5 @@
 /**
- * `npm run bench:load -- --report`: whether rings hold Dynamo's service level, 99.9% of the requests within 300 ms. Each
+ * `npm run bench -- load --report`: whether rings hold Dynamo's service level, 99.9% of the requests within 300 ms. Each
  * measurement has a new browser, whose tabs share one profile. Builds take turns, since a machine's speed changes within minutes.
  */
 import { join, resolve } from 'node:path';

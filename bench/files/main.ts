@@ -1,5 +1,5 @@
 /**
- * `npm run bench:files`: a file's way from one device to another, in turns with a bare data channel whose two ends commit each chunk.
+ * `npm run bench -- files`: a file's way from one device to another, in turns with a bare data channel whose two ends commit each chunk.
  * It also measures the edits of an item meanwhile, and the memory of both pages.
  *
  *   --times N       rounds of each size; default 3

@@ -1,4 +1,4 @@
-/** A crowd of real tabs. Its server calls more than five tabs a crowd, so that eight are enough; `npm run bench:hall` has sixty. */
+/** A crowd of real tabs. Its server calls more than five tabs a crowd, so that eight are enough; `npm run bench -- hall` has sixty. */
 import { expect } from '@playwright/test';
 import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';

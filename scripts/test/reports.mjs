@@ -84,7 +84,7 @@ export const countSeeds = ({ seeds, failedSeeds }) => ({
 });
 
 /**
- * @param {{ mutants: { name: string, killed: boolean }[] }} report the last line of `npm run sim:mutants`
+ * @param {{ mutants: { name: string, killed: boolean }[] }} report the last line of `npm run sim -- mutants`
  * @returns {Count}
  */
 export const countPlantedBugs = ({ mutants }) => ({

@@ -37,7 +37,7 @@ async function simulation(...options) {
 }
 
 async function plantedBugs() {
-  const { ok, lastLine } = await runScript(8, 'sim:mutants', '--quick');
+  const { ok, lastLine } = await runScript(8, 'sim', 'mutants', '--quick');
   return { ok, count: countPlantedBugs(JSON.parse(lastLine)) };
 }
 

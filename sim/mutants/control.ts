@@ -3,7 +3,7 @@
  * last-write-wins do. The other is the real core. The first must lose much, and the second nothing, so the test can tell them
  * apart.
  *
- *   npm run sim:control
+ *   npm run sim -- control
  *
  *   --seeds N       run N seeds (20), from 1 on
  *

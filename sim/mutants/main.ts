@@ -1,9 +1,9 @@
 /**
- * Planted bugs: `npm run sim:mutants` breaks the core in many small ways, one at a time, and the simulator's checkers must find
+ * Planted bugs: `npm run sim -- mutants` breaks the core in many small ways, one at a time, and the simulator's checkers must find
  * each of them. This shows that they can fail.
  *
- *   npm run sim:mutants                       run all
- *   npm run sim:mutants -- --only hint        run those with this in their name
+ *   npm run sim -- mutants                    run all
+ *   npm run sim -- mutants --only hint        run those with this in their name
  *
  *   --quick         run every fourth bug that seeds show, and every sixteenth that a test shows
  *   --seeds N       try at most N seeds for each bug (60): first the seed that is known to show it, then from 1 on
@@ -75,6 +75,6 @@ try {
 } catch (error) {
   const isUsage = error instanceof UsageError || (error instanceof TypeError && 'code' in error);
   if (!isUsage) throw error;
-  say(`${error.message}\nThe options are described at the top of sim/mutants/main.ts.`);
+  say(`${error.message}\n"npm run sim -- mutants --help" lists the options.`);
   process.exitCode = 2;
 }

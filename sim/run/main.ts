@@ -1,5 +1,5 @@
 /**
- * The simulator's command line.
+ * Runs rings of real cores under random load and faults, and checks them.
  *
  *   npm run sim -- --seeds 200 --json           many seeds, one line of JSON at the end
  *   npm run sim -- --seed 17 --trace            one seed again, told in words
@@ -226,6 +226,6 @@ try {
 } catch (error) {
   const isUsage = error instanceof UsageError || (error instanceof TypeError && 'code' in error);
   if (!isUsage) throw error;
-  say(`${error.message}\nThe options are described at the top of sim/run/main.ts.`);
+  say(`${error.message}\n"npm run sim -- run --help" lists the options.`);
   process.exitCode = 2;
 }

@@ -1,8 +1,8 @@
 /**
  * Simulates lecture halls, and prints the table of docs/SCALE.md.
  *
- *   npm run sim:hall                       halls of 100, 300 and 1,000 tabs
- *   npm run sim:hall -- 300 --seed 2       only this size, with other faults
+ *   npm run sim -- hall                    halls of 100, 300 and 1,000 tabs
+ *   npm run sim -- hall 300 --seed 2       only this size, with other faults
  *
  * Exits with 1 if a checker has found a violation, with 2 if the options make no sense.
  */

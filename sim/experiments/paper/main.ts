@@ -1,9 +1,9 @@
 /**
- * `npm run paper`: the figures of the Dynamo paper, measured with Tabring's own parts, beside the paper's
+ * `npm run sim -- paper`: the figures of the Dynamo paper, measured with Tabring's own parts, beside the paper's
  * numbers. Prints them, draws docs/paper-*.svg and fills the tables of docs/PAPER.md. All seeds are fixed: the
  * same code gives the same figures. The terminal shows more cases than the page.
  *
- *   npm run paper -- fig8 table2     only these
+ *   npm run sim -- paper fig8 table2     only these
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,8 +1,8 @@
 /**
  * Measures what a ring of 10 to 1,000 nodes costs each node, and how fast news spreads.
  *
- *   npm run sim:scale                  measures, prints, and writes the table and chart of docs/SCALE.md
- *   npm run sim:scale -- 10 100        only these sizes, and only prints
+ *   npm run sim -- scale               measures, prints, and writes the table and chart of docs/SCALE.md
+ *   npm run sim -- scale 10 100        only these sizes, and only prints
  *
  * Exits with 1 if anything did not converge, with 2 if the sizes make no sense.
  */

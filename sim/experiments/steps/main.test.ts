@@ -8,7 +8,7 @@ afterEach(() => {
   process.exitCode = exitCode;
 });
 
-test('npm run sim:steps measures each kind of work, and comes to an end', async () => {
+test('npm run sim -- steps measures each kind of work, and comes to an end', async () => {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   process.argv = ['node', 'main.ts', '200'];
   await import('./main.ts');

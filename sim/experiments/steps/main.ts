@@ -1,8 +1,8 @@
 /**
  * Measures the longest single step of each kind of background work, with many keys of that kind.
  *
- *   npm run sim:steps                100,000 keys
- *   npm run sim:steps -- 20000       so many
+ *   npm run sim -- steps             100,000 keys
+ *   npm run sim -- steps 20000       so many
  *
  * Each kind of work is done five times, and the shortest time of each step counts. Exits with 1 if a step took longer
  * than 10 ms, with 2 if the number makes no sense. The times of folding a whole history follow, which have no bound.

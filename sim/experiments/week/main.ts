@@ -1,17 +1,17 @@
 /**
  * Simulates days in the room of a corner shop, with and without the mechanisms that keep such a room alive.
  *
- *   npm run sim:week                               seed 1, one day, and prints
- *   npm run sim:week -- --seed 3 --days 30         another seed, other days
- *   npm run sim:week -- --without heirs,out        any of heirs, out, visitors
- *   npm run sim:week -- --days 30 --slower 3       with pings, background work, writes and reads three times as rare
+ *   npm run sim -- week                            seed 1, one day, and prints
+ *   npm run sim -- week --seed 3 --days 30         another seed, other days
+ *   npm run sim -- week --without heirs,out        any of heirs, out, visitors
+ *   npm run sim -- week --days 30 --slower 3       with pings, background work, writes and reads three times as rare
  *
  * A long run goes in pieces, which are put on the page together:
  *
- *   npm run --silent sim:week -- --seed 1 --json >> weeks.json
- *   npm run --silent sim:week -- --seed 1 --without heirs,out,visitors --json >> weeks.json
- *   npm run --silent sim:week -- --seed 1 --days 7 --json >> weeks.json
- *   npm run sim:week -- --sum weeks.json           writes the table and the chart of docs/WEEK.md
+ *   npm run --silent sim -- week --seed 1 --json >> weeks.json
+ *   npm run --silent sim -- week --seed 1 --without heirs,out,visitors --json >> weeks.json
+ *   npm run --silent sim -- week --seed 1 --days 7 --json >> weeks.json
+ *   npm run sim -- week --sum weeks.json           writes the table and the chart of docs/WEEK.md
  *
  * Exits with 1 if a checker objects, with 2 if the options make no sense.
  */

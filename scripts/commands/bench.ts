@@ -1,0 +1,16 @@
+/** `npm run bench`: the figures of docs/BENCHMARK.md. */
+import { runSubcommand } from './subcommands.ts';
+
+await runSubcommand('bench', {
+  compare: ['bench/main.ts', 'requests, lists and text, beside the floors of the platform and other stores'],
+  load: ['bench/load.ts', 'latencies at a fixed rate of requests'],
+  open: ['bench/opening.ts', 'how soon a new or returning tab is useful'],
+  bulk: ['bench/bulk.ts', 'many keys at once'],
+  files: ['bench/files/main.ts', 'a file from one device to another'],
+  sealing: ['bench/sealing.ts', 'the cost of a sealed room'],
+  heal: ['bench/heal.ts', 'how soon tabs are equal after a network partition (Linux, root)'],
+  rest: ['bench/rest.ts', 'the processor time of an idle ring'],
+  hall: ['bench/hall.ts', 'a room of 60 real tabs'],
+  keeper: ['bench/keeper.ts', 'a keeper with many rooms'],
+  page: ['bench/page.ts', 'the demo page and the transport'],
+});
