@@ -11,6 +11,7 @@ import { storageContract } from '../testing/storage.contract.ts';
 import { expectOfflineList } from './offline-list.fixture.ts';
 import { type OpenSqlite, type Sqlite, sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
+import { tableTests } from './sqlite-tables.contract.ts';
 import { batchOf } from './writes.fixture.ts';
 
 let openSqlite: OpenSqlite | undefined;
@@ -69,6 +70,8 @@ if (openSqlite === undefined) {
       },
     };
   });
+
+  describe('the tables', tableTests);
 
   describe('SQLite', () => {
     const keysOf = async (path: string): Promise<string[]> => {

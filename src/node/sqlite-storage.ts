@@ -1,23 +1,19 @@
 /**
- * StoragePort over SQLite ([STO-1], [STO-2]), one file for each node.
+ * StoragePort over SQLite ([STO-1], [STO-2]), one file for each node. sqlite-tables.ts has its layout.
  *
- *   meta     name      → store id, epoch, history, alive, shards of the reaped set; notes of the host
- *   entries  key       → Entry, in JSON
- *   bytes    key, dot  → values
- *
- * Keys are bytes, since text may end at its first NUL. The invariant: while the file is open,
+ * The invariant: while the file is open,
  * no other process has it, and a batch's promise resolves only after the commit of its
  * transaction. SQLite works while Node.js waits, so all batches of a turn are one transaction.
  */
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
-import { databaseVersion } from '../browser/indexeddb/version.ts';
 import { dotName } from '../core/ids.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import type { OpenSqlite, Sqlite, Statement } from './sqlite.ts';
+import { prepareTables, rollBack } from './sqlite-tables.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
 const keysAtOnce = 5000;
@@ -209,11 +205,7 @@ export class SqliteStorage implements StoragePort {
       sqlite.exec('commit');
       this.#checkpointLater(sqlite);
     } catch (error) {
-      try {
-        sqlite.exec('rollback');
-      } catch {
-        // SQLite has done so by itself.
-      }
+      rollBack(sqlite);
       throw error;
     }
   }
@@ -282,19 +274,10 @@ function connect(path: string, openSqlite: OpenSqlite): Connection {
   closeSync(openSync(path, 'a', 0o600));
   const sqlite = openSqlite(path);
   try {
-    sqlite.exec(`pragma busy_timeout = ${busyMs}; pragma locking_mode = exclusive; pragma journal_mode = wal;`);
+    sqlite.exec(`pragma busy_timeout = ${busyMs}; pragma locking_mode = exclusive;`);
     // On macOS, fsync leaves data in the cache of the drive. Other systems ignore this setting.
     sqlite.exec('pragma fullfsync = on');
-    const version = Number(Reflect.get(Object(sqlite.prepare('pragma user_version').get()), 'user_version'));
-    if (version > databaseVersion)
-      throw new StorageFailure('failed', `a newer version of Tabring has written ${path}: update this one`);
-    sqlite.exec(`
-      begin immediate;
-      create table if not exists meta (name text primary key, value text) without rowid;
-      create table if not exists entries (key blob primary key, entry text) without rowid;
-      create table if not exists bytes (key blob, dot text, bytes blob, primary key (key, dot)) without rowid;
-      pragma user_version = ${databaseVersion};
-      commit;`);
+    prepareTables(sqlite, path);
     return { sqlite, statements: new Map(), file: fileAt(path), isStrict: true };
   } catch (error) {
     sqlite.close();
@@ -308,7 +291,7 @@ function prepared({ sqlite, statements }: Connection, sql: string): Statement {
   return statement;
 }
 
-/** Free pages do not count: SQLite uses them again before the file grows. */
+/** Free pages do not count: the commit gives them back. */
 function usedBytes(connection: Connection): number {
   const sql = `select (page_count - freelist_count) * page_size as bytes
     from pragma_page_count(), pragma_freelist_count(), pragma_page_size()`;

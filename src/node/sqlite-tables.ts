@@ -1,0 +1,73 @@
+/**
+ * The tables of a node's SQLite file, and the migration of earlier files ([HOST-13]).
+ *
+ *   meta     name      → store id, epoch, history, alive, shards of the reaped set; notes of the host
+ *   entries  key       → Entry, in JSON
+ *   bytes    key, dot  → values
+ *
+ * Earlier builds made the same tables WITHOUT ROWID, where a row of 1,000 bytes takes more than a page, and never shrank the file.
+ * The invariant: all statements work on both layouts. So a file whose migration fails stays in use, and earlier builds open a migrated one.
+ */
+import { StorageFailure } from '../api/ports.ts';
+import { databaseVersion } from '../browser/indexeddb/version.ts';
+import type { Sqlite } from './sqlite.ts';
+
+/** Keys are bytes, since text may end at its first NUL. */
+const tables = Object.entries({
+  meta: 'name text primary key, value text',
+  entries: 'key blob primary key, entry text',
+  bytes: 'key blob, dot text, bytes blob, primary key (key, dot)',
+});
+
+/** Up to this size, a file is rebuilt in memory: a container may have no folder for temporary files. */
+const inMemoryBytes = 256_000_000;
+
+const numberOf = (sqlite: Sqlite, sql: string): number => Number(Object.values(Object(sqlite.prepare(sql).get()))[0]);
+
+/** Makes or migrates the tables. The connection must be in exclusive locking mode. Throws a StorageFailure, or SQLite's error. */
+export function prepareTables(sqlite: Sqlite, path: string): void {
+  if (numberOf(sqlite, 'pragma user_version') > databaseVersion)
+    throw new StorageFailure('failed', `a newer version of Tabring has written ${path}: update this one`);
+  const canShrink = numberOf(sqlite, 'pragma auto_vacuum') > 0;
+  // This takes effect in a new file, or at the next vacuum.
+  if (!canShrink) sqlite.exec('pragma auto_vacuum = full');
+  if (numberOf(sqlite, 'select count(*) from pragma_table_list where wr') > 0) migrate(sqlite, path, canShrink);
+  sqlite.exec(`
+    pragma journal_mode = wal;
+    pragma secure_delete = on;
+    begin immediate;
+    ${tables.map(([name, columns]) => `create table if not exists ${name} (${columns});`).join('')}
+    pragma user_version = ${databaseVersion};
+    commit;`);
+}
+
+/** Two transactions, of which neither leaves the file much larger. The next opening repeats the one that did not end. */
+function migrate(sqlite: Sqlite, path: string, canShrink: boolean): void {
+  const bytes = numberOf(sqlite, 'pragma page_count') * numberOf(sqlite, 'pragma page_size');
+  // With a write-ahead log, a full disk could take the commit and then refuse the checkpoint, and the log would keep that space.
+  sqlite.exec(`pragma journal_mode = truncate; pragma temp_store = ${bytes <= inMemoryBytes ? 'memory' : 'default'}`);
+  try {
+    if (!canShrink) sqlite.exec('vacuum');
+    sqlite.exec(`begin immediate; ${tables.map(rebuilding).join('')} commit;`);
+  } catch (error) {
+    rollBack(sqlite);
+    const needed = Math.ceil((2 * bytes) / 1e6);
+    console.warn(
+      `${path} works, but was not made smaller (${error}): the next opening tries again, and needs ${needed} MB of free disk`,
+    );
+  }
+}
+
+const rebuilding = ([name, columns]: readonly [string, string]): string => `
+  create table rebuilt (${columns});
+  insert into rebuilt select * from ${name};
+  drop table ${name};
+  alter table rebuilt rename to ${name};`;
+
+export function rollBack(sqlite: Sqlite): void {
+  try {
+    sqlite.exec('rollback');
+  } catch {
+    // SQLite has done so by itself.
+  }
+}
