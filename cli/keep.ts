@@ -4,6 +4,7 @@ import { text as textOf } from 'node:stream/consumers';
 import { keptZone } from '../src/core/ring/kept.ts';
 import { linksIn } from '../src/node/invitation.ts';
 import { fileOf } from '../src/node/keep-room.ts';
+import { loadWebRtc } from '../src/node/natives.ts';
 import { nodeIdOf } from '../src/runtime/random-id.ts';
 import { iceServersOfEnvironment, readArguments, unusedArgument } from './arguments.ts';
 import { KeptRoom } from './kept-room.ts';
@@ -44,6 +45,8 @@ export async function run(args: readonly string[]): Promise<void> {
   const links = await givenLinks(positionals);
   // If another user lists the processes, this title is shown in place of the links.
   process.title = 'tabring keep';
+  // Tabs reach this node only by WebRTC.
+  await loadWebRtc();
   const ending = new AbortController();
   const shared = {
     folder: dataFolder(values.data),

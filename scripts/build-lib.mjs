@@ -1,7 +1,8 @@
 /**
  * `npm run build:lib`: compiles the package's modules into lib/, with types and maps. Browsers cannot import
  * simple-peer, since it is no ES module. So the package contains it as one (simple-peer/build.mjs), and its only user
- * imports it by a relative path: an import map needs no entry for it.
+ * imports it by a relative path: an import map needs no entry for it. The same goes for X25519 of @noble/curves, which
+ * existing import maps do not name.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,10 +22,18 @@ const { status } = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc
 if (status !== 0) process.exit(1);
 
 buildSimplePeer('lib/src/browser/simple-peer.js');
-const user = 'lib/src/browser/webrtc/data-peer.js';
-const parts = readFileSync(user, 'utf8').split(`'${simplePeer}'`);
-if (parts.length !== 2) throw new Error(`${user} does not import ${simplePeer} once`);
-writeFileSync(user, parts.join(`'../simple-peer.js'`));
+importBundled('lib/src/browser/webrtc/data-peer.js', simplePeer, '../simple-peer.js');
+const curves = '@noble/curves/ed25519.js';
+buildSync({
+  stdin: { contents: `export { x25519 } from '${curves}';`, resolveDir: process.cwd() },
+  absWorkingDir: process.cwd(),
+  outfile: 'lib/src/secret/x25519.js',
+  bundle: true,
+  format: 'esm',
+  external: ['@noble/hashes'],
+  sourcemap: true,
+});
+importBundled('lib/src/secret/key-pair.js', curves, './x25519.js');
 await buildOneFile('lib/tabring.min.js');
 
 // The plugin's code is in its bundle, so only its types stay. Of the server's modules, those stay that the Worker or
@@ -48,3 +57,15 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
 rmSync('lib/cli/vite.js.map');
 buildCli('lib/cli');
 await buildInspector();
+
+/**
+ * Makes a compiled module import a file of the package in place of a library.
+ * @param {string} module
+ * @param {string} library
+ * @param {string} file
+ */
+function importBundled(module, library, file) {
+  const parts = readFileSync(module, 'utf8').split(`'${library}'`);
+  if (parts.length !== 2) throw new Error(`${module} does not import ${library} once`);
+  writeFileSync(module, parts.join(`'${file}'`));
+}

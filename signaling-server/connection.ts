@@ -22,6 +22,7 @@ export type Refusal =
   /** After the upgrade. */
   | 'frame'
   | 'join'
+  | 'proof'
   | 'flood'
   | 'slow'
   | 'silent'

@@ -19,6 +19,8 @@ export type HostFields = Omit<Extract<ServerMessage, { type: 'welcome' }>, 'type
  */
 export interface ClientSocket {
   readonly open: boolean;
+  /** Whether the client is a node of the server's own keeper. */
+  readonly takesSockets?: boolean;
   /** Sends a message of the server, as JSON. */
   sendText(text: string): void;
   /** Passes on another client's message. A receiver that is behind may miss it. */
@@ -43,6 +45,10 @@ export interface DispatcherHost<Socket> {
   /** Undefined, or missing, on a host without a keeper. */
   keep?(from: Socket, room: string, request: KeepRequest): KeepAnswer | undefined;
 }
+
+/** The server keeps only this hash of a client's token. */
+export const proofOf = (token: string | undefined): string | undefined =>
+  token === undefined ? undefined : bytesToHex(sha256(utf8ToBytes(token)));
 
 export class Dispatcher<Socket extends ClientSocket> {
   readonly #rooms: Rooms<Socket>;
@@ -118,8 +124,8 @@ export class Dispatcher<Socket extends ClientSocket> {
 
   #join(from: Socket, message: Join): void {
     const { room, id, instance, token, isMember = true, isKept = false } = message;
-    const proof = token === undefined ? undefined : bytesToHex(sha256(utf8ToBytes(token)));
-    const joining = { peer: { id, instance }, proof, isMember, isKept };
+    const peer = { id, instance, ...(from.takesSockets && { takesSockets: true }) };
+    const joining = { peer, proof: proofOf(token), isMember, isKept };
     const joined = this.#rooms.join(from, room, joining, this.#host.now());
     if (joined.ok) {
       this.#joins += 1;

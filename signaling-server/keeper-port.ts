@@ -1,12 +1,13 @@
 /** The interface between the signaling server and the keeper of `tabring serve --keep`. `room` is a room's name at the server. */
 import type { KeepRequest } from '../src/signaling/client-messages.ts';
+import type { LinkSocket } from '../src/signaling/link-request.ts';
 import type { KeepAnswer, KeeperWelcome } from '../src/signaling/protocol.ts';
 
 export interface KeeperPort {
   /** Called before any other method, and again if the server is started on another port. */
   attach(server: KeeperServer): void;
   /**
-   * A client joins the room. Undefined if it need not wait. Otherwise the promise MUST resolve: with true once the room's
+   * A client joins the room, or asks for a link. Undefined if it need not wait. Otherwise the promise MUST resolve: with true once the room's
    * node has joined or has failed, with false if the node may not be opened now.
    */
   wake(room: string): Promise<boolean> | undefined;
@@ -29,6 +30,18 @@ export interface KeeperServer {
 export interface LocalEvents {
   message(text: string): void;
   closed(code: number, reason: string): void;
+  /** A client has opened a socket link to this node. */
+  link(room: string, socket: IncomingLink): void;
+}
+
+/** The server's end of a socket link. Messages after the first wait for `listen`. */
+export interface IncomingLink extends LinkSocket {
+  /** The client's first message; undefined if the socket has ended without one. */
+  readonly first: Promise<Uint8Array | undefined>;
+  /** Takes a place in the room for this node. Returns false if the room is full, or the id belongs to another token ([SIG-4]). */
+  claim(id: string, token: string | undefined): boolean;
+  /** Counts the reason, and closes the socket. */
+  refuse(reason: 'proof' | 'taken'): void;
 }
 
 export interface LocalLine {

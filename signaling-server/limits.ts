@@ -49,6 +49,8 @@ const schema = v.strictObject({
   messagesWaiting: bound(256, 0, 10_000),
   /** If a client does not read, and this many bytes are unsent, the server drops it. */
   sendBufferBytes: bound(262_144, 1_024, 16_777_216),
+  /** The server reads a socket link to its keeper no faster than this. */
+  linkBytesPerSecond: bound(33_554_432, 65_536, 1_073_741_824),
   pingIntervalMs: bound(20_000, 10, 600_000),
   pingMisses: bound(2, 1, 10),
   /**

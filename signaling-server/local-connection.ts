@@ -2,7 +2,7 @@
 import { type ClientMessage, parseClientMessage } from '../src/signaling/client-messages.ts';
 import type { ServerMessage } from '../src/signaling/protocol.ts';
 import type { ClientSocket } from './dispatcher.ts';
-import type { LocalEvents, LocalLine } from './keeper-port.ts';
+import type { IncomingLink, LocalEvents, LocalLine } from './keeper-port.ts';
 
 interface Handlers {
   message(from: LocalConnection, message: ClientMessage): void;
@@ -10,6 +10,7 @@ interface Handlers {
 }
 
 export class LocalConnection implements ClientSocket, LocalLine {
+  readonly takesSockets = true;
   open = true;
   readonly #client: LocalEvents;
   readonly #handlers: Handlers;
@@ -34,6 +35,10 @@ export class LocalConnection implements ClientSocket, LocalLine {
 
   sendText(text: string): void {
     if (this.open) this.#client.message(text);
+  }
+
+  link(room: string, socket: IncomingLink): void {
+    this.#client.link(room, socket);
   }
 
   relay(message: ServerMessage): void {

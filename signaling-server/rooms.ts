@@ -111,8 +111,17 @@ export class Rooms<Socket> {
     return this.#registrations.get(socket)?.client.room;
   }
 
-  socketsIn(name: string): Socket[] {
-    return [...(this.#rooms.get(name)?.clients.values() ?? [])].map(({ socket }) => socket);
+  /** With an `id`, only the socket of that node. */
+  socketsIn(name: string, id?: string): Socket[] {
+    const clients = [...(this.#rooms.get(name)?.clients.values() ?? [])];
+    return clients.filter(({ peer }) => id === undefined || peer.id === id).map(({ socket }) => socket);
+  }
+
+  /** Whether the id is free, or belongs to the token with this hash. */
+  mayUseId(name: string, id: string, proof: string | undefined, now: number): boolean {
+    const owner =
+      this.#rooms.get(name)?.clients.get(id)?.proof ?? this.#reservations.proofOf(reservationKey(name, id), now);
+    return owner === undefined || owner === proof;
   }
 
   has(socket: Socket): boolean {

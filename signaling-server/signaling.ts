@@ -11,6 +11,7 @@ import { AddressLimiter } from './address-limiter.ts';
 import { Connection, type Refusal } from './connection.ts';
 import { type ClientSocket, Dispatcher, type HostFields } from './dispatcher.ts';
 import type { IceServer } from './ice-servers.ts';
+import { KeeperLinks } from './keeper-links.ts';
 import type { KeeperPort, KeeperServer } from './keeper-port.ts';
 import type { Limits } from './limits.ts';
 import { LocalConnection } from './local-connection.ts';
@@ -37,6 +38,7 @@ export class Signaling {
   readonly #connections = new Map<Connection, Upgrade>();
   readonly #iceServersFor: IceServersFor;
   readonly #keeper: KeeperPort | undefined;
+  readonly #links: KeeperLinks | undefined;
   readonly #proxies: Proxies;
   readonly #addresses: AddressLimiter;
   readonly #refused = new Map<Refusal, number>();
@@ -63,6 +65,7 @@ export class Signaling {
       prepare: (from, room) => (from instanceof Connection ? keeper?.wake(room) : undefined),
       keep: (from, room, request) => keeper?.keep(room, request, this.#upgradeOf(from)?.address ?? ''),
     });
+    this.#links = keeper && new KeeperLinks(keeper, this.#rooms, limits, (reason) => this.refused(reason));
     keeper?.attach(this.#forKeeper());
     this.#sockets = new WebSocketServer({
       noServer: true,
@@ -104,9 +107,19 @@ export class Signaling {
     socket.on('error', () => socket.destroy());
     const refusal = checkOrigin(request, this.#rule);
     if (refusal !== undefined) return this.#refuse(socket, refusal, '403 Forbidden');
-    const isFull = this.#connections.size >= this.#limits.connections;
-    if (isFull || this.#closing) return this.#refuse(socket, 'busy', '503 Service Unavailable');
     const address = this.#proxies.clientOf(request);
+    if (this.#links === undefined || this.#isFull) return this.#admit(request, socket, head, address);
+    void this.#links.upgrade(request, socket, head, address).then((isLink) => {
+      if (!isLink && !socket.destroyed) this.#admit(request, socket, head, address);
+    });
+  }
+
+  get #isFull(): boolean {
+    return this.#closing || this.#connections.size + (this.#links?.size ?? 0) >= this.#limits.connections;
+  }
+
+  #admit(request: IncomingMessage, socket: Duplex, head: Buffer, address: string): void {
+    if (this.#isFull) return this.#refuse(socket, 'busy', '503 Service Unavailable');
     const excess = this.#addresses.admit(address, performance.now());
     if (excess === 'rate') return this.#refuse(socket, excess, '429 Too Many Requests');
     if (excess === 'busy') return this.#refuse(socket, excess, '503 Service Unavailable');
@@ -136,6 +149,7 @@ export class Signaling {
     return [
       '# TYPE tabring_connections gauge',
       `tabring_connections ${this.#connections.size}`,
+      ...(this.#links ? ['# TYPE tabring_socket_links gauge', `tabring_socket_links ${this.#links.size}`] : []),
       '# TYPE tabring_waiting gauge',
       `tabring_waiting ${waiting}`,
       '# TYPE tabring_rooms gauge',
@@ -155,6 +169,7 @@ export class Signaling {
   /** Admits no further client and ends all connections, each within the close timeout. */
   close(): void {
     this.#closing = true;
+    this.#links?.close();
     for (const connection of this.#connections.keys()) connection.close(1001, 'the server stops');
   }
 

@@ -5,7 +5,6 @@
 import type { KeeperPort, KeeperServer } from '../../signaling-server/keeper-port.ts';
 import type { Natives } from '../../src/browser/webrtc/connection.ts';
 import type { NodeNetwork } from '../../src/node/ice-config.ts';
-import { nativesOf } from '../../src/node/natives.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { isTrialRoom } from '../../src/node/trial-link.ts';
 import { isSecret } from '../../src/secret/keys.ts';
@@ -16,6 +15,7 @@ import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
 import { KeeperRoom, nameAtServer, type RoomHost } from './keeper-room.ts';
+import { nativesOfKeeper } from './natives.ts';
 import type { KeeperSettings } from './settings.ts';
 import { Trials } from './trials.ts';
 
@@ -55,7 +55,7 @@ export class Keeper implements KeeperPort {
   /** Rejects with an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
   static async open(path: string, settings: KeeperSettings, network: NodeNetwork): Promise<Keeper> {
     sqliteOfNode();
-    const natives = await nativesOf(new URL('http://keeper.invalid/'), network);
+    const natives = await nativesOfKeeper(network);
     try {
       return new Keeper(new KeeperFolder(path), settings, natives);
     } catch (error) {

@@ -2,7 +2,10 @@
 import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
 import type { KeeperServer, LocalLine } from '../../signaling-server/keeper-port.ts';
-import type { Natives } from '../../src/browser/webrtc/connection.ts';
+import type { Callee, Natives, WebRtc } from '../../src/browser/webrtc/connection.ts';
+import type { NodeNetwork } from '../../src/node/ice-config.ts';
+import { nativesOf } from '../../src/node/natives.ts';
+import { answerCall } from './socket-links.ts';
 
 /**
  * Whether the keeper may send ICE checks to this candidate of a peer ([KEEP-8]). It does so only to open its own NAT, which
@@ -19,9 +22,8 @@ export const withPublicCandidates = (sdp: string): string =>
     .filter((line) => !/candidate\s*:/i.test(line) || isPublicCandidate(line.trimEnd()))
     .join('\n');
 
-/** `answered`: called when the server has welcomed or refused one of the node's sockets. */
-export function keeperNatives(natives: Natives, server: KeeperServer, answered: () => void): Natives {
-  class Connection extends natives.RTCPeerConnection {
+function withPublicChecks(webRtc: WebRtc): WebRtc {
+  class Connection extends webRtc.RTCPeerConnection {
     override async addIceCandidate(candidate?: RTCIceCandidateInit | null): Promise<void> {
       if (isPublicCandidate(candidate?.candidate ?? '')) await super.addIceCandidate(candidate);
     }
@@ -30,6 +32,27 @@ export function keeperNatives(natives: Natives, server: KeeperServer, answered: 
       return super.setRemoteDescription({ type, sdp: withPublicCandidates(sdp) });
     }
   }
+
+  return { ...webRtc, RTCPeerConnection: Connection };
+}
+
+/** Only tabs of earlier versions need WebRTC to reach the keeper. If it is missing, the first of them causes a line in the log. */
+export function nativesOfKeeper(network: NodeNetwork): Promise<Natives> {
+  let isLogged = false;
+  const onWebRtcMissing = ({ message }: Error): void => {
+    if (!isLogged)
+      console.log(
+        `${new Date().toISOString()} a tab cannot link by WebRTC, which earlier versions of Tabring need: ${message}`,
+      );
+    isLogged = true;
+  };
+  return nativesOf(new URL('http://keeper.invalid/'), network, { onWebRtcMissing });
+}
+
+/** `answered`: called when the server has welcomed or refused one of the node's sockets. */
+export function keeperNatives(natives: Natives, server: KeeperServer, answered: () => void): Natives {
+  /** By room. A node is in several while its secret is replaced. */
+  const callees = new Map<string, Callee>();
 
   /** As much of a WebSocket as the signaling client uses. It leads to the server of this process, whatever its address. */
   class Socket extends EventTarget {
@@ -43,6 +66,11 @@ export function keeperNatives(natives: Natives, server: KeeperServer, answered: 
         this.readyState = 3;
         this.#emit('close', { code, reason });
         answered();
+      },
+      link: (room, socket) => {
+        const node = callees.get(room);
+        if (node === undefined) socket.close();
+        else void answerCall(socket, node);
       },
     });
 
@@ -64,5 +92,16 @@ export function keeperNatives(natives: Natives, server: KeeperServer, answered: 
     }
   }
 
-  return { ...natives, RTCPeerConnection: Connection, WebSocket: Socket as unknown as Natives['WebSocket'] };
+  const listen: Natives['listen'] = (room, node) => {
+    callees.set(room, node);
+    node.stopped.addEventListener('abort', () => {
+      if (callees.get(room) === node) callees.delete(room);
+    });
+  };
+  return {
+    ...natives,
+    listen,
+    webRtc: natives.webRtc && withPublicChecks(natives.webRtc),
+    WebSocket: Socket as unknown as Natives['WebSocket'],
+  };
 }

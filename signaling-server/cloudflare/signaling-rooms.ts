@@ -2,7 +2,7 @@
  * The Durable Object: the host of the room logic for all rooms with one label ([SIG-6]). The runtime removes an idle
  * object from memory and keeps its sockets open. Invariant: the constructor finds all rooms again ([EDGE-2]).
  */
-import { heartbeat } from '../../src/signaling/protocol.ts';
+import { heartbeat, signalingProtocol } from '../../src/signaling/protocol.ts';
 import { AddressLimiter } from '../address-limiter.ts';
 import { Dispatcher } from '../dispatcher.ts';
 import { iceServersFor } from '../ice-servers.ts';
@@ -71,7 +71,11 @@ export class SignalingRooms {
     this.#state.acceptWebSocket(socket);
     socket.serializeAttachment(attachment);
     this.#add(socket, attachment);
-    const upgrade = { status: 101, webSocket };
+    // A browser that has offered subprotocols fails the socket unless one is chosen.
+    const headers = request.headers.has('Sec-WebSocket-Protocol')
+      ? { 'Sec-WebSocket-Protocol': signalingProtocol }
+      : {};
+    const upgrade = { status: 101, webSocket, headers };
     return new Response(null, upgrade);
   }
 

@@ -132,6 +132,8 @@ export interface TransportHandlers {
   message(peer: NodeId, bytes: Uint8Array): boolean;
   /** A payload of `sendPayload` has arrived. Returns false if it was malformed. */
   payload?(peer: NodeId, bytes: Uint8Array): boolean;
+  /** The node's first message on each link. A transport may send a copy ahead, even before it knows the peer, to save a round trip. */
+  greeting?(): Uint8Array | undefined;
   /** The state of a link or of signaling has changed. */
   changed(): void;
   /** The transport is about to end all links by itself, as when its page is left. Messages sent during this call still leave. */

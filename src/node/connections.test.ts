@@ -4,7 +4,9 @@ import { type Connection, type ConnectionEvents, connectionsOf } from '../browse
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { openGate } from '../secret/open-gate.ts';
 import type { NodeIceConfig } from './ice-config.ts';
-import { nativesOf } from './natives.ts';
+import { loadWebRtc, nativesOf } from './natives.ts';
+
+const webRtc = await loadWebRtc();
 
 const none = () => true;
 const ignored = { open: none, interrupted: none, message: none, payload: none, rejected: none, closed: none };
@@ -16,14 +18,17 @@ async function endWith(port: number) {
     udpPorts: { first: port, last: port },
   });
   const sockets: string[] = [];
-  class Noted extends natives.RTCPeerConnection {
+  class Noted extends webRtc.RTCPeerConnection {
     constructor(config?: Partial<NodeIceConfig>) {
       super(config);
       sockets.push(config?.enableIceUdpMux ? 'shared' : 'free');
     }
   }
   const gate = openGate(nodeIdOf(`${port}`));
-  const make = connectionsOf(natives)(async () => ({ iceServers: [] }), gate, { ...natives, RTCPeerConnection: Noted });
+  const make = connectionsOf(natives)(async () => ({ iceServers: [] }), gate, {
+    ...natives,
+    webRtc: { ...webRtc, RTCPeerConnection: Noted },
+  });
   return { make, sockets, self: gate.self };
 }
 
@@ -71,7 +76,7 @@ test('[HOST-23] of two ends with one port each, the responder takes a free port,
 
 test('[HOST-21] candidates that the library reports early follow the offer, with the public one', async () => {
   const natives = await nativesOf(new URL('http://127.0.0.1/'), { udpHost: '127.0.0.1', publicAddress: '203.0.113.7' });
-  class Late extends natives.RTCPeerConnection {
+  class Late extends webRtc.RTCPeerConnection {
     override async setLocalDescription(description?: RTCLocalSessionDescriptionInit): Promise<void> {
       await super.setLocalDescription(description);
       await expect.poll(() => this.iceGatheringState).toBe('complete');
@@ -79,7 +84,10 @@ test('[HOST-21] candidates that the library reports early follow the offer, with
     }
   }
   const gate = openGate(nodeIdOf('late'));
-  const make = connectionsOf(natives)(async () => ({ iceServers: [] }), gate, { ...natives, RTCPeerConnection: Late });
+  const make = connectionsOf(natives)(async () => ({ iceServers: [] }), gate, {
+    ...natives,
+    webRtc: { ...webRtc, RTCPeerConnection: Late },
+  });
   const steps: unknown[] = [];
   const connection = make(true, { ...ignored, signal: (step) => steps.push(step) }, gate.self);
   onTestFinished(() => connection.close());

@@ -4,7 +4,7 @@
  */
 import { WebSocket } from 'ws';
 import { UnsupportedError } from '../api/errors.ts';
-import type { Natives } from '../browser/webrtc/connection.ts';
+import { type Connections, type Natives, type WebRtc, webRtcConnections } from '../browser/webrtc/connection.ts';
 import { nodeConnections } from './connections.ts';
 import type { NodeNetwork } from './ice-config.ts';
 
@@ -15,12 +15,35 @@ const closeMs = 1000;
 
 const missing = `a node outside of a browser reaches tabs by the package ${library}: run "npm install ${library}" where Tabring is installed`;
 
-/** `redirect` may change the address of each socket. */
+export interface NativesOptions {
+  /** May change the address of each socket. */
+  readonly redirect?: ((address: URL) => URL) | undefined;
+  /** With this, the package may be missing, and the node then links only by sockets. Called whenever a peer needs WebRTC. */
+  readonly onWebRtcMissing?: (error: UnsupportedError) => void;
+}
+
 export async function nativesOf(
   page: URL,
   network: NodeNetwork = {},
-  redirect = (address: URL) => address,
-): Promise<Natives> {
+  options: NativesOptions = {},
+): Promise<Natives & { readonly missing?: UnsupportedError }> {
+  const { redirect, onWebRtcMissing } = options;
+  const Socket = socketsOf(page, redirect);
+  try {
+    return { WebSocket: Socket, webRtc: await loadWebRtc(), connections: nodeConnections(network) };
+  } catch (error) {
+    if (onWebRtcMissing === undefined || !(error instanceof UnsupportedError)) throw error;
+    const fail = async (): Promise<never> => {
+      queueMicrotask(() => onWebRtcMissing(error));
+      throw error;
+    };
+    const connections: Connections = (_, gate) => webRtcConnections(fail, gate);
+    return { WebSocket: Socket, connections, missing: error };
+  }
+}
+
+/** Rejects with an UnsupportedError that says how to get the package. */
+export async function loadWebRtc(): Promise<WebRtc> {
   const { RTCPeerConnection, RTCSessionDescription, RTCIceCandidate } = await import('node-datachannel/polyfill').catch(
     (error: unknown) => {
       const { code, message }: { code?: unknown; message?: unknown } = Object(error);
@@ -51,10 +74,14 @@ export async function nativesOf(
     }
   }
 
+  return { RTCPeerConnection: Connection, RTCSessionDescription, RTCIceCandidate } as unknown as WebRtc;
+}
+
+export function socketsOf(page: URL, redirect = (address: URL) => address): Natives['WebSocket'] {
   /** If the server is away, that is no exception: the socket is closed, and another one tries again. */
   class Socket extends WebSocket {
-    constructor(url: URL) {
-      super(redirect(url), { origin: originOf(page) });
+    constructor(url: URL, protocols?: string[]) {
+      super(redirect(url), protocols, { origin: originOf(page) });
       this.on('error', () => undefined);
     }
 
@@ -65,8 +92,7 @@ export async function nativesOf(
     }
   }
 
-  const natives = { WebSocket: Socket, RTCPeerConnection: Connection, RTCSessionDescription, RTCIceCandidate };
-  return { ...(natives as unknown as Natives), connections: nodeConnections(network) };
+  return Socket as unknown as Natives['WebSocket'];
 }
 
 const plain = ({ type, sdp }: RTCSessionDescriptionInit): RTCSessionDescriptionInit => ({ type, sdp: sdp ?? '' });

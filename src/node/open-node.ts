@@ -78,13 +78,25 @@ async function open<T>(
   const search = { origin: originOf(from), timeoutMs: Math.min(searchMs, signalingTimeoutMs), signal: ending.signal };
   const followed = rest.signaling === undefined ? await followServer(page, search) : undefined;
   const signaling = followed?.server ?? readServer(rest.signaling);
-  const natives = await nativesOf(from, { udpPorts, udpHost, publicAddress }, followed?.redirect);
+  let phase: 'opening' | 'open' | 'warned' = 'opening';
+  // A linked keeper relays to all other nodes, so the node then does without WebRTC ([LINK-7]).
+  const onWebRtcMissing = (error: Error): void => {
+    if (phase === 'warned' || transport.links().some(({ state }) => state === 'open')) return;
+    if (phase === 'opening') ending.abort(error);
+    else console.warn(`tabring: ${error.message}.`);
+    phase = 'warned';
+  };
+  const natives = await nativesOf(
+    from,
+    { udpPorts, udpHost, publicAddress },
+    { redirect: followed?.redirect, onWebRtcMissing },
+  );
   // Nodes of one machine fail together.
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // Beside a transport, the store takes a secret only to encrypt with it.
   const sealed = secret !== undefined && isSealed(secret) && { secret };
   const linked = { ...room, ...(secret !== undefined && { secret }), natives };
-  const transport = roomsOf(linked).transportOf(linked, token);
+  const transport: TransportPort = roomsOf(linked).transportOf(linked, token);
   let timer: NodeJS.Timeout | undefined;
   const giveUp = (): void => {
     if (transport.signaling() !== 'open') ending.abort(unanswered(transport, signaling, signalingTimeoutMs));
@@ -95,11 +107,21 @@ async function open<T>(
     rest.onWaiting?.(what);
   };
   try {
-    return await openStore<T>({ ...room, ...sealed, signal: ending.signal, onWaiting, ports: { transport, storage } });
+    const store = await openStore<T>({
+      ...room,
+      ...sealed,
+      signal: ending.signal,
+      onWaiting,
+      ports: { transport, storage },
+    });
+    if (natives.missing === undefined || transport.keeper?.()?.state !== 'none') return store;
+    await store.close();
+    throw natives.missing;
   } catch (error) {
     transport.stop();
     throw error;
   } finally {
+    phase = 'open';
     clearTimeout(timer);
   }
 }

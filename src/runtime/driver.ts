@@ -166,6 +166,7 @@ export class Driver {
       },
       message: (peer, bytes) => this.#receive(peer, bytes),
       payload: (peer, bytes) => this.#inputs.isPaused || this.#events.payload?.(peer, bytes) !== false,
+      greeting: () => this.#greetings.first(),
       changed: () => this.#linksChanged(),
       ending: () => this.#flush(),
     });

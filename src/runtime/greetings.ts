@@ -52,6 +52,11 @@ export class Greetings {
     this.#handlers = handlers;
   }
 
+  /** The greeting with which each link begins. */
+  first(): Uint8Array {
+    return encodeGreeting({ ...this.#own, heard: false });
+  }
+
   /** The link to this peer is up. */
   up(peer: NodeId): void {
     this.#enter(peer, { kind: 'greeting', greeted: false, times: 1 });

@@ -14,7 +14,7 @@ import type { NodeId } from '../core/ids.ts';
 import { utf8Of } from '../core/utf8.ts';
 import type { PeerName, Signal } from '../signaling/protocol.ts';
 import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
-import { listBytes, randomBytes } from './derive.ts';
+import { deriveKey, listBytes, randomBytes } from './derive.ts';
 import type { RoomKeys } from './keys.ts';
 import { fingerprintOf, LinkProof } from './link-proof.ts';
 import { type Gate, nameLength, newName } from './open-gate.ts';
@@ -36,6 +36,10 @@ export class SecretGate implements Gate {
     this.#keys = keys;
     const name = newName();
     this.self = { id, instance: name + this.#presenceTag(id, name) };
+  }
+
+  get socketKey(): Uint8Array {
+    return deriveKey(this.#keys.link, 32, 'socket');
   }
 
   mayBeIn({ id, instance }: PeerName): boolean {

@@ -8,6 +8,8 @@ import type { LinkProof } from './link-proof.ts';
 export interface Gate {
   /** This node, and this page load. */
   readonly self: PeerName;
+  /** The pre-shared key of socket links. Without a secret, everybody knows it. */
+  readonly socketKey: Uint8Array;
   /** Whether a peer that is listed in the room may be there. */
   mayBeIn(peer: PeerName): boolean;
   seal(to: NodeId, signal: Signal): Signal;
@@ -19,6 +21,7 @@ export interface Gate {
 
 export const openGate = (id: NodeId): Gate => ({
   self: { id, instance: newName() },
+  socketKey: new Uint8Array(32),
   mayBeIn: () => true,
   seal: (_, signal) => signal,
   open: (_, signal) => [signal],

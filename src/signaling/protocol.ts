@@ -20,10 +20,14 @@ export const closeCodes = {
 /** A tab's heartbeat and its answer, as exact texts: Cloudflare's runtime answers only a text that it knows ([EDGE-3]). */
 export const heartbeat = { ping: '{"type":"ping"}', pong: '{"type":"pong"}' } as const;
 
+/** The subprotocol of signaling. A tab names it only beside another one (link-request.ts). */
+export const signalingProtocol = 'tabring';
+
 export const id = v.pipe(v.string(), v.regex(/^[a-z2-7]{12}$/));
 export const instance = v.pipe(v.string(), v.minLength(1), v.maxLength(32));
 
-const peerName = v.object({ id, instance });
+/** `takesSockets`: the peer is a node of the server's own keeper, to which tabs link by a WebSocket ([LINK-1]). */
+const peerName = v.object({ id, instance, takesSockets: v.optional(v.boolean()) });
 
 const signal = v.object({
   /** The instance of the receiver that is meant; '' if not known yet. */

@@ -14,11 +14,16 @@ export class TokenBucket {
 
   /** Takes one token; false if there is none. */
   take(now: number): boolean {
-    this.#tokens = Math.min(this.#burst, this.#tokens + ((now - this.#at) / 1000) * this.#perSecond);
-    this.#at = now;
+    this.spend(0, now);
     if (this.#tokens < 1) return false;
     this.#tokens -= 1;
     return true;
+  }
+
+  /** Takes tokens, also more than there are. The debt is paid by `wait`. */
+  spend(tokens: number, now: number): void {
+    this.#tokens = Math.min(this.#burst, this.#tokens + ((now - this.#at) / 1000) * this.#perSecond) - tokens;
+    this.#at = now;
   }
 
   /** Whether the bucket has all its tokens. */

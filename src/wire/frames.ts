@@ -1,5 +1,5 @@
 /**
- * How messages travel in the frames of one data channel ([NET-1]). A frame is a row of records,
+ * How messages travel in the frames of one connection ([NET-1]). A frame is a row of records,
  * each a whole message or a chunk of one. Small messages share a frame, a long one takes several.
  *
  *   frame   = record record … record                       at most 16,384 bytes
@@ -84,8 +84,9 @@ export class FrameWriter {
   }
 
   /** The next frame, control first; undefined if nothing waits. The next call of any writer overwrites it. */
-  next(): Uint8Array | undefined {
-    const length = fill(this.#bulk, fill(this.#control, 0));
+  next(withBulk = true): Uint8Array | undefined {
+    const controlLength = fill(this.#control, 0);
+    const length = withBulk ? fill(this.#bulk, controlLength) : controlLength;
     return length === 0 ? undefined : frame.subarray(0, length);
   }
 }

@@ -239,7 +239,10 @@ export const walls = {
   },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
   'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },
-  'src/signaling': { is: 'the protocol between tabs and signaling server', imports: ['src/schema'] },
+  'src/signaling': {
+    is: 'the protocol between tabs and signaling server',
+    imports: ['src/schema', 'src/core/utf8.ts', 'src/wire/base64-url.ts'],
+  },
   'src/sealed': {
     is: 'the encryption of values and presence in a sealed room',
     imports: ['src/core', 'src/secret', '@noble/ciphers'],
@@ -247,7 +250,7 @@ export const walls = {
   },
   'src/secret': {
     is: 'admission by a secret: keys, sealed signals, and the proof on a link',
-    imports: ['src/core', 'src/signaling', 'src/wire/base64-url.ts', hashes, '@noble/ciphers'],
+    imports: ['src/core', 'src/signaling', 'src/wire/base64-url.ts', hashes, '@noble/ciphers', '@noble/curves'],
     tests: ['node:crypto'],
   },
   'src/browser': {
@@ -258,17 +261,32 @@ export const walls = {
   'src/browser/webrtc': {
     is: 'links to peers, by WebRTC',
     imports: [
+      'src/browser/socket/keeper-dialer.ts',
       'src/browser/signaling',
       'src/browser/identity/namespace.ts',
       'src/api',
       'src/async',
       'src/core',
-      'src/wire/frames.ts',
+      'src/wire/{frames,marks}.ts',
       'src/signaling',
       'src/secret',
       'simple-peer',
     ],
     tests: [...browserTests, 'signaling-server/rooms.ts'],
+  },
+  'src/browser/socket': {
+    is: 'the link between a tab and its keeper, by WebSocket',
+    imports: [
+      'src/browser/webrtc',
+      'src/browser/signaling/client.ts',
+      'src/browser/identity/namespace.ts',
+      'src/api',
+      'src/core',
+      'src/schema',
+      'src/secret',
+      'src/signaling',
+      'src/wire/base64-url.ts',
+    ],
   },
   'src/browser/signaling': {
     is: 'the routes between tabs that have no link yet: the signaling server, tabs of this browser, other peers',
@@ -621,7 +639,8 @@ export const walls = {
       'src/api',
       'src/browser/identity/namespace.ts',
       'src/browser/rooms.ts',
-      'src/browser/webrtc/connection.ts',
+      'src/browser/socket',
+      'src/browser/webrtc/{connection,link-state}.ts',
       'src/core/ring/kept.ts',
       'src/node',
       'src/schema',

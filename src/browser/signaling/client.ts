@@ -20,7 +20,16 @@ import { KeeperRequests } from './keeper-requests.ts';
 import { stepsMax } from './negotiation-steps.ts';
 import { blockedByBrowser, type Failure, refusalOf } from './refusal.ts';
 
+/** Another use for a socket, which the server may choose instead of signaling ([LINK-1]). */
+export interface SocketOffer {
+  readonly protocols: string[];
+  /** The socket is open. Returns whether the server has chosen the other use. */
+  takes(socket: WebSocket): boolean;
+}
+
 export interface SignalingEvents {
+  /** Asked for the first socket, and for the first after each `redial`. */
+  offer?(): SocketOffer | undefined;
   /** `iceServers`: whatever the server has sent. `isSample`: the room has more peers than the server names ([SIG-13]). */
   welcome(peers: readonly PeerName[], iceServers: unknown, isSample: boolean): void;
   joined(peer: PeerName): void;
@@ -45,7 +54,7 @@ const hurriedMs = 500;
 /** After a link was lost, a socket that does not open is given up after this many of these delays. */
 const hurriedOpening = 4;
 /** `WebSocket.OPEN`: extensions put another WebSocket in place of the browser's, and may forget its constants. */
-const openState = 1;
+export const openState = 1;
 /** In ms. A tab that was opened while the server of its room was away finds the others after this time at the latest. */
 const renewMs = 60_000;
 /** In ms. The longest time that an introducer can name instead: credentials for TURN last a day. */
@@ -105,7 +114,7 @@ export class SignalingClient {
     this.#url = url;
     this.#events = events;
     onForbidden(url, this.#stopped.signal, (directive) => this.#lost({ kind: 'policy', directive }));
-    this.#connect();
+    this.#connect(events.offer?.());
   }
 
   /** Names the joining node, once it is known. The first socket, which takes a few round trips, is on its way before that. */
@@ -165,7 +174,7 @@ export class SignalingClient {
     this.#failures = 0;
     this.#closeSockets();
     this.#setState('connecting');
-    this.#connect();
+    this.#connect(this.#events.offer?.());
   }
 
   /** A link was lost, and may need the introducer to be made again: the client tries more often for a while. */
@@ -191,10 +200,11 @@ export class SignalingClient {
     return Math.max(hurriedMs, hurriedShare * (performance.now() - this.#linkLostAt));
   }
 
-  #connect(): void {
+  #connect(offer?: SocketOffer): void {
+    clearTimeout(this.#timer);
     let socket: WebSocket;
     try {
-      socket = new this.#natives.WebSocket(this.#url);
+      socket = new this.#natives.WebSocket(this.#url, offer?.protocols);
     } catch (error) {
       this.#lost({ kind: 'forbidden', text: error instanceof Error ? error.message : String(error) });
       return;
@@ -216,7 +226,9 @@ export class SignalingClient {
     socket.addEventListener('open', () => {
       opened = true;
       this.#isAway = false;
-      if (socket === this.#next) this.join();
+      if (socket !== this.#next) return;
+      if (offer?.takes(socket)) this.#connect();
+      else this.join();
     });
     socket.addEventListener('message', ({ data }) => {
       if (socket === this.#next || socket === this.#socket) this.#receive(data, socket);
@@ -225,6 +237,8 @@ export class SignalingClient {
       const isPresent = socket === this.#socket;
       // The server closes the old socket when the new one has joined.
       if (isPresent && this.#next) this.#socket = undefined;
+      // An earlier Worker chooses no subprotocol, and the browser then fails the socket.
+      else if (socket === this.#next && offer && !opened) this.#connect();
       else if (isPresent || socket === this.#next)
         this.#lost(opened ? { kind: 'closed', code, text: reason } : { kind: 'unopened' });
     });
@@ -274,7 +288,6 @@ export class SignalingClient {
   /** Joins again by a new socket, whose welcome names the peers again. */
   renew(): void {
     if (this.#socket === undefined || this.#next !== undefined) return;
-    clearTimeout(this.#timer);
     this.#failures = 0;
     this.#connect();
   }

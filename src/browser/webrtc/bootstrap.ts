@@ -53,6 +53,11 @@ export class Bootstrap {
     if ((isKnown && missing === 0) || links >= this.#enough) this.#resolve(peers);
   }
 
+  /** The tab has a link to each present peer, as its keeper has said. It need not wait for the introducer's list. */
+  finish(): void {
+    this.#resolve(this.#contacts().peers);
+  }
+
   #settleForOneLink(): void {
     this.#enough = 1;
     this.changed();

@@ -12,7 +12,7 @@ import type { KnownLink } from '../../api/ports.ts';
 import { createSecret } from '../../secret/keys.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import type { CloseReason, Connection, ConnectionEvents, MakeConnection } from './connection.ts';
-import { isHealing } from './link-payloads.ts';
+import { healing, isPayload } from './link-payloads.ts';
 
 type Parcel = readonly [kind: 'message' | 'payload', bytes: Uint8Array];
 
@@ -78,7 +78,7 @@ class ChannelConnection implements Connection {
     if (this.#state !== 'open') return;
     const [kind, bytes]: unknown[] = Array.isArray(parcel) ? parcel : [];
     if (!(bytes instanceof Uint8Array)) return this.#events.rejected('bad-frame');
-    if (this.#isCut('receive') && !(kind === 'payload' && isHealing(bytes))) return;
+    if (this.#isCut('receive') && !(kind === 'payload' && isPayload(healing, bytes))) return;
     if (kind === 'message') {
       if (!this.#events.message(bytes)) this.#events.rejected('message');
     } else if (!this.#events.payload(bytes)) this.#events.rejected('payload');

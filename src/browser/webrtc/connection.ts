@@ -1,38 +1,28 @@
 /**
- * One WebRTC connection to one peer: simple-peer below, frames above ([NET-1]). A PeerLink makes one for each attempt.
+ * One WebRTC connection to one peer: simple-peer below, a FrameStream above ([NET-1]). A PeerLink makes one for each attempt.
  *
  *   connecting ──(channel open)──► proving ──(the peer's proof is right)──► open        any state ──► closed
  *
  * In a room with a secret, both ends first prove that they have it ([SEC-1]). Other rooms skip `proving`.
  * The invariant: `open` and `closed` are each reported at most once, `closed` last, and nothing after `close()` was called.
- *
- *   send ─► FrameWriter ─(end of turn, while the channel's buffer is low)─► channel
- *   channel ─► FrameReader ─► message (core) | payload (other links' introductions, goodbye)
  */
 import type { KnownLink, Lane } from '../../api/ports.ts';
+import type { NodeId } from '../../core/ids.ts';
 import type { LinkProof } from '../../secret/link-proof.ts';
 import type { Gate } from '../../secret/open-gate.ts';
 import type { PeerName } from '../../signaling/protocol.ts';
-import { FrameReader, FrameWriter } from '../../wire/frames.ts';
 import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
-import { isHealing } from './link-payloads.ts';
-import { SendBuffer } from './send-buffer.ts';
+import { FrameStream, type StreamEvents, type StreamFailure } from './frame-stream.ts';
+import { knowsMarks } from './link-payloads.ts';
 
-/** `overflow`: the peer reads so little that the send queue is full. */
-export type CloseReason = 'failed' | 'ended' | 'malformed' | 'overflow';
+/** `refused`: the other end has closed a socket link before its first frame. */
+export type CloseReason = StreamFailure | 'ended' | 'refused';
 
-export interface ConnectionEvents {
+export interface ConnectionEvents extends StreamEvents {
   /** An offer, an answer or a candidate, for `signal` at the other end. */
   signal(step: unknown): void;
   open(): void;
-  /** Packets have stopped passing for some seconds, or pass again. The browser gives the connection up only much later. */
-  interrupted(isInterrupted: boolean): void;
-  /** Returns false if the bytes are no message. */
-  message(bytes: Uint8Array): boolean;
-  /** A link-level payload; returns false if it is not valid. */
-  payload(bytes: Uint8Array): boolean;
-  rejected(reason: string): void;
   closed(why: CloseReason): void;
 }
 
@@ -42,6 +32,8 @@ export interface Connection {
   send(message: Uint8Array, lane: Lane): void;
   /** Queues a link-level payload. */
   sendPayload(payload: Uint8Array): void;
+  /** Finds out now whether the connection still works. If not, it reports `interrupted`. */
+  check?(): void;
   /** Drops frames in this direction, or both, from now on. Undefined ends that. */
   cut(direction: KnownLink['cut']): void;
   close(): void;
@@ -49,18 +41,14 @@ export interface Connection {
 
 export type MakeConnection = (initiator: boolean, events: ConnectionEvents, peer: PeerName) => Connection;
 
-/** A connection is closed after this many malformed frames or messages. */
-const malformedMax = 20;
-/** The kinds of records in a frame. */
-const messageKind = 0;
-const payloadKind = 1;
+/** The most bytes in the channel's own buffer. With a peer that answers no marks, only this keeps small messages from waiting long. */
+const bufferBytes = { withWindow: 262_144, without: 32_768 };
+/** In ms. How long the answer to a check may take beyond a round trip. A busy page answers late. */
+const patienceMs = 1000;
 
 /** `ice` is called for each attempt, since credentials expire. If it rejects, the attempt has failed. */
-export function webRtcConnections(
-  ice: () => Promise<RTCConfiguration>,
-  gate: Gate,
-  wrtc: Natives = globalThis,
-): MakeConnection {
+export function webRtcConnections(ice: () => Promise<RTCConfiguration>, gate: Gate, natives?: Natives): MakeConnection {
+  const wrtc = natives?.webRtc ?? globalThis;
   return (initiator, events, peer) =>
     new WebRtcConnection({ initiator, wrtc }, ice(), events, (own, peers) => gate.proof(peer, initiator, own, peers));
 }
@@ -68,10 +56,33 @@ export function webRtcConnections(
 export type Connections = typeof webRtcConnections;
 
 /** The globals of a browser that are used. Another host has to provide them, and may make its connections in its own way. */
-export type Natives = Pick<
-  typeof globalThis,
-  'WebSocket' | 'RTCPeerConnection' | 'RTCSessionDescription' | 'RTCIceCandidate'
-> & { readonly connections?: Connections };
+export interface Natives {
+  readonly WebSocket: typeof WebSocket;
+  /** Undefined if the host has no WebRTC. Its `connections` then fail. */
+  readonly webRtc?: WebRtc | undefined;
+  readonly connections?: Connections;
+  /** Of the keeper: leads the socket links of this room to the node. */
+  readonly listen?: (room: string, node: Callee) => void;
+}
+
+export type WebRtc = Pick<typeof globalThis, 'RTCPeerConnection' | 'RTCSessionDescription' | 'RTCIceCandidate'>;
+
+/** A node of the keeper, as the sockets that tabs open to it need it. */
+export interface Callee {
+  readonly gate: Gate;
+  readonly stopped: AbortSignal;
+  readonly greeting: Uint8Array | undefined;
+  /** Whether the room has no other node at present. */
+  isAlone(): boolean;
+  /** Undefined once the node has left the room. */
+  linkTo(peer: NodeId): CalledLink | undefined;
+}
+
+/** The methods of a PeerLink by which it takes a socket. */
+interface CalledLink {
+  admits(instance: string): boolean;
+  adopt(instance: string, connect: (events: ConnectionEvents) => Connection): void;
+}
 
 export const connectionsOf = (natives: Natives | undefined): Connections => natives?.connections ?? webRtcConnections;
 
@@ -87,18 +98,13 @@ class WebRtcConnection implements Connection {
   readonly #begun: Promise<void>;
   readonly #side: Side;
   readonly #events: ConnectionEvents;
-  readonly #reader = new FrameReader();
-  readonly #writer = new FrameWriter();
   /** Undefined until the connection is open. */
-  #buffer: SendBuffer | undefined;
+  #stream: FrameStream | undefined;
   readonly #prove: Prove;
   #proof: LinkProof | undefined;
   #state: 'connecting' | 'proving' | 'open' | 'closed' = 'connecting';
   /** Whether the peer's offer or answer has come. A second one is a repetition. */
   #hasDescription = false;
-  #flushing = false;
-  #malformed = 0;
-  #cut: KnownLink['cut'];
 
   constructor(side: Side, ice: Promise<RTCConfiguration>, events: ConnectionEvents, prove: Prove) {
     this.#side = side;
@@ -149,62 +155,22 @@ class WebRtcConnection implements Connection {
   }
 
   send(message: Uint8Array, lane: Lane): void {
-    this.#push(message, lane, messageKind);
+    this.#stream?.send(message, lane);
   }
 
   sendPayload(payload: Uint8Array): void {
-    this.#push(payload, 'control', payloadKind);
-  }
-
-  #push(bytes: Uint8Array, lane: Lane, kind: 0 | 1): void {
-    if (this.#state !== 'open' || this.#isCut('send')) return;
-    if (!this.#writer.push(bytes, lane, kind)) return this.#fail('overflow');
-    if (this.#flushing) return;
-    this.#flushing = true;
-    queueMicrotask(() => this.#flush());
-  }
-
-  #flush(): void {
-    this.#flushing = false;
-    const peer = this.#peer;
-    if (this.#state !== 'open' || this.#isCut('send') || !peer?.channel) return;
-    const now = performance.now();
-    try {
-      while (this.#buffer?.hasRoom(now)) {
-        const frame = this.#writer.next();
-        if (frame === undefined) return;
-        peer.send(frame);
-      }
-    } catch {
-      this.#fail('failed');
-    }
+    this.#stream?.sendPayload(payload);
   }
 
   #receive(data: Uint8Array | string): void {
     // The other side may be ready first: its data proves that the channel is open.
     this.#connected();
     if (this.#state === 'proving' && this.#proof) return this.#receiveProof(this.#proof, data);
-    if (this.#state !== 'open') return;
-    if (typeof data === 'string') return this.#reject('bad-frame');
-    const accepted = this.#reader.accept(data, performance.now());
-    if (!Array.isArray(accepted)) return this.#reject(accepted.reason);
-    for (const { kind, bytes } of accepted) {
-      if (this.#isClosed()) return;
-      if (this.#isCut('receive') && !(kind === payloadKind && isHealing(bytes))) continue;
-      if (kind === messageKind) {
-        if (!this.#events.message(bytes)) this.#reject('message');
-      } else if (!this.#events.payload(bytes)) this.#reject('payload');
-    }
+    this.#stream?.receive(data);
   }
 
   #isClosed(): boolean {
     return this.#state === 'closed';
-  }
-
-  #reject(reason: string): void {
-    this.#events.rejected(reason);
-    this.#malformed++;
-    if (this.#malformed >= malformedMax) this.#fail('malformed');
   }
 
   #connected(): void {
@@ -241,38 +207,47 @@ class WebRtcConnection implements Connection {
   }
 
   #opened(): void {
+    const peer = this.#peer;
+    const channel = peer?.channel;
+    if (!peer || !channel) return;
     this.#state = 'open';
-    const channel = this.#peer?.channel;
-    this.#buffer = channel && new SendBuffer(channel);
-    channel?.addEventListener('bufferedamountlow', () => {
-      this.#buffer?.drained(performance.now());
-      this.#flush();
-    });
+    const hasRoom = (): boolean => {
+      const mostBytes = stream.hasWindow ? bufferBytes.withWindow : bufferBytes.without;
+      if (channel.bufferedAmountLowThreshold !== mostBytes / 2) channel.bufferedAmountLowThreshold = mostBytes / 2;
+      return channel.bufferedAmount < mostBytes;
+    };
+    const stream = new FrameStream(
+      { send: (frame) => peer.send(frame), hasRoom, failed: (why) => this.#fail(why) },
+      this.#events,
+    );
+    this.#stream = stream;
+    channel.addEventListener('bufferedamountlow', () => stream.flush());
+    stream.sendPayload(knowsMarks);
     this.#events.open();
   }
 
-  cut(direction: KnownLink['cut']): void {
-    // Messages sent before the cut may have left in part. The rest waits, as it would in a cut wire.
-    this.#flush();
-    this.#cut = direction;
-    this.#flush();
+  check(): void {
+    this.#stream?.check(patienceMs);
   }
 
-  #isCut(way: 'send' | 'receive'): boolean {
-    return this.#cut === 'both' || this.#cut === way;
+  cut(direction: KnownLink['cut']): void {
+    this.#stream?.cut(direction);
   }
 
   close(): void {
-    if (this.#state === 'closed') return;
-    this.#flush();
-    this.#state = 'closed';
-    this.#peer?.destroy();
+    this.#stream?.flush();
+    this.#destroy();
   }
 
   #fail(why: CloseReason): void {
     if (this.#state === 'closed') return;
-    this.#state = 'closed';
-    this.#peer?.destroy();
+    this.#destroy();
     this.#events.closed(why);
+  }
+
+  #destroy(): void {
+    this.#state = 'closed';
+    this.#stream?.close();
+    this.#peer?.destroy();
   }
 }

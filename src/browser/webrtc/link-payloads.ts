@@ -19,5 +19,8 @@ export const lineagePayload = (lineage: readonly string[]): Uint8Array => jsonBy
 /** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');
 
-export const isHealing = (bytes: Uint8Array): boolean =>
-  bytes.length === healing.length && bytes.every((byte, at) => byte === healing[at]);
+/** This end of a data channel answers marks (src/wire/marks.ts). */
+export const knowsMarks: Uint8Array = payload('marks');
+
+export const isPayload = (known: Uint8Array, bytes: Uint8Array): boolean =>
+  bytes.length === known.length && bytes.every((byte, at) => byte === known[at]);

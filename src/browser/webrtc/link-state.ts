@@ -29,6 +29,8 @@ export interface LinkHost {
   paths(peer: NodeId, failures: number): readonly Path[];
   /** Sends a signal on each of these paths. */
   post(to: NodeId, signal: Signal, paths: readonly Path[]): void;
+  /** Opens a socket to a node of the keeper (keeper-dialer.ts). */
+  call(peer: NodeId): void;
   /** Whether this link may set up a connection now. If not, the link is queued until its `resume` is called. */
   mayStart(link: { readonly isStranger: boolean; readonly failures: number }): boolean;
   /** Whether the peer is a member of the ring, as far as this node knows ([MEM-8]). */
@@ -62,8 +64,9 @@ export type PeerLinkState =
   | { readonly kind: 'idle' }
   | { readonly kind: 'asking' }
   | { readonly kind: 'queued' }
+  | { readonly kind: 'calling' }
   | Connecting
-  | { readonly kind: 'open'; readonly connection: Connection };
+  | { readonly kind: 'open'; readonly connection: Connection; readonly isSocket: boolean };
 
 /** All in milliseconds. */
 export const timings = {

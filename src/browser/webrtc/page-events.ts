@@ -6,7 +6,7 @@ interface PageEvents {
   /** The page is back from that cache. */
   restored(): void;
   online(): void;
-  /** The page may have been frozen until now. */
+  /** The page may have been frozen until now, or the device has gone from one network to another. */
   woke(): void;
 }
 
@@ -20,6 +20,16 @@ export function followPage(signal: AbortSignal, events: PageEvents): void {
     if (persisted) events.restored();
   });
   on('online', events.online);
-  on('visibilitychange', events.woke);
+  on('visibilitychange', () => {
+    if (!globalThis.document?.hidden) events.woke();
+  });
   on('resume', events.woke);
+  // A phone that goes from Wi-Fi to a mobile network stays online. Only Chromium reports that, among its estimates of the speed.
+  const { connection }: { connection?: EventTarget & { type?: string } } = Object(globalThis.navigator);
+  let type = connection?.type;
+  const changed = (): void => {
+    if (connection?.type !== type) events.woke();
+    type = connection?.type;
+  };
+  connection?.addEventListener?.('change', changed, { signal });
 }

@@ -85,6 +85,7 @@ export class Side {
       },
       down: (_, saidGoodbye) => this.log.push(saidGoodbye ? 'goodbye' : 'down'),
       interrupted: () => this.log.push('interrupted'),
+      call: () => this.log.push('call'),
       message: () => true,
       payload: () => true,
       unanswered: () => {},

@@ -16,6 +16,8 @@
  * An ask or an offer also leads to `connecting` from `idle`. Before `connecting`, an initiator is `queued` while its node sets
  * up too many other connections (dial-queue.ts).
  *
+ * A link to the keeper needs no signals. The tab is `calling` while it opens a WebSocket, and both ends then `adopt` it ([LINK-1]).
+ *
  * The invariant: there is at most one connection, open or in the making, and `up` and `down` are reported in strict alternation.
  */
 import type { KnownLink, Lane, LinkState } from '../../api/ports.ts';
@@ -33,6 +35,8 @@ const idle: PeerLinkState = { kind: 'idle' };
 const queued: PeerLinkState = { kind: 'queued' };
 /** An attempt's number that is further ahead of the known one is forged: no peer makes this many attempts unnoticed. */
 const attemptsAheadMax = 1_000_000;
+/** Of so many failing attempts to reach the keeper, one is by WebRTC: a proxy may pass signaling, and no socket link. */
+const attemptsPerFallback = 4;
 
 export class PeerLink {
   readonly peer: NodeId;
@@ -52,6 +56,8 @@ export class PeerLink {
   #isInterrupted = false;
   /** Whether one end has hung up. The peer's mere presence is then no reason for a link ([NET-12]). */
   isHungUp = false;
+  /** Whether the peer is a node of the server's keeper that takes socket links. */
+  isKeeper = false;
   /** The direction in which an injected fault drops messages. */
   #cut: KnownLink['cut'];
   /** The number of the latest attempt. A connection always belongs to it. */
@@ -78,8 +84,7 @@ export class PeerLink {
 
   /** The introducer lists this instance of the peer, or the instance has announced itself in this browser (`isHeard`). */
   introduced(instance: string, isHeard = false): void {
-    if (!this.isOpen) this.#instances.readmit(instance);
-    if (!this.#admit(instance)) return;
+    if (!this.admits(instance)) return;
     this.#instances.isHeard ||= isHeard;
     this.retryNow();
   }
@@ -103,7 +108,7 @@ export class PeerLink {
   get #peersHeadStartMs(): number {
     const { isHeard } = this.#instances;
     const goesFirst = this.#isInitiator ? isHeard : !isHeard;
-    return goesFirst ? 0 : timings.askDelay;
+    return goesFirst || this.isKeeper ? 0 : timings.askDelay;
   }
 
   #dialIn(delayMs: number): void {
@@ -115,6 +120,7 @@ export class PeerLink {
   #dial(): void {
     if (!this.#isWanted || this.#state !== idle) return;
     this.#paths = this.#host.paths(this.peer, this.failures);
+    if (this.#isCallDue(this.#paths)) return this.#call();
     if (this.#paths.length === 0) return this.#fail();
     const isAlive = this.#instances.isHeard && this.failures === 0 && this.#paths.some(isDirect);
     if (this.#isInitiator && isAlive) this.#initiate();
@@ -140,7 +146,9 @@ export class PeerLink {
     this.#instances.isHeard = true;
     if (attempt > this.#attempt + attemptsAheadMax) return this.#host.rejected('signal');
 
-    if (signal.data === '') this.#receiveAsk(attempt, path);
+    if (this.#hasSocket || this.#state.kind === 'calling') return;
+    if (this.#state === idle && this.#isCallDue([path])) this.#call();
+    else if (signal.data === '') this.#receiveAsk(attempt, path);
     else if (attempt === this.#attempt) this.#receiveSteps(signal.data, path);
     else if (attempt > this.#attempt && !this.#isInitiator) this.#receiveOffer(attempt, signal.data, path);
   }
@@ -212,15 +220,15 @@ export class PeerLink {
     if (this.#state === queued) this.#initiate();
   }
 
-  #connect(): Connection {
-    this.#attempts.started();
-    const isCurrent = (): boolean => 'connection' in this.#state && this.#state.connection === connection;
-    const events: ConnectionEvents = {
+  /** The events of a connection count only while it is the link's. */
+  #eventsOf(connection: () => Connection): ConnectionEvents {
+    const isCurrent = (): boolean => 'connection' in this.#state && this.#state.connection === connection();
+    return {
       signal: (step) => {
         if (isCurrent()) this.#sendStep(step);
       },
       open: () => {
-        if (isCurrent()) this.#opened(connection);
+        if (isCurrent()) this.#opened(connection(), false);
       },
       interrupted: (isInterrupted) => {
         if (isCurrent()) this.#interrupted(isInterrupted);
@@ -240,7 +248,15 @@ export class PeerLink {
         if (isCurrent()) this.#lost(reason);
       },
     };
-    const connection = this.#host.makeConnection(this.#isInitiator, events, { id: this.peer, instance: this.instance });
+  }
+
+  #connect(): Connection {
+    this.#attempts.started();
+    const events = this.#eventsOf(() => connection);
+    const connection: Connection = this.#host.makeConnection(this.#isInitiator, events, {
+      id: this.peer,
+      instance: this.instance,
+    });
     const connecting: Connecting = { kind: 'connecting', connection, sent: [] };
     if (this.#isInitiator) {
       this.#enter(connecting, this.#attempts.negotiationTimeoutMs);
@@ -265,13 +281,43 @@ export class PeerLink {
     this.#host.post(this.peer, signal, this.#paths);
   }
 
-  #opened(connection: Connection): void {
+  #opened(connection: Connection, isSocket: boolean): void {
     const afterFailures = this.#attempts.isRetry;
     this.#attempts.succeeded();
     this.#isInterrupted = false;
-    this.#enter({ kind: 'open', connection });
+    this.#enter({ kind: 'open', connection, isSocket });
     connection.cut(this.#cut);
     this.#host.up(this.peer, afterFailures);
+  }
+
+  // With the keeper, a socket takes the place of steps 2 and 3.
+
+  /** After a failure, the tab calls only a keeper that the server lists: signaling finds out when the server is back. */
+  #isCallDue(paths: readonly Path[]): boolean {
+    if (!this.isKeeper || (this.failures + 1) % attemptsPerFallback === 0) return false;
+    return this.failures === 0 || paths.includes('room');
+  }
+
+  #call(): void {
+    this.#enter({ kind: 'calling' });
+    this.#host.call(this.peer);
+  }
+
+  /** Takes a socket of this instance in place of any other connection. `greeting`: a message that came with the handshake. */
+  adopt(instance: string, connect: (events: ConnectionEvents) => Connection, greeting?: Uint8Array): void {
+    if (this.#state !== idle) this.#close();
+    if (instance !== this.instance) this.#switchInstance(instance);
+    // The keeper's end then asks for the next link, and makes no offer by itself.
+    this.#instances.isHeard = false;
+    this.#attempts.started();
+    const connection: Connection = connect(this.#eventsOf(() => connection));
+    this.#opened(connection, true);
+    if (greeting !== undefined && this.#cut === undefined) this.#host.message(this.peer, greeting);
+  }
+
+  /** Unless the call has brought a socket, or the old one works again, the keeper is out of reach. */
+  callEnded(): void {
+    if (this.#state.kind === 'calling' || (this.#hasSocket && this.#isInterrupted)) this.#fail();
   }
 
   // 4. The link is open.
@@ -284,13 +330,20 @@ export class PeerLink {
     if (this.#state.kind === 'open') this.#state.connection.sendPayload(payload);
   }
 
+  /** The page has woken, or the network has changed ([NET-20]). */
+  check(): void {
+    if (this.#state.kind === 'open') this.#state.connection.check?.();
+    else if (this.#attempts.wasLinked || this.#instances.isHeard) this.retryNow();
+  }
+
   #interrupted(isInterrupted: boolean): void {
     // The browser repeats the state whenever its gathering changes.
     if (isInterrupted === this.#isInterrupted) return;
     this.#isInterrupted = isInterrupted;
     if (!isInterrupted) return;
-    this.#host.interrupted();
+    // First, since a browser connects one WebSocket at a time.
     this.#askToReplace();
+    this.#host.interrupted();
   }
 
   /**
@@ -298,6 +351,7 @@ export class PeerLink {
    * new attempt. Until then the connection stays, since it may recover, and no other can be made without signals.
    */
   #askToReplace(): void {
+    if (this.#hasSocket) return this.#host.call(this.peer);
     const ask = { toInstance: this.instance, attempt: String(this.#attempt), data: '' };
     this.#host.post(this.peer, ask, this.#host.paths(this.peer, this.failures));
   }
@@ -326,8 +380,8 @@ export class PeerLink {
 
   /** The connection has ended by itself. */
   #lost(reason: CloseReason): void {
-    // A peer that sends malformed data, or reads nothing, is not worth hurrying for.
-    if (reason === 'malformed' || reason === 'overflow') this.#attempts.maximizeBackoff();
+    // A peer that sends malformed data, reads nothing or refuses this tab is not worth hurrying for.
+    if (reason === 'malformed' || reason === 'overflow' || reason === 'refused') this.#attempts.maximizeBackoff();
     else if (!this.isOpen) this.#attempts.failed();
     this.#close();
   }
@@ -363,6 +417,12 @@ export class PeerLink {
   }
 
   // The peer is reloaded: a new instance takes the place of the old one ([SIG-4]).
+
+  /** As `#admit`, for an instance that is known to be there now. It may be back from the back/forward cache. */
+  admits(instance: string): boolean {
+    if (!this.isOpen) this.#instances.readmit(instance);
+    return this.#admit(instance);
+  }
 
   /** Returns whether this instance speaks for the peer. A new one does at once, unless the old one has an open link. */
   #admit(instance: string): boolean {
@@ -410,6 +470,14 @@ export class PeerLink {
 
   get isOpen(): boolean {
     return this.#state.kind === 'open';
+  }
+
+  get #hasSocket(): boolean {
+    return this.#state.kind === 'open' && this.#state.isSocket;
+  }
+
+  get hasWorkingSocket(): boolean {
+    return this.#hasSocket && !this.#isInterrupted;
   }
 
   get isWanted(): boolean {

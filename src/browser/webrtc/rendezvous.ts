@@ -33,7 +33,7 @@ export interface RendezvousOptions extends Pick<Namespace, 'room'> {
   readonly natives?: Natives | undefined;
 }
 
-interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected'> {
+interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected' | 'offer'> {
   joined(peer: PeerName, path: DirectPath): void;
   left(peer: NodeId, path: DirectPath): void;
   signal(from: PeerName, signal: Signal, path: DirectPath): void;
@@ -75,6 +75,10 @@ export class Rendezvous {
     return this.#isInRoom;
   }
 
+  get token(): string {
+    return this.#options.token?.() ?? this.#madeUpToken;
+  }
+
   get hasServer(): boolean {
     return this.#options.signaling !== false;
   }
@@ -106,6 +110,7 @@ export class Rendezvous {
         if (this.#roster.room.get(id) === instance) left(id, 'room');
       },
       signal: (from, sealed) => signal(from, sealed, 'room'),
+      offer: () => this.#events.offer?.(),
       changed: introducerChanged,
       rejected,
     };
@@ -113,11 +118,11 @@ export class Rendezvous {
   }
 
   joinRoom(self: PeerName, isMember: boolean): void {
-    const { room, token, natives } = this.#options;
+    const { room, natives } = this.#options;
     this.#isInRoom = true;
     this.connect();
     this.#introducer?.setMember(isMember);
-    this.#introducer?.join({ room, ...self, token: token?.() ?? this.#madeUpToken, ...(natives && { isKept: true }) });
+    this.#introducer?.join({ room, ...self, token: this.token, ...(natives && { isKept: true }) });
   }
 
   joinTabs(self: PeerName): void {

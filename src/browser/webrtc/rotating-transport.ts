@@ -237,6 +237,7 @@ export class RotatingTransport implements TransportPort {
       // Late messages over an older link are dropped. They are not malformed, which `false` would mean.
       message: (peer, bytes) => (isLink(peer) ? handlers.message(peer, bytes) : true),
       payload: (peer, bytes) => (isLink(peer) ? (handlers.payload?.(peer, bytes) ?? true) : true),
+      greeting: () => handlers.greeting?.(),
       changed: () => handlers.changed(),
       ending: () => handlers.ending?.(),
     });

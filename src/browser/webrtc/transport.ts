@@ -1,12 +1,12 @@
 /**
- * The browser's TransportPort: WebRTC links to the peers of a room. docs/ARCHITECTURE.md follows a link through this folder.
+ * The browser's TransportPort: links to the peers of a room, by WebRTC. docs/ARCHITECTURE.md follows a link through this folder.
  * This file wires the parts together, and passes the events of each on to the others.
  *
  *   Rendezvous ── who is present ──► Roster ──► LinkTable ◄── `dial`: the members that the core needs
  *       ▲                                           │
  *       └───── signals ──► SignalExchange ◄──► a PeerLink per peer ──► Connection
  *
- * A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
+ * The connection to a keeper is a WebSocket (../socket). A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
  */
 import { linkReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
@@ -14,6 +14,7 @@ import type { NodeId } from '../../core/ids.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
 import { newSecretPayload } from '../../secret/rotation.ts';
 import type { PeerName } from '../../signaling/protocol.ts';
+import { KeeperDialer } from '../socket/keeper-dialer.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './channel-connection.ts';
 import { connectionsOf } from './connection.ts';
@@ -48,6 +49,7 @@ export class WebRtcTransport implements SecretTransport {
   readonly #links = new LinkTable(this.#roster);
   readonly #cuts = new LinkCuts(this.#links);
   readonly #rendezvous: Rendezvous;
+  readonly #dialer: KeeperDialer;
   readonly #bootstrap = new Bootstrap(() => this.#contacts());
   readonly #connectivity: Connectivity;
   /** How often malformed input was dropped, by reason. */
@@ -61,7 +63,9 @@ export class WebRtcTransport implements SecretTransport {
   constructor(options: WebRtcOptions) {
     this.#options = options;
     this.#connectivity = new Connectivity(options, () => this.#running?.handlers.changed());
+    this.#dialer = new KeeperDialer(options, this.#links);
     this.#rendezvous = new Rendezvous(options, this.#roster, {
+      offer: () => this.#dialer.offer(),
       welcome: (peers, iceServers, isSample) => this.#welcomed(peers, iceServers, isSample),
       joined: (peer, path) => this.#peerJoined(peer, path),
       left: (peer, path) => this.#peerLeft(peer, path),
@@ -92,16 +96,42 @@ export class WebRtcTransport implements SecretTransport {
     });
     this.#running = { gate, handlers, signals };
     this.#links.start(this.#linkHostOf(this.#running));
+    this.#startSocketLinks(this.#running);
     followPage(this.#stopped.signal, {
       left: () => {
         handlers.ending?.();
         this.#leaveRoom();
       },
       restored: () => this.#joinRoom(gate.self),
-      online: () => this.#rendezvous.introducer?.redial(),
-      woke: () => this.#rendezvous.introducer?.check(),
+      online: () => {
+        this.#dialer.redial();
+        for (const link of this.#links.all) link.check();
+        this.#rendezvous.introducer?.redial();
+      },
+      woke: () => {
+        for (const link of this.#links.all) link.check();
+        this.#rendezvous.introducer?.check();
+      },
     });
     this.#joinRoom(gate.self);
+  }
+
+  #startSocketLinks({ gate, handlers }: Running): void {
+    this.#dialer.start({
+      gate,
+      token: () => this.#rendezvous.token,
+      linked: (isAlone) => {
+        if (isAlone) this.#bootstrap.finish();
+      },
+      rejected: (reason) => this.#reject(reason),
+    });
+    this.#options.natives?.listen?.(this.#options.room, {
+      gate,
+      stopped: this.#stopped.signal,
+      greeting: handlers.greeting?.(),
+      isAlone: () => !this.#roster.isSample && this.#contacts().peers.length === 0,
+      linkTo: (peer) => (this.#rendezvous.isInRoom ? this.#links.linkTo(peer) : undefined),
+    });
   }
 
   #joinRoom(self: PeerName): void {
@@ -129,6 +159,8 @@ export class WebRtcTransport implements SecretTransport {
     const link = this.#links.linkTo(peer.id);
     if (link === undefined) return;
     this.#roster[path].set(peer.id, peer.instance);
+    // The keeper's own nodes have no sockets to call each other by.
+    if (path === 'room') link.isKeeper = peer.takesSockets === true && this.#options.natives?.listen === undefined;
     link.introduced(peer.instance, path === 'browser');
     this.#chooseLinks();
     this.#reportChange();
@@ -178,6 +210,7 @@ export class WebRtcTransport implements SecretTransport {
         : channelConnections,
       paths: (to, failures) => signals.router.paths(to, failures),
       post: (to, signal, paths) => signals.post(to, signal, paths),
+      call: (peer) => this.#dialer.call(peer),
       mayStart: (link) => mayStart(this.#links.all, link),
       isMember: (peer) => this.#links.dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
@@ -300,6 +333,7 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #leaveRoom(isDeath = false): void {
+    this.#dialer.cancel();
     this.#rendezvous.leaveTabs();
     this.#links.endAll(isDeath);
     this.#rendezvous.leaveRoom();

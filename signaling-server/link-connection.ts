@@ -1,0 +1,131 @@
+/**
+ * The socket of one link between a tab and a node of the keeper: its deadline, its rate and its heartbeat ([LINK-4]). The server does not
+ * understand its messages. Invariant: a client above the rate is read more slowly, and loses nothing.
+ */
+import { performance } from 'node:perf_hooks';
+import { WebSocket } from 'ws';
+import type { SocketListener } from '../src/signaling/link-request.ts';
+import { TokenBucket } from '../src/signaling/token-bucket.ts';
+import type { Refusal } from './connection.ts';
+import type { IncomingLink } from './keeper-port.ts';
+import type { Limits } from './limits.ts';
+
+/** A frame of a link, with the tag of its cipher. */
+export const linkMessageBytes = 16_400;
+/** For the rate, each message and each ping counts as this many bytes at least. */
+const leastCost = 2048;
+/** A node has less than this under way, unless its client claims to have read what it has not. */
+const unsentBytesMax = 4_194_304;
+
+interface Handlers extends Pick<IncomingLink, 'claim'> {
+  refused(reason: Refusal): void;
+}
+
+export class LinkConnection implements IncomingLink {
+  readonly protocol: string;
+  readonly first: Promise<Uint8Array | undefined>;
+  readonly claim: IncomingLink['claim'];
+  readonly #socket: WebSocket;
+  readonly #limits: Limits;
+  readonly #handlers: Handlers;
+  readonly #bucket: TokenBucket;
+  readonly #helloTimer: NodeJS.Timeout;
+  readonly #pingTimer: NodeJS.Timeout;
+  #rateTimer: NodeJS.Timeout | undefined;
+  #closeTimer: NodeJS.Timeout | undefined;
+  #listener: SocketListener | undefined;
+  /** The messages that have come while there was no listener. The socket is paused meanwhile. */
+  readonly #held: Uint8Array[] = [];
+  #missed = 0;
+
+  constructor(socket: WebSocket, limits: Limits, handlers: Handlers) {
+    this.protocol = socket.protocol;
+    this.claim = handlers.claim;
+    this.#socket = socket;
+    this.#limits = limits;
+    this.#handlers = handlers;
+    this.#bucket = new TokenBucket(limits.linkBytesPerSecond, limits.linkBytesPerSecond, performance.now());
+    this.#helloTimer = setTimeout(() => this.refuse('join'), limits.joinTimeoutMs);
+    this.#pingTimer = setInterval(() => this.#ping(), limits.pingIntervalMs);
+    this.first = new Promise((resolve) => {
+      const settle = (bytes?: Uint8Array): void => {
+        clearTimeout(this.#helloTimer);
+        this.#listener = undefined;
+        resolve(bytes);
+      };
+      this.#listener = { message: settle, closed: settle };
+    });
+    socket.on('message', (data, isBinary) =>
+      isBinary && Buffer.isBuffer(data) ? this.#receive(data) : this.refuse('frame'),
+    );
+    socket.on('ping', () => this.#heard(0));
+    socket.on('pong', () => this.#heard(0));
+    socket.on('error', () => this.refuse('frame'));
+    socket.on('close', () => {
+      for (const timer of [this.#pingTimer, this.#rateTimer, this.#closeTimer]) clearTimeout(timer);
+      this.#listener?.closed();
+    });
+  }
+
+  listen(listener: SocketListener): void {
+    // Later, since the caller is not ready for messages yet.
+    queueMicrotask(() => {
+      this.#listener = listener;
+      for (const bytes of this.#held.splice(0)) listener.message(bytes);
+      if (this.#socket.readyState === WebSocket.CLOSED) listener.closed();
+      else this.#throttle();
+    });
+  }
+
+  send(bytes: Uint8Array): void {
+    if (this.#socket.readyState === WebSocket.OPEN) this.#socket.send(bytes);
+  }
+
+  refuse(reason: Refusal): void {
+    if (this.#closeTimer === undefined) this.#handlers.refused(reason);
+    this.close();
+  }
+
+  close(): void {
+    this.#socket.resume();
+    this.#socket.close();
+    this.closeSoon();
+  }
+
+  /** Ignores the client from now on, and cuts it unless the socket is closed within the close timeout. */
+  closeSoon(): void {
+    this.#closeTimer ??= setTimeout(() => this.#socket.terminate(), this.#limits.closeTimeoutMs).unref();
+  }
+
+  #receive(bytes: Uint8Array): void {
+    if (this.#closeTimer !== undefined) return;
+    if (this.#listener === undefined) this.#held.push(bytes);
+    else this.#listener.message(bytes);
+    this.#heard(bytes.length);
+  }
+
+  #heard(bytes: number): void {
+    if (this.#socket.bufferedAmount > unsentBytesMax) return this.refuse('slow');
+    this.#missed = 0;
+    this.#pingTimer.refresh();
+    this.#bucket.spend(Math.max(leastCost, bytes), performance.now());
+    this.#throttle();
+  }
+
+  /** The server stops reading until the rate allows more, so TCP slows the client down. */
+  #throttle(): void {
+    if (this.#closeTimer !== undefined) return;
+    const waitMs = this.#bucket.wait(performance.now());
+    clearTimeout(this.#rateTimer);
+    if (waitMs > 0) this.#rateTimer = setTimeout(() => this.#throttle(), waitMs);
+    if (waitMs > 0 || this.#listener === undefined) this.#socket.pause();
+    else if (this.#socket.isPaused) this.#socket.resume();
+  }
+
+  #ping(): void {
+    // A paused socket reads no pongs.
+    if (this.#socket.isPaused) return;
+    if (this.#missed++ >= this.#limits.pingMisses) this.refuse('silent');
+    else this.#socket.ping();
+  }
+}

@@ -1,0 +1,80 @@
+/** One attempt of a tab to open a socket link, from the request until the keeper's hello is there. */
+import type { NodeId } from '../../core/ids.ts';
+import { createSecret } from '../../secret/keys.ts';
+import { type LinkSocket, protocolsOf, type SocketListener } from '../../signaling/link-request.ts';
+import { openState } from '../signaling/client.ts';
+
+/** In ms. The keeper may have to open the room first. */
+const callMs = 8000;
+
+interface CallEvents {
+  /** The keeper's first message is there. Until the socket has another listener, its end is still reported as `failed`. */
+  answered(socket: LinkSocket, hello: Uint8Array): void;
+  failed(): void;
+}
+
+export class KeeperCall {
+  readonly protocols: ReturnType<typeof protocolsOf>;
+  #socket: WebSocket | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #events: CallEvents;
+  /** Undefined after `cancel`. */
+  #listener: SocketListener | undefined;
+
+  constructor(room: string, node: NodeId | undefined, events: CallEvents) {
+    this.protocols = protocolsOf({ room, nonce: createSecret(), node });
+    this.#events = events;
+  }
+
+  /** Makes a socket for this call alone. */
+  dial(address: URL, natives: Pick<typeof globalThis, 'WebSocket'>): void {
+    const socket = new natives.WebSocket(address, this.protocols);
+    this.use(socket);
+    socket.addEventListener('open', () => {
+      if (!this.isAccepted(socket)) this.#fail();
+    });
+  }
+
+  /** Whether the server has taken this open socket for the link, and not for signaling. */
+  isAccepted(socket: WebSocket): boolean {
+    return socket.protocol === this.protocols[1];
+  }
+
+  /** Waits for the keeper on a socket that has offered `protocols`. */
+  use(socket: WebSocket): void {
+    this.#socket = socket;
+    this.#timer = setTimeout(() => this.#fail(), callMs);
+    this.#listener = { message: (hello) => this.#answered(socket, hello), closed: () => this.#fail() };
+    socket.binaryType = 'arraybuffer';
+    socket.addEventListener('message', ({ data }) =>
+      this.#listener?.message(typeof data === 'string' ? new Uint8Array() : new Uint8Array(data)),
+    );
+    socket.addEventListener('close', () => this.#listener?.closed());
+  }
+
+  #answered(socket: WebSocket, hello: Uint8Array): void {
+    clearTimeout(this.#timer);
+    const linkSocket: LinkSocket = {
+      protocol: socket.protocol,
+      listen: (listener) => {
+        this.#listener = listener;
+      },
+      send: (bytes) => {
+        if (socket.readyState === openState) socket.send(bytes as Uint8Array<ArrayBuffer>);
+      },
+      close: () => this.cancel(),
+    };
+    this.#events.answered(linkSocket, hello);
+  }
+
+  cancel(): void {
+    clearTimeout(this.#timer);
+    this.#listener = undefined;
+    this.#socket?.close();
+  }
+
+  #fail(): void {
+    this.cancel();
+    this.#events.failed();
+  }
+}

@@ -1,0 +1,97 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { decodeMark } from '../../wire/marks.ts';
+import { FrameStream } from './frame-stream.ts';
+import { knowsMarks } from './link-payloads.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** One end of a line whose buffer takes any number of bytes, as those of kernels and proxies seem to. */
+class End {
+  readonly stream: FrameStream;
+  /** When the last message of each length has arrived. */
+  readonly arrivals = new Map<number, number>();
+  readonly log: string[] = [];
+  readonly sent: Uint8Array[] = [];
+  peer: End | undefined;
+  #freeAt = 0;
+
+  constructor(mbits: number, roundTripMs: number) {
+    const send = (bytes: Uint8Array): void => {
+      const frame = bytes.slice();
+      this.sent.push(frame);
+      this.#freeAt = Math.max(this.#freeAt, performance.now()) + frame.length / (125 * mbits);
+      setTimeout(() => this.peer?.stream.receive(frame), Math.ceil(this.#freeAt - performance.now()) + roundTripMs / 2);
+    };
+    this.stream = new FrameStream(
+      { send, failed: (why) => this.log.push(why) },
+      {
+        message: ({ length }) => this.arrivals.set(length, performance.now()).size > 0,
+        payload: () => true,
+        interrupted: (isInterrupted) => this.log.push(isInterrupted ? 'interrupted' : 'works'),
+        rejected: (reason) => this.log.push(reason),
+      },
+    );
+  }
+}
+
+async function line(mbits: number, roundTripMs: number): Promise<[End, End]> {
+  const [a, b] = [new End(mbits, roundTripMs), new End(mbits, roundTripMs)];
+  [a.peer, b.peer] = [b, a];
+  a.stream.sendPayload(knowsMarks);
+  await vi.advanceTimersByTimeAsync(3 * roundTripMs);
+  return [a, b];
+}
+
+test.each([
+  { mbits: 0.5, roundTripMs: 150, passesMs: 1200 },
+  { mbits: 2, roundTripMs: 150, passesMs: 600 },
+  { mbits: 10, roundTripMs: 400, passesMs: 900 },
+  { mbits: 20, roundTripMs: 20, passesMs: 200 },
+])(
+  '[NET-15] at $mbits Mbit/s and $roundTripMs ms, bulk fills the line, and a small message passes it',
+  async ({ mbits, roundTripMs, passesMs }) => {
+    const [a, b] = await line(mbits, roundTripMs);
+    const [begun, bytesOfTenSeconds] = [performance.now(), mbits * 1_250_000];
+    a.stream.send(new Uint8Array(bytesOfTenSeconds), 'bulk');
+    await vi.advanceTimersByTimeAsync(5000);
+    a.stream.send(new Uint8Array(100), 'control');
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(b.arrivals.get(100)).toBeLessThan(begun + 5000 + passesMs);
+    expect(b.arrivals.get(bytesOfTenSeconds)).toBeLessThan(begun + 10_100 + 5 * roundTripMs);
+    expect([...a.log, ...b.log]).toEqual([]);
+  },
+);
+
+test('[NET-15] a peer of an earlier build gets no marks, and all messages', async () => {
+  const end = new End(10, 100);
+  end.stream.send(new Uint8Array(1_000_000), 'bulk');
+  end.stream.check(100);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(end.sent.filter(decodeMark)).toEqual([]);
+  expect([end.sent.length, end.log]).toEqual([62, []]);
+});
+
+test('[NET-15] the window stays open through an injected cut', async () => {
+  const [a, b] = await line(10, 100);
+  b.stream.cut('both');
+  a.stream.send(new Uint8Array(500_000), 'bulk');
+  await vi.advanceTimersByTimeAsync(5000);
+  b.stream.cut(undefined);
+  a.stream.send(new Uint8Array(400_000), 'bulk');
+  await vi.advanceTimersByTimeAsync(5000);
+  expect([...b.arrivals.keys()]).toEqual([400_000]);
+});
+
+test('[NET-13] a part of a message answers a check, and silence does not', async () => {
+  const [a, b] = await line(1, 100);
+  b.stream.send(new Uint8Array(2_000_000), 'bulk');
+  await vi.advanceTimersByTimeAsync(3000);
+  a.stream.check(200);
+  await vi.advanceTimersByTimeAsync(3000);
+  expect([a.log, a.arrivals.size]).toEqual([['works'], 0]);
+  b.peer = undefined;
+  a.stream.check(200);
+  await vi.advanceTimersByTimeAsync(310);
+  expect(a.log).toEqual(['works', 'interrupted']);
+});

@@ -1,0 +1,75 @@
+/**
+ * How many bytes of a connection may be under way ([NET-15]). Browsers, kernels and proxies buffer megabytes, and nothing overtakes
+ * those. So the sender keeps bulk in its own queue, and has only as much under way as the peer has read in the last two round trips.
+ * On an idle line, that doubles in each round trip. On a full one, a small message waits for about one round trip more.
+ */
+import type { Lane } from '../../api/ports.ts';
+import { limits } from '../../core/limits.ts';
+
+/** The window of a connection that has been idle, and the largest one. */
+const leastBytes = 2 * limits.frameBytes;
+const mostBytes = 2_097_152;
+/** The control lane may exceed the window by this much. */
+const controlBytes = 65_536;
+/** In ms. It is added to the round trips, since a busy peer answers late. */
+const slackMs = 100;
+/** The round trip that is assumed until one is measured, and the longest that counts, in ms. */
+const roundTripMaxMs = 1000;
+const marksPerWindow = 8;
+
+/** At the time `at`, so many bytes had been sent. */
+interface Position {
+  readonly at: number;
+  readonly sent: number;
+}
+
+export class SendWindow {
+  /** The shortest one so far, in ms. */
+  roundTripMs = roundTripMaxMs;
+  #sent = 0;
+  #marked = 0;
+  #read = 0;
+  #marks = 0;
+  /** The marks without an echo, by number. */
+  readonly #unanswered = new Map<number, Position>();
+  /** The recent echoes, oldest first, each with the bytes that the peer had read before it. */
+  readonly #echoes: { readonly at: number; readonly readBefore: number }[] = [];
+
+  /** Whether another frame with this lane may leave. If not, a mark is under way, whose echo makes room. */
+  hasRoom(lane: Lane, now: number): boolean {
+    return this.#sent - this.#read < this.#size(now) + (lane === 'control' ? controlBytes : 0);
+  }
+
+  /** A frame has left. Returns whether a mark is to follow it. `isLast`: no other frame follows at once. */
+  sent(bytes: number, now: number, isLast: boolean): boolean {
+    this.#sent += bytes;
+    const unmarked = this.#sent - this.#marked;
+    return (
+      unmarked >= limits.frameBytes / 2 &&
+      (isLast || unmarked >= this.#size(now) / marksPerWindow || !this.hasRoom('bulk', now))
+    );
+  }
+
+  /** Returns the number of a new mark. */
+  mark(now: number): number {
+    this.#marked = this.#sent;
+    this.#unanswered.set(++this.#marks, { at: now, sent: this.#sent });
+    return this.#marks;
+  }
+
+  echoed(number: number, now: number): void {
+    const mark = this.#unanswered.get(number);
+    if (mark === undefined) return;
+    for (const earlier of this.#unanswered.keys()) if (earlier <= number) this.#unanswered.delete(earlier);
+    this.roundTripMs = Math.min(this.roundTripMs, now - mark.at);
+    if (mark.sent > this.#read) this.#echoes.push({ at: now, readBefore: this.#read });
+    this.#read = mark.sent;
+  }
+
+  #size(now: number): number {
+    const since = now - 2 * this.roundTripMs - slackMs;
+    while ((this.#echoes[0]?.at ?? now) < since) this.#echoes.shift();
+    const recentBytes = this.#read - (this.#echoes[0]?.readBefore ?? this.#read);
+    return Math.min(mostBytes, leastBytes + recentBytes);
+  }
+}

@@ -1,0 +1,54 @@
+/**
+ * How a tab asks the server for a socket link to its keeper ([LINK-1]). It offers two subprotocols in the WebSocket's upgrade, and
+ * the server's choice says what the socket is for. That header costs no round trip, and proxies neither log it nor route by it.
+ *
+ *   tabring                  signaling. It comes first, since an earlier server chooses the first one
+ *   tabring-link.REQUEST     a link. REQUEST is JSON in base64url
+ */
+import { jsonBytes } from '../core/utf8.ts';
+import { parseJson } from '../schema/parse.ts';
+import * as v from '../schema/valibot.ts';
+import { fromBase64Url, toBase64Url } from '../wire/base64-url.ts';
+import { id, signalingProtocol } from './protocol.ts';
+
+const prefix = 'tabring-link.';
+
+const linkRequest = v.object({
+  /** The room's name at the server. */
+  room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
+  /** Random. The handshake covers the request, so no earlier answer fits it. */
+  nonce: v.pipe(v.string(), v.maxLength(64)),
+  /** The keeper's node, if the tab knows it. */
+  node: v.optional(id),
+});
+
+export type LinkRequest = v.InferOutput<typeof linkRequest>;
+
+export const protocolsOf = (request: LinkRequest): [signaling: string, link: string] => [
+  signalingProtocol,
+  prefix + toBase64Url(jsonBytes(request)),
+];
+
+/** The request in the header `Sec-WebSocket-Protocol`, with the subprotocol that accepts it. */
+export function linkRequestIn(header = ''): (LinkRequest & { readonly protocol: string }) | undefined {
+  const offered = header.split(',').map((each) => each.trim());
+  const protocol = offered.find((each) => each.startsWith(prefix));
+  if (protocol === undefined) return undefined;
+  const request = parseJson(linkRequest, new TextDecoder().decode(fromBase64Url(protocol.slice(prefix.length))));
+  return request && { ...request, protocol };
+}
+
+/** The WebSocket of a link, at either end. No method throws if it has closed. */
+export interface LinkSocket {
+  /** The subprotocol that the server has chosen. */
+  readonly protocol: string;
+  /** Replaces the earlier listener. */
+  listen(listener: SocketListener): void;
+  send(bytes: Uint8Array): void;
+  close(): void;
+}
+
+export interface SocketListener {
+  message(bytes: Uint8Array): void;
+  closed(): void;
+}
