@@ -21,6 +21,8 @@ export type Contender = (room: string, signaling: string, changed: (key: string)
 export interface Visit {
   readonly room: string;
   readonly signaling: string;
+  /** Of a sealed room. Only Tabring has those. */
+  readonly secret?: string;
   /** So many keys, or items, are in the room. */
   readonly keys: number;
 }

@@ -2,6 +2,7 @@
  * Tabring beside its floor, y-webrtc and its release 1.0.0: the same works in the same browser, in turns. Each tab is a
  * device of its own, except under load.
  */
+import { openingWorks } from './opening-works.ts';
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -67,7 +68,7 @@ function tabringIn(name: string, checkout: string): Store {
 }
 
 const storesOf = (beside: string | undefined): Store[] => [
-  { name: 'floor', scripts: { keys: 'floor.ts' }, keys: 1000 },
+  { name: 'floor', scripts: { keys: 'floor.ts', list: 'floor-list.ts' }, keys: 1000 },
   // It sends a newcomer all keys in one message, and 1,000 of them are more than a channel takes.
   { name: 'y-webrtc', scripts: { keys: 'y-webrtc.ts', list: 'y-webrtc-list.ts', text: 'y-webrtc-text.ts' }, keys: 500 },
   { name: '1.0.0', scripts: tabringScripts, release: 'tabring-1.0.0', keys: 1000 },
@@ -125,7 +126,7 @@ export async function contest(folder: string, options: ContestOptions): Promise<
   const signaling = await startServer({ origins: [origin] });
   const results: Contest = {};
   try {
-    const all = Object.entries({ ...works, ...listWorks, ...loadWorks, ...textWorks });
+    const all = Object.entries({ ...works, ...listWorks, ...openingWorks, ...loadWorks, ...textWorks });
     for (const [, work] of chosen(all, ([name]) => name, only)) {
       const round = stores.filter((store) => takesPart(store, work));
       for (const { name, checkout, release, keys } of Array.from({ length: times ?? work.times }, () => round).flat()) {

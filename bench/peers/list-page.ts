@@ -7,6 +7,9 @@ export type Todo = { title: string; done: boolean; likes: number };
 export interface List {
   /** Resolves when the store takes the items as added. */
   add(items: readonly (readonly [id: string, item: Todo])[]): Promise<unknown>;
+  remove(ids: readonly string[]): Promise<unknown>;
+  /** Stores so many keys that are no items. */
+  putOthers?(count: number): Promise<void>;
   rename(id: string, title: string): Promise<unknown>;
   titleOf(id: string): unknown;
   size(): number;
@@ -15,7 +18,7 @@ export interface List {
 }
 
 /** `changed` is called when the list may have changed. */
-type ListContender = (room: string, signaling: string, changed: () => void) => Promise<List>;
+type ListContender = (visit: Visit, changed: () => void) => Promise<List>;
 
 declare global {
   /** Of `measureList`. */
@@ -23,6 +26,7 @@ declare global {
     readonly list: List;
     /** Adds so many items. Their ids are the numbers from `first`, or from 0. */
     fill(count: number, first?: number): Promise<void>;
+    addAndRemove(count: number, first: number): Promise<void>;
     /** Resolves with true at the change after which `isSo` holds, or with false after `patienceMs`. */
     until(isSo: () => boolean): Promise<boolean>;
   };
@@ -35,16 +39,17 @@ const batch = 250;
 /** 40 random characters. */
 const newTitle = (): string => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(30))));
 
-async function fill(list: List, count: number, first: number): Promise<void> {
+async function fill(list: List, count: number, first: number, isRemoved = false): Promise<void> {
   for (let from = 0; from < count; from += batch) {
     const ids = Array.from({ length: Math.min(batch, count - from) }, (_, at) => `${first + from + at}`);
     await list.add(ids.map((id) => [id, { title: newTitle(), done: false, likes: 0 }]));
+    if (isRemoved) await list.remove(ids);
   }
 }
 
 export async function measureList(open: ListContender): Promise<void> {
   const script = performance.now();
-  const { room, signaling, keys }: Visit = JSON.parse(decodeURIComponent(location.hash.slice(1)));
+  const visit: Visit = JSON.parse(decodeURIComponent(location.hash.slice(1)));
   const checks = new Set<() => void>();
   const until = (isSo: () => boolean): Promise<boolean> =>
     new Promise((resolve) => {
@@ -58,11 +63,11 @@ export async function measureList(open: ListContender): Promise<void> {
       checks.add(check);
       check();
     });
-  const list = await open(room, signaling, () => {
+  const list = await open(visit, () => {
     for (const check of checks) check();
   });
-  const isShown = (await until(() => list.size() >= keys)) && list.items().length >= keys;
+  const isShown = (await until(() => list.size() >= visit.keys)) && list.items().length >= visit.keys;
   const all = isShown ? performance.now() : null;
-  globalThis.todos = { list, fill: (count, first = 0) => fill(list, count, first), until };
+  globalThis.todos = { list, fill: (count, first = 0) => fill(list, count, first), addAndRemove: (count, first) => fill(list, count, first, true), until };
   console.log(JSON.stringify({ script, all } satisfies Arrival));
 }

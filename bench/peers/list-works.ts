@@ -132,11 +132,14 @@ async function visit({ devices, port }: Entrant): Promise<Rows> {
   return { 'an offline edit is kept, ms after a link with 100 ms round trips': msOf(arrival) };
 }
 
+/** The floor's list has no network. */
+const without = ['floor'];
+
 export const listWorks: Readonly<Record<string, Work>> = {
-  edit: { page: 'list', run: edit, times: 1 },
-  'items-500': { page: 'list', run: items(500), times: 3 },
-  'items-1000': { page: 'list', run: items(1000), times: 3 },
-  'items-10000': { page: 'list', run: items(10_000), times: 1 },
-  add: { page: 'list', run: add, times: 1 },
+  edit: { page: 'list', run: edit, times: 1, without },
+  'items-500': { page: 'list', run: items(500), times: 3, without },
+  'items-1000': { page: 'list', run: items(1000), times: 3, without },
+  'items-10000': { page: 'list', run: items(10_000), times: 1, without },
+  add: { page: 'list', run: add, times: 1, without },
   visit: { page: 'visit', run: visit, times: 1 },
 };

@@ -4,7 +4,7 @@ import { WebrtcProvider } from 'y-webrtc';
 import { Doc, Map as SharedMap } from 'yjs';
 import { measureList } from './list-page.ts';
 
-await measureList(async (room, signaling, changed) => {
+await measureList(async ({ room, signaling }, changed) => {
   const doc = new Doc();
   const map = doc.getMap<SharedMap<unknown>>('todos');
   map.observeDeep(changed);
@@ -18,6 +18,7 @@ await measureList(async (room, signaling, changed) => {
       // An edit is done in memory. The page gets a turn, in which it sends and stores the edit.
       await new Promise((resolve) => setTimeout(resolve));
     },
+    remove: async (ids) => doc.transact(() => ids.map((id) => map.delete(id))),
     rename: async (id, title) => map.get(id)?.set('title', title),
     titleOf: (id) => map.get(id)?.get('title'),
     size: () => map.size,
