@@ -2,7 +2,7 @@
  * Tabring beside its floor, y-webrtc and its release 1.0.0: the same works in the same browser, in turns. Each tab is a
  * device of its own, except under load.
  */
-import { openingWorks } from './opening-works.ts';
+
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -14,6 +14,7 @@ import { quantiles, row } from '../figures.ts';
 import { Devices } from './devices.ts';
 import { listWorks } from './list-works.ts';
 import { loadWorks } from './load-works.ts';
+import { openingWorks } from './opening-works.ts';
 import { servePages, serveTopics } from './servers.ts';
 import { textWorks } from './text-works.ts';
 import { type Work, works } from './works.ts';

@@ -68,6 +68,11 @@ export async function measureList(open: ListContender): Promise<void> {
   });
   const isShown = (await until(() => list.size() >= visit.keys)) && list.items().length >= visit.keys;
   const all = isShown ? performance.now() : null;
-  globalThis.todos = { list, fill: (count, first = 0) => fill(list, count, first), addAndRemove: (count, first) => fill(list, count, first, true), until };
+  globalThis.todos = {
+    list,
+    fill: (count, first = 0) => fill(list, count, first),
+    addAndRemove: (count, first) => fill(list, count, first, true),
+    until,
+  };
   console.log(JSON.stringify({ script, all } satisfies Arrival));
 }

@@ -18,7 +18,7 @@ export const forgetting: readonly Mutant[] = [
   },
   {
     name: 'a node takes back writes that it has forgotten',
-    file: 'replica/replica.ts',
+    file: 'replica/retention.ts',
     find: 'remembered(merged.seen, merged.live, this.oldest,',
     replace: 'remembered(merged.seen, merged.live, Number.NEGATIVE_INFINITY,',
     test: 'src/core/replica/replica.test.ts',

@@ -25,7 +25,7 @@ export const repair: readonly Mutant[] = [
   },
   {
     name: 'a hint for a second owner forgets the first',
-    file: 'replica/replica.ts',
+    file: 'replica/role.ts',
     find: 'known : [...new Set([...known, ...hintFor])];',
     replace: 'known : hintFor;',
     seed: 2,
@@ -153,8 +153,8 @@ export const repair: readonly Mutant[] = [
   },
   {
     name: 'a key stays in the Merkle tree while the disk removes it',
-    file: 'replica/key-index.ts',
-    find: 'if (isGivenUp(after)) this.#updateForest(key, undefined);',
+    file: 'replica/key-writes.ts',
+    find: 'if (isGivenUp(after)) this.#partitions.setInTree(key, undefined);',
     replace: '',
     test: 'sim/scenarios/changing-owners.test.ts',
   },

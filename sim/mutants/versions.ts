@@ -64,7 +64,7 @@ export const versions: readonly Mutant[] = [
   },
   {
     name: 'deleted keys are left out of the Merkle trees',
-    file: 'replica/key-index.ts',
+    file: 'replica/stored-partitions.ts',
     find: 'const isInTree = ({ hintFor, heldOnly }: Entry): boolean =>',
     replace: 'const isInTree = ({ hintFor, heldOnly, live }: Entry): boolean => live.length > 0 &&',
   },

@@ -69,7 +69,7 @@ export const writers: readonly Mutant[] = [
   },
   {
     name: 'a key with many writers forgets without a record in the reaped set',
-    file: 'replica/replica.ts',
+    file: 'replica/retention.ts',
     find: 'const left = remembered(seen, live, this.oldest, this.writersMax);',
     replace: 'const left = remembered(seen, live, this.oldest, 1e6);',
     test: 'sim/scenarios/page-loads.test.ts',
@@ -77,7 +77,7 @@ export const writers: readonly Mutant[] = [
   {
     name: 'an entry has fewer writers than a peer of an earlier build expects',
     file: 'repair/forgetting.ts',
-    find: 'this.#replica.writersMax = EARLIER_WRITERS_MAX;',
+    find: 'this.#replica.retention.writersMax = EARLIER_WRITERS_MAX;',
     replace: '',
     test: 'sim/scenarios/page-loads.test.ts',
   },

@@ -8,7 +8,7 @@ import type { Partition } from '../ids.ts';
 import type { Told } from '../message.ts';
 import type { Completeness, SourceSummary } from '../prefix-messages.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
-import type { StoredChange } from '../replica/key-index.ts';
+import type { StoredChange } from '../replica/key-writes.ts';
 import type { Origin } from '../replica/origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
@@ -197,7 +197,7 @@ export class ReplicaFeeds implements Feeds {
   #read(key: string, versions: readonly Told[], then: (found: readonly Version[]) => void): void {
     const atHand = versions.map((version): Told => {
       const { dot, size, time } = version;
-      const value = this.#replica.storedValue(key, version);
+      const value = this.#replica.writes.storedValue(key, version);
       return value ? { dot, size, time, value } : { dot, size, time };
     });
     if (atHand.every(hasValue)) then(atHand);

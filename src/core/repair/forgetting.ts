@@ -5,14 +5,14 @@
  * The invariant: a node compares only after it has forgotten what has had its time, and takes none of that back from others.
  * Scenarios: sim/scenarios/forgetting.test.ts.
  */
+
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { hasFeature } from '../protocol.ts';
 import type { Replica } from '../replica/replica.ts';
+import { noJump } from '../replica/retention.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Sighting } from '../version/seen.ts';
-
-const noJump = { from: Number.POSITIVE_INFINITY, by: 0 };
 
 /** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
@@ -44,12 +44,12 @@ export class Forgetting {
   peerUp(peer: NodeId, protocol: number | undefined): void {
     if (hasFeature(protocol, 'fewWriters')) return;
     this.#earlier.add(peer);
-    this.#replica.writersMax = EARLIER_WRITERS_MAX;
+    this.#replica.retention.writersMax = EARLIER_WRITERS_MAX;
   }
 
   peerDown(peer: NodeId): void {
     if (!this.#earlier.delete(peer) || this.#earlier.size > 0) return;
-    this.#replica.writersMax = this.#env.limits.writersMax;
+    this.#replica.retention.writersMax = this.#env.limits.writersMax;
     this.#oldest = undefined;
   }
 
@@ -108,17 +108,15 @@ export class Forgetting {
     if (this.#needsDates) {
       const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };
       let write: number | undefined;
-      for (const [key] of this.#replica.keys()) {
+      for (const key of this.#replica.names()) {
         write = this.#replica.date(key, this.#env.second, inWholeSeconds) ?? write;
         yield;
       }
       if (write !== undefined) this.#dated = { ...jump, write };
       if (this.#jump === jump) this.#jump = noJump;
     }
-    this.#replica.oldest = oldest;
+    this.#replica.retention.oldest = oldest;
     yield* this.#reap(oldest);
-    // Comparisons wait for this work. Otherwise the first one would hash all keys in one step ([OVR-5]).
-    yield* this.#replica.forest.hashAll();
   }
 
   /** The reaped set takes the records of all keys before any key forgets: otherwise each slice would write its shards again. */
@@ -128,7 +126,7 @@ export class Forgetting {
     const records: Sighting[] = [];
     for (const key of replica.names()) {
       this.#purge(key);
-      const expired = replica.expired(replica.state(key));
+      const expired = replica.retention.expired(replica.state(key));
       records.push(...replica.reaped.lacking(key, expired, Math.floor(oldest)));
       if (records.length >= RECORDS_AT_ONCE) replica.reaped.add(records.splice(0));
       if (expired.length > 0) due.push(key);

@@ -92,13 +92,15 @@ export class Scrub {
     const unreadable: VersionMetadata[] = [];
     for (const [at, version] of withValue(entry).entries()) {
       const value = found.values[at];
-      if (value?.length === version.size) this.#replica.cache(key, version.dot, value);
+      if (value?.length === version.size) this.#replica.writes.cache(key, version.dot, value);
       else unreadable.push(version);
     }
     if (unreadable.length === 0 && found.entry !== undefined && sameEntry(found.entry, entry)) return;
     this.#env.out.mark('rot-found');
     // A value that is still in the cache can be written again.
-    const lost = unreadable.filter((version) => this.#replica.value(key, version) === undefined).map(({ dot }) => dot);
+    const lost = unreadable
+      .filter((version) => this.#replica.writes.value(key, version) === undefined)
+      .map(({ dot }) => dot);
     if (lost.length === 0) this.#replica.restore(key);
     else this.#replica.lost(key, lost);
   }

@@ -18,8 +18,6 @@ export class EntryLoader {
   #parts: StoredEntries[] = [];
   #more = false;
   #isReady = false;
-  /** Keys that were read out of turn. They may have changed since, so their stored entries are skipped. */
-  readonly #early = new Set<string>();
   /** By key, what to run once the key is known. */
   readonly #waiting = new Map<string, (() => void)[]>();
   /** The work that waits until all keys are known. */
@@ -38,7 +36,6 @@ export class EntryLoader {
     this.#parts = [entries];
     this.#more = more;
     this.#isReady = false;
-    this.#early.clear();
   }
 
   add(entries: StoredEntries, more: boolean): void {
@@ -59,12 +56,12 @@ export class EntryLoader {
   /** Loads the next part, key by key. After the last part, the replica is open. */
   *take(): SlicedWork {
     for (const [key, entry] of this.#parts.shift() ?? []) {
-      if (!this.#early.has(key)) this.#load(key, entry);
+      if (!this.isKnown(key)) this.#load(key, entry);
       this.loaded += 1;
       yield;
     }
     this.#isReady = true;
-    if (!this.#more && !this.isBehind) this.#end();
+    if (!this.#more && !this.isBehind) yield* this.#end();
   }
 
   #load(key: string, entry: OpenedEntry): void {
@@ -72,15 +69,14 @@ export class EntryLoader {
     this.#known(key);
   }
 
-  #end(): void {
-    this.#replica.complete();
-    this.#early.clear();
+  *#end(): SlicedWork {
+    yield* this.#replica.complete();
     for (const key of this.#waiting.keys()) this.#known(key);
     for (const run of this.#waitingForAll.splice(0)) run();
   }
 
   isKnown(key: string): boolean {
-    return this.#replica.isOpen || this.#early.has(key) || this.#replica.held(key) !== undefined;
+    return this.#replica.isLoaded(key);
   }
 
   /** Runs this at once, or when the node knows what storage holds of the key. */
@@ -103,7 +99,7 @@ export class EntryLoader {
       // The key has come with the other entries meanwhile, and may have been dropped again: this answer is outdated.
       if (this.#waiting.get(key) !== runs) return;
       const isKnown = this.isKnown(key);
-      if (!isKnown) this.#early.add(key);
+      if (!entry && !isKnown) this.#replica.loadAbsent(key);
       if (entry && !isKnown) this.#load(key, entry);
       else this.#known(key);
     });

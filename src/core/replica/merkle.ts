@@ -8,9 +8,7 @@
  * below it. So a change of one key costs one MD5. Hashes are 16 hex digits, '' if empty. docs/decisions/merkle-trees.md
  */
 import type { Partition } from '../ids.ts';
-import type { SlicedWork } from '../slices.ts';
 import { digest, md5Of } from '../utf8.ts';
-import { type KeyState, textOf } from '../version/state.ts';
 
 const FAN_OUT = 16;
 
@@ -36,46 +34,15 @@ interface Tree {
   readonly root: Hash;
 }
 
-interface Unhashed {
-  readonly leaf: number;
-  readonly entry: KeyState;
-}
-
 export class MerkleForest {
   readonly #trees = new Map<Partition, Tree>();
-  /** The keys of an opening that have no hash yet. A list can show them meanwhile. */
-  readonly #unhashed = new Map<Partition, Map<string, Unhashed>>();
-
-  /** Adds a key, which is hashed by `hashAll` or when its tree is first needed. */
-  setLater(partition: Partition, key: string, later: Unhashed): void {
-    const keys = this.#unhashed.get(partition) ?? new Map<string, Unhashed>();
-    this.#unhashed.set(partition, keys.set(key, later));
-  }
-
-  *hashAll(): SlicedWork {
-    for (const partition of this.#unhashed.keys()) yield* this.#hash(partition);
-  }
-
-  *#hash(partition: Partition): SlicedWork {
-    for (const [key, { leaf, entry }] of this.#unhashed.get(partition) ?? []) {
-      this.set(partition, leaf, key, textOf(entry));
-      yield;
-    }
-  }
-
-  #treeOf(partition: Partition): Tree | undefined {
-    if (this.#unhashed.has(partition)) Array.from(this.#hash(partition));
-    return this.#trees.get(partition);
-  }
 
   has(partition: Partition): boolean {
-    return this.#trees.has(partition) || this.#unhashed.has(partition);
+    return this.#trees.has(partition);
   }
 
   /** `canonical`: the key's versions as text. Undefined removes the key. */
   set(partition: Partition, leaf: number, key: string, canonical: string | undefined): void {
-    const unhashed = this.#unhashed.get(partition);
-    if (unhashed?.delete(key) && unhashed.size === 0) this.#unhashed.delete(partition);
     if (canonical === undefined && !this.#trees.has(partition)) return;
     const tree = this.#trees.get(partition) ?? newTree();
     const branch = tree.branches[leaf >> 4] ?? newBranch();
@@ -93,12 +60,12 @@ export class MerkleForest {
   }
 
   root(partition: Partition): string {
-    return hexOf(this.#treeOf(partition)?.root);
+    return hexOf(this.#trees.get(partition)?.root);
   }
 
   /** 16 hashes. */
   branches(partition: Partition): readonly string[] {
-    const branches = this.#treeOf(partition)?.branches;
+    const branches = this.#trees.get(partition)?.branches;
     return Array.from({ length: FAN_OUT }, (_, branch) => hexOf(branches?.[branch]));
   }
 
@@ -120,22 +87,20 @@ export class MerkleForest {
   }
 
   #keysIn(partition: Partition, branch: number): Iterable<readonly [string, KeyHash]> {
-    return this.#treeOf(partition)?.branches[branch]?.keys ?? [];
+    return this.#trees.get(partition)?.branches[branch]?.keys ?? [];
   }
 
   /** The partitions that are not empty. */
   partitions(): Partition[] {
-    return [...new Set([...this.#trees.keys(), ...this.#unhashed.keys()])].sort((a, b) => a - b);
+    return [...this.#trees.keys()].sort((a, b) => a - b);
   }
 
   allKeys(partition: Partition): string[] {
-    return (this.#treeOf(partition)?.branches ?? []).flatMap((branch) => [...(branch?.keys.keys() ?? [])]);
+    return (this.#trees.get(partition)?.branches ?? []).flatMap((branch) => [...(branch?.keys.keys() ?? [])]);
   }
 
   clear(): void {
     this.#trees.clear();
-    for (const keys of this.#unhashed.values()) keys.clear();
-    this.#unhashed.clear();
   }
 }
 

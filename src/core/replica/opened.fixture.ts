@@ -7,7 +7,7 @@ import type { Replica, Terms } from './replica.ts';
 export function open(replica: Replica, { epoch, entries }: Opened): void {
   replica.open(epoch, 16);
   for (const [key, entry] of entries) replica.load(key, entry);
-  replica.complete();
+  Array.from(replica.complete());
 }
 
 export const asHint = (owners: readonly NodeId[]): Terms => ({ keptFor: owners, strict: true });

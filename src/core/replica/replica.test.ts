@@ -175,7 +175,7 @@ test('[STO-3] a value that was read stays in memory while a write that stores it
   replica.ended(store(versions(elder)), true, 0);
   replica.drop('cart');
   replica.merge('cart', versions(elder), asCopy);
-  replica.cache('cart', elder.dot, elder.value);
+  replica.writes.cache('cart', elder.dot, elder.value);
   replica.merge('other', versions(version('a', 2)), asCopy);
   batch();
   replica.merge('cart', versions(version('b', 1)), asCopy);
@@ -190,18 +190,18 @@ describe('a replaced or deleted write', () => {
   test('[DEL-2] is forgotten after its time, and does not come back from a node that still knows it', () => {
     store(deleted('a', 10));
     store(deleted('b', 20));
-    replica.oldest = 15;
+    replica.retention.oldest = 15;
     replica.forget('cart');
     expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
     store(deleted('a', 10));
     expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
-    replica.oldest = 25;
+    replica.retention.oldest = 25;
     replica.forget('cart');
     expect(replica.held('cart')).toBeUndefined();
   });
 
   test('[STO-1] [REAP-1] is acknowledged only by a write with the entry, if it comes beside a write that is under way', () => {
-    replica.oldest = 15;
+    replica.retention.oldest = 15;
     const refused = store(deleted('b', 20));
     const awaited = store(merge(deleted('a', 10), deleted('b', 20)));
     replica.ended(refused, false, 0);
@@ -211,14 +211,14 @@ describe('a replaced or deleted write', () => {
 
   test('[DEL-2] leaves no empty key if another old write comes before it is forgotten', () => {
     store(deleted('a', 10));
-    replica.oldest = 15;
+    replica.retention.oldest = 15;
     store(deleted('b', 11));
     expect(replica.held('cart')).toBeUndefined();
   });
 
   test('[DEL-2] is taken however old it is while its writer has a version here', () => {
     store(versions(version('a', 1)));
-    replica.oldest = 15;
+    replica.retention.oldest = 15;
     store({ seen: [['a', 10, [2, 4]]], live: [] });
     expect(replica.state('cart').seen).toEqual([['a', 10, [1, 4]]]);
   });
@@ -236,7 +236,7 @@ describe('a replaced or deleted write', () => {
       true,
       0,
     );
-    replica.oldest = 15;
+    replica.retention.oldest = 15;
     replica.lost('cart', [['a', 2]]);
     expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
   });
@@ -300,7 +300,7 @@ test('[VER-8] of two writes under one dot, all nodes keep the same one', () => {
     open(one, opened());
     for (const each of order) one.merge('cart', versions(each), asCopy);
     const [kept] = one.state('cart').live;
-    return [kept, kept && one.value('cart', kept)];
+    return [kept, kept && one.writes.value('cart', kept)];
   });
   expect(both).toEqual([newer, newer].map((each) => [metadataOf(each), each.value]));
   expect(merge<Version>(versions(older), versions(newer)).live).toEqual([newer]);

@@ -2,11 +2,13 @@
  * The rules by which this node's entries change: merging, dropping, forgetting. The invariant:
  * a node has one state of a key, and never claims to have seen a write that it has not.
  */
+
 import { type Dot, dotName, type NodeId, type Partition, sameDot } from '../ids.ts';
-import { type Limits, limits } from '../limits.ts';
+import type { Limits } from '../limits.ts';
 import type { Outbox } from '../outbox.ts';
+import type { SlicedWork } from '../slices.ts';
 import type { Entry, OpenedEntry } from '../storage.ts';
-import { covers, includes, type Seen, type Sighting, UNDATED, without } from '../version/seen.ts';
+import { without } from '../version/seen.ts';
 import {
   compacted,
   type KeyState,
@@ -17,28 +19,18 @@ import {
   versionAt,
 } from '../version/state.ts';
 import { mergeDated, remembered } from '../version/writer-limit.ts';
-import { KeyIndex } from './key-index.ts';
+import { type IndexedKey, KeyIndex, type Place } from './key-index.ts';
+import { KeyWrites } from './key-writes.ts';
 import { Losses } from './losses.ts';
 import { ReapedSet } from './reaped-set.ts';
-
-/** In ms. Longer than a holder pauses before it sends a refused state again. */
-const refusalMs = 60_000;
-
-/** Why a node has a key. */
-type Role = Pick<Entry, 'hintFor' | 'heldOnly'>;
-
-const onlyHeld: Role = { hintFor: [], heldOnly: true };
-
-const hasRole = (entry: Entry, { hintFor, heldOnly }: Role): boolean =>
-  entry.heldOnly ? heldOnly === true : entry.hintFor === hintFor;
+import { Refusals, refusalMs } from './refusals.ts';
+import { noJump, Retention } from './retention.ts';
+import { hasRole, type KeptFor, onlyHeld, roleAfter } from './role.ts';
+import { StoredPartitions } from './stored-partitions.ts';
 
 /** How a state is merged. The entrance derives this from the state's origin. */
 export interface Terms {
-  /**
-   * The absent owners of a hint, or none for a plain copy, which ends a hint. With `hold`, the node owes the state to no
-   * owner, but a hint or a plain copy stays one until it is handed over.
-   */
-  readonly keptFor: readonly NodeId[] | 'hold';
+  readonly keptFor: KeptFor;
   /** The state must survive a power cut, even if a relaxed write has stored it already ([STO-10]). */
   readonly strict: boolean;
   /** The sender may drop its copy, so the disk must confirm the state, not memory. */
@@ -51,7 +43,11 @@ export interface Terms {
 
 const withSerial = (entry: Entry, serial: number | undefined): Entry => (serial ? { ...entry, serial } : entry);
 
-export class Replica extends KeyIndex {
+export class Replica {
+  readonly index: KeyIndex;
+  readonly writes: KeyWrites;
+  readonly partitions: StoredPartitions;
+  readonly retention: Retention;
   readonly losses = new Losses();
   readonly reaped: ReapedSet;
   /** Whether the disk has refused the last write. */
@@ -60,49 +56,62 @@ export class Replica extends KeyIndex {
   lastWritten = 0;
   /** The last write that notes a lost value. */
   lastLoss = 0;
-  /** By key, writes that the disk has refused lately ([STO-12]), the oldest first: other nodes may have it. */
-  readonly refused = new Map<string, { readonly seen: Seen; readonly at: number }>();
-  /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
-  oldest = Number.NEGATIVE_INFINITY;
-  /** How many writers an entry has at present ([VER-5], [VER-27]). */
-  writersMax: number;
+  readonly #refusals = new Refusals();
+  readonly #out: Outbox;
   readonly #second: () => number;
-  /** The sightings merged since the node started, or stood still for long. The absence before that has not aged them ([DEL-2]). */
-  #heard = new WeakSet<Sighting>();
   #open = false;
+  /** Until all entries are loaded: the keys that the disk is known to lack, or that were written. */
+  readonly #settled = new Set<string>();
   /** Counts the openings of the storage. */
   epoch = 0;
 
   /** `second`: how long the room has run, in seconds. */
   constructor(out: Outbox, limits: Limits, second: () => number = () => 0) {
-    super(out, limits);
-    this.#second = second;
-    this.writersMax = limits.writersMax;
+    this.#out = out;
+    this.#second = () => Math.floor(second());
+    this.index = new KeyIndex(limits);
+    this.partitions = new StoredPartitions(this.index);
+    this.writes = new KeyWrites(out, this.index, this.partitions, limits.cacheBytes);
     this.reaped = new ReapedSet(out, limits.reapedMax);
+    this.retention = new Retention(this.reaped, limits.writersMax);
   }
 
   /** Storage was opened: writes on their way to the old one are void. The entries of the new one follow, see entry-loader.ts. */
   open(epoch: number, partitions: number): void {
     this.#open = false;
     this.epoch = epoch;
-    this.empty(partitions);
-    this.losses.clear();
-    this.refused.clear();
+    this.index.clear(partitions);
+    for (const part of [this.writes, this.partitions, this.losses, this.#refusals, this.#settled]) part.clear();
   }
 
   /** Adds an entry of the storage that was opened, and returns it as it is kept. Only the entrance calls this. */
-  override load(key: string, { preloaded, ...entry }: OpenedEntry): Entry {
-    super.load(key, Object.assign(entry, compacted(entry)));
+  load(key: string, { preloaded, ...entry }: OpenedEntry): Entry {
+    this.index.set(key, Object.assign(entry, compacted(entry)));
     for (const { dot, size } of entry.live) {
       const value = preloaded?.get(dotName(dot));
-      if (value?.length === size) this.cache(key, dot, value);
+      if (value?.length === size) this.writes.cache(key, dot, value);
     }
     return entry;
   }
 
-  /** All entries are loaded. */
-  complete(): void {
+  /** The disk has no entry of the key. */
+  loadAbsent(key: string): void {
+    this.#settled.add(key);
+  }
+
+  /** Whether memory has the last word on the key. An entry that comes from the disk after that is outdated. */
+  isLoaded(key: string): boolean {
+    return this.#open || this.entryOf(key) !== undefined || this.#settled.has(key);
+  }
+
+  /** All entries are loaded. The replica is open once they are in their trees. */
+  *complete(): SlicedWork {
+    for (const key of this.index.names()) {
+      this.writes.plant(key);
+      yield;
+    }
     this.#open = true;
+    this.#settled.clear();
   }
 
   get isOpen(): boolean {
@@ -111,12 +120,25 @@ export class Replica extends KeyIndex {
 
   /** The partitions of keys that the forest does not have: hints, and keys on their way to the disk. */
   partitionsOutsideTrees(): ReadonlySet<Partition> {
-    const underWay = [...this.underWay()].filter((key) => !this.heldOnly.has(key));
-    return new Set([...this.hints.partitions(), ...underWay.map((key) => this.place(key).partition)]);
+    const underWay = [...this.writes.underWay()].filter((key) => !this.index.heldOnly.has(key));
+    return new Set([...this.index.hints.partitions(), ...underWay.map((key) => this.place(key).partition)]);
   }
 
+  /** The number changes at most once in the life of a ring: when two rings, founded apart with different numbers, become one. */
   repartition(partitions: number): void {
-    if (this.divide(partitions)) this.losses.repartition((key) => this.place(key).partition);
+    if (partitions === this.index.partitions) return;
+    this.index.repartition(partitions);
+    this.partitions.repartition(partitions);
+    for (const key of new Set([...this.index.names(), ...this.writes.underWay()])) this.writes.plant(key);
+    this.losses.repartition((key) => this.place(key).partition);
+  }
+
+  place(key: string): Place {
+    return this.index.place(key);
+  }
+
+  entryOf(key: string): Entry | undefined {
+    return this.index.entryOf(key);
   }
 
   state(key: string): KeyState {
@@ -125,80 +147,40 @@ export class Replica extends KeyIndex {
 
   /** The entry, if this node has it as an owner or owes it to one ([HOLD-4]). */
   ringEntry(key: string): Entry | undefined {
-    return this.heldOnly.has(key) ? undefined : this.entryOf(key);
-  }
-
-  #roleAfter(key: string, keptFor: Terms['keptFor']): Role {
-    const owed = this.ringEntry(key);
-    if (keptFor !== 'hold') return { hintFor: hintForAfter(owed, keptFor) };
-    return owed ? { hintFor: owed.hintFor } : onlyHeld;
+    return this.index.heldOnly.has(key) ? undefined : this.entryOf(key);
   }
 
   /** Merges a state into the entry. Returns the write that an ack must wait for, if any. Only the entrance calls this. */
   merge(key: string, { seen, live }: KeyState<Version>, terms: Terms): number | undefined {
     const { strict, confirm = false, hasEarlyDates = false } = terms;
-    const role = this.#roleAfter(key, terms.keptFor);
+    const role = roleAfter(this.entryOf(key), terms.keptFor);
     const before = this.entryOf(key);
-    const arriving = { seen: this.#redated(key, { seen, live }, hasEarlyDates), live };
-    const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.writersMax);
+    const arriving = {
+      seen: this.retention.redated(key, this.state(key), { seen, live }, hasEarlyDates, this.#second()),
+      live,
+    };
+    const united = mergeDated<VersionMetadata>(this.state(key), arriving, this.retention.writersMax);
     const whole = this.withoutReaped(key, united, live);
-    const merged = this.#bounded(before, whole);
+    const merged = this.retention.bounded(before, whole);
     // A state that comes late may be forgotten at once. The sender then waits until the reaped set has it on disk.
     const reaping = this.#reap(key, whole, strict);
-    if (merged.seen.length === 0) return before ? this.apply(key, undefined, [], strict) : reaping;
+    if (merged.seen.length === 0) return before ? this.#apply(key, undefined, [], strict) : reaping;
     if (before && merged === before && hasRole(before, role)) {
       // The disk may take the reaped set and refuse the entry's earlier write. So the sender waits for a write with both.
-      if (reaping !== undefined) return this.apply(key, before, [], strict);
-      return this.committing(key, strict) ?? (confirm ? this.apply(key, before, [], strict) : undefined);
+      if (reaping !== undefined) return this.#apply(key, before, [], strict);
+      return this.#committing(key, strict) ?? (confirm ? this.#apply(key, before, [], strict) : undefined);
     }
     const serial = terms.serial ?? before?.serial;
     const own = before === undefined ? compacted(merged) : withOwnVersions(before, merged);
-    const known = new Set(before?.seen);
-    for (const sighting of own.seen) if (!known.has(sighting)) this.#heard.add(sighting);
-    return this.apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);
-  }
-
-  /**
-   * The sightings of an arriving state. News with an early date may be a moment old, and are dated now ([DEL-11]). A date is early
-   * if its sender is behind, or if it has had its time: a node that is in step would have forgotten it.
-   */
-  #redated(key: string, { seen, live }: KeyState, hasEarlyDates: boolean): Seen {
-    const { oldest } = this;
-    if (!hasEarlyDates && remembered(seen, live, oldest, seen.length) === seen) return seen;
-    const own = this.state(key);
-    const replaced = own.live.filter(({ dot }) => covers(seen, dot) && !versionAt(live, dot));
-    return seen.map((sighting) => {
-      const [writer, at, spans] = sighting;
-      if (!hasEarlyDates && at >= oldest) return sighting;
-      const isNews = this.isUnknown(key, sighting) || replaced.some(({ dot }) => dot[0] === writer);
-      return isNews ? [writer, Math.max(at, Math.floor(this.#second())), spans] : sighting;
-    });
-  }
-
-  /** Whether neither the key's entry nor the reaped set has all these writes. */
-  isUnknown(key: string, sighting: Sighting): boolean {
-    if (includes(this.state(key).seen, [sighting])) return false;
-    return this.reaped.isEmpty || this.reaped.lacking(key, [sighting], this.oldest).length > 0;
-  }
-
-  /** The node has stood still for long. If the room has run on meanwhile, all sightings have aged. */
-  stalled(): void {
-    this.#heard = new WeakSet();
+    this.retention.merged(before?.seen ?? [], own.seen);
+    return this.#apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);
   }
 
   /** Removes the `suspects` that were replaced or deleted so long ago that only the reaped set knows it ([REAP-2]). */
   withoutReaped<T extends VersionMetadata>(key: string, state: KeyState<T>, suspects = state.live): KeyState<T> {
-    const rest = this.reaped.applyTo(key, state, suspects, Math.floor(this.#second()));
-    if (rest !== state) this.out.mark('reaped-version');
+    const rest = this.reaped.applyTo(key, state, suspects, this.#second());
+    if (rest !== state) this.#out.mark('reaped-version');
     return rest;
-  }
-
-  /** The sightings of a state that have had their time ([DEL-2]), or that too many writers have followed ([VER-5]). */
-  expired({ seen, live }: KeyState): Seen {
-    const left = remembered(seen, live, this.oldest, this.writersMax);
-    if (left === seen) return [];
-    const staying = new Set(left);
-    return seen.filter((sighting) => !staying.has(sighting));
   }
 
   /**
@@ -206,65 +188,47 @@ export class Replica extends KeyIndex {
    * Returns the write after which the disk has them; undefined if it has.
    */
   #reap(key: string, state: KeyState, strict: boolean): number | undefined {
-    const expired = this.expired(state);
+    const expired = this.retention.expired(state);
     if (expired.length === 0) return undefined;
-    this.reaped.add(this.reaped.lacking(key, expired, Math.floor(this.oldest)));
+    this.reaped.add(this.reaped.lacking(key, expired, Math.floor(this.retention.oldest)));
     return this.reaped.save(strict) ?? (strict ? this.flush() : undefined);
   }
 
   /** The disk may refuse the write that reaps some of a key, and take the key's next one. So both carry the reaped set ([REAP-1]). */
-  protected override apply(
-    key: string,
-    after: Entry | undefined,
-    incoming: readonly Version[],
-    strict: boolean,
-  ): number {
-    const earlier = this.uncommitted(key);
+  #apply(key: string, after: Entry | undefined, incoming: readonly Version[], strict: boolean): number {
+    const earlier = this.writes.uncommitted(key);
     if (earlier !== undefined && this.reaped.isCarriedBy(earlier)) this.reaped.save(strict);
-    return super.apply(key, after, incoming, strict);
-  }
-
-  /**
-   * Drops dots that have had their time, so that a peer that has not forgotten
-   * them yet does not bring them back. Returns `before` itself if nothing changes.
-   */
-  #bounded(before: Entry | undefined, merged: KeyState): KeyState {
-    const seen = remembered(merged.seen, merged.live, this.oldest, this.writersMax);
-    if (seen === merged.seen) return merged;
-    const isSame =
-      before?.live === merged.live &&
-      seen.length === before.seen.length &&
-      seen.every((s, at) => s === before.seen[at]);
-    return isSame ? before : { seen, live: merged.live };
+    if (!this.#open) this.#settled.add(key);
+    return this.writes.apply(key, after, incoming, strict);
   }
 
   /** The write after which the disk has the key's entry, durably if `strict` ([STO-10]). Undefined if it has. */
-  committing(key: string, strict: boolean): number | undefined {
-    const held = this.held(key);
-    if (held === undefined || !strict || this.isDurable(held.partition)) return this.uncommitted(key);
-    return this.apply(key, held.entry, [], true);
+  #committing(key: string, strict: boolean): number | undefined {
+    if (!strict || this.partitions.isDurable(this.place(key).partition)) return this.writes.uncommitted(key);
+    return this.#apply(key, this.entryOf(key), [], true);
   }
 
   /** Makes all earlier writes survive a power cut ([STO-10]). Returns the write. */
   flush(): number {
-    return this.strictly(this.out.write({ kind: 'epoch', epoch: this.epoch }, true));
+    return this.partitions.strictly(this.#out.write({ kind: 'epoch', epoch: this.epoch }, true));
   }
 
   /** Other nodes have taken the key over. If this node holds its prefix, the key stays on its disk ([HOLD-5]). */
   drop(key: string, isHeld = false): void {
     const before = this.entryOf(key);
-    if (before) this.apply(key, isHeld ? { ...before, ...onlyHeld } : undefined, [], false);
+    if (before) this.#apply(key, isHeld ? { ...before, ...onlyHeld } : undefined, [], false);
   }
 
   /** A hint or a held key becomes a plain copy, or a hint loses some of its owners. */
   setHintFor(key: string, hintFor: readonly NodeId[]): void {
     const before = this.entryOf(key);
-    if (before) this.apply(key, withSerial({ seen: before.seen, live: before.live, hintFor }, before.serial), [], true);
+    if (before)
+      this.#apply(key, withSerial({ seen: before.seen, live: before.live, hintFor }, before.serial), [], true);
   }
 
   setSerial(key: string, serial: number): void {
     const before = this.entryOf(key);
-    if (before && before.serial !== serial) this.apply(key, { ...before, serial }, [], true);
+    if (before && before.serial !== serial) this.#apply(key, { ...before, serial }, [], true);
   }
 
   /** Removes the versions of the key that are in the reaped set ([REAP-2]). Returns whether there were any. */
@@ -272,44 +236,31 @@ export class Replica extends KeyIndex {
     const before = this.entryOf(key);
     const after = before && this.withoutReaped(key, before);
     if (!before || !after || after === before) return false;
-    this.apply(key, this.#withinWriterLimit(key, { ...before, ...after }), [], false);
+    this.#apply(key, this.#withinWriterLimit(key, { ...before, ...after }), [], false);
     return true;
   }
 
   /** Forgets the dots of the key that have had their time ([DEL-2]), and the key with the last of them. */
   forget(key: string): void {
     const before = this.entryOf(key);
-    const seen = before && remembered(before.seen, before.live, this.oldest, this.writersMax);
+    const seen = before && this.retention.kept(before);
     if (before === undefined || (seen?.length && seen === before.seen)) return;
     this.#reap(key, before, false);
-    this.apply(key, seen?.length ? { ...before, seen } : undefined, [], false);
-    this.out.mark('forgotten');
+    this.#apply(key, seen?.length ? { ...before, seen } : undefined, [], false);
+    this.#out.mark('forgotten');
   }
 
-  /**
-   * Corrects the seconds at which writes were seen. Undated ones become `now`. After a long jump, so do those after `from` and those
-   * in `#heard`. All others move by `by`.
-   */
-  date(key: string, now: number, { from, by } = { from: Number.POSITIVE_INFINITY, by: 0 }): number | undefined {
+  /** Corrects the dates of the key's entry. Returns the write, if any. */
+  date(key: string, now: number, jump = noJump): number | undefined {
     const before = this.entryOf(key);
-    const dated = (sighting: Sighting): Sighting => {
-      const [actor, at, spans] = sighting;
-      const isHeard = this.#heard.has(sighting);
-      const isLater = at === UNDATED || at > from || (isHeard && Number.isFinite(from));
-      const date = Math.max(at, isLater ? now : Math.min(at + by, now));
-      if (date === at) return sighting;
-      const moved: Sighting = [actor, date, spans];
-      if (isHeard) this.#heard.add(moved);
-      return moved;
-    };
-    const seen = before?.seen.map(dated);
-    if (!before || !seen?.some(([, at], place) => at !== before.seen[place]?.[1])) return undefined;
-    return this.apply(key, this.#withinWriterLimit(key, { ...before, seen }), [], false);
+    const seen = this.retention.dated(before?.seen ?? [], now, jump);
+    if (!before || seen === before.seen) return undefined;
+    return this.#apply(key, this.#withinWriterLimit(key, { ...before, seen }), [], false);
   }
 
   /** Later dates of some writers may leave others outnumbered ([VER-5]). */
   #withinWriterLimit(key: string, entry: Entry): Entry {
-    const seen = remembered(entry.seen, entry.live, Number.NEGATIVE_INFINITY, this.writersMax);
+    const seen = remembered(entry.seen, entry.live, Number.NEGATIVE_INFINITY, this.retention.writersMax);
     if (seen !== entry.seen) this.#reap(key, entry, false);
     return { ...entry, seen };
   }
@@ -317,7 +268,7 @@ export class Replica extends KeyIndex {
   /** The versions of the key whose values are in memory. */
   atHand(key: string): Version[] {
     return this.state(key).live.flatMap((version) => {
-      const value = this.value(key, version);
+      const value = this.writes.value(key, version);
       return value ? [{ ...version, value }] : [];
     });
   }
@@ -325,40 +276,41 @@ export class Replica extends KeyIndex {
   /** Storage has lost these values: they count as not seen, so that the other replicas bring them back. */
   lost(key: string, dots: readonly Dot[]): void {
     const before = this.entryOf(key);
-    if (before === undefined || this.uncommitted(key) !== undefined) return;
-    const siblings = this.atHand(key);
+    if (before === undefined || this.writes.uncommitted(key) !== undefined) return;
     const live = before.live.filter(({ dot }) => !dots.some((lost) => sameDot(lost, dot)));
     const seen = without(before.seen, dots);
-    this.rewrite(key, seen.length > 0 ? { ...before, seen, live } : undefined, siblings);
-    this.lastLoss = this.uncommitted(key) ?? 0;
+    this.#rewrite(key, seen.length > 0 ? { ...before, seen, live } : undefined);
+    this.lastLoss = this.writes.uncommitted(key) ?? 0;
     this.losses.add(key, this.place(key).partition);
-    this.out.mark('value-lost');
+    this.#out.mark('value-lost');
     // The version may have been all that kept its writer from expiring. The other owners would not take that writer back.
     this.forget(key);
   }
 
   /** Storage has lost some of this key, and memory has all of it: writes it again, whole. */
   restore(key: string): void {
-    this.rewrite(key, this.entryOf(key), this.atHand(key));
+    this.#rewrite(key, this.entryOf(key));
+  }
+
+  /** Writes the entry with the values at hand. The disk is taken to have the other values. */
+  #rewrite(key: string, after: Entry | undefined): void {
+    const siblings = this.atHand(key);
+    if (this.writes.distrust(key, siblings)) this.#apply(key, after, siblings, true);
   }
 
   /** A write is on disk, or the disk has refused it. */
   ended(write: number, complete: boolean, now: number): void {
     this.isRefusing = !complete;
     this.reaped.ended(write, complete);
+    this.partitions.ended(write, complete);
     if (complete) this.lastWritten = write;
-    if (complete) this.written(write);
-    else for (const [key, believed] of this.failed(write)) this.#refused(key, believed, now);
+    if (complete) this.writes.written(write);
+    else for (const [key, believed] of this.writes.failed(write)) this.#refused(key, believed, now);
   }
 
   /** Other nodes may have what this disk has refused ([STO-12]). */
   #refused(key: string, believed: Entry, now: number): void {
-    this.refused.delete(key);
-    this.refused.set(key, { seen: believed.seen, at: now });
-    for (const [oldest, { at }] of this.refused) {
-      if (now - at < refusalMs) break;
-      this.refused.delete(oldest);
-    }
+    this.#refusals.add(key, believed.seen, now);
     if (!this.entryOf(key)) this.losses.add(key, this.place(key).partition, now + refusalMs);
   }
 
@@ -367,12 +319,74 @@ export class Replica extends KeyIndex {
    * this ends when the disk takes writes again and the others were heard (`settled`), or after `refusalMs`.
    */
   lacksRefused(key: string, settled: boolean, now: number): boolean {
-    const refused = this.refused.get(key);
-    if (refused === undefined) return false;
-    const isOver = now - refused.at >= refusalMs || (settled && !this.isRefusing);
-    if (!isOver && !includes(this.state(key).seen, refused.seen)) return true;
-    this.refused.delete(key);
-    return false;
+    return this.#refusals.isLacking(key, this.state(key).seen, settled && !this.isRefusing, now);
+  }
+
+  // Shortcuts to the parts
+
+  get forest(): StoredPartitions['forest'] {
+    return this.partitions.forest;
+  }
+
+  get hints(): KeyIndex['hints'] {
+    return this.index.hints;
+  }
+
+  get heldOnly(): ReadonlySet<string> {
+    return this.index.heldOnly;
+  }
+
+  get oversized(): KeyIndex['oversized'] {
+    return this.index.oversized;
+  }
+
+  get size(): number {
+    return this.index.size;
+  }
+
+  get isEmpty(): boolean {
+    return this.index.isEmpty;
+  }
+
+  keys() {
+    return this.index.keys();
+  }
+
+  names() {
+    return this.index.names();
+  }
+
+  revision(partition: Partition) {
+    return this.partitions.revision(partition);
+  }
+
+  isDurable(partition: Partition) {
+    return this.partitions.isDurable(partition);
+  }
+
+  uncommitted(key: string) {
+    return this.writes.uncommitted(key);
+  }
+
+  storedEntry(key: string) {
+    return this.writes.storedEntry(key);
+  }
+
+  changesOf(write: number) {
+    return this.writes.changesOf(write);
+  }
+
+  underWay() {
+    return this.writes.underWay();
+  }
+
+  stalled() {
+    return this.retention.stalled();
+  }
+
+  held(key: string): IndexedKey | undefined {
+    const entry = this.entryOf(key);
+    return entry && { entry, ...this.place(key) };
   }
 }
 
@@ -406,16 +420,4 @@ export function partsOf<T extends VersionMetadata>(versions: readonly T[], most:
     bytes += more;
   }
   return parts;
-}
-
-/**
- * A plain copy stays plain, and makes a hint plain. Hints add up. A hint for more nodes than
- * a key can have owners becomes a plain copy. Returns the same array if nothing changes.
- */
-export function hintForAfter(before: Entry | undefined, hintFor: readonly NodeId[]): readonly NodeId[] {
-  const known = before?.hintFor ?? hintFor;
-  if (known.length === 0) return known;
-  if (hintFor.length === 0) return [];
-  const all = hintFor.every((owner) => known.includes(owner)) ? known : [...new Set([...known, ...hintFor])];
-  return all.length > limits.copiesMax ? [] : all;
 }

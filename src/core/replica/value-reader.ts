@@ -32,7 +32,7 @@ export class ValueReader {
     const values = new Map<string, Uint8Array>();
     const missing: VersionMetadata[] = [];
     for (const version of versions) {
-      const value = this.#replica.value(key, version);
+      const value = this.#replica.writes.value(key, version);
       if (value === undefined) missing.push(version);
       else values.set(dotName(version.dot), value);
     }
@@ -67,7 +67,7 @@ export class ValueReader {
       const isHeld = live.includes(version);
       if (value?.length === version.size) {
         values.set(dotName(version.dot), value);
-        if (isHeld) this.#replica.cache(key, version.dot, value);
+        if (isHeld) this.#replica.writes.cache(key, version.dot, value);
       } else if (isHeld) {
         lost.push(version.dot);
       }

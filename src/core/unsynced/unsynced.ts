@@ -151,7 +151,7 @@ export class Unsynced implements Serials {
     const { env, replica } = this.#parts;
     if (origin.way === 'heir') this.#inherited(key, seen, origin.syncedBy);
     const tab = this.#tabOf(key, origin);
-    if (tab !== undefined && seen.some((sighting) => replica.isUnknown(key, sighting))) {
+    if (tab !== undefined && seen.some((sighting) => replica.retention.isUnknown(key, replica.state(key), sighting))) {
       const unsynced = this.#grow(key, seen, tab === env.self ? undefined : tab);
       unsynced.isStored ||= tab !== env.self;
       this.#number(unsynced);

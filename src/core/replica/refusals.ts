@@ -1,0 +1,33 @@
+/** The states that this disk has refused lately, and that other nodes may have ([STO-12]). */
+import { includes, type Seen } from '../version/seen.ts';
+
+/** In ms. Longer than a holder pauses before it sends a refused state again. */
+export const refusalMs = 60_000;
+
+export class Refusals {
+  /** The oldest first. */
+  readonly #ofKey = new Map<string, { readonly seen: Seen; readonly at: number }>();
+
+  add(key: string, seen: Seen, now: number): void {
+    this.#ofKey.delete(key);
+    this.#ofKey.set(key, { seen, at: now });
+    for (const [oldest, { at }] of this.#ofKey) {
+      if (now - at < refusalMs) break;
+      this.#ofKey.delete(oldest);
+    }
+  }
+
+  /** Whether a key that has seen `own` still lacks a refused state. `isMended`: the disk takes writes, and the other owners were heard. */
+  isLacking(key: string, own: Seen, isMended: boolean, now: number): boolean {
+    const refused = this.#ofKey.get(key);
+    if (refused === undefined) return false;
+    const isOver = now - refused.at >= refusalMs || isMended;
+    if (!isOver && !includes(own, refused.seen)) return true;
+    this.#ofKey.delete(key);
+    return false;
+  }
+
+  clear(): void {
+    this.#ofKey.clear();
+  }
+}

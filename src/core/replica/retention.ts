@@ -1,0 +1,109 @@
+/**
+ * Which replaced and deleted writes an entry remembers, and under which dates ([DEL-2], [VER-5]). repair/forgetting.ts moves the bounds.
+ * The invariant: a write leaves an entry only for the reaped set, in the same transaction ([REAP-1]).
+ */
+import { covers, includes, type Seen, type Sighting, UNDATED } from '../version/seen.ts';
+import { type KeyState, versionAt } from '../version/state.ts';
+import { remembered } from '../version/writer-limit.ts';
+import type { ReapedSet } from './reaped-set.ts';
+
+/** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
+export interface Jump {
+  readonly from: number;
+  readonly by: number;
+}
+
+export const noJump: Jump = { from: Number.POSITIVE_INFINITY, by: 0 };
+
+export class Retention {
+  /** Writes that were made or replaced before this second are forgotten ([DEL-2]). */
+  oldest = Number.NEGATIVE_INFINITY;
+  /** How many writers an entry has at present ([VER-5], [VER-27]). */
+  writersMax: number;
+  readonly #reaped: ReapedSet;
+  /** The sightings merged since the node started, or stood still for long. The absence before that has not aged them ([DEL-2]). */
+  #heard = new WeakSet<Sighting>();
+
+  constructor(reaped: ReapedSet, writersMax: number) {
+    this.#reaped = reaped;
+    this.writersMax = writersMax;
+  }
+
+  /** The sightings of a state that stay; its `seen` itself if all do. */
+  kept({ seen, live }: KeyState): Seen {
+    return remembered(seen, live, this.oldest, this.writersMax);
+  }
+
+  /** The sightings of a state that have had their time ([DEL-2]), or that too many writers have followed ([VER-5]). */
+  expired({ seen, live }: KeyState): Seen {
+    const left = remembered(seen, live, this.oldest, this.writersMax);
+    if (left === seen) return [];
+    const staying = new Set(left);
+    return seen.filter((sighting) => !staying.has(sighting));
+  }
+
+  /**
+   * Drops dots that have had their time, so that a peer that has not forgotten
+   * them yet does not bring them back. Returns `before` itself if nothing changes.
+   */
+  bounded(before: KeyState | undefined, merged: KeyState): KeyState {
+    const seen = remembered(merged.seen, merged.live, this.oldest, this.writersMax);
+    if (seen === merged.seen) return merged;
+    const isSame =
+      before?.live === merged.live &&
+      seen.length === before.seen.length &&
+      seen.every((s, at) => s === before.seen[at]);
+    return isSame ? before : { seen, live: merged.live };
+  }
+
+  /** Whether neither the key's state nor the reaped set has all these writes. */
+  isUnknown(key: string, own: KeyState, sighting: Sighting): boolean {
+    if (includes(own.seen, [sighting])) return false;
+    return this.#reaped.isEmpty || this.#reaped.lacking(key, [sighting], this.oldest).length > 0;
+  }
+
+  /**
+   * The sightings of an arriving state. News with an early date may be a moment old, and are dated now ([DEL-11]). A date is early
+   * if its sender is behind, or if it has had its time: a node that is in step would have forgotten it.
+   */
+  redated(key: string, own: KeyState, { seen, live }: KeyState, hasEarlyDates: boolean, now: number): Seen {
+    const { oldest } = this;
+    if (!hasEarlyDates && remembered(seen, live, oldest, seen.length) === seen) return seen;
+    const replaced = own.live.filter(({ dot }) => covers(seen, dot) && !versionAt(live, dot));
+    return seen.map((sighting) => {
+      const [writer, at, spans] = sighting;
+      if (!hasEarlyDates && at >= oldest) return sighting;
+      const isNews = this.isUnknown(key, own, sighting) || replaced.some(({ dot }) => dot[0] === writer);
+      return isNews ? [writer, Math.max(at, now), spans] : sighting;
+    });
+  }
+
+  /** A merge has changed the sightings of an entry. */
+  merged(before: Seen, after: Seen): void {
+    const known = new Set(before);
+    for (const sighting of after) if (!known.has(sighting)) this.#heard.add(sighting);
+  }
+
+  /** The node has stood still for long. If the room has run on meanwhile, all sightings have aged. */
+  stalled(): void {
+    this.#heard = new WeakSet();
+  }
+
+  /**
+   * Corrects the seconds at which writes were seen. Undated ones become `now`. After a long jump, so do those after `from` and those
+   * in `#heard`. All others move by `by`. Returns `seen` itself if no date changes.
+   */
+  dated(seen: Seen, now: number, { from, by }: Jump): Seen {
+    const dated = seen.map((sighting: Sighting): Sighting => {
+      const [actor, at, spans] = sighting;
+      const isHeard = this.#heard.has(sighting);
+      const isLater = at === UNDATED || at > from || (isHeard && Number.isFinite(from));
+      const date = Math.max(at, isLater ? now : Math.min(at + by, now));
+      if (date === at) return sighting;
+      const moved: Sighting = [actor, date, spans];
+      if (isHeard) this.#heard.add(moved);
+      return moved;
+    });
+    return dated.every((sighting, at) => sighting === seen[at]) ? seen : dated;
+  }
+}

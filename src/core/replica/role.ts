@@ -1,0 +1,33 @@
+/** Why a node has a key: as a plain copy, as a hint for absent owners, or only because it holds the key's prefix. */
+import type { NodeId } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { Entry } from '../storage.ts';
+
+type Role = Pick<Entry, 'hintFor' | 'heldOnly'>;
+
+export const onlyHeld: Role = { hintFor: [], heldOnly: true };
+
+export const hasRole = (entry: Entry, { hintFor, heldOnly }: Role): boolean =>
+  entry.heldOnly ? heldOnly === true : entry.hintFor === hintFor;
+
+/** The absent owners of a hint, or none for a plain copy. With `hold`, the node owes the state to no owner. */
+export type KeptFor = readonly NodeId[] | 'hold';
+
+/** The role of an entry once a state is merged into it. A hint or a plain copy stays owed until it is handed over. */
+export function roleAfter(before: Entry | undefined, keptFor: KeptFor): Role {
+  const owed = before?.heldOnly ? undefined : before;
+  if (keptFor !== 'hold') return { hintFor: hintForAfter(owed, keptFor) };
+  return owed ? { hintFor: owed.hintFor } : onlyHeld;
+}
+
+/**
+ * A plain copy stays plain, and makes a hint plain. Hints add up. A hint for more nodes than
+ * a key can have owners becomes a plain copy. Returns the same array if nothing changes.
+ */
+function hintForAfter(before: Entry | undefined, hintFor: readonly NodeId[]): readonly NodeId[] {
+  const known = before?.hintFor ?? hintFor;
+  if (known.length === 0) return known;
+  if (hintFor.length === 0) return [];
+  const all = hintFor.every((owner) => known.includes(owner)) ? known : [...new Set([...known, ...hintFor])];
+  return all.length > limits.copiesMax ? [] : all;
+}
