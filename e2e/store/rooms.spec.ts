@@ -7,6 +7,7 @@ import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createInvitation, formatInvitation } from '../../src/invitations/invitation.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import type {} from '../support/bare-page/invited.ts';
+import { pause } from '../support/faults/pause.ts';
 import { pageFolder, skip, test } from '../support/fixtures.ts';
 
 async function visit(device: BrowserContext, url: string): Promise<Page> {
@@ -112,13 +113,9 @@ test('[ID-9] a tab that is frozen during an erasure leaves nothing when it wakes
   const first = await visit(device, `${server.url}/invited.html`);
   const frozen = await visit(device, first.url());
   await add(frozen, 'tea');
-  const session = await device.newCDPSession(frozen);
-  await session.send('Debugger.enable');
-  const paused = new Promise((resolve) => session.once('Debugger.paused', resolve));
-  await session.send('Debugger.pause');
-  await paused;
+  const wake = await pause(frozen);
   expect(await erase(first, true)).toBe('erased');
-  await session.send('Debugger.resume');
+  await wake();
   for (const page of [frozen, first]) await expect.poll(() => traces(page)).toEqual([]);
   expect(await alarms(frozen)).toContain('erased');
 });

@@ -60,14 +60,15 @@ test('[SYNC-5] a write in the database of a closed tab is unsynced, before and a
   await again.close();
 });
 
-test('[SYNC-5] a tab that opens counts the writes of a tab that it cannot reach, as if that were frozen', async () => {
+test('[SYNC-5] [ID-11] a new tab has the ring and the writes of a frozen tab at once, and counts them', async () => {
   const options = { room: 'frozen', signaling };
   const frozen = await openStore(options);
-  await frozen.put('k', Uint8Array.of(1));
+  await frozen.put('k', new Uint8Array(100_000));
   const tab = await openStore(options);
-  const states: string[] = [];
-  openSync(tab).subscribe(({ saved, unsynced }) => states.push(`${saved} ${unsynced}`));
-  await expect.poll(() => [...new Set(states)], patient).toEqual(['checking 0', 'device 1']);
+  expect(openSync(tab).snapshot()).toMatchObject({ saved: 'device', unsynced: 1 });
+  expect(tab.view().members.map(({ id }) => id)).toContain(frozen.view().self.id);
+  expect((await tab.get('k')).values).toMatchObject([{ length: 100_000 }]);
+  expect(await nodesOf('frozen')).toBe(2);
   await Promise.all([tab.close(), frozen.close()]);
 });
 

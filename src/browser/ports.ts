@@ -19,7 +19,8 @@ import {
   profileOf,
 } from './identity/identity.ts';
 import { namespaceOf } from './identity/namespace.ts';
-import { abandoned, inherit, nodesOf, silentFor, unsyncedOf } from './identity/orphans.ts';
+import { abandoned, inherit, nodesOf, peekAt, silentFor, unsyncedOf } from './identity/orphans.ts';
+import { answerRollCalls, isRunning } from './identity/roll-call.ts';
 import { remember } from './identity/web-storage.ts';
 import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
@@ -68,7 +69,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   closedHere.delete(node);
   const here = () => ({ prefixes: room.namespace.prefixes, app: options.app, room: options.room });
   const { evicted, closed, onHurry, checkMark } = awaitEviction(database, here);
+  const stopAnswering = answerRollCalls(node);
   const release = (): void => {
+    stopAnswering();
     closedHere.add(node);
     closed();
     claimed.release();
@@ -82,7 +85,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined
-      ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: { ...orphansOf(room), onHurry } }
+      ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: { ...orphansOf(room, transport), onHurry } }
       : {};
   const claim = claimOf(lost);
   const rememberAgain = (): void => {
@@ -129,7 +132,7 @@ function claimOf(lost: Promise<void>): NodeClaim {
 const closedHere = new Set<NodeId>();
 
 /** The nodes of a replaced link count as closed here: no reload is about to open them. */
-function orphansOf(room: Room): Orphans {
+function orphansOf(room: Room, transport: TransportPort): Orphans {
   const tried = new Set<NodeId>();
   return {
     free: async () => {
@@ -142,6 +145,8 @@ function orphansOf(room: Room): Orphans {
     silentFor: (node) => silentFor(room.namespace, node),
     all: () => nodesOf(room.namespace),
     unsynced: (node) => unsyncedOf(room.namespace, node),
+    isRunning: async (node) => mayLink(node, transport) && isRunning(node),
+    peek: (node, use) => peekAt(room.namespace, node, use),
     lock: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
@@ -153,6 +158,11 @@ function orphansOf(room: Room): Orphans {
     },
   };
 }
+
+/** On a device without any network, WebRTC has no address by which two of its tabs could link. */
+const mayLink = (node: NodeId, transport: TransportPort): boolean =>
+  globalThis.navigator?.onLine !== false ||
+  transport.links().some(({ peer, state }) => peer === node && (state === 'open' || state === 'cut'));
 
 /** A page that is left counts as hidden: it may come back, and is shown then. A host without a page, like a worker, is never hidden. */
 function onHidden(call: (hidden: boolean) => void, signal: AbortSignal): void {

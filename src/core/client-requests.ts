@@ -64,7 +64,7 @@ export type ClientRequest =
   | { readonly kind: 'remove'; readonly node: NodeId }
   /** A part of the database of a closed tab, for its heir ([ID-2]). */
   | { readonly kind: 'inherit'; readonly states: readonly InheritedState[]; readonly reaped: Seen }
-  /** The heir has all parts. It merges the history of the closed node, and takes that node out of the ring. */
+  /** After the parts, this node merges the other node's history. An heir also takes `node` out of the ring; a copy names none, by ''. */
   | { readonly kind: 'inherited'; readonly node: NodeId; readonly history: MembershipHistory }
   /** The unsynced keys in the database of another tab, which is closed or frozen ([SYNC-5]). */
   | { readonly kind: 'unsynced'; readonly states: readonly SeenKey[] }

@@ -65,7 +65,7 @@ export function soundFound({ entry, values }: Found): Found {
 }
 
 /** If a block of the disk is damaged, only the pieces that cannot be read are lost, as long as the database can be read. */
-export async function readInPieces(storage: StoragePort, read: Read): Promise<Found> {
+export async function readInPieces(storage: Pick<StoragePort, 'read'>, read: Read): Promise<Found> {
   const part = async (dots: Read['dots'], withEntry: boolean) => storage.read({ ...read, dots, withEntry });
   const lost = (): undefined => undefined;
   const values = await Promise.all(

@@ -1,13 +1,13 @@
 /** The host of a store: its ports, and the identity of its node. */
 
-import type { Ports, StoragePort } from '../api/ports.ts';
+import type { Ports, StoragePort, Stored } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { PagedState, SeenKey } from '../core/message.ts';
 import type { Bucket } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
 
-/** Nodes of closed tabs of this profile, for an heir ([ID-2]). */
+/** The nodes of this profile's other tabs: closed ones for an heir ([ID-2]), and frozen ones ([ID-11]). */
 export interface Orphans {
   free(): Promise<readonly NodeId[]>;
   /** Whether this page has closed the node itself: then no reload is about to open it again. */
@@ -15,13 +15,22 @@ export interface Orphans {
   /** The ms since the node's last contact with its room, by its database; 0 if that does not tell. Never rejects. */
   silentFor(node: NodeId): Promise<number>;
   /** All nodes of the room in this profile, also those of open tabs. */
-  all?(): Promise<readonly NodeId[]>;
+  all(): Promise<readonly NodeId[]>;
   /** The unsynced keys in the node's database ([SYNC-5]). */
-  unsynced?(node: NodeId): Promise<readonly SeenKey[]>;
+  unsynced(node: NodeId): Promise<readonly SeenKey[]>;
+  /** Whether the node's tab answers at once, and may link with this one. Never rejects. */
+  isRunning(node: NodeId): Promise<boolean>;
+  /** Lends the node's database for reading, whether or not a tab has it. */
+  peek(node: NodeId, use: (data: NodeData) => Promise<void>): Promise<void>;
   /** Sets the function to call when all free nodes are to be taken over now ([ID-9]). */
   onHurry?(call: () => void): void;
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;
+}
+
+/** The database of another node, open for reading. */
+export interface NodeData extends Pick<StoragePort, 'read'> {
+  readonly stored: Stored;
 }
 
 /** The database of a closed tab, which no other tab opens until its release. */

@@ -18,14 +18,14 @@ export interface OrphanHandoffHost {
   readonly deadlines: Deadlines;
   /** Aborts with the store: unfinished work is left for another heir. */
   readonly closed: AbortSignal;
-  readonly orphans: Orphans;
+  readonly orphans: Pick<Orphans, 'free' | 'isClosedHere' | 'silentFor' | 'onHurry' | 'lock'>;
   /** How long a node must have been free; 0: no tab is an heir. */
   after(): number;
   /** Resolves when the heir has the node's data, and the node's database is gone. */
   inherit(node: NodeId, orphan: Orphan): Promise<void>;
   changed(): void;
-  /** Gets the free nodes of each scan. */
-  found?(free: readonly NodeId[]): Promise<void>;
+  /** A scan has ended. */
+  scanned?(): void;
 }
 
 export class OrphanHandoff {
@@ -69,7 +69,6 @@ export class OrphanHandoff {
   async #scan(patience: number): Promise<void> {
     const { deadlines, orphans, closed } = this.#host;
     const free = this.#host.after() > 0 ? await orphans.free().catch(() => []) : [];
-    await this.#host.found?.(free);
     const freeSince = new Map<NodeId, number>();
     for (const node of free) freeSince.set(node, this.#freeSince?.get(node) ?? (await this.#closedAt(node)));
     const hadAny = (this.#freeSince?.size ?? 0) > 0;
@@ -82,6 +81,7 @@ export class OrphanHandoff {
       freeSince.delete(node);
       this.#host.changed();
     }
+    this.#host.scanned?.();
   }
 
   /** For a node that was free when this tab opened, the time before this visit counts ([ID-8]). */

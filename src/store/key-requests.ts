@@ -5,6 +5,7 @@
 import type { Codec, Receipt, Versions } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import type { Context } from '../api/request-options.ts';
+import { abortable } from '../async/abortable.ts';
 import type { GetOutcome } from '../core/client-requests.ts';
 import type { Times } from '../core/config.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
@@ -24,6 +25,17 @@ const updateAttempts = 20;
 const readOnly =
   'this room is open only for reading, as when it is less protected than the page demands: continue in a new room';
 
+interface Parts {
+  readonly driver: Driver;
+  readonly cipher: Cipher;
+  readonly unsynced: UnsyncedKeys;
+  readonly isReadOnly: boolean;
+  /** Those of the ring. */
+  times(): Times;
+  /** Set while the node takes keys from the database of a frozen tab ([ID-11]). */
+  copying(): Promise<unknown> | undefined;
+}
+
 export class KeyRequests {
   readonly session: Session;
   readonly #driver: Driver;
@@ -31,9 +43,10 @@ export class KeyRequests {
   readonly #times: () => Times;
   readonly #unsynced: UnsyncedKeys;
   readonly #isReadOnly: boolean;
+  readonly #copying: Parts['copying'];
 
-  /** `times`: those of the ring. */
-  constructor(driver: Driver, cipher: Cipher, times: () => Times, unsynced: UnsyncedKeys, isReadOnly: boolean) {
+  constructor({ driver, cipher, times, unsynced, isReadOnly, copying }: Parts) {
+    this.#copying = copying;
     this.#isReadOnly = isReadOnly;
     this.#unsynced = unsynced;
     this.#driver = driver;
@@ -56,6 +69,8 @@ export class KeyRequests {
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
     const { r = 0, signal, isBulk } = options;
+    const copying = this.#copying();
+    if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
     const request = () => ({ kind: 'get', key, r, session: this.session.seen(key) }) as const;
     const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
@@ -127,7 +142,8 @@ export class KeyRequests {
   }
 
   /** A returning member opens before it has links. Requests that need other nodes wait for those links. */
-  waitForFirstLinks(signal: AbortSignal | undefined): Promise<void> {
+  async waitForFirstLinks(signal: AbortSignal | undefined): Promise<void> {
+    await abortable(Promise.resolve(this.#copying()), signal, this.#driver.closed);
     return this.#driver.introducedWithin(this.#times().requestTimeout, signal);
   }
 }

@@ -1,11 +1,16 @@
 /**
- * Tells a node the unsynced keys of those tabs of its profile that cannot tell it themselves: closed tabs that have no heir yet, and
- * tabs that the browser has frozen ([SYNC-5]). It reads their databases.
+ * Stands in for those tabs of the profile that cannot speak for themselves: frozen tabs, and closed tabs that have no heir yet. It reads
+ * their databases, and gives this tab's node their unsynced keys ([SYNC-5]) and the states that it lacks ([ID-11]).
+ *
+ * The invariant: the other database stays as it is, so its tab may wake at any moment. It then finds its own writes on one more replica.
  */
 import type { NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
+import type { RingNode } from '../core/node.ts';
+import { lacks } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { Orphans } from '../runtime/host.ts';
+import { type Copier, copy } from '../runtime/inherit.ts';
 
 /** In ms. */
 const wait = {
@@ -13,55 +18,163 @@ const wait = {
   links: 1500,
   /** For a linked tab to name its unsynced keys. */
   keys: 300,
-  /** For all of it: a frozen tab may block its database. */
-  most: 10_000,
+  /** For the database of a frozen tab, which that tab may block. The work goes on after that. */
+  database: 10_000,
+  /** Before a copy that has failed is tried again. */
+  again: 30_000,
 };
+
+/** In ms. Looks are closer than this while this tab runs. */
+const gapMs = 5000;
 
 export class OtherTabs {
   readonly #driver: Driver;
   readonly #orphans: Orphans;
-  /** The free nodes whose databases were read. One that is opened and closed again is read again. */
-  #read: ReadonlySet<NodeId> = new Set();
+  readonly #node: RingNode;
+  /** The nodes whose tabs ran at the last look. */
+  readonly #running = new Set<NodeId>();
+  /** The nodes whose databases were read since their tabs last ran. */
+  readonly #read = new Set<NodeId>();
+  /** The copies under way. Each resolves when it has ended, or has had its time. */
+  readonly #copies = new Map<NodeId, Promise<unknown>>();
+  #lookedAt: number;
+  #timers = 0;
 
-  constructor(driver: Driver, orphans: Orphans) {
+  constructor(driver: Driver, orphans: Orphans, node: RingNode) {
     this.#driver = driver;
     this.#orphans = orphans;
+    this.#node = node;
+    this.#lookedAt = driver.deadlines.now();
   }
 
-  /** Resolves when the node knows what the other tabs had at its opening. */
-  async check(self: NodeId, isReached: (node: NodeId) => boolean): Promise<void> {
-    const { deadlines } = this.#driver;
-    const late = new Promise<void>((resolve) => deadlines.set('other tabs', deadlines.now() + wait.most, resolve));
-    await Promise.race([this.#check(self, isReached), late]).finally(() => deadlines.clear('other tabs'));
+  /** What a get waits for, so that it misses no value that this device has. Undefined if no copy is under way. */
+  get copying(): Promise<unknown> | undefined {
+    return this.#copies.size > 0 ? Promise.all(this.#copies.values()) : undefined;
   }
 
-  async #check(self: NodeId, isReached: (node: NodeId) => boolean): Promise<void> {
-    const others = ((await this.#orphans.all?.()) ?? []).filter((node) => node !== self);
-    if (others.length === 0) return;
-    const free = await this.#orphans.free();
-    await this.found(free);
-    const open = others.filter((node) => !free.includes(node));
-    if (open.length === 0) return;
+  /**
+   * For a new node, before it joins. If all other open tabs are frozen, resolves with true once the node has their ring and short values.
+   * Never rejects.
+   */
+  async beginWithFrozen(): Promise<boolean> {
+    const { open } = await this.#others();
+    const answers = await Promise.all(open.map((node) => this.#orphans.isRunning(node)));
+    if (open.length === 0 || answers.includes(true)) return false;
+    await Promise.all(open.map((node) => this.#copy(node)));
+    return this.#node.env.ring.members.size > 0;
+  }
+
+  /** Resolves when the node knows which keys were unsynced in the other tabs at its opening. */
+  check(): Promise<unknown> {
+    return this.#inTime(this.#check());
+  }
+
+  async #check(): Promise<void> {
+    const { open, closed } = await this.#others();
+    // Tabs that the browser restores together are about to open the closed nodes. So their states wait for the first look.
+    await Promise.all([
+      ...closed.map((node) => this.#tellUnsynced(node)),
+      ...open.map((node) => this.#lookAtOpen(node)),
+    ]);
+    const running = [...this.#running];
+    if (running.length === 0) return;
+    const { env } = this.#node;
     // To read the database of a tab at work would delay its writes.
-    await this.#driver.until(() => open.every(isReached), wait.links);
-    for (const node of open) if (!isReached(node)) await this.#tell(node);
+    await this.#driver.until(() => running.every((node) => env.isUsable(node)), wait.links);
+    for (const node of running) if (!env.isUsable(node)) await this.#tellUnsynced(node);
     await this.#driver.until(() => false, wait.keys);
   }
 
-  /** These nodes are free now. Never rejects. */
-  async found(free: readonly NodeId[]): Promise<void> {
-    const news = free.filter((node) => !this.#read.has(node));
-    this.#read = new Set(free);
-    for (const node of news) await this.#tell(node);
+  /** The user is back, perhaps from another tab that has run meanwhile. */
+  shown(): void {
+    this.#read.clear();
   }
 
-  async #tell(node: NodeId): Promise<void> {
+  /** Runs every few seconds. Never rejects. */
+  async look(): Promise<void> {
+    const now = this.#driver.deadlines.now();
+    if (now - this.#lookedAt > gapMs) {
+      // This tab was frozen itself.
+      this.#running.clear();
+      this.#read.clear();
+    }
+    this.#lookedAt = now;
+    const { open, closed } = await this.#others();
+    await Promise.all([
+      ...open.map((node) => this.#lookAtOpen(node)),
+      ...closed.map((node) => this.#lookAtClosed(node)),
+    ]);
+  }
+
+  async #others(): Promise<{ open: NodeId[]; closed: readonly NodeId[] }> {
+    const all = await this.#orphans.all().catch(() => []);
+    const others = all.filter((node) => node !== this.#node.env.self);
+    const closed = others.length > 0 ? await this.#orphans.free().catch(() => others) : [];
+    return { open: others.filter((node) => !closed.includes(node)), closed };
+  }
+
+  async #lookAtOpen(node: NodeId): Promise<void> {
+    const isLinked = this.#running.has(node) && this.#node.env.isUsable(node);
+    if (isLinked || (await this.#orphans.isRunning(node))) {
+      this.#running.add(node);
+      this.#read.delete(node);
+      return;
+    }
+    this.#running.delete(node);
+    if (!this.#read.has(node)) await this.#copy(node);
+  }
+
+  /** A tab that has run beside this one until it closed has passed its writes on, and may be reloading. Its heir gets the rest. */
+  async #lookAtClosed(node: NodeId): Promise<void> {
+    if (this.#read.has(node)) return;
+    this.#read.add(node);
+    const isCopied = !this.#running.has(node) && this.#node.env.times.heirAfter > 0;
+    await (isCopied ? this.#copy(node) : this.#tellUnsynced(node));
+  }
+
+  /** Resolves when only long values are left to copy. Never rejects. */
+  async #copy(node: NodeId): Promise<void> {
+    if (this.#copies.has(node)) return;
+    this.#read.add(node);
+    await new Promise<void>((resolve) => {
+      const ended = this.#copyAll(node, resolve).finally(() => this.#copies.delete(node));
+      this.#copies.set(
+        node,
+        this.#inTime(ended).then(() => resolve()),
+      );
+    });
+  }
+
+  async #copyAll(node: NodeId, hasShortValues: () => void): Promise<void> {
+    const { deadlines } = this.#driver;
+    const copier: Copier = {
+      ask: (request) => this.#driver.request(request),
+      lacks: (key, state) => lacks(this.#node.state(key), state),
+      hasShortValues,
+    };
     try {
-      const states = (await this.#orphans.unsynced?.(node)) ?? [];
+      await this.#tellUnsynced(node);
+      await this.#orphans.peek(node, (data) => copy(data, copier));
+    } catch {
+      // This tab's disk is full, which an alarm says, or the other database is gone or cannot be read now.
+      deadlines.set(`copy of ${node}`, deadlines.now() + wait.again, () => this.#read.delete(node));
+    }
+  }
+
+  async #tellUnsynced(node: NodeId): Promise<void> {
+    try {
+      const states = await this.#orphans.unsynced(node);
       for (let at = 0; at < states.length; at += limits.listKeys)
         await this.#driver.request({ kind: 'unsynced', states: states.slice(at, at + limits.listKeys) });
     } catch {
       // This store has closed, or the database cannot be read. An heir would get nothing from it either.
     }
+  }
+
+  #inTime(work: Promise<unknown>): Promise<unknown> {
+    const { deadlines } = this.#driver;
+    const name = `other tabs ${this.#timers++}`;
+    const late = new Promise<void>((resolve) => deadlines.set(name, deadlines.now() + wait.database, resolve));
+    return Promise.race([work, late]).finally(() => deadlines.clear(name));
   }
 }

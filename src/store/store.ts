@@ -111,6 +111,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #sync: StoreSync;
   #keeperCare: KeeperCare | undefined;
   #orphanHandoff: OrphanHandoff | undefined;
+  #otherTabs: OtherTabs | undefined;
   #node: RingNode | undefined;
   #storeId = '';
 
@@ -136,7 +137,14 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.closed = closed;
     this[attachments] = createAttachments(() => this.#storeId, closed);
     const keys = this[attachments].unsynced();
-    this.#requests = new KeyRequests(this.#driver, this.#cipher, () => this.#requireNode().env.times, keys, isReadOnly);
+    this.#requests = new KeyRequests({
+      driver: this.#driver,
+      cipher: this.#cipher,
+      unsynced: keys,
+      isReadOnly,
+      times: () => this.#requireNode().env.times,
+      copying: () => this.#otherTabs?.copying,
+    });
     this.#sync = new StoreSync({
       keys,
       closed,
@@ -178,7 +186,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
    */
   async enter(settings: StoreSettings, zone: string, waitsFor: (what: WaitsFor) => void): Promise<boolean> {
     const stored = await this.#start(settings, zone);
-    if (stored !== 'history') {
+    if (stored !== 'history' && !(await this.#otherTabs?.beginWithFrozen())) {
       waitsFor('introducer');
       const others = await this.#driver.introduced();
       if (others.length === 0 && (await this.#host.isHistoryFree?.())) return false;
@@ -209,7 +217,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.#shutdown.leavesNothing = stored === 'nothing';
     this.closed.throwIfAborted();
     this.#node = node;
-    this.#host.onHidden?.((hidden) => this.#driver.hidden(hidden), this.closed);
+    const { orphans } = this.#host;
+    this.#otherTabs = orphans && new OtherTabs(this.#driver, orphans, node);
+    this.#host.onHidden?.((hidden) => {
+      this.#driver.hidden(hidden);
+      if (!hidden) this.#otherTabs?.shown();
+    }, this.closed);
     return stored;
   }
 
@@ -235,8 +248,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   /** Makes this store the heir of closed tabs of its profile, if its host knows of any ([ID-2]). */
   becomeHeir(): void {
     const { orphans } = this.#host;
-    const otherTabs = orphans && new OtherTabs(this.#driver, orphans);
-    this.#checkSync(otherTabs);
+    this.#checkSync();
     this.#orphanHandoff =
       orphans &&
       new OrphanHandoff({
@@ -246,15 +258,15 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
         after: () => this.#requireNode().env.times.heirAfter,
         inherit: (node, orphan) => inherit(node, orphan, (request) => this.#driver.request(request)),
         changed: () => this.#changeEvents.membership(),
-        found: async (free) => otherTabs?.found(free),
+        scanned: () => void this.#otherTabs?.look(),
       });
   }
 
-  #checkSync(otherTabs: OtherTabs | undefined): void {
+  #checkSync(): void {
     const node = this.#requireNode();
     // The node answers this request when it has read all its entries.
     const read = node.isReading && this.#driver.request({ kind: 'unsynced', states: [] });
-    const told = otherTabs?.check(node.env.self, (tab) => node.env.isUsable(tab));
+    const told = this.#otherTabs?.check();
     if (read || told) void Promise.allSettled([read, told]).then(() => this.#sync.checked());
     else this.#sync.checked();
   }

@@ -4,7 +4,9 @@
  */
 import type { NodeId } from '../../core/ids.ts';
 import type { SeenKey } from '../../core/message.ts';
+import type { NodeData } from '../../runtime/host.ts';
 import { lastContactOf } from '../indexeddb/contents.ts';
+import { peek } from '../indexeddb/peek.ts';
 import { unsyncedIn } from '../indexeddb/unsynced.ts';
 import {
   browserApis,
@@ -34,9 +36,21 @@ export const nodesOf = async (namespace: Namespace): Promise<readonly NodeId[]> 
 
 /** The node need not be free. */
 export async function unsyncedOf(namespace: Namespace, node: NodeId): Promise<readonly SeenKey[]> {
-  const database = (await roomDatabases(namespace, browserApis)).find((name) => nodeOf(name) === node);
+  const database = await databaseOf(namespace, node);
   return database === undefined ? [] : (await unsyncedIn(database)).states;
 }
+
+export async function peekAt(
+  namespace: Namespace,
+  node: NodeId,
+  use: (data: NodeData) => Promise<void>,
+): Promise<void> {
+  const database = await databaseOf(namespace, node);
+  if (database !== undefined) await peek(database, use);
+}
+
+const databaseOf = async (namespace: Namespace, node: NodeId): Promise<string | undefined> =>
+  (await roomDatabases(namespace, browserApis)).find((name) => nodeOf(name) === node);
 
 const freeDatabaseOf = async (namespace: Namespace, node: NodeId, apis: IdentityApis): Promise<string | undefined> =>
   (await freeDatabases(namespace, apis)).find((database) => nodeOf(database) === node);

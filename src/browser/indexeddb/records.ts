@@ -66,8 +66,18 @@ export async function commit(transaction: IDBTransaction, batches: readonly Writ
 }
 
 /** Reads all entries and the small values of held prefixes, and takes the next epoch. */
-export async function readAll(database: Database): Promise<Stored> {
-  const identity = takeEpoch(database);
+export const readAll = (database: Database): Promise<Stored> => readWith(database, takeEpoch(database));
+
+/** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
+export function peekAll(database: Database): Promise<Stored> {
+  const notes = Promise.all([database.get('meta', 'history'), database.get('meta', 'alive')]);
+  return readWith(
+    database,
+    notes.then(([history, alive]) => ({ storeId: '', epoch: 0, ...notesOf(history, alive) })),
+  );
+}
+
+async function readWith(database: Database, identity: Promise<Omit<Stored, 'entries'>>): Promise<Stored> {
   // A failure is thrown below, unless a read fails sooner.
   const holds = identity.then(
     ({ alive }) => soundAlive(alive)?.holds ?? [],
@@ -108,8 +118,14 @@ async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
   const storeId = isNew ? randomId() : storedId;
   const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
   await Promise.all([store.put(storeId, 'storeId'), store.put(epoch, 'epoch'), transaction.done]);
+  return { storeId, epoch, ...notesOf(history, alive) };
+}
+
+type Note = Schema['meta']['value'] | undefined;
+
+function notesOf(history: Note, alive: Note): Pick<Stored, 'history' | 'alive'> {
   const known = typeof alive === 'object' && 'uptime' in alive ? { alive } : {};
-  return { storeId, epoch, history: Array.isArray(history) ? history : [], ...known };
+  return { history: Array.isArray(history) ? history : [], ...known };
 }
 
 type Entries = [key: string, entry: OpenedEntry][];

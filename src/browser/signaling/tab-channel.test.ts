@@ -50,3 +50,14 @@ test('[SIG-7] an invalid message is counted, and a closed channel is silent', as
   await vi.advanceTimersByTimeAsync(1000);
   expect([first.joined, first.answered, second.joined].flatMap(({ mock }) => mock.calls)).toEqual([]);
 });
+
+test('[SIG-7] a tab that was frozen names itself again, and one that runs does not', async () => {
+  const [first] = [tab(a), tab(b)];
+  await vi.advanceTimersByTimeAsync(0);
+  first.joined.mockClear();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(first.joined).not.toHaveBeenCalled();
+  vi.setSystemTime(Date.now() + 60_000);
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(first.joined).toHaveBeenCalledWith(b);
+});

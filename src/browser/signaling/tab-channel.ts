@@ -15,12 +15,16 @@ export interface TabChannelEvents {
 
 /** In ms. A tab that is busy for longer is met when it answers. */
 const answerMs = 200;
+/** In ms. A tab whose timer is later than this was frozen, perhaps without an event, and has missed the tabs that came meanwhile. */
+const stallMs = 1500;
 
 export class TabChannel {
   /** Undefined if the browser has none: the tabs then meet through the introducer alone. */
   readonly #channel: BroadcastChannel | undefined;
   readonly #self: PeerName;
   readonly #timer: ReturnType<typeof setTimeout>;
+  readonly #stallTimer: ReturnType<typeof setInterval>;
+  #ranAt = Date.now();
   /** Whether each tab there has had time to answer. */
   isAnswered = false;
 
@@ -41,7 +45,13 @@ export class TabChannel {
       this.isAnswered = true;
       events.answered();
     }, answerMs);
+    this.#stallTimer = setInterval(() => this.#greetAfterStall(), stallMs);
     this.#post({});
+  }
+
+  #greetAfterStall(): void {
+    if (Date.now() - this.#ranAt > 2 * stallMs) this.#post({});
+    this.#ranAt = Date.now();
   }
 
   send(to: PeerName['id'], payload: Signal): void {
@@ -51,6 +61,7 @@ export class TabChannel {
   /** An open channel would keep the page out of the back/forward cache. */
   stop(): void {
     clearTimeout(this.#timer);
+    clearInterval(this.#stallTimer);
     this.#channel?.close();
   }
 

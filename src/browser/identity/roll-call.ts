@@ -1,0 +1,33 @@
+/**
+ * Asks whether the tab of a node runs ([ID-11]). A frozen tab keeps its lock, and may get no event before it stops. A missing link says
+ * nothing either: the network may be at fault.
+ */
+import { withTimeout } from '../../async/timeout.ts';
+import type { NodeId } from '../../core/ids.ts';
+
+/** In ms. A tab that is only busy for so long counts as frozen, which costs a needless copy. */
+const answerMs = 300;
+
+const channelOf = (node: NodeId): BroadcastChannel | undefined =>
+  typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel(`tabring/roll-call/${node}`);
+
+/** Returns the function that ends the answers. */
+export function answerRollCalls(node: NodeId): () => void {
+  const channel = channelOf(node);
+  channel?.addEventListener('message', ({ data }) => {
+    if (data === 'call') channel.postMessage('here');
+  });
+  return () => channel?.close();
+}
+
+/** The tab of an earlier build never answers. */
+export async function isRunning(node: NodeId): Promise<boolean> {
+  const channel = channelOf(node);
+  const answer = new Promise<boolean>((resolve) => {
+    channel?.addEventListener('message', ({ data }) => {
+      if (data === 'here') resolve(true);
+    });
+  });
+  channel?.postMessage('call');
+  return withTimeout(answerMs, answer, () => false).finally(() => channel?.close());
+}
