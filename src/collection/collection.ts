@@ -97,6 +97,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#driver = new CollectionDriver(store.bytes, prefix, newEditorOf(store), {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
+      isInvalid: (id) => this.#lens.isInvalid(id),
       siblingLeftOut: (error, id) => this.#report(error, id),
     });
     const { model } = this.#driver;

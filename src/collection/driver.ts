@@ -21,6 +21,8 @@ export interface DriverEvents {
   /** These items, or the status, may have changed. */
   changed(ids: ReadonlySet<string>): void;
   watchFailed(error: unknown): void;
+  /** Whether the schema refuses the item that the model shows. Never throws or rejects. */
+  isInvalid(id: string): boolean | Promise<boolean>;
   /** A sibling of this item does not decrypt, and the item shows without it ([SEAL-5]). */
   siblingLeftOut(error: Error, id: string): void;
 }
@@ -36,6 +38,8 @@ export class CollectionDriver {
   #status: CollectionSnapshot<unknown>['status'] = 'loading';
   readonly #pacer = new Pacer(() => this.#send(this.isUrgent));
   #isScheduled = false;
+  /** The items that an asynchronous schema checks after a failed put. Meanwhile only a flush sends edits. */
+  #rechecks = 0;
   /** While it is set, edits are sent without delay, since the page or the collection is closing. */
   isUrgent = false;
 
@@ -152,6 +156,7 @@ export class CollectionDriver {
   }
 
   #send(isFlush: boolean): void {
+    if (this.#rechecks > 0 && !isFlush) return;
     const now = Date.now();
     const { puts, refused, wakeAt } = this.model.ready(now, isFlush);
     this.#pacer.wakeIn(wakeAt - now);
@@ -177,8 +182,16 @@ export class CollectionDriver {
     this.#sendSoon();
   }
 
-  #failed(put: ItemPut, error: unknown): void {
-    const tickets = this.model.failed(put, error);
+  /** The queued edits were checked on top of the failed ones. If the item is invalid without those, they fail too ([COLL-4]). */
+  async #failed(put: ItemPut, error: unknown): Promise<void> {
+    const tickets = [...this.model.failed(put, error)];
+    let isInvalid = tickets.length > 0 && this.#events.isInvalid(put.id);
+    if (isInvalid instanceof Promise) {
+      this.#rechecks += 1;
+      isInvalid = await isInvalid;
+      this.#rechecks -= 1;
+    }
+    if (isInvalid) tickets.push(...this.model.dropQueued([put.id]));
     this.publish();
     for (const ticket of tickets) ticket.fail(error);
     this.#sendSoon();

@@ -15,7 +15,17 @@
 import * as v from '../schema/valibot.ts';
 import { totalOf } from './counter.ts';
 import { countersIn, countersSchema, stampSchema, storedCounters, sumSchema, timeSchema } from './counter-format.ts';
-import { emptyItem, fieldsOf, hasSeen, type Item, mergeItems, noteSeen, timeAfter, type Write } from './item.ts';
+import {
+  emptyItem,
+  fieldsOf,
+  hasSeen,
+  type Item,
+  mergeItems,
+  noteSeen,
+  noteShown,
+  timeAfter,
+  type Write,
+} from './item.ts';
 import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from './json.ts';
 import { collectionLimits } from './limits.ts';
 import { tombstone } from './markers.ts';
@@ -198,6 +208,7 @@ function describedPartOf({ fields, metadata }: Sibling): Described {
     const [, checksum, known = []] = storedByName.get(name) ?? [];
     const writes = checksum === checksumText(value) ? writesIn(known, value) : [];
     item.fields.set(name, writes);
+    if (typeof value === 'number' && item.counters.has(name)) noteShown(item, name, value);
     for (const { stamp } of writes) noteSeen(item, stamp);
     if (writes.length === 0) foreign.push([name, value]);
   }

@@ -8,11 +8,11 @@ import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { type Edit, editedFields, writtenBy } from './edit.ts';
 import { InvalidItemError } from './errors.ts';
 import { fitEdit } from './fit-edit.ts';
-import { isSet } from './item.ts';
-import { readItem } from './item-format.ts';
+import { type Item, isSet } from './item.ts';
+import { readFields, readItem } from './item-format.ts';
 import { differingFields, type Fields, fieldOf, frozen, isSameJson, picked } from './json.ts';
 import type { CollectionModel } from './model.ts';
-import { type Checked, type Checking, type Eventually, ItemSchema, validOutputOf } from './schema.ts';
+import { andThen, type Checked, type Checking, type Eventually, ItemSchema, validOutputOf } from './schema.ts';
 import { type Migrate, Upgrade, withoutRecords } from './upgrade.ts';
 
 export interface Plan<T> {
@@ -27,6 +27,8 @@ export class ItemLens<T> {
   readonly #model: Model;
   readonly #schema: ItemSchema<T>;
   readonly #migrate: Migrate | undefined;
+  /** The result of the last check of stored fields whose upgrade depends on their metadata. */
+  readonly #merged = new WeakMap<Fields, Fields>();
 
   constructor(model: Model, schema: StandardSchemaV1<unknown, T> | undefined, migrate: Migrate | undefined) {
     this.#model = model;
@@ -36,8 +38,21 @@ export class ItemLens<T> {
 
   /** Never throws or rejects. */
   check(id: string, stored: Fields): Eventually<Checked<T>> {
-    const { fields, error } = this.#read(id, stored);
+    const { fields, upgrade, error } = this.#read(id, stored);
+    if (upgrade?.isEditedByBoth) this.#merged.set(stored, fields);
     return error ? { error } : this.#schema.check(id, fields);
+  }
+
+  /** Whether the same fields read differently since their check, because one has become a counter or a set, or no longer is one. */
+  isStale(id: string, stored: Fields): boolean {
+    const checked = this.#merged.get(stored);
+    return checked !== undefined && !isSameJson(checked, this.#read(id, stored).fields);
+  }
+
+  /** Of the item that the model shows. */
+  isInvalid(id: string): Eventually<boolean> {
+    const stored = this.#model.items.get(id);
+    return stored !== undefined && andThen(this.check(id, stored), ({ error }) => error !== undefined);
   }
 
   /** The conflicts of the model under the names of this version, and those between versions. */
@@ -76,41 +91,69 @@ export class ItemLens<T> {
     let edit: Edit = { ...fitted.edit, saw };
     if (stored && read?.upgrade && this.#needsUpgrade(id, stored, edit, read.fields, fitted.fields))
       edit = { ...edit, implied: { ...read.upgrade.implied(shown), ...edit.implied } };
+    if (this.#migrate && 'fields' in edit) {
+      const edited = editedFields(id, stored, edit) ?? {};
+      checkKept(id, picked(fitted.fields, writtenBy(edit)), this.#inputOf(id, edited, edit));
+    }
+    if (stored && edit.isBlind) edit = this.#withUnseenElements(id, edit);
     const fields = editedFields(id, stored, edit) ?? {};
-    const input = this.#inputOf(id, fields);
-    if (this.#migrate && 'fields' in edit) checkKept(id, picked(fitted.fields, writtenBy(edit)), input);
+    const input = this.#inputOf(id, fields, edit);
     const item = isSameJson(input, fitted.fields) ? fitted.item : yield* validOutputOf(input);
-    // A counter adds fractions in another order, and the rounding may cross a bound of the schema.
-    if (edit.kind === 'increment' && !Number.isInteger(edit.by))
-      yield* validOutputOf(this.#inputOf(id, this.#model.rehearse(id, edit, Date.now()) ?? fields));
-    return { edit, valid: { fields, item: item as T } };
+    yield* this.#checkAgain(id, edit, stored);
+    return read?.upgrade?.isEditedByBoth ? { edit } : { edit, valid: { fields, item: item as T } };
   }
 
   /** A deleted item comes back as it was, also if this page cannot read it. */
   *#planUndo(id: string, edit: Edit): Checking<Plan<T>> {
-    if (edit.kind !== 'set') yield* validOutputOf(this.#inputOf(id, this.#model.preview(id, edit) ?? {}));
+    if (edit.kind === 'set') return { edit };
+    const stored = this.#model.items.get(id);
+    yield* validOutputOf(this.#inputOf(id, this.#model.preview(id, edit) ?? {}, edit));
+    yield* this.#checkAgain(id, edit, stored);
     return { edit };
+  }
+
+  /** The item may have changed while an asynchronous schema was at work. `checked`: its fields before that. */
+  *#checkAgain(id: string, edit: Edit, checked: Fields | undefined): Checking<void> {
+    if (this.#model.items.get(id) === checked || edit.kind === 'seed') return;
+    yield* validOutputOf(this.#inputOf(id, this.#model.preview(id, edit) ?? {}, edit));
+  }
+
+  /** The put of a blind edit keeps the elements that a set has already, so the schema and the list must get them too. */
+  #withUnseenElements(id: string, edit: Edit): Edit {
+    if (!('fields' in edit)) return edit;
+    const arrays = Object.keys(edit.fields).filter((name) => Array.isArray(fieldOf(edit.fields, name)));
+    if (arrays.length === 0) return edit;
+    const merged = readFields(this.#model.rehearse(id, edit)) ?? {};
+    return { ...edit, fields: { ...edit.fields, ...picked(merged, arrays) } };
   }
 
   /** An edit of fields that both versions share leaves the item in its old form. */
   #needsUpgrade(id: string, stored: Fields, edit: Edit, before: Fields, after: Fields): boolean {
     const upgraded = [...differingFields(stored, before), ...Object.keys(this.conflicts(id))];
     if (writtenBy(edit).some((name) => upgraded.includes(name) || !Object.hasOwn(stored, name))) return true;
-    return !isSameJson(this.#read(id, editedFields(id, stored, edit) ?? {}).fields, after);
+    return !isSameJson(this.#read(id, editedFields(id, stored, edit) ?? {}, edit).fields, after);
   }
 
-  #inputOf(id: string, stored: Fields): Fields {
-    const { fields, error } = this.#read(id, stored);
+  #inputOf(id: string, stored: Fields, planned: Edit): Fields {
+    const { fields, error } = this.#read(id, stored, planned);
     if (error) throw error;
     return fields;
   }
 
-  /** If `migrate` fails, the fields are the stored ones, so that an edit can repair them. */
-  #read(id: string, stored: Fields): { fields: Fields; upgrade?: Upgrade; error?: InvalidItemError } {
+  /**
+   * `planned`: edits that `stored` has, and the model has not taken. If `migrate` fails, the fields are the stored ones, so that an edit can
+   * repair them.
+   */
+  #read(
+    id: string,
+    stored: Fields,
+    ...planned: readonly Edit[]
+  ): { fields: Fields; upgrade?: Upgrade; error?: InvalidItemError } {
     const fields = withoutRecords(stored);
     if (this.#migrate === undefined) return { fields };
     try {
-      const upgrade = new Upgrade(stored, this.#migrate, (name) => this.#merges(id, name));
+      const itemOf = () => readItem(this.#model.rehearse(id, ...planned));
+      const upgrade = new Upgrade(stored, this.#migrate, (name) => merges(itemOf(), name));
       return { fields: upgrade.fields, upgrade };
     } catch (error) {
       return {
@@ -119,12 +162,10 @@ export class ItemLens<T> {
       };
     }
   }
-
-  #merges(id: string, name: string): boolean {
-    const item = readItem(this.#model.siblingsOf(id));
-    return item !== undefined && (item.counters.has(name) || isSet(item.fields.get(name) ?? []));
-  }
 }
+
+const merges = (item: Item | undefined, name: string): boolean =>
+  item !== undefined && (item.counters.has(name) || isSet(item.fields.get(name) ?? []));
 
 function checkKept(id: string, written: Fields, read: Fields): void {
   const message = 'migrate changes this value; it must leave an item of this version as it is';

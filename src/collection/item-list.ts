@@ -1,8 +1,9 @@
 /** The items as the application sees them: checked by the schema, and sorted. The invariant: an item is checked once for each change. */
 import { leftOutErrors } from './console-report.ts';
 import { InvalidItemError } from './errors.ts';
+import type { ItemLens } from './item-lens.ts';
 import type { Fields } from './json.ts';
-import type { Checked, ItemSchema } from './schema.ts';
+import type { Checked } from './schema.ts';
 import { type LazyMap, SortedItems } from './sorted-items.ts';
 
 export interface ItemListEvents {
@@ -12,7 +13,7 @@ export interface ItemListEvents {
 }
 
 export class ItemList<T> {
-  readonly #schema: Pick<ItemSchema<T>, 'check'>;
+  readonly #lens: Pick<ItemLens<T>, 'check' | 'isStale'>;
   readonly #events: ItemListEvents;
   /** The latest content of each key. Its check may be under way: the item shows as it was until then. */
   readonly #given = new Map<string, Fields | 'unreadable'>();
@@ -21,8 +22,8 @@ export class ItemList<T> {
   readonly #invalid = new Map<string, InvalidItemError>();
   #invalidView: ReadonlyMap<string, InvalidItemError> | undefined;
 
-  constructor(schema: Pick<ItemSchema<T>, 'check'>, events: ItemListEvents) {
-    this.#schema = schema;
+  constructor(lens: Pick<ItemLens<T>, 'check' | 'isStale'>, events: ItemListEvents) {
+    this.#lens = lens;
     this.#events = events;
   }
 
@@ -48,14 +49,15 @@ export class ItemList<T> {
 
   /** `content` is undefined if there is no item. `known`: the result of the check, if the caller has it. */
   update(id: string, content: Fields | 'unreadable' | undefined, known?: Checked<T>): void {
-    if (this.#given.get(id) === content) return;
+    const isStale = typeof content === 'object' && this.#lens.isStale(id, content);
+    if (this.#given.get(id) === content && !isStale) return;
     if (content === undefined) {
       this.#given.delete(id);
       this.#show(id, undefined);
       return;
     }
     this.#given.set(id, content);
-    const checked = content === 'unreadable' ? unreadable(id) : (known ?? this.#schema.check(id, content));
+    const checked = content === 'unreadable' ? unreadable(id) : (known ?? this.#lens.check(id, content));
     if (!(checked instanceof Promise)) {
       this.#show(id, checked);
       return;

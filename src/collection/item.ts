@@ -17,6 +17,11 @@ export interface Write {
   readonly value: unknown;
   /** The total of the field's counter that the editor had seen. The value replaces these increments, and others add to it. */
   readonly counted: number;
+  /**
+   * The number that the tab of the last increment has shown, and the counter's total then. A counter adds in another order than that tab,
+   * so its own sum of fractions may round differently, and cross a bound of the schema ([COLL-19]).
+   */
+  readonly shown?: { readonly number: number; readonly total: number };
 }
 
 export interface Item {
@@ -80,8 +85,10 @@ export function mergeItems(items: readonly Item[]): Item {
     for (const [device, time] of horizons) advanceHorizon(merged.horizons, device, time);
     merged.removedAt = Math.max(merged.removedAt, removedAt);
   }
+  for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
+    merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
   for (const name of new Set(items.flatMap(({ fields }) => [...fields.keys()]))) {
-    const writes = mergeWrites(items, name);
+    const writes = mergeWrites(items, name, merged.counters.get(name));
     if (writes.length > 0) merged.fields.set(name, writes);
     if (!isSet(writes)) continue;
     const sides = items.map((item) => ({
@@ -90,15 +97,18 @@ export function mergeItems(items: readonly Item[]): Item {
     }));
     merged.tags.set(name, mergeTags(sides));
   }
-  for (const name of new Set(items.flatMap(({ counters }) => [...counters.keys()])))
-    merged.counters.set(name, mergeCounters(items.flatMap(({ counters }) => counters.get(name) ?? [])));
   return merged;
 }
 
-function mergeWrites(items: readonly Item[], name: string): Write[] {
+function mergeWrites(items: readonly Item[], name: string, counter: Counter | undefined): Write[] {
   const writesOf = ({ fields }: Item) => fields.get(name) ?? [];
+  // A shown number stands only if its tab had all increments.
+  const currentWritesOf = (item: Item): Write[] =>
+    writesOf(item).map((write) =>
+      write.shown && !isSameJson(item.counters.get(name), counter) ? withoutShown(write) : write,
+    );
   const distinct = new Map<string, Write>();
-  for (const write of items.flatMap(writesOf)) {
+  for (const write of items.flatMap(currentWritesOf)) {
     const known = distinct.get(stampText(write.stamp));
     if (known === undefined || isPreferred(write, known)) distinct.set(stampText(write.stamp), write);
   }
@@ -108,9 +118,13 @@ function mergeWrites(items: readonly Item[], name: string): Write[] {
   return latestFirst([...distinct.values()].filter((write) => !items.some((item) => isReplacedIn(item, write))));
 }
 
+const withoutShown = ({ shown: _, ...write }: Write): Write => write;
+const shownOf = ({ shown }: Write): number => shown?.number ?? Number.NEGATIVE_INFINITY;
+
 /** If two writes have one stamp, as seeds do, all tabs keep the same one. */
 function isPreferred(write: Write, known: Write): boolean {
-  if (isSameJson(write.value, known.value)) return write.counted > known.counted;
+  if (isSameJson(write.value, known.value))
+    return (write.counted - known.counted || shownOf(write) - shownOf(known)) > 0;
   return compareTexts(canonicalOf(write.value), canonicalOf(known.value)) > 0;
 }
 
@@ -119,8 +133,8 @@ export function valuesOf(item: Item, name: string): unknown[] {
   const total = totalOf(item.counters.get(name));
   const writes = item.fields.get(name) ?? [];
   const elements = isSet(writes) ? elementsOf(writes, tagsOf(item, name)) : undefined;
-  return writes.map(({ value, counted }) => {
-    if (typeof value === 'number') return value + (total - counted);
+  return writes.map(({ value, counted, shown }) => {
+    if (typeof value === 'number') return shown?.total === total ? shown.number : value + (total - counted);
     return elements && Array.isArray(value) ? elements : value;
   });
 }
@@ -140,8 +154,21 @@ export function conflictsOf(item: Item): Map<string, unknown[]> {
   return conflicts;
 }
 
+/** The field has a number. */
 export function incrementField(item: Item, name: string, by: number, stamp: Stamp): void {
+  const number = Number(valuesOf(item, name)[0]) + by;
   item.counters.set(name, incremented(item.counters.get(name) ?? noIncrements, by, stamp));
+  noteShown(item, name, number);
+}
+
+/** Makes this number the value of a counter, until further increments come. */
+export function noteShown(item: Item, name: string, number: number): void {
+  const writes = (item.fields.get(name) ?? []).map(withoutShown);
+  const [chosen] = writes;
+  const total = totalOf(item.counters.get(name));
+  if (typeof chosen?.value === 'number' && chosen.value + (total - chosen.counted) !== number)
+    writes[0] = { ...chosen, shown: { number, total } };
+  item.fields.set(name, writes);
 }
 
 /**

@@ -18,8 +18,6 @@ export const collectionLimits = {
   diskMs: 5000,
   /** [COLL-16] The steps that undo can take back. */
   undoSteps: 200,
-  /** [COLL-19] An increment by a fraction is checked with its exact rounding if at most so many edits of its item wait for their put. */
-  rehearsedEdits: 100,
   /** [COLL-22] A time that is further ahead of this tab's clock counts as wrong. */
   clockSkewMs: 60_000,
   /** [COLL-7] How often a put is sent while its outcome is unknown. */

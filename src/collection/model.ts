@@ -181,12 +181,15 @@ export class CollectionModel<Ticket> {
     return { id, edit, saw, before: edit.implied ? patched(before, edit.implied) : before, after };
   }
 
-  /** The fields that the put of the edit would store. Undefined if too many edits wait before it. */
-  rehearse(id: string, edit: Edit, now: number): Fields | undefined {
-    const { writer, queue } = this.#editingOf(id);
-    if (queue.length > limits.rehearsedEdits) return undefined;
-    const { text = '' } = writer.copy().write(this.siblingsOf(id), [...queue.map((each) => each.edit), edit], now);
-    return readFields([text]);
+  /** The siblings that the key would have after a put of the queued edits, and of `further` ones. Costs as much as that put. */
+  rehearse(id: string, ...further: readonly Edit[]): readonly string[] {
+    const edits = [...(this.#editing.get(id)?.queue ?? []).map(({ edit }) => edit), ...further];
+    const siblings = this.siblingsOf(id);
+    if (edits.length === 0) return siblings;
+    // The time only orders the put among concurrent ones.
+    const { text, errors } = this.#editingOf(id).writer.copy().write(siblings, edits, 0);
+    if (errors.size === edits.length) return siblings;
+    return text === undefined ? [] : [text];
   }
 
   /** As `ItemWriter.sightOf`. */
@@ -229,14 +232,14 @@ export class CollectionModel<Ticket> {
     return [];
   }
 
-  /** Takes back all edits that have not been sent, and returns them. */
-  dropQueued(): Ticket[] {
-    const tickets = [...this.#queued].flatMap((id) => {
+  /** Takes back the edits of these items that have not been sent, and returns them. */
+  dropQueued(ids = [...this.#queued]): Ticket[] {
+    const tickets = ids.flatMap((id) => {
+      this.#queued.delete(id);
       const queue = this.#editingOf(id).queue.splice(0);
       this.#show(id);
       return queue.map(({ ticket }) => ticket);
     });
-    this.#queued.clear();
     this.#pending -= tickets.length;
     return tickets;
   }

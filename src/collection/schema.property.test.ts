@@ -87,10 +87,7 @@ test.each(schemas)(
         try {
           const { edit, valid } = page.plan(given);
           page.edit(edit);
-          expected = {
-            ...valid?.item,
-            ...(given.kind === 'increment' && { [given.field]: expect.closeTo(Number(valid?.item[given.field])) }),
-          };
+          expected = valid?.item;
           accepted += 1;
         } catch (error) {
           expect(error).toBeInstanceOf(InvalidItemError);
@@ -118,9 +115,9 @@ test('[COLL-19] a value that differs each time and cannot be stored is refused',
     expect(() => new Page(1, z.object({ made })).call(set({}))).toThrow('made: the schema gives another value');
 });
 
-test('[COLL-19] an increment is refused if its rounding leaves the bounds, or swallows it', () => {
+test('[COLL-19] an increment is refused if it leaves the bounds, or if rounding swallows it', () => {
   const page = new Page(1, z.object({ sum: z.number().min(0) })).call(set({ sum: 0.1 }), increment('sum', 0.2));
-  expect(() => page.call(increment('sum', -(0.1 + 0.2)))).toThrow(InvalidItemError);
+  expect(() => page.call(increment('sum', -0.3000000000000001))).toThrow(InvalidItemError);
   expect(() => page.call(patch({ sum: 1e20 }), increment('sum'))).toThrow('too small');
 });
 

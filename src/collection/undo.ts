@@ -27,7 +27,9 @@ export function inverseOf<Ticket>(change: Change, model: CollectionModel<Ticket>
   if (fields === undefined) return undefined;
   const hadSeen = model.sightOf(id, saw);
   const isNews = (stamp: Stamp): boolean => !hadSeen(stamp);
-  const inverse = inverseIn({ fields, item: readItem(model.siblingsOf(id)) ?? emptyItem(), isNews }, change);
+  // The undo of a delete may wait for its put, and brings back the writes of other tabs too.
+  const item = readItem(model.siblingsOf(id)) ?? readItem(model.rehearse(id)) ?? emptyItem();
+  const inverse = inverseIn({ fields, item, isNews }, change);
   return inverse && { ...inverse, saw, isUndo: true };
 }
 

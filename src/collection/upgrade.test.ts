@@ -119,3 +119,40 @@ test('[COLL-18] pages below minVersion say so and refuse edits, until the declar
   await within(b.delete('todo/$tabring.minVersion'));
   await until(() => !old.snapshot().outdated);
 });
+
+describe('after both versions have edited renamed fields', () => {
+  const migrate: Migrate = ({ votes, tag, ...rest }) => ({ likes: votes, tags: tag ? [tag] : [], ...rest });
+
+  async function openVersions() {
+    const { a, b } = await ring(2);
+    const old = await within(openCollection<Record<string, unknown>>(a, 'todo/'));
+    await within(old.set('tea', { votes: 1, tag: 'old' }));
+    const options = { migrate: (item: Record<string, unknown>) => Object(migrate(item)) };
+    const reopened = async () => (await todosOf(b, options)).get('tea');
+    return { old, newer: await todosOf(b, options), reopened };
+  }
+
+  test.each([true, false])('[COLL-16] [COLL-17] an undo brings back both edits; delete awaited: %s', async (awaits) => {
+    const { old, newer, reopened } = await openVersions();
+    await within(Promise.all([newer.increment('tea', 'likes', 10), newer.add('tea', 'tags', 'green')]));
+    await within(Promise.all([old.increment('tea', 'votes', 100), old.patch('tea', { tag: 'black' })]));
+    await until(() => newer.get('tea')?.likes === 111);
+    const deleted = newer.delete('tea');
+    if (awaits) await within(deleted);
+    const undone = newer.undo();
+    const both = { likes: 111, tags: ['green', 'black'] };
+    expect(newer.get('tea')).toEqual(both);
+    await within(undone);
+    expect([newer.get('tea'), await reopened()]).toEqual([both, both]);
+  });
+
+  test('[COLL-17] an open list follows if a field becomes a counter and no value changes', async () => {
+    const { old, newer, reopened } = await openVersions();
+    await within(newer.patch('tea', { likes: 11 }));
+    await within(old.increment('tea', 'votes', 100));
+    await until(() => newer.get('tea')?.likes === 101);
+    await within(Promise.all([1, -1].map((by) => old.increment('tea', 'likes', by))));
+    expect(await reopened()).toMatchObject({ likes: 111 });
+    expect(newer.get('tea')).toMatchObject({ likes: 111 });
+  });
+});

@@ -39,6 +39,8 @@ const namesOnlyIn = (one: Fields, other: Fields): string[] =>
 /** One stored item as this version of the application reads it. */
 export class Upgrade {
   readonly fields: Fields;
+  /** Whether both versions have edited one field since its upgrade. Only then does `fields` depend on `merges`. */
+  readonly isEditedByBoth: boolean = false;
   readonly #migrate: Migrate;
   readonly #stored: Fields;
   /** The stored fields without those that are retired, and the result of `migrate` for them. */
@@ -61,6 +63,7 @@ export class Upgrade {
     for (const { name, from, to } of changes) {
       const own = fieldOf(this.fields, name);
       const isEdited = !isSameJson(own, from);
+      this.isEditedByBoth ||= isEdited;
       const merged = isEdited && merges(name) ? withChange(own, from, to) : undefined;
       if (isEdited && merged === undefined) this.#overruled.set(name, own);
       this.fields = patched(this.fields, { [name]: merged ?? to });
