@@ -88,6 +88,26 @@ test('[COLL-17] an old name that is written into a new item is a conflict until 
   expect(page.call(patch({ title: 'gin' })).conflicts).toEqual({});
 });
 
+test.each<[string, Migrate]>([
+  ['spreads', ({ name, tag, ...rest }) => ({ title: name, tags: tag ? [tag] : undefined, ...rest })],
+  ['tests for the new name', (item) => ('title' in item ? item : { title: item.name, tags: [item.tag] })],
+])('[COLL-17] a mended migrate that %s gets the field that an earlier one has forgotten', (_, mended) => {
+  const old = new Page(1).call(set({ name: 'tea', tag: 'green' }));
+  const forgetful = new Page(2, undefined, (item) => ({ title: item.title ?? item.name })).hear(old);
+  const page = new Page(3, undefined, mended).hear(forgetful.call(patch({ title: 'rum' })));
+  expect(page.shown).toEqual({ title: 'rum', tags: ['green'] });
+  expect(page.hear(old.call(patch({ tag: 'black' }))).shown?.tags).toEqual(['black']);
+  expect(page.conflicts).toEqual({});
+  expect(page.call(add('hot')).shown?.tags).toEqual(['black', 'hot']);
+  expect(page.call(unset('tags')).shown).toEqual({ title: 'rum' });
+});
+
+test('[COLL-17] a field that a later migrate derives follows the edited field, not the retired one', () => {
+  const edited = new Page(2, undefined, rename).hear(new Page(1).call(set({ name: 'tea' })));
+  const withSlug: Migrate = (item) => ({ slug: `/${rename(item).title}`, ...rename(item) });
+  expect(new Page(3, undefined, withSlug).hear(edited.call(patch({ title: 'rum' }))).shown?.slug).toBe('/rum');
+});
+
 test('[COLL-17] an edit that migrate would change again is refused', () => {
   const page = new Page(1, undefined, ({ price }) => ({ price: Number(price) * 100 }));
   expect(() => page.call(set({ price: 1 }))).toThrow('migrate changes this value');

@@ -36,6 +36,8 @@ export const withoutRecords = (stored: Fields): Fields =>
 const namesOnlyIn = (one: Fields, other: Fields): string[] =>
   Object.keys(one).filter((name) => !Object.hasOwn(other, name));
 
+const fieldsAfter = ({ shared, added }: UpgradeRecord): string[] => [...shared, ...added];
+
 /** One stored item as this version of the application reads it. */
 export class Upgrade {
   readonly fields: Fields;
@@ -48,6 +50,8 @@ export class Upgrade {
   readonly #output: Fields;
   /** The records, with the present values of the retired fields. */
   readonly #records: UpgradeRecord[] = [];
+  /** The values of the fields that an earlier `migrate` has failed to make. */
+  #missed: Fields = {};
   readonly #overruled = new Map<string, unknown>();
 
   /** `merges`: whether a field is a counter or a set. Throws what `migrate` throws. */
@@ -58,7 +62,7 @@ export class Upgrade {
     const found = fieldOf(stored, recordsName);
     const records = areRecords(found) ? found : [];
     const changes = records.flatMap((record, at) => this.#retire(record, records.slice(at + 1)));
-    this.#output = this.#run(this.#input);
+    this.#output = { ...this.#run(this.#input), ...this.#missed };
     this.fields = this.#output;
     for (const { name, from, to } of changes) {
       const own = fieldOf(this.fields, name);
@@ -127,12 +131,45 @@ export class Upgrade {
       this.#input,
     );
     const inUse = [...record.shared, ...later.flatMap(({ retired }) => Object.keys(retired))];
-    const consumed = namesOnlyIn(omitted(old, inUse), this.#run(old));
+    const upgraded = this.#run(old);
+    const consumed = namesOnlyIn(omitted(old, inUse), upgraded);
     const retired = picked(old, [...Object.keys(record.retired), ...consumed]);
-    this.#input = omitted(this.#input, consumed);
-    this.#records.push({ ...record, retired });
-    if (isSameJson(retired, record.retired)) return [];
+    const known = [...Object.keys(this.#stored), ...[record, ...later].flatMap(fieldsAfter)];
+    const fresh = Object.keys(omitted(upgraded, known));
     const shared = picked(old, record.shared);
+    const missed = fresh.length > 0 ? picked(this.#missedBy(record, shared), fresh) : {};
+    const changes = this.#changesSince(record, shared, retired);
+    // Once an edit has stored these fields, their absence is a removal.
+    const made = fresh.filter((name) => Object.hasOwn(missed, name) || changes.some((change) => change.name === name));
+    this.#missed = { ...this.#missed, ...missed };
+    this.#input = omitted(this.#input, consumed);
+    this.#records.push({ ...record, retired, added: [...record.added, ...made] });
+    return changes;
+  }
+
+  /** What this `migrate` makes of the retired fields that the record's upgrade has made nothing of, as when it was mended since. */
+  #missedBy(record: UpgradeRecord, shared: Fields): Fields {
+    const old = { ...shared, ...record.retired };
+    const upgraded = this.#run(old);
+    // If an added field was renamed since, nothing says which old field it came from.
+    if (!record.added.every((name) => Object.hasOwn(upgraded, name))) return {};
+    const missed = namesOnlyIn(record.retired, upgraded)
+      .map((name) => this.#madeOf(name, old, upgraded))
+      .filter((made) => !made.some((name) => fieldsAfter(record).includes(name)));
+    return picked(upgraded, missed.flat());
+  }
+
+  /** The upgraded fields that depend on this old one. None if `migrate` cannot do without it. */
+  #madeOf(name: string, old: Fields, upgraded: Fields): string[] {
+    try {
+      return differingFields(upgraded, this.#run(omitted(old, [name])));
+    } catch {
+      return [];
+    }
+  }
+
+  #changesSince(record: UpgradeRecord, shared: Fields, retired: Fields) {
+    if (isSameJson(retired, record.retired)) return [];
     const [before, now] = [this.#run({ ...shared, ...record.retired }), this.#run({ ...shared, ...retired })];
     return differingFields(before, now)
       .filter((name) => !Object.hasOwn(retired, name))
