@@ -7,6 +7,7 @@ import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocketServer } from 'ws';
+import { largestGroup } from '../src/signaling/largest-group.ts';
 import { type LinkRequest, linkRequestIn } from '../src/signaling/link-request.ts';
 import { AddressLimiter } from './address-limiter.ts';
 import type { Refusal } from './connection.ts';
@@ -22,22 +23,37 @@ const wakeMs = 2000;
 
 const requestOf = ({ headers }: IncomingMessage) => linkRequestIn(headers['sec-websocket-protocol']);
 
+/** A socket that has one of the server's places. */
+export interface Occupant {
+  readonly address: string;
+  /** Undefined until its client has joined, or has proved the secret. */
+  room: string | undefined;
+  end(): void;
+}
+
+interface Server {
+  refused(reason: Refusal): void;
+  /** Whether links and sockets of signaling have all places. */
+  isFull(): boolean;
+  /** The sockets of signaling. */
+  occupants(): Occupant[];
+}
+
 export class KeeperLinks {
   readonly #keeper: KeeperPort;
   readonly #rooms: Rooms<ClientSocket>;
   readonly #limits: Limits;
-  readonly #refused: (reason: Refusal) => void;
+  readonly #server: Server;
   readonly #addresses: AddressLimiter;
   readonly #sockets: WebSocketServer;
-  /** With the room of each connection whose tab has proved the secret. */
-  readonly #connections = new Map<LinkConnection, string | undefined>();
+  readonly #connections = new Map<LinkConnection, Occupant>();
   #isClosed = false;
 
-  constructor(keeper: KeeperPort, rooms: Rooms<ClientSocket>, limits: Limits, refused: (reason: Refusal) => void) {
+  constructor(keeper: KeeperPort, rooms: Rooms<ClientSocket>, limits: Limits, server: Server) {
     this.#keeper = keeper;
     this.#rooms = rooms;
     this.#limits = limits;
-    this.#refused = refused;
+    this.#server = server;
     this.#addresses = new AddressLimiter(limits);
     this.#sockets = new WebSocketServer({
       noServer: true,
@@ -57,11 +73,10 @@ export class KeeperLinks {
   /** Resolves with whether the socket is a link. If not, it is untouched. */
   async upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, address: string): Promise<boolean> {
     const asked = requestOf(request);
-    // Each tab needs a socket for signaling as well.
-    if (asked === undefined || this.size >= this.#limits.connections / 2) return false;
+    if (asked === undefined) return false;
     if (this.#addresses.admit(address, performance.now()) !== undefined) return false;
-    const node = await this.#nodeFor(asked);
-    if (node === undefined || socket.destroyed || this.#isClosed) {
+    const node = await this.#nodeFor(asked, address);
+    if (node === undefined || socket.destroyed || this.#isClosed || !this.#makePlace(asked.room)) {
       this.#addresses.release(address);
       return false;
     }
@@ -69,26 +84,46 @@ export class KeeperLinks {
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) => {
       const connection: LinkConnection = new LinkConnection(webSocket, this.#limits, {
         claim: (id, token) => this.#claim(connection, asked.room, id, token),
-        refused: this.#refused,
+        refused: this.#server.refused,
       });
-      this.#connections.set(connection, undefined);
+      const end = (): void => {
+        this.#connections.delete(connection);
+        webSocket.terminate();
+      };
+      this.#connections.set(connection, { address, room: undefined, end });
       webSocket.once('close', () => this.#connections.delete(connection));
       node.link(asked.room, connection);
     });
     return true;
   }
 
-  async #nodeFor({ room, node }: LinkRequest): Promise<LocalConnection | undefined> {
-    const waking = this.#keeper.wake(room);
+  /** If no place is free, a kept room gets one from the address that has the most, and there from the largest room ([KEEP-21]). */
+  #makePlace(kept: string): boolean {
+    // Each tab needs a socket for signaling as well.
+    const hasHalf = this.size >= this.#limits.connections / 2;
+    if (!hasHalf && !this.#server.isFull()) return true;
+    if (!this.#keeper.has(kept)) return false;
+    const occupants = hasHalf ? this.#connections.values() : this.#server.occupants();
+    const ofAddress = largestGroup(occupants, ({ address }) => address);
+    const [yielding] = largestGroup(ofAddress, ({ room }) => room);
+    if (yielding === undefined || yielding.room === kept) return false;
+    yielding.end();
+    this.#server.refused('busy');
+    return true;
+  }
+
+  async #nodeFor({ room, node }: LinkRequest, address: string): Promise<LocalConnection | undefined> {
+    const waking = this.#keeper.wake(room, address);
     if (waking !== undefined) await Promise.race([waking, sleep(wakeMs, undefined, { ref: false })]);
     return this.#rooms.socketsIn(room, node).find((socket) => socket instanceof LocalConnection);
   }
 
   #claim(connection: LinkConnection, room: string, id: string, token: string | undefined): boolean {
-    const inRoom = [...this.#connections.values()].filter((name) => name === room).length;
-    if (!this.#connections.has(connection) || inRoom >= this.#limits.peersPerRoom) return false;
+    const inRoom = [...this.#connections.values()].filter((other) => other.room === room).length;
+    const occupant = this.#connections.get(connection);
+    if (occupant === undefined || inRoom >= this.#limits.peersPerRoom) return false;
     if (!this.#rooms.mayUseId(room, id, proofOf(token), performance.now())) return false;
-    this.#connections.set(connection, room);
+    occupant.room = room;
     return true;
   }
 

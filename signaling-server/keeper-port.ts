@@ -8,9 +8,11 @@ export interface KeeperPort {
   attach(server: KeeperServer): void;
   /**
    * A client joins the room, or asks for a link. Undefined if it need not wait. Otherwise the promise MUST resolve: with true once the room's
-   * node has joined or has failed, with false if the node may not be opened now.
+   * node has joined or has failed, with false only to refuse a trial of `tabring check`.
    */
-  wake(room: string): Promise<boolean> | undefined;
+  wake(room: string, address: string): Promise<boolean> | undefined;
+  /** Whether the room is kept, open or not. */
+  has(room: string): boolean;
   /** What the keeper tells each client of the room. */
   welcome(room: string): KeeperWelcome;
   /** A client of the room asks for a kept node. */

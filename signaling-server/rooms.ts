@@ -145,7 +145,8 @@ export class Rooms<Socket> {
     }
     const reservedFor = this.#reservations.proofOf(reservationKey(name, peer.id), now);
     if (reservedFor !== undefined && reservedFor !== proof) return { ok: false, why: 'taken', holder: undefined };
-    if (room.clients.size === 0 && this.#rooms.size >= rooms) return { ok: false, why: 'full' };
+    // A node of the keeper joins before the tabs of its room, and the keeper has a limit of its own ([KEEP-21]).
+    if (room.clients.size === 0 && this.#rooms.size >= rooms && !peer.takesSockets) return { ok: false, why: 'full' };
     if (before === undefined && room.clients.size >= peersPerRoom) return { ok: false, why: 'full' };
     if (!room.joins.take(now)) return { ok: false, why: 'full' };
     const client = {

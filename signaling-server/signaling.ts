@@ -7,11 +7,12 @@ import { hostname } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
+import { closeCodes } from '../src/signaling/protocol.ts';
 import { AddressLimiter } from './address-limiter.ts';
 import { Connection, type Refusal } from './connection.ts';
 import { type ClientSocket, Dispatcher, type HostFields } from './dispatcher.ts';
 import type { IceServer } from './ice-servers.ts';
-import { KeeperLinks } from './keeper-links.ts';
+import { KeeperLinks, type Occupant } from './keeper-links.ts';
 import type { KeeperPort, KeeperServer } from './keeper-port.ts';
 import type { Limits } from './limits.ts';
 import { LocalConnection } from './local-connection.ts';
@@ -62,10 +63,16 @@ export class Signaling {
     this.#dispatcher = new Dispatcher(this.#rooms, {
       now: () => performance.now(),
       welcomeFields: (to, node) => this.#welcomeFields(to, node),
-      prepare: (from, room) => (from instanceof Connection ? keeper?.wake(room) : undefined),
-      keep: (from, room, request) => keeper?.keep(room, request, this.#upgradeOf(from)?.address ?? ''),
+      prepare: (from, room) => (from instanceof Connection ? keeper?.wake(room, this.#addressOf(from)) : undefined),
+      keep: (from, room, request) => keeper?.keep(room, request, this.#addressOf(from)),
     });
-    this.#links = keeper && new KeeperLinks(keeper, this.#rooms, limits, (reason) => this.refused(reason));
+    this.#links =
+      keeper &&
+      new KeeperLinks(keeper, this.#rooms, limits, {
+        refused: (reason) => this.refused(reason),
+        isFull: () => this.#isFull,
+        occupants: () => this.#occupants(),
+      });
     keeper?.attach(this.#forKeeper());
     this.#sockets = new WebSocketServer({
       noServer: true,
@@ -79,6 +86,10 @@ export class Signaling {
 
   #upgradeOf(socket: ClientSocket): Upgrade | undefined {
     return socket instanceof Connection ? this.#connections.get(socket) : undefined;
+  }
+
+  #addressOf(socket: ClientSocket): string {
+    return this.#upgradeOf(socket)?.address ?? '';
   }
 
   #welcomeFields(to: ClientSocket, node: string): HostFields {
@@ -108,10 +119,19 @@ export class Signaling {
     const refusal = checkOrigin(request, this.#rule);
     if (refusal !== undefined) return this.#refuse(socket, refusal, '403 Forbidden');
     const address = this.#proxies.clientOf(request);
-    if (this.#links === undefined || this.#isFull) return this.#admit(request, socket, head, address);
+    if (this.#links === undefined || this.#closing) return this.#admit(request, socket, head, address);
     void this.#links.upgrade(request, socket, head, address).then((isLink) => {
       if (!isLink && !socket.destroyed) this.#admit(request, socket, head, address);
     });
+  }
+
+  #occupants(): Occupant[] {
+    const open = [...this.#connections].filter(([connection]) => connection.open);
+    return open.map(([connection, { address }]) => ({
+      address,
+      room: this.#rooms.roomOf(connection),
+      end: () => connection.close(closeCodes.busy, 'try again later'),
+    }));
   }
 
   get #isFull(): boolean {

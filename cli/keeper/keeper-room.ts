@@ -14,6 +14,7 @@ import type { Natives } from '../../src/browser/webrtc/connection.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
+import { isBlankFile } from '../../src/node/sqlite-tables.ts';
 import { keysOf } from '../../src/secret/keys.ts';
 import type { KeepRequest } from '../../src/signaling/client-messages.ts';
 import { lineageMax } from '../../src/signaling/protocol.ts';
@@ -65,6 +66,10 @@ export class KeeperRoom {
   #run: Run | undefined;
   /** Resolves when all earlier runs have closed their files. */
   #ended: Promise<void> = Promise.resolve();
+  /** The runs that have not. */
+  #unended = 0;
+  /** False once the database was found to have data. */
+  #mayBeBlank = true;
   #failure: { readonly message: string; readonly at: number } | undefined;
   /** Why the disk has refused the record; undefined if it has the record. */
   #unsaved: string | undefined;
@@ -129,6 +134,15 @@ export class KeeperRoom {
     return visitors.length > 0 || members.some(({ zone, status }) => zone !== keeperZone && isThere(status));
   }
 
+  /** Whether the node is closed, and nobody has ever written to the room, replaced its secret, or spent a token on it. */
+  isBlank(): boolean {
+    const { keys, former, token } = this.record;
+    if (this.#unended > 0 || keys > 0 || former !== undefined || token !== undefined) return false;
+    // After a crash, the record's count is too low.
+    this.#mayBeBlank &&= isBlankFile(this.#host.folder.databasePath(this.id), sqliteOfNode());
+    return this.#mayBeBlank;
+  }
+
   /** Writes the record if it is old, or if the disk has refused it. */
   saveIfDue(): void {
     if (this.#unsaved !== undefined || this.usedAt - this.record.usedAt >= saveMs) this.#save();
@@ -149,6 +163,7 @@ export class KeeperRoom {
     const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes);
     const run: Run = { stop: new AbortController(), storage, joining: undefined, store: undefined };
     this.#run = run;
+    this.#unended += 1;
     run.joining = new Promise((resolve) => {
       const joined = (): void => {
         run.joining = undefined;
@@ -171,6 +186,7 @@ export class KeeperRoom {
       if (!signal.aborted) this.#failed(messageOf(error));
     }
     await run.storage.close();
+    this.#unended -= 1;
     if (this.#run === run) this.#run = undefined;
     this.bytes = this.#host.folder.bytesOf(this.id);
   }

@@ -16,6 +16,7 @@ import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
 import { KeeperRoom, nameAtServer, type RoomHost } from './keeper-room.ts';
 import { nativesOfKeeper } from './natives.ts';
+import { OpenRooms } from './open-rooms.ts';
 import type { KeeperSettings } from './settings.ts';
 import { Trials } from './trials.ts';
 
@@ -40,8 +41,7 @@ export class Keeper implements KeeperPort {
   readonly #named = new Map<string, readonly KeeperRoom[]>();
   /** By each name that a room had before its secret was replaced ([KEEP-20]). */
   readonly #replaced = new Map<string, KeeperRoom>();
-  /** The rooms that have tabs, or have had some within `idleMs`. */
-  readonly #inUse = new Set<KeeperRoom>();
+  readonly #open: OpenRooms;
   /** The ids of the rooms whose files are being deleted, and of those whose records cannot be read. */
   readonly #deleting = new Map<string, Promise<void>>();
   readonly #damaged = new Set<string>();
@@ -71,6 +71,7 @@ export class Keeper implements KeeperPort {
     this.#folder = folder;
     this.#settings = settings;
     this.#admission = new Admission(settings);
+    this.#open = new OpenRooms(settings, () => this.#countRefusal('open-rooms'));
     this.#trials = new Trials(natives);
     this.#host = {
       folder,
@@ -101,15 +102,14 @@ export class Keeper implements KeeperPort {
     this.#server = server;
   }
 
-  wake(name: string): Promise<boolean> | undefined {
+  has(name: string): boolean {
+    return this.#named.has(name);
+  }
+
+  wake(name: string, address: string): Promise<boolean> | undefined {
     if (isTrialRoom(name)) return this.#trials.begin(name, this.#requireServer());
     const rooms = this.#named.get(name) ?? [];
-    // A tab that was let in without the kept node would take the room for empty.
-    if (!rooms.every((room) => this.#mayOpen(room))) {
-      this.#countRefusal('open-rooms');
-      return Promise.resolve(false);
-    }
-    const joining = rooms.flatMap((room) => this.#wake(room) ?? []);
+    const joining = rooms.flatMap((room) => this.#open.wake(room, address) ?? []);
     return joining.length === 0 ? undefined : Promise.all(joining).then(() => true);
   }
 
@@ -117,7 +117,7 @@ export class Keeper implements KeeperPort {
     if (this.#isReplaced(name)) return { isKept: false, isReplaced: true };
     const rooms = this.#named.get(name) ?? [];
     const lineage = rooms.flatMap(({ record }) => record.former ?? []).map((former) => former.lineage);
-    const isKept = rooms.some(({ isAwake }) => isAwake);
+    const isKept = rooms.some((room) => room.isAwake || this.#open.isWaiting(room));
     return { isKept, ...(lineage.length > 0 && { lineage: lineage.slice(-lineageMax) }) };
   }
 
@@ -152,14 +152,18 @@ export class Keeper implements KeeperPort {
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
     if (this.#isReplaced(name)) return { refusal: 'replaced' };
     const known = this.#named.get(name)?.find(({ record }) => record.secret === request.secret);
-    if (!this.#mayOpen(known)) return { refusal: 'full' };
     if (known === undefined) return this.#keepNew(request, address);
-    void this.#wake(known);
+    void this.#open.wake(known, address);
     return known.problem() === undefined ? { overflows: known.overflows } : { refusal: 'failed' };
   }
 
   #keepNew(request: KeepRequest, address: string): KeepAnswer {
-    const records = [...this.#rooms.values()].map(({ record }) => record);
+    if (this.#open.isFull) return { refusal: 'full' };
+    const rooms = [...this.#rooms.values()];
+    // A tab may have asked for a room, and then only looked.
+    const isSpare = (room: KeeperRoom): boolean => !this.#open.isInUse(room) && room.isBlank();
+    const spare = rooms.length >= this.#settings.rooms ? rooms.find(isSpare) : undefined;
+    const records = rooms.filter((room) => room !== spare).map(({ record }) => record);
     const refusal = this.#admission.refusalOf(request, address, records);
     if (refusal !== undefined) return { refusal };
     const { app, room, secret } = request;
@@ -172,17 +176,9 @@ export class Keeper implements KeeperPort {
       log(id, `cannot be kept: ${messageOf(error)}`);
       return { refusal: 'failed' };
     }
-    void this.#wake(this.#add(id, record));
+    if (spare !== undefined) this.#forget(spare.id);
+    void this.#open.wake(this.#add(id, record), address);
     return {};
-  }
-
-  #mayOpen(room: KeeperRoom | undefined): boolean {
-    return (room !== undefined && this.#inUse.has(room)) || this.#inUse.size < this.#settings.openRooms;
-  }
-
-  #wake(room: KeeperRoom): Promise<void> | undefined {
-    this.#inUse.add(room);
-    return room.wake();
   }
 
   #add(id: string, record: RoomRecord): KeeperRoom {
@@ -207,7 +203,7 @@ export class Keeper implements KeeperPort {
   /** A disk that fails does not end the server: signaling needs none. */
   #tick(): void {
     try {
-      for (const room of this.#inUse) this.#look(room);
+      this.#open.tick();
       for (const room of this.#rooms.values()) {
         room.saveIfDue();
         if (this.#isExpired(room)) this.#folder.askToForget(room.id);
@@ -223,18 +219,9 @@ export class Keeper implements KeeperPort {
     }
   }
 
-  #look(room: KeeperRoom): void {
-    // This also opens a node again that has failed.
-    if (room.hasTabs()) void room.wake();
-    else if (Date.now() - room.usedAt >= this.#settings.idleMs) {
-      this.#inUse.delete(room);
-      void room.sleep();
-    }
-  }
-
   #isExpired(room: KeeperRoom): boolean {
     const { unusedMs } = this.#settings;
-    if (unusedMs === undefined || this.#inUse.has(room)) return false;
+    if (unusedMs === undefined || this.#open.isInUse(room)) return false;
     return Date.now() - room.usedAt >= unusedMs && Date.now() - this.#startedAt >= Math.min(unusedMs, graceMs);
   }
 
@@ -243,11 +230,8 @@ export class Keeper implements KeeperPort {
     const room = this.#rooms.get(id);
     this.#rooms.delete(id);
     this.#damaged.delete(id);
-    if (room !== undefined) {
-      this.#inUse.delete(room);
-      this.#unname(room, room.name);
-    }
-    const deleted = Promise.resolve(room?.sleep()).then(() => {
+    if (room !== undefined) this.#unname(room, room.name);
+    const deleted = Promise.resolve(room && this.#open.close(room)).then(() => {
       this.#folder.delete(id);
       this.#deleting.delete(id);
       log(id, 'is forgotten');

@@ -96,7 +96,7 @@ export interface StoreOptions<T> {
    * Asks the server's keeper to keep the room, at each connection until it does ([SYNC-8]). Only the keeper then makes a write synced. If
    * the keeper needs a token, pass that, or a function that gets one for each request. `openSync` says how it goes.
    *
-   * 'auto' is like true if the server has a keeper. If it has none, other devices make a write synced.
+   * 'auto' is like true if the server has a keeper, but asks only at the room's first write. Without a keeper, other devices make a write synced.
    */
   keep?: boolean | 'auto' | (string & {}) | (() => string | undefined | Promise<string | undefined>) | undefined;
   /** How values become bytes; default: values are bytes. `json<T>()` is a codec for JSON. */

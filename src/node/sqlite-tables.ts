@@ -8,9 +8,12 @@
  * Earlier builds made the same tables WITHOUT ROWID, where a row of 1,000 bytes takes more than a page, and never shrank the file.
  * The invariant: all statements work on both layouts. So a file whose migration fails stays in use, and earlier builds open a migrated one.
  */
+import { existsSync } from 'node:fs';
 import { StorageFailure } from '../api/ports.ts';
-import { databaseVersion } from '../browser/indexeddb/version.ts';
-import type { Sqlite } from './sqlite.ts';
+import type { OpenSqlite, Sqlite } from './sqlite.ts';
+
+/** The version of the records. A build refuses a file with a later one. */
+const fileVersion = 3;
 
 /** Keys are bytes, since text may end at its first NUL. */
 const tables = Object.entries({
@@ -26,7 +29,7 @@ const numberOf = (sqlite: Sqlite, sql: string): number => Number(Object.values(O
 
 /** Makes or migrates the tables. The connection must be in exclusive locking mode. Throws a StorageFailure, or SQLite's error. */
 export function prepareTables(sqlite: Sqlite, path: string): void {
-  if (numberOf(sqlite, 'pragma user_version') > databaseVersion)
+  if (numberOf(sqlite, 'pragma user_version') > fileVersion)
     throw new StorageFailure('failed', `a newer version of Tabring has written ${path}: update this one`);
   const canShrink = numberOf(sqlite, 'pragma auto_vacuum') > 0;
   // This takes effect in a new file, or at the next vacuum.
@@ -37,7 +40,7 @@ export function prepareTables(sqlite: Sqlite, path: string): void {
     pragma secure_delete = on;
     begin immediate;
     ${tables.map(([name, columns]) => `create table if not exists ${name} (${columns});`).join('')}
-    pragma user_version = ${databaseVersion};
+    pragma user_version = ${fileVersion};
     commit;`);
 }
 
@@ -63,6 +66,21 @@ const rebuilding = ([name, columns]: readonly [string, string]): string => `
   insert into rebuilt select * from ${name};
   drop table ${name};
   alter table rebuilt rename to ${name};`;
+
+/** Whether a file that no node has open has neither a key nor the record of a deleted one. False if it cannot be read. */
+export function isBlankFile(path: string, openSqlite: OpenSqlite): boolean {
+  if (!existsSync(path)) return false;
+  let sqlite: Sqlite | undefined;
+  try {
+    sqlite = openSqlite(path);
+    const sql = "select exists (select 1 from entries) or exists (select 1 from meta where name like 'reaped %')";
+    return numberOf(sqlite, sql) === 0;
+  } catch {
+    return false;
+  } finally {
+    sqlite?.close();
+  }
+}
 
 export function rollBack(sqlite: Sqlite): void {
   try {

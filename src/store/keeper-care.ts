@@ -55,7 +55,7 @@ export class KeeperCare {
     this.#wish = wish;
   }
 
-  /** Runs when links change, and once a second. */
+  /** Runs when links change, when a first key becomes unsynced, and once a second. */
   look(): void {
     const host = this.#host;
     const keeper = host.transport.keeper?.();
@@ -70,8 +70,13 @@ export class KeeperCare {
     if (isReached && host.unsynced() === 0) return this.#allIsKept();
     const isDue = isReached
       ? keeper.state === 'kept' && stillMs >= wait.progress
-      : isWished(this.#wish) && (isUnkept || stillMs >= wait.link);
+      : isWished(this.#wish) && (isUnkept ? this.#isWorthKeeping : stillMs >= wait.link);
     if (isDue && host.now() >= this.#askAt) void this.#ask(keeper, isReached);
+  }
+
+  /** With 'auto', a visit without a write costs the server nothing. Other programs may wait for the keeper before they write. */
+  get #isWorthKeeping(): boolean {
+    return this.#wish !== 'auto' || this.#host.unsynced() > 0;
   }
 
   #allIsKept(): void {

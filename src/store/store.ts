@@ -236,7 +236,12 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       lost: (isWanted: boolean) => void this.#driver.request({ kind: 'keeper-lost', isWanted }).catch(() => undefined),
       changed: () => this.#sync.changed(),
     };
-    return new KeeperCare(host, wish);
+    const care = new KeeperCare(host, wish);
+    this[attachments].unsynced().listen((_, isUnsynced) => {
+      if (isUnsynced && host.unsynced() === 1 && host.transport.keeper?.()?.state === 'offered')
+        queueMicrotask(() => this.#lookAround());
+    });
+    return care;
   }
 
   /** Runs when links change, and once a second. */

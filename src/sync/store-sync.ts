@@ -73,7 +73,9 @@ export class StoreSync {
     const { transport, now } = this.#host;
     const signaling = transport.signaling();
     if (signaling !== 'connecting') this.#connectsUntil = 0;
-    if (signaling !== 'open') this.#keeperDueAt = now() + wait.keeper;
+    // With `keep: 'auto'`, the keeper is asked at the first write ([SYNC-8]).
+    const isUnasked = transport.keeper?.()?.state === 'offered' && this.#host.keys.size === 0 && !isReplaced(transport);
+    if (signaling !== 'open' || isUnasked) this.#keeperDueAt = now() + wait.keeper;
     this.#subscribers.announceSoon();
   }
 

@@ -326,6 +326,18 @@ describe('with a keeper', () => {
     },
   );
 
+  test('[SYNC-8] with "auto", a store asks at its first write, and not before', async () => {
+    const server = new Server();
+    const ann = await server.tab({ keep: 'auto' });
+    await pass(30_000);
+    expect(server.tokens).toEqual([]);
+    const written = ann.put('cart', ['tea']);
+    await pass(0);
+    expect(server.tokens).toHaveLength(1);
+    await within(written);
+    await until(() => stateOf(ann).saved === 'server');
+  });
+
   test('[SYNC-8] without `keep`, a store never asks for an unkept room, and a wrong `keep` is a TypeError', async () => {
     const server = new Server();
     const ann = await server.tab({});

@@ -138,26 +138,53 @@ describe('the keeper', { timeout: 180_000 }, () => {
     expect(await nameIn(server, place)).toEqual(['kitchen']);
   });
 
-  test('[KEEP-3] [KEEP-5] refuses tabs at its limit of open rooms, and later makes their collection live', async () => {
-    await using server = await serve({ TABRING_KEEPER_OPEN_ROOMS: '1' });
-    {
-      await using tab = await openTab(server, { room: 'kitchen' });
-      await (await openCollection(tab, 'list/')).set('tea', { done: false });
-      await tab.keep();
-    }
+  test.for<Record<string, string>>([
+    { TABRING_KEEPER_OPEN_ROOMS: '2' },
+    { TABRING_KEEPER_ROOMS: '3', TABRING_KEEPER_ROOMS_PER_HOUR: '3', TABRING_ROOMS: '2' },
+    { TABRING_CONNECTIONS: '4' },
+  ])('[KEEP-3] [KEEP-21] serves a kept room while other rooms use up %j', async (limits) => {
+    await using server = await serve(limits);
+    await keepRoom(server, { room: 'kitchen' });
     await untilAsleep(server);
-    {
-      await using other = await openTab(server, { room: 'garden' });
-      await other.keep();
-      await expect(openTab(server, { room: 'kitchen' })).rejects.toMatchObject({ reason: 'full' });
-      await expect(keepRoom(server, { room: 'attic' })).rejects.toMatchObject({ reason: 'full' });
-      expect(await server.metric('tabring_keep_refused_total{reason="open-rooms"}')).toBeGreaterThan(0);
-    }
+    await using first = await openTab(server, { room: 'garden' });
+    await first.keep();
+    await using second = await openTab(server, { room: 'cellar' });
+    await second.keep();
+    await expect(keepRoom(server, { room: 'attic' })).rejects.toThrow();
+
+    await using tab = await openTab(server, { room: 'kitchen' });
+    expect((await tab.get('name')).values).toEqual(['kitchen']);
+    const list = await openCollection(tab, 'list/');
+    await list.set(list.newId(), { done: false });
+    await expect
+      .poll(() => [list.snapshot().status, openSync(tab).snapshot().saved], patience)
+      .toEqual(['live', 'server']);
+  });
+
+  test('[KEEP-21] links a tab of a kept room while sockets of signaling have all places', async () => {
+    await using server = await serve({ TABRING_CONNECTIONS: '4', TABRING_JOIN_TIMEOUT_MS: '60000' });
+    await keepRoom(server, { room: 'kitchen' });
     await untilAsleep(server);
-    await using fresh = await openTab(server, { room: 'kitchen' });
-    const list = await openCollection(fresh, 'list/');
-    await expect.poll(() => list.snapshot().status, patience).toBe('live');
-    expect(list.get('tea')).toEqual({ done: false });
+    const sockets = [1, 2, 3, 4].map(() => new WebSocket(server.url.replace('http', 'ws'), { origin: server.url }));
+    await Promise.all(sockets.map((socket) => once(socket, 'open')));
+    expect(await nameIn(server, { room: 'kitchen' })).toEqual(['kitchen']);
+    for (const socket of sockets) socket.close();
+  });
+
+  test('[KEEP-21] gives a new room the place of one without a write, and of no other, also after a kill', async () => {
+    const limit = { TABRING_KEEPER_ROOMS: '2' };
+    await using first = await serve({ ...limit, TABRING_KEEPER_IDLE_MS: '60000' });
+    await keepRoom(first, { room: 'kitchen' });
+    {
+      await using looker = await openTab(first, { room: 'blank' });
+      await looker.keep();
+    }
+    await first.stop('SIGKILL');
+    await using second = await serve(limit);
+    await keepRoom(second, { room: 'garden' });
+    await untilAsleep(second);
+    await expect(keepRoom(second, { room: 'attic' })).rejects.toMatchObject({ reason: 'full' });
+    expect(await nameIn(second, { room: 'kitchen' })).toEqual(['kitchen']);
   });
 
   test('[KEEP-9] follows a new secret, also if it was asleep, and the old one no longer leads to the room', async () => {
