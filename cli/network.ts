@@ -71,5 +71,5 @@ export function publicAddressNote(environment: Environment): string | undefined 
   if (environment.TABRING_PUBLIC_ADDRESS || !environment.TABRING_HOSTS || environment.TABRING_STUN) return undefined;
   const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
   if (own.some(({ family, address }) => family === 'IPv4' && !isPrivate(address))) return undefined;
-  return 'This machine has no public IPv4 address of its own. If tabs come from the internet, set TABRING_PUBLIC_ADDRESS, so that they reach the keeper.';
+  return 'This machine has no public IPv4 address of its own. If tabs of earlier versions come from the internet, set TABRING_PUBLIC_ADDRESS, so that they reach the keeper.';
 }

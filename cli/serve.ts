@@ -21,9 +21,9 @@ Introduces the tabs of a page to each other. Without --keep, it never sees their
                    http://localhost:5173; can be repeated
   --https          serves by https, with a certificate that it makes itself
   --keep DIR       keeps the rooms whose pages call store.keep(), in this folder. The server can
-                   read those rooms. Needs Node.js 22.13 and the package node-datachannel
-  --udp-port PORT  with --keep: the UDP port of all links to tabs, which the firewall must pass; or a
-                   range such as 50000-50200, of which each link takes one. Default: any
+                   read those rooms. Needs Node.js 22.13
+  --udp-port PORT  with --keep, only for tabs of earlier versions, which link by WebRTC and need the package
+                   node-datachannel here: their UDP port, or a range such as 50000-50200. Default: any
 
 The environment variables PORT, HOST and TABRING_ORIGINS do the same as these options. TABRING_CERT and
 TABRING_KEY name the files of a certificate, TABRING_HOSTS the names of this server, TABRING_PROXIES the
@@ -34,7 +34,7 @@ TABRING_ALLOW_NO_ORIGIN=1 admits clients that are no web pages.
 If it listens on more than loopback, it answers STUN on the UDP port of the same number, so that tabs in
 different homes can link. Behind a proxy, TABRING_STUN_PORT=3478 switches that on. TABRING_STUN names other
 STUN servers to use instead, or is "off". TABRING_UDP_HOST binds STUN and the keeper to one address.
-Behind a NAT, as in most clouds, the keeper needs TABRING_PUBLIC_ADDRESS. "tabring check URL" tests the
+Behind a NAT, as in most clouds, --udp-port needs TABRING_PUBLIC_ADDRESS. "tabring check URL" tests the
 result from outside.
 
 With --keep, TABRING_KEEPER_ROOMS, TABRING_KEEPER_OPEN_ROOMS, TABRING_KEEPER_ROOM_BYTES and
@@ -82,7 +82,7 @@ export async function run(args: readonly string[], demo?: string): Promise<void>
     ? [`Tabring introduces tabs at ${sockets}`, ...(environment.TABRING_ORIGINS.trim() ? [] : [originNote])]
     : [`Tabring is at ${server.url}`];
   const kept = keeper === undefined ? [] : [`It keeps ${counted(keeper.size, 'room')} in ${values.keep}`];
-  const unreachable = keeper && publicAddressNote(environment);
+  const unreachable = values['udp-port'] && publicAddressNote(environment);
   console.log([...lines, ...kept, ...(unreachable ? [unreachable] : []), ...notes].join('\n'));
   // The server stops admitting tabs at once, so none arrives in a room whose node has closed.
   onShutdown(() => Promise.all([server.close(), keeper?.close()]));

@@ -175,6 +175,8 @@ export class Connection implements ClientSocket {
   #receive(data: RawData, isBinary: boolean): void {
     if (!this.open) return;
     this.#heard();
+    // A client with a heartbeat of its own gets no pings: each packet wakes a phone's radio.
+    this.#pingTimer.refresh();
     const message = isBinary || !Buffer.isBuffer(data) ? undefined : parseClientMessage(data.toString());
     if (message === undefined) return this.end('frame', isBinary ? 1003 : 1008, 'bad frame');
     if (this.#waiting.length === 0 && this.#bucket.take(performance.now())) return this.#handle(message);

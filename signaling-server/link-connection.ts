@@ -46,7 +46,8 @@ export class LinkConnection implements IncomingLink {
     this.#handlers = handlers;
     this.#bucket = new TokenBucket(limits.linkBytesPerSecond, limits.linkBytesPerSecond, performance.now());
     this.#helloTimer = setTimeout(() => this.refuse('join'), limits.joinTimeoutMs);
-    this.#pingTimer = setInterval(() => this.#ping(), limits.pingIntervalMs);
+    // Later than the tab's own heartbeat, so only a frozen tab gets pings.
+    this.#pingTimer = setInterval(() => this.#ping(), 1.5 * limits.pingIntervalMs);
     this.first = new Promise((resolve) => {
       const settle = (bytes?: Uint8Array): void => {
         clearTimeout(this.#helloTimer);

@@ -7,12 +7,13 @@ import { checkIce } from './ice.ts';
 import { checkKeeper } from './keeper.ts';
 import { checkPage } from './page.ts';
 import { checkSignaling } from './signaling.ts';
+import { trySocketLink } from './socket-trial.ts';
 
 export const help = `Usage: tabring check URL [OPTIONS]
 
 Tests a deployment from outside: the page, the WebSocket, the origin, STUN, TURN and the keeper. Prints
 a line for each, with the fix, and exits with 1 if one fails. Run it on another machine than the server.
-To link to a keeper, it needs the package node-datachannel. It leaves no room there.
+It leaves no room at the keeper. With the package node-datachannel, it also tries the keeper's WebRTC.
 
   URL              the address that your users open, such as https://shop.example
   --signaling URL  the signaling server, if the page names one of its own in openStore`;
@@ -42,8 +43,9 @@ export async function* check(address: URL, signaling?: URL): AsyncGenerator<Find
   const { findings, iceServers, hasKeeper } = await checkSignaling(server, page);
   yield* findings;
   if (iceServers !== undefined) {
-    yield* await checkIce(iceServers, page);
-    if (hasKeeper) yield await checkKeeper(server, page, iceServers);
+    const bySocket = hasKeeper ? await trySocketLink(server, page) : undefined;
+    yield* await checkIce(iceServers, page, bySocket === 'returned');
+    if (bySocket !== undefined) yield* checkKeeper(bySocket, server, page, iceServers);
     return;
   }
   for (const subject of ['origin', 'STUN', 'TURN'] as const) {

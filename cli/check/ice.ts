@@ -22,17 +22,26 @@ type Result = Omit<Finding, 'subject'>;
 /** A server that names more is not asked for the rest. */
 const urlsMax = 16;
 
-export async function checkIce(iceServers: readonly RTCIceServer[], page: URL): Promise<Finding[]> {
+/** `hasSocketLinks`: the server's keeper relays between the tabs of its rooms, so those need neither STUN nor TURN. */
+export async function checkIce(
+  iceServers: readonly RTCIceServer[],
+  page: URL,
+  hasSocketLinks = false,
+): Promise<Finding[]> {
   const named = iceServers
     .flatMap((server) => [server.urls].flat().map((text) => ({ server, text, url: parseIceUrl(text) })))
     .slice(0, urlsMax);
   const findings = await Promise.all(named.map(({ server, text, url }) => checkServer(server, text, url)));
   const urls = named.flatMap(({ url }) => url ?? []);
+  const unlessRelayed = (missing: Finding): Finding =>
+    hasSocketLinks && missing.verdict !== 'ok'
+      ? { ...missing, verdict: 'note', text: `kept rooms do not need it. For other rooms, ${missing.text}` }
+      : missing;
   return [
     ...findings.filter(({ subject }) => subject === 'STUN'),
-    ...missingStun(urls, page),
+    ...missingStun(urls, page).map(unlessRelayed),
     ...findings.filter(({ subject }) => subject === 'TURN'),
-    ...missingTurn(urls),
+    ...missingTurn(urls).map(unlessRelayed),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Links to the server's keeper by WebRTC, as a tab does ([SIG-18]). */
+/** Links to the server's keeper by a WebSocket, as a tab does, and by WebRTC, as tabs of earlier versions do ([SIG-18]). */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { UnsupportedError } from '../../src/api/errors.ts';
@@ -6,6 +6,7 @@ import { isPrivate } from '../../src/node/addresses.ts';
 import { nativesOf } from '../../src/node/natives.ts';
 import { newTrialRoom, runTrial, type Trial, type TrialEnd } from '../../src/node/trial-link.ts';
 import type { Finding } from './finding.ts';
+import type { SocketTrial } from './socket-trial.ts';
 
 /** A link takes several round trips, and the keeper may first wait for STUN. */
 const trialTimeoutMs = 8000;
@@ -20,12 +21,43 @@ export interface Evidence {
   readonly hasTurn: boolean;
 }
 
-export async function checkKeeper(server: URL, page: URL, iceServers: readonly RTCIceServer[]): Promise<Finding> {
+export async function* checkKeeper(
+  bySocket: SocketTrial,
+  server: URL,
+  page: URL,
+  iceServers: readonly RTCIceServer[],
+): AsyncGenerator<Finding> {
+  yield found(...socketFindings[bySocket]);
+  if (bySocket === 'unopened' || bySocket === 'broken') return;
+  const byWebRtc = await checkWebRtc(server, page, iceServers);
+  if (bySocket === 'declined') yield byWebRtc ?? found('FAIL', withoutWebRtc);
+  else if (byWebRtc)
+    yield found(
+      byWebRtc.verdict === 'ok' ? 'ok' : 'note',
+      `only tabs of earlier versions need WebRTC, by which it ${byWebRtc.text}`,
+    );
+}
+
+const socketFindings: Readonly<Record<SocketTrial, [Finding['verdict'], string]>> = {
+  returned: ['ok', 'links by WebSocket, so tabs need no UDP'],
+  declined: ['note', 'takes no WebSocket link, so tabs need UDP: update the server. If it is up to date, it is busy'],
+  unopened: [
+    'FAIL',
+    'gets no WebSocket link: let the proxy pass on the header Sec-WebSocket-Protocol, in both directions',
+  ],
+  broken: [
+    'FAIL',
+    'opens a WebSocket link that carries nothing: let the proxy pass on binary messages of 17 kB unchanged',
+  ],
+};
+
+/** Undefined if this machine has no WebRTC. */
+async function checkWebRtc(server: URL, page: URL, iceServers: readonly RTCIceServer[]): Promise<Finding | undefined> {
   const natives = await nativesOf(page, { isQuiet: true }).catch((error: unknown) => {
     if (error instanceof UnsupportedError) return undefined;
     throw error;
   });
-  if (natives === undefined) return found('FAIL', withoutWebRtc);
+  if (natives === undefined) return undefined;
   const attempt = (role: TrialEnd['role']): Promise<Trial> =>
     runTrial({ natives, server, room: newTrialRoom(), role, signal: AbortSignal.timeout(trialTimeoutMs) });
   const first = await attempt('hidden check');
@@ -49,7 +81,10 @@ export function judge({ trial, wasHelped, serverAddress, hasTurn }: Evidence): F
     return found('note', 'not checked: the server is of an earlier version, so update it');
   const offered = trial.candidates.flatMap(endpointOf);
   if (offered.length === 0)
-    return found('FAIL', "offers no address: see the server's log, and whether its UDP port is taken");
+    return found(
+      'FAIL',
+      'offers no address: see whether the server has node-datachannel, and whether its UDP port is taken',
+    );
   const reachable = isPrivate(serverAddress) ? offered : offered.filter(({ address }) => !isPrivate(address));
   const lacksIpv4 = isIP(serverAddress) === 4 && !reachable.some(({ address }) => isIP(address) === 4);
   if (reachable.length === 0 || (lacksIpv4 && !isPrivate(serverAddress)))

@@ -23,7 +23,7 @@ export async function answerCall(socket: IncomingLink, node: Callee): Promise<vo
 }
 
 /** Resolves with undefined if the socket has ended, or was closed because its client has no right to the link. */
-export async function shakeHands(
+async function shakeHands(
   socket: IncomingLink,
   gate: Gate,
   own: Pick<Hello, 'greeting' | 'isAlone'>,

@@ -1,7 +1,9 @@
 /** The keeper's ends of the trials of `tabring check` ([SIG-18]). Any client can begin one, so they are few and short. */
 import type { KeeperServer } from '../../signaling-server/keeper-port.ts';
-import type { Natives } from '../../src/browser/webrtc/connection.ts';
-import { runTrial } from '../../src/node/trial-link.ts';
+import type { Callee, Connection, Natives } from '../../src/browser/webrtc/connection.ts';
+import { runTrial, trialEvents } from '../../src/node/trial-link.ts';
+import { nodeIdOf } from '../../src/runtime/random-id.ts';
+import { openGate } from '../../src/secret/open-gate.ts';
 import { keeperNatives } from './natives.ts';
 
 /** Trials at a time. */
@@ -26,8 +28,10 @@ export class Trials {
     this.#running.set(room, stop);
     return new Promise((resolve) => {
       const natives = keeperNatives(this.#natives, server, () => resolve(true));
+      natives.listen?.(room, echoFor(room, stop));
       const end = { natives, server: new URL('ws://keeper.invalid/'), room, signal: stop.signal };
       void runTrial({ ...end, role: 'keeper' }).then(() => {
+        stop.abort();
         clearTimeout(timer);
         this.#running.delete(room);
       });
@@ -37,4 +41,27 @@ export class Trials {
   close(): void {
     for (const stop of this.#running.values()) stop.abort();
   }
+}
+
+/** Takes one socket link, and returns its first message. The trial and the link end together. */
+function echoFor(room: string, stop: AbortController): Callee {
+  let connection: Connection | undefined;
+  let hasReturned = false;
+  const returnOnce = (bytes: Uint8Array): void => {
+    if (!hasReturned) connection?.send(bytes, 'control');
+    hasReturned = true;
+  };
+  stop.signal.addEventListener('abort', () => connection?.close());
+  return {
+    gate: openGate(nodeIdOf(room)),
+    stopped: stop.signal,
+    greeting: undefined,
+    isAlone: () => true,
+    linkTo: () => ({
+      admits: () => connection === undefined && !stop.signal.aborted,
+      adopt(_, connect) {
+        connection = connect(trialEvents(returnOnce, () => stop.abort()));
+      },
+    }),
+  };
 }

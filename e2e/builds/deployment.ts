@@ -20,7 +20,10 @@ export interface Deployment extends AsyncDisposable {
   /** An empty folder for a keeper. */
   newFolder(): Promise<string>;
   /** Without `rooms`, the server has no keeper. With `after`, it stops that server and takes its address. */
-  serve(build: ServerBuild, options?: { rooms?: string; after?: Served }): Promise<Served>;
+  serve(
+    build: ServerBuild,
+    options?: { rooms?: string; after?: Served; environment?: Record<string, string> },
+  ): Promise<Served>;
 }
 
 /** `node`: a Node.js with SQLite. `addressOf` in served.ts gives the address of a `PageBuild`. */
@@ -42,10 +45,13 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
   buildCli(join(folder, 'cli'));
   return {
     newFolder: () => mkdtemp(join(folder, 'rooms-')),
-    async serve(build, { rooms, after } = {}) {
+    async serve(build, { rooms, after, environment } = {}) {
       await after?.stop('SIGTERM');
       const options = ['--static', site, ...(rooms === undefined ? [] : ['--keep', rooms])];
-      return new Tabring(node, commands[build]).serve(options, { PORT: after ? new URL(after.url).port : '0' });
+      return new Tabring(node, commands[build]).serve(options, {
+        ...environment,
+        PORT: after ? new URL(after.url).port : '0',
+      });
     },
     [Symbol.asyncDispose]: () => rm(folder, { recursive: true }),
   };

@@ -50,7 +50,9 @@ const inCloud = ({ router }: Host) => settingsInManual('in a cloud', { '203.0.11
 
 async function expectLinks(internet: Internet, phone: Host, { router }: Host): Promise<void> {
   const lines = await check(internet, phone, router.address);
-  expect(lines).toMatch(new RegExp(`^ok +keeper +links, and offers ${router.address}:${udpPort}$`, 'm'));
+  expect(lines).toMatch(
+    new RegExp(`^ok +keeper .* WebRTC, by which it links, and offers ${router.address}:${udpPort}$`, 'm'),
+  );
   expect(lines).not.toMatch(/FAIL|exit/);
   expect(await readdir(join(internet.folder, 'kept', 'rooms'))).toEqual([]);
   const visit = [...node, 'e2e/support/keeper-visit.ts', `http://${router.address}:${port}/#/r/kitchen`];
@@ -86,18 +88,18 @@ test('[HOST-21] [HOST-22] a keeper learns its address from a TURN server elsewhe
   await expectLinks(internet, phone, cloud);
 });
 
-test('[SIG-18] the check fails if the keeper lacks its public address', async ({ internet, cloud, phone }) => {
+test('[SIG-18] the check notes that the keeper lacks its public address', async ({ internet, cloud, phone }) => {
   await serveKeeper(internet, cloud, onePort);
   expect(await check(internet, phone, cloud.router.address)).toMatch(
-    /^FAIL +keeper +offers only 10\.78\..*TABRING_PUBLIC_ADDRESS.*\nexit 1$/m,
+    /links by WebSocket.*\nnote +keeper .* offers only 10\.78\..*TABRING_PUBLIC_ADDRESS(?![\s\S]*^exit)/m,
   );
 });
 
-test('[SIG-18] the check fails if the firewall drops the keeper’s port', async ({ internet, cloud, phone }) => {
+test('[SIG-18] the check notes that the firewall drops the keeper’s port', async ({ internet, cloud, phone }) => {
   await internet.allowUdpPortsIn(cloud.namespace, port);
   await serveKeeper(internet, cloud, onePort, inCloud(cloud));
   expect(await check(internet, phone, cloud.router.address)).toMatch(
-    /^FAIL +keeper +does not answer at .*:50000.*firewall.*\nexit 1$/m,
+    /links by WebSocket.*\nnote +keeper .* does not answer at .*:50000.*firewall(?![\s\S]*^exit)/m,
   );
 });
 

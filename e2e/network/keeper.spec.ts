@@ -1,4 +1,4 @@
-/** `tabring serve --keep` on real networks. The keeper ignores the addresses of these tabs, so each link begins with the tab's checks. */
+/** `tabring serve --keep` on real networks. By WebRTC, the keeper ignores the addresses of these tabs, so each link begins with the tab's checks. */
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
@@ -29,21 +29,44 @@ async function serve(internet: Internet, namespace: string, args: readonly strin
   return internet.start(namespace, [...command, '--keep', join(internet.folder, 'rooms')], /It keeps/, settings);
 }
 
+/** The page's sockets ask for no link, as behind a proxy that drops their subprotocols. Its tab then falls back on WebRTC. */
+function withoutSocketLinks(): void {
+  globalThis.WebSocket = new Proxy(WebSocket, { construct: (Socket, [address]) => new Socket(address) });
+}
+
 /** A tab on the host has a room kept, and closes. A tab with another profile then finds the room in the keeper. */
-async function keepAndFind(internet: Internet, host: Host, address: string): Promise<void> {
+async function keepAndFind(
+  internet: Internet,
+  host: Host,
+  address: string,
+  by: 'socket' | 'WebRTC' = 'WebRTC',
+): Promise<void> {
   const browser = await internet.browserOn(host, ['--ignore-certificate-errors']);
   const cluster = new Cluster(browser, `https://${address}:${port}`, 'homes');
-  const profile = await browser.newContext();
+  const [profile, other] = [await browser.newContext(), await browser.newContext()];
+  if (by === 'WebRTC') for (const each of [profile, other]) await each.addInitScript(withoutSocketLinks);
   const first = await cluster.openIn(profile);
   await first.put('list', ['tea']);
   await first.page.evaluate(() => tabring.keep());
   await profile.close();
-  const fresh = await cluster.openIn(await browser.newContext());
+  const fresh = await cluster.openIn(other);
   await cluster.until(async () => expect(await fresh.get('list')).toMatchObject({ values: [['tea']], quorum: 'met' }));
   expect(cluster.errors).toEqual([]);
 }
 
-test('[KEEP-8] tabs behind a symmetric NAT reach the keeper through its one UDP port', async ({ internet }) => {
+test('[LINK-6] tabs reach the keeper from a network that passes only one TCP port', async ({ internet }) => {
+  await serve(internet, internet.server, []);
+  await keepAndFind(
+    internet,
+    await internet.addHost(await internet.addRouter({ onlyTcpPorts: [port] })),
+    serverAddress,
+    'socket',
+  );
+});
+
+test('[KEEP-8] [LINK-7] tabs behind a symmetric NAT reach the keeper through its one UDP port', async ({
+  internet,
+}) => {
   await internet.allowUdpPorts(port, udpPort);
   await serve(internet, internet.server, ['--udp-port', `${udpPort}`]);
   await keepAndFind(internet, await internet.addHost(await internet.addRouter({ nat: 'symmetric' })), serverAddress);

@@ -1,4 +1,4 @@
-/** nginx and Caddy on loopback, in front of two signaling servers, with the files of docs/OPERATION.md. */
+/** nginx and Caddy on loopback, in front of one or two signaling servers, with the files of docs/OPERATION.md. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -14,6 +14,8 @@ export type ProxyName = 'nginx' | 'caddy';
 export interface RunningProxy extends AsyncDisposable {
   /** `https://localhost:port`, with a self-signed certificate. */
   readonly url: string;
+  /** The file of that certificate. */
+  readonly certificate: string;
 }
 
 interface Setting {
@@ -22,7 +24,7 @@ interface Setting {
   /** The file of a certificate and its key. */
   readonly pem: string;
   /** Host and port of the servers behind the proxy. */
-  readonly servers: readonly [string, string];
+  readonly servers: readonly [string, string?];
 }
 
 /** The text from the manual, within the other settings that nginx needs. */
@@ -43,13 +45,15 @@ const proxies: Readonly<Record<ProxyName, { config(setting: Setting): string; ar
     config({ folder, port, pem, servers }) {
       const file = '/etc/nginx/conf.d/tabring.conf';
       const [one = ''] = /^upstream .*?^}/ms.exec(fileInManual(file)) ?? [];
-      const text = withChanges(fileInManual(file), { [one]: fileInManual(file, 1) });
+      const text = withChanges(
+        fileInManual(file),
+        servers[1] ? { [one]: fileInManual(file, 1), '127.0.0.1:7421': servers[1] } : {},
+      );
       const changes = {
         'listen 443': `listen 127.0.0.1:${port}`,
         '/etc/letsencrypt/live/shop.example/fullchain.pem': pem,
         '/etc/letsencrypt/live/shop.example/privkey.pem': pem,
         '127.0.0.1:7420': servers[0],
-        '127.0.0.1:7421': servers[1],
       };
       return nginxAround(folder, withChanges(text, changes));
     },
@@ -59,10 +63,9 @@ const proxies: Readonly<Record<ProxyName, { config(setting: Setting): string; ar
     config({ port, pem, servers }) {
       const file = '/etc/caddy/Caddyfile';
       const text = withChanges(fileInManual(file), {
-        '\treverse_proxy 127.0.0.1:7420\n': fileInManual(file, 1),
+        ...(servers[1] && { '\treverse_proxy 127.0.0.1:7420\n': fileInManual(file, 1), '127.0.0.1:7421': servers[1] }),
         'shop.example {': `https://localhost:${port} {\n\tbind 127.0.0.1\n\ttls ${pem} ${pem}`,
         '127.0.0.1:7420': servers[0],
-        '127.0.0.1:7421': servers[1],
       });
       return `{\n\tadmin off\n\tauto_https disable_redirects\n}\n${text}`;
     },
@@ -74,7 +77,7 @@ const proxies: Readonly<Record<ProxyName, { config(setting: Setting): string; ar
 export const lackOf = (name: ProxyName): string | undefined =>
   spawnSync(name, [name === 'nginx' ? '-v' : 'version']).error && `${name} is not installed`;
 
-export async function startProxy(name: ProxyName, servers: readonly [string, string]): Promise<RunningProxy> {
+export async function startProxy(name: ProxyName, servers: Setting['servers']): Promise<RunningProxy> {
   const folder = await mkdtemp(join(tmpdir(), `tabring-${name}-`));
   const port = await freePort();
   const pem = join(folder, 'pem');
@@ -95,6 +98,7 @@ export async function startProxy(name: ProxyName, servers: readonly [string, str
   }
   return {
     url,
+    certificate: pem,
     async [Symbol.asyncDispose]() {
       child.kill();
       await ended;

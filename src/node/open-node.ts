@@ -79,7 +79,7 @@ async function open<T>(
   const followed = rest.signaling === undefined ? await followServer(page, search) : undefined;
   const signaling = followed?.server ?? readServer(rest.signaling);
   let phase: 'opening' | 'open' | 'warned' = 'opening';
-  // A linked keeper relays to all other nodes, so the node then does without WebRTC ([LINK-7]).
+  // A linked keeper relays to all other nodes, so the node then does without WebRTC ([LINK-6]).
   const onWebRtcMissing = (error: Error): void => {
     if (phase === 'warned' || transport.links().some(({ state }) => state === 'open')) return;
     if (phase === 'opening') ending.abort(error);

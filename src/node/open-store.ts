@@ -9,7 +9,7 @@ import { readArguments } from './read-arguments.ts';
  * Opens a node in the room of an invitation link, such as `https://shop.example/#/r/kitchen`. By default the node is a visitor with its
  * data in memory. With `folder`, it is a member. The store keeps the process running until it is closed.
  *
- * Rejects with a TypeError for a wrong link or option, with an UnsupportedError if node-datachannel or SQLite is missing, with a
+ * Rejects with a TypeError for a wrong link or option, with an UnsupportedError if it needs node-datachannel or SQLite and lacks it, with a
  * SignalingError if the server is away or refuses this node, with a StorageError if the folder cannot be used, and with the signal's reason.
  */
 export function openStore<T = Uint8Array>(link: string | URL, options?: NodeStoreOptions<T>): Promise<Store<T>>;

@@ -6,7 +6,7 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { isIceServers } from '../api/ice-servers.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { parseSteps, type SignalStep } from '../browser/signaling/negotiation-steps.ts';
-import { type Connection, connectionsOf, type Natives } from '../browser/webrtc/connection.ts';
+import { type Connection, type ConnectionEvents, connectionsOf, type Natives } from '../browser/webrtc/connection.ts';
 import { nodeIdOf } from '../runtime/random-id.ts';
 import { openGate } from '../secret/open-gate.ts';
 import type { ClientMessage } from '../signaling/client-messages.ts';
@@ -16,7 +16,21 @@ export const newTrialRoom = (): string => `keeper-trial-${randomUUID()}`;
 export const isTrialRoom = (name: string): boolean => /^keeper-trial-[\da-f-]{36}$/.test(name);
 
 /** Enough for many full packets: some networks pass only the small ones of a handshake. */
-const messageBytes = 16_384;
+export const trialBytes = 16_384;
+
+/** The events of a connection that only carries the message of a trial. */
+export const trialEvents = (onMessage: (bytes: Uint8Array) => void, closed: () => void): ConnectionEvents => ({
+  signal: () => undefined,
+  open: () => undefined,
+  message(bytes) {
+    onMessage(bytes);
+    return true;
+  },
+  payload: () => false,
+  interrupted: () => undefined,
+  rejected: () => undefined,
+  closed,
+});
 
 export interface TrialEnd {
   readonly natives: Natives;
@@ -50,7 +64,13 @@ export async function runTrial({ natives, server, room, role, signal }: TrialEnd
   function connect(peer: PeerName): Connection {
     trial.reached = 'met';
     const make = connectionsOf(natives)(async () => ({ iceServers }), gate, natives);
+    const onMessage = (bytes: Uint8Array): void => {
+      if (isKeeper && trial.reached === 'open') connection?.send(bytes, 'control');
+      trial.reached = 'returned';
+      if (!isKeeper) end();
+    };
     const events = {
+      ...trialEvents(onMessage, end),
       signal(step: unknown) {
         const steps = role === 'hidden check' ? withoutCandidates(step as SignalStep) : [step];
         if (steps.length === 0) return;
@@ -59,18 +79,8 @@ export async function runTrial({ natives, server, room, role, signal }: TrialEnd
       },
       open() {
         trial.reached = 'open';
-        if (!isKeeper) connection?.send(randomBytes(messageBytes), 'control');
+        if (!isKeeper) connection?.send(randomBytes(trialBytes), 'control');
       },
-      message(bytes: Uint8Array) {
-        if (isKeeper && trial.reached === 'open') connection?.send(bytes, 'control');
-        trial.reached = 'returned';
-        if (!isKeeper) end();
-        return true;
-      },
-      payload: () => false,
-      interrupted: () => undefined,
-      rejected: () => undefined,
-      closed: end,
     };
     return make(!isKeeper, events, peer);
   }

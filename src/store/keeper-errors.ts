@@ -36,7 +36,7 @@ export function refusalError(refusal: string): KeepError {
 export const noLink = (): KeepError =>
   new KeepError(
     'unreachable',
-    'the keeper has accepted this room, but no link to it opens: its operator must let UDP through the firewall (tabring serve --udp-port). Then call keep() again',
+    'the keeper has accepted this room, but no link to it opens: "tabring check URL" tells its operator what to mend. Then call keep() again',
   );
 
 export const noProgress = (): KeepError =>

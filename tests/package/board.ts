@@ -1,6 +1,6 @@
 /** examples/board, built against the packed package; its page, and its server. */
 import { execFile } from 'node:child_process';
-import { cp, mkdtemp, symlink } from 'node:fs/promises';
+import { cp, mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Locator, Page } from '@playwright/test';
@@ -26,11 +26,10 @@ export async function buildBoard(signaling: string | false = ''): Promise<string
   return join(folder, 'dist');
 }
 
-/** The command of the packed package, beside the package for WebRTC that a keeper needs. */
+/** The command of the packed package. */
 export async function commandIn(folder: string, node: string): Promise<Tabring> {
   const installed = join(folder, 'node_modules/tabring');
   await cp(join(project(), 'node_modules/tabring'), installed, { recursive: true });
-  await symlink(join(root, 'node_modules/node-datachannel'), join(folder, 'node_modules/node-datachannel'));
   return new Tabring(node, join(installed, 'lib/cli/main.js'));
 }
 

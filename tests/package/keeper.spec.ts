@@ -45,7 +45,7 @@ test('[KEEP-4] two users make a room each, and fresh browsers find both in the k
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   await emptyFolder(async (folder) => {
-    const packages = [tarball(), await pinned('vite'), await pinned('node-datachannel')];
+    const packages = [tarball(), await pinned('vite')];
     await run(folder, 'npm', 'install', '--prefer-offline', ...packages);
     await cp(join(root, 'tests/package/app/kept.js'), join(folder, 'main.js'));
     await writeFile(join(folder, 'index.html'), '<!doctype html><script type="module" src="./main.js"></script>');

@@ -26,7 +26,10 @@ function recordSends(): void {
     const { send } = channel.prototype;
     channel.prototype.send = function (this: unknown, data: unknown) {
       const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : new Uint8Array(data as ArrayBuffer);
-      record(channel.name, Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+      record(
+        channel === WebSocket ? 'WebSocket' : 'links',
+        Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''),
+      );
       Reflect.apply(send, this, [data]);
     };
   }
@@ -51,11 +54,15 @@ async function expectTitles({ page }: RingTab, expected: readonly string[]): Pro
  * Returns both secrets, and all that the server's machine has got or written.
  */
 async function workOnBoard(ring: TabRing, node: string, secret: string) {
-  const seen = { WebSocket: '', RTCDataChannel: '', requests: '', files: '', log: '' };
+  const seen = { WebSocket: '', links: '', requests: '', files: '', log: '' };
   const folder = await mkdtemp(join(project(), 'sealed-'));
   const command = await commandIn(folder, node);
   const options = ['--static', board, '--keep', join(folder, 'rooms')];
-  await using first = await command.serve(options);
+  const recording = {
+    NODE_OPTIONS: `--import ${new URL('record-links.mjs', import.meta.url)}`,
+    LINKS_FILE: join(folder, 'links'),
+  };
+  await using first = await command.serve(options, recording);
 
   const newDevice = async (): Promise<BrowserContext> => {
     const device = await ring.newContext();
@@ -94,7 +101,7 @@ async function workOnBoard(ring: TabRing, node: string, secret: string) {
   seen.files += await filesIn(join(folder, 'rooms'));
 
   // A browser finds its databases only at the same port.
-  await using second = await command.serve(options, { PORT: new URL(first.url).port });
+  await using second = await command.serve(options, { ...recording, PORT: new URL(first.url).port });
   const fresh = await visit(await newDevice(), next);
   await expectTitles(fresh, titles.slice(0, 2));
   await add(fresh, titles[2]);
@@ -103,6 +110,7 @@ async function workOnBoard(ring: TabRing, node: string, secret: string) {
   await closeWhenKept(await visit(ada.page.context(), secret), titles);
   await second.stop('SIGTERM');
   seen.files += await filesIn(join(folder, 'rooms'));
+  seen.links += await readFile(recording.LINKS_FILE, 'latin1');
   seen.log = first.log + second.log + (await command.run('status', '--data', join(folder, 'rooms')));
   return { next, seen };
 }
@@ -129,13 +137,13 @@ test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data ke
   const { next, seen } = await workOnBoard(ring, node, secret);
   for (const text of [...titles, name, ...dataKeysOf(secret), ...dataKeysOf(next)])
     expect(placesOf(seen, text), text).toEqual([]);
-  expect(placesOf(seen, keeperSecretOf(next))).toEqual(['WebSocket', 'RTCDataChannel', 'files']);
+  expect(placesOf(seen, keeperSecretOf(next))).toEqual(['WebSocket', 'links', 'files']);
 });
 
 test('[SEAL-2] the keeper of an ordinary board gets all text, and the secret', async ({ ring }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const { next, seen } = await workOnBoard(ring, node, createSecret());
-  for (const title of titles) expect(placesOf(seen, title), title).toEqual(['RTCDataChannel', 'files']);
-  expect(placesOf(seen, name)).toContain('RTCDataChannel');
-  expect(placesOf(seen, next)).toEqual(['WebSocket', 'RTCDataChannel', 'files']);
+  for (const title of titles) expect(placesOf(seen, title), title).toEqual(['links', 'files']);
+  expect(placesOf(seen, name)).toContain('links');
+  expect(placesOf(seen, next)).toEqual(['WebSocket', 'links', 'files']);
 });

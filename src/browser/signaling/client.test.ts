@@ -431,6 +431,17 @@ describe('[SIG-3] a socket without a close event', () => {
     expect(FakeSocket.all).toHaveLength(2);
   });
 
+  test('[NET-20] gets a successor a second after the page has woken, unless it answers', async () => {
+    const { signaling, socket } = opened();
+    signaling.wake();
+    socket.says({ type: 'pong' });
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(FakeSocket.all).toHaveLength(1);
+    signaling.wake();
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(FakeSocket.all).toHaveLength(2);
+  });
+
   test('stays if a page that stood still hears the answer late', async () => {
     const { signaling, socket } = opened();
     signaling.check();
@@ -579,4 +590,14 @@ describe('[SIG-3] an introducer that refuses this tab', () => {
     await vi.advanceTimersByTimeAsync(10_000);
     expect([signaling.refused, signaling.trouble?.message]).toEqual([true, expect.stringMatching('mixed content')]);
   });
+});
+
+test('[LINK-7] a socket that fails with an offer is made again at once without it, and counts as no failure', () => {
+  const { events } = client();
+  const offer = vi.fn(() => ({ protocols: ['tabring'], takes: () => false }));
+  const signaling = new SignalingClient(new URL('ws://127.0.0.1/'), { ...events, offer });
+  last().ends();
+  last().opens();
+  last().says(welcome);
+  expect([signaling.state, offer.mock.calls.length, events.changed.mock.calls.length]).toEqual(['open', 1, 1]);
 });

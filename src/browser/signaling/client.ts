@@ -47,6 +47,8 @@ type Joining = Omit<Extract<ClientMessage, { type: 'join' }>, 'type'>;
 const welcomeMs = 8000;
 /** In ms. A socket that takes longer to open may open yet, but the tab does not wait for it. */
 const openMs = 4000;
+/** In ms. How long a socket may take to answer after the page has woken. */
+const wakeMs = 1000;
 const retryMs = { least: 200, most: 5000 };
 /** After a link was lost, the delay between tries is at most this share of the time since then, but not below `hurriedMs`. */
 const hurriedShare = 1 / 30;
@@ -94,6 +96,7 @@ export class SignalingClient {
   #renewalMs = renewMs;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #drainTimer: ReturnType<typeof setTimeout> | undefined;
+  #wakeTimer: ReturnType<typeof setTimeout> | undefined;
   #waiting: Outgoing[] = [];
   #failures = 0;
   #welcomedAt = 0;
@@ -187,6 +190,15 @@ export class SignalingClient {
   check(): void {
     if ((this.#socket ?? this.#next) === undefined) this.redial();
     else this.#heartbeat.askNow();
+  }
+
+  /** The page has woken. Unless the socket answers soon, another one is made beside it ([NET-20]). */
+  wake(): void {
+    this.check();
+    clearTimeout(this.#wakeTimer);
+    this.#wakeTimer = setTimeout(() => {
+      if (this.#heartbeat.isAsking) this.renew();
+    }, wakeMs);
   }
 
   stop(): void {
@@ -353,6 +365,7 @@ export class SignalingClient {
 
   #closeSockets(): void {
     clearTimeout(this.#timer);
+    clearTimeout(this.#wakeTimer);
     clearTimeout(this.#drainTimer);
     this.#drainTimer = undefined;
     this.#waiting = [];

@@ -45,6 +45,11 @@ export class Heartbeat {
     this.#enter(false);
   }
 
+  /** Whether a question has no answer yet. */
+  get isAsking(): boolean {
+    return this.#asked;
+  }
+
   answered(): void {
     this.#enter(false);
   }

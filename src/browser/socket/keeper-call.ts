@@ -26,26 +26,20 @@ export class KeeperCall {
     this.#events = events;
   }
 
-  /** Makes a socket for this call alone. */
-  dial(address: URL, natives: Pick<typeof globalThis, 'WebSocket'>): void {
-    const socket = new natives.WebSocket(address, this.protocols);
-    this.use(socket);
-    socket.addEventListener('open', () => {
-      if (!this.isAccepted(socket)) this.#fail();
-    });
-  }
-
   /** Whether the server has taken this open socket for the link, and not for signaling. */
   isAccepted(socket: WebSocket): boolean {
     return socket.protocol === this.protocols[1];
   }
 
   /** Waits for the keeper on a socket that has offered `protocols`. */
-  use(socket: WebSocket): void {
+  waitOn(socket: WebSocket): void {
     this.#socket = socket;
     this.#timer = setTimeout(() => this.#fail(), callMs);
     this.#listener = { message: (hello) => this.#answered(socket, hello), closed: () => this.#fail() };
     socket.binaryType = 'arraybuffer';
+    socket.addEventListener('open', () => {
+      if (!this.isAccepted(socket)) this.#fail();
+    });
     socket.addEventListener('message', ({ data }) =>
       this.#listener?.message(typeof data === 'string' ? new Uint8Array() : new Uint8Array(data)),
     );

@@ -58,7 +58,7 @@ export class KeeperDialer {
       takes: (socket) => {
         if (!call.isAccepted(socket)) return false;
         this.#calls.set(undefined, call);
-        call.use(socket);
+        call.waitOn(socket);
         return true;
       },
     };
@@ -70,7 +70,7 @@ export class KeeperDialer {
     if (this.#calls.has(node) || !signaling) return;
     const call = this.#newCall(node);
     this.#calls.set(node, call);
-    call.dial(addressOf({ signaling, room }), natives);
+    call.waitOn(new natives.WebSocket(addressOf({ signaling, room }), call.protocols));
   }
 
   /** The network has changed, so calls on the old one would only wait for their timeout. */

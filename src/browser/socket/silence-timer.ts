@@ -1,7 +1,7 @@
 /** Says when a tab has not heard its keeper for too long ([LINK-5]). A browser reports a dead socket only after minutes. */
 
 /** In ms. This is below the time after which proxies and NATs forget an idle connection, and below that of the server's own ping. */
-const restMs = 15_000;
+const restMs = 25_000;
 /** In ms, after a message that has got no answer. */
 const answerMs = 2000;
 /** In ms. A message that leaves this soon after the keeper's is probably an answer, and gets none itself. */

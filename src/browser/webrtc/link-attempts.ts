@@ -41,6 +41,11 @@ export class LinkAttempts {
     return this.#lastSuccessMs < Number.POSITIVE_INFINITY;
   }
 
+  /** Whether several connections were set up, and none has ever opened: the networks of the two ends probably allow none. */
+  get isFutile(): boolean {
+    return !this.wasLinked && this.#attempts > freeAttempts;
+  }
+
   /** Whether the peer may make this node set up a connection now. `isBackingOff`: the peer is a stranger whose backoff runs. */
   mayAccept(isBackingOff: boolean): boolean {
     if (isBackingOff && this.#attempts >= freeAttempts) return false;

@@ -46,6 +46,17 @@ test('[NET-8] tabs that have their links do not ask an absent introducer more of
   for (const transport of transports) transport.stop();
 });
 
+test('[NET-21] a tab stops asking its peers for a member that the introducer does not list', async () => {
+  const transports = tabs.slice(1).map(open);
+  await vi.advanceTimersByTimeAsync(10_000);
+  const sends = [...network.links.values()].map((link) => vi.spyOn(link, 'sendPayload'));
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(sends.map(({ mock }) => mock.calls.length)).toEqual([0, 0, 0, 0, 0, 0]);
+  transports.push(...tabs.slice(0, 1).map(open));
+  expect(await untilLinked(transports)).toBeLessThan(1000);
+  for (const transport of transports) transport.stop();
+});
+
 /** Milliseconds until each has a link to all others. */
 async function untilLinked(transports: readonly WebRtcTransport[]): Promise<number> {
   const since = performance.now();

@@ -65,6 +65,7 @@ export class Side {
   paths: readonly Path[] = ['room'];
   mayStart = true;
   isMember = true;
+  hasKeeper = false;
 
   constructor(self: PeerName, peer: PeerName) {
     this.self = self;
@@ -78,6 +79,7 @@ export class Side {
       paths: () => this.paths,
       post: (_, signal, paths) => this.posted.push({ signal, paths }),
       mayStart: () => this.mayStart,
+      hasKeeper: () => this.hasKeeper,
       isMember: () => this.isMember,
       up: (_, again) => {
         this.log.push('up');

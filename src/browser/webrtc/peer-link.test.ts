@@ -374,3 +374,21 @@ describe('[NET-13] a connection on which no packets pass', () => {
     expect([a.take(), a.links.length]).toEqual([[], 1]);
   });
 });
+
+test('[NET-21] beside a keeper, a node rarely dials a peer with which no connection opens, and again when it wakes', async () => {
+  const a = new Side(small, large);
+  a.hasKeeper = true;
+  a.link.want(true);
+  const answerAsks = async (seconds: number): Promise<void> => {
+    for (let second = 0; second < seconds; second++) {
+      await vi.advanceTimersByTimeAsync(1000);
+      for (const { data, attempt } of a.take()) if (data === '') a.hear(large, [ask(Number(attempt))]);
+      if (second % 60 === 59) a.link.introduced(large.instance);
+    }
+  };
+  await answerAsks(240);
+  expect(a.links).toHaveLength(3);
+  a.link.check();
+  await answerAsks(2);
+  expect(a.links).toHaveLength(4);
+});

@@ -84,6 +84,8 @@ export class PeerLink {
 
   /** The introducer lists this instance of the peer, or the instance has announced itself in this browser (`isHeard`). */
   introduced(instance: string, isHeard = false): void {
+    // Each new socket to the introducer lists the peers again.
+    if (instance === this.instance && this.#isRelayEnough) return;
     if (!this.admits(instance)) return;
     this.#instances.isHeard ||= isHeard;
     this.retryNow();
@@ -383,7 +385,10 @@ export class PeerLink {
     // A peer that sends malformed data, reads nothing or refuses this tab is not worth hurrying for.
     if (reason === 'malformed' || reason === 'overflow' || reason === 'refused') this.#attempts.maximizeBackoff();
     else if (!this.isOpen) this.#attempts.failed();
+    // A page that wakes finds the socket that its system, or the server, has closed meanwhile.
+    const isCallDue = this.isKeeper && this.isOpen && this.#attempts.attemptAgeMs > timings.steady;
     this.#close();
+    if (isCallDue) this.#dial();
   }
 
   /** The ask or the attempt has timed out, or there is no path to the peer. */
@@ -397,9 +402,15 @@ export class PeerLink {
   #close(saidGoodbye = false): void {
     const before = this.#state;
     this.#enter(idle);
-    this.#dialIn(this.#attempts.backoffMs(this.isStranger) + this.#peersHeadStartMs);
+    const backoffMs = this.#isRelayEnough ? timings.relayed : this.#attempts.backoffMs(this.isStranger);
+    this.#dialIn(backoffMs + this.#peersHeadStartMs);
     if ('connection' in before) before.connection.close();
     if (before.kind === 'open') this.#host.down(this.peer, saidGoodbye);
+  }
+
+  /** Each attempt costs a phone hundreds of packets ([NET-21]). */
+  get #isRelayEnough(): boolean {
+    return this.#attempts.isFutile && this.#host.hasKeeper();
   }
 
   /** Every change of state passes here. Entering the same state again only restarts its timeout. */

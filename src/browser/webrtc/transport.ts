@@ -110,7 +110,7 @@ export class WebRtcTransport implements SecretTransport {
       },
       woke: () => {
         for (const link of this.#links.all) link.check();
-        this.#rendezvous.introducer?.check();
+        this.#rendezvous.introducer?.wake();
       },
     });
     this.#joinRoom(gate.self);
@@ -175,7 +175,8 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #signalingChanged(): void {
-    // The loss of the introducer harms no link. Only the list of peers in the room is unknown after it.
+    // A socket link has probably ended with the socket of signaling. No other link needs the introducer.
+    if (this.#roster.room.size > 0) for (const link of this.#links.all) if (link.isKeeper && link.isOpen) link.check();
     this.#roster.room.clear();
     this.#chooseLinks();
     const { trouble, refused = false, isAway = false } = this.#rendezvous.introducer ?? {};
@@ -208,10 +209,11 @@ export class WebRtcTransport implements SecretTransport {
       makeConnection: this.#rendezvous.hasServer
         ? connectionsOf(this.#options.natives)(() => this.#connectivity.ice(), gate, this.#options.natives)
         : channelConnections,
-      paths: (to, failures) => signals.router.paths(to, failures),
+      paths: (to, failures) => signals.paths(to, failures),
       post: (to, signal, paths) => signals.post(to, signal, paths),
       call: (peer) => this.#dialer.call(peer),
       mayStart: (link) => mayStart(this.#links.all, link),
+      hasKeeper: () => this.#links.all.some((link) => link.isKeeper && link.isOpen),
       isMember: (peer) => this.#links.dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
       down: (peer, saidGoodbye) => this.#linkDown(peer, saidGoodbye, handlers),
@@ -244,6 +246,9 @@ export class WebRtcTransport implements SecretTransport {
   #linkDown(peer: NodeId, saidGoodbye: boolean, handlers: TransportHandlers): void {
     if (saidGoodbye) this.#peerLeft(peer, 'browser');
     else if (!this.#links.get(peer)?.isHungUp) this.#rendezvous.introducer?.hurry();
+    // The keeper may have relayed to peers whose links wait long for their next attempt.
+    if (this.#links.get(peer)?.isKeeper)
+      for (const other of this.unlinked()) if (other !== peer) this.#links.get(other)?.retryNow();
     if (!this.#stopped.signal.aborted) handlers.down(peer, saidGoodbye);
   }
 

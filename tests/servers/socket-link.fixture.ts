@@ -1,0 +1,114 @@
+/** A real server with the transports of a keeper's node and of tabs, all in this process, without stores and without WebRTC. */
+import { WebSocket } from 'ws';
+import { keeperNatives } from '../../cli/keeper/natives.ts';
+import type { KeeperPort } from '../../signaling-server/keeper-port.ts';
+import type { Limits } from '../../signaling-server/limits.ts';
+import { startServer } from '../../signaling-server/server.ts';
+import { type Connections, type Natives, webRtcConnections } from '../../src/browser/webrtc/connection.ts';
+import { WebRtcTransport } from '../../src/browser/webrtc/transport.ts';
+import { gateOf } from '../../src/secret/gate.fixture.ts';
+import { createSecret, keysOf, type RoomKeys } from '../../src/secret/keys.ts';
+
+export const keeperId = 'kkkkkkkkkkkk';
+export const tabId = 'tttttttttttt';
+
+const connections: Connections = (_, gate) => webRtcConnections(() => Promise.reject(new Error('no WebRTC')), gate);
+
+/** A tab's socket, whose binary messages a test can watch, change and drop. */
+class TappedSocket extends WebSocket {
+  readonly sent: Buffer[] = [];
+  /** Returns what the server gets in place of a message. */
+  change = (bytes: Buffer): Buffer[] => [bytes];
+
+  override send(data: string | Uint8Array): void {
+    if (typeof data === 'string') return super.send(data);
+    this.sent.push(Buffer.from(data));
+    for (const bytes of this.change(Buffer.from(data))) super.send(bytes);
+  }
+
+  /** Nothing passes from now on, and neither end is told. */
+  die(): void {
+    this.change = () => [];
+    this.close = () => undefined;
+    this.pause();
+  }
+}
+
+interface NodeOptions {
+  readonly id?: string;
+  readonly keys?: RoomKeys | undefined;
+  readonly token?: string;
+}
+
+function startNode(
+  signaling: string,
+  natives: Natives,
+  { id = tabId, keys, token = `the token of ${id}` }: NodeOptions,
+) {
+  const transport = new WebRtcTransport({
+    signaling,
+    room: 'room',
+    natives,
+    token: () => token,
+    gateOf: (self) => gateOf(self, keys),
+  });
+  /** Its events, and its messages: short ones as text, long ones by their length. */
+  const log: string[] = [];
+  transport.start(id, {
+    up: () => log.push('up'),
+    down: () => log.push('down'),
+    message: (_, bytes) => log.push(bytes.length > 100 ? `${bytes.length} bytes` : Buffer.from(bytes).toString()) > 0,
+    greeting: () => Buffer.from('greeting'),
+    changed: () => undefined,
+  });
+  const say = (text: string): void => transport.send(id === keeperId ? tabId : keeperId, Buffer.from(text), 'control');
+  return { transport, log, say };
+}
+
+export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = true, hasKeeper = true } = {}) {
+  const keys = hasSecret ? keysOf(createSecret(), '', 'room') : undefined;
+  const nodes: ReturnType<typeof startNode>[] = [];
+  const allSockets: TappedSocket[] = [];
+  const port: KeeperPort = {
+    attach(server) {
+      const natives = keeperNatives({ WebSocket: globalThis.WebSocket, connections }, server, () => undefined);
+      nodes.push(startNode('ws://keeper.invalid/', natives, { id: keeperId, keys }));
+    },
+    wake: () => undefined,
+    welcome: () => ({ isKept: true }),
+    keep: () => ({}),
+    metrics: () => '',
+  };
+  const server = await startServer({ limits, keeper: hasKeeper ? port : undefined });
+  const address = server.url.replace('http', 'ws');
+
+  function openTab(options: NodeOptions = {}) {
+    const sockets: TappedSocket[] = [];
+    class Socket extends TappedSocket {
+      constructor(url: URL, protocols?: string[]) {
+        super(url, protocols, { origin: server.url });
+        this.on('error', () => undefined);
+        for (const list of [sockets, allSockets]) list.push(this);
+      }
+    }
+    const node = startNode(
+      address,
+      { WebSocket: Socket as unknown as Natives['WebSocket'], connections },
+      { keys, ...options },
+    );
+    nodes.push(node);
+    return { ...node, sockets, first: sockets[0] as TappedSocket };
+  }
+
+  return {
+    keeper: nodes[0] as ReturnType<typeof startNode>,
+    openTab,
+    openSocket: (protocols: string[]) => new WebSocket(address, protocols, { origin: server.url }),
+    metrics: async () => (await fetch(`${server.url}/metrics`)).text(),
+    async [Symbol.asyncDispose]() {
+      for (const { transport } of nodes) transport.stop();
+      for (const socket of allSockets) socket.terminate();
+      await server.close();
+    },
+  };
+}
