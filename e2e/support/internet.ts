@@ -118,9 +118,14 @@ export class Internet implements AsyncDisposable {
   }
 
   async addHost(router: Router): Promise<Host> {
+    return this.#plug(await this.addMachine(), router);
+  }
+
+  /** Returns the namespace of a machine without a cable. */
+  async addMachine(): Promise<string> {
     const namespace = `${this.#prefix}${this.#namespaces.length}`;
     await this.#addNamespace(namespace);
-    return this.#plug(namespace, router);
+    return namespace;
   }
 
   /** A machine in a cloud: it has a private address, and its router passes on everything for the public one. */
@@ -154,12 +159,17 @@ export class Internet implements AsyncDisposable {
     await this.#plug(namespace, router);
   }
 
-  async browserOn({ namespace }: Host, args: readonly string[] = []): Promise<Browser> {
+  /** Returns the path of a program that runs Chromium in this namespace. */
+  async chromiumIn(namespace: string): Promise<string> {
     const executablePath = join(this.folder, namespace);
     const script = `#!/bin/sh\nexec ip netns exec ${namespace} '${launchOptions.executablePath}' "$@"\n`;
     await writeFile(executablePath, script, { mode: 0o755 });
+    return executablePath;
+  }
+
+  async browserOn({ namespace }: Host, args: readonly string[] = []): Promise<Browser> {
     const browser = await chromium.launch({
-      executablePath,
+      executablePath: await this.chromiumIn(namespace),
       args: [...launchOptions.args, '--no-proxy-server', ...args],
     });
     this.#browsers.push(browser);
@@ -224,10 +234,10 @@ export class Internet implements AsyncDisposable {
   }
 }
 
-async function ip(namespace: string, ...commands: readonly string[]): Promise<void> {
+export async function ip(namespace: string, ...commands: readonly string[]): Promise<void> {
   for (const command of commands) await run('ip', ['-n', namespace, ...command.split(' ')]);
 }
 
-async function nft(namespace: string, ...commands: readonly string[]): Promise<void> {
+export async function nft(namespace: string, ...commands: readonly string[]): Promise<void> {
   await run('ip', ['netns', 'exec', namespace, 'nft', commands.join('; ')]);
 }

@@ -3,6 +3,7 @@ import { runSubcommand } from './subcommands.ts';
 
 await runSubcommand('bench', {
   compare: ['bench/main.ts', 'requests, lists and text, beside the floors of the platform and other stores'],
+  phone: ['bench/phone/main.ts', 'a visit and a photo on a slow line, beside y-websocket and HTTP (Linux, root)'],
   load: ['bench/load.ts', 'latencies at a fixed rate of requests'],
   open: ['bench/opening.ts', 'how soon a new or returning tab is useful'],
   bulk: ['bench/bulk.ts', 'many keys at once'],

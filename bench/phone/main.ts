@@ -1,0 +1,142 @@
+/**
+ * A phone on a slow line, in a real Chromium with a real keeper, beside y-websocket and HTTP. It needs Linux, root, nftables and python3.
+ *
+ *   npm run bench -- phone [--only WORK,…] [--rtt 150] [--down 10] [--up 2] [--loss 0] [--slow 1] [--items 200] [--times 5]
+ *
+ * The round trip is in ms, the rates in Mbit/s, the loss in percent. `--slow` makes the phone's processor so many times slower.
+ *
+ *   visit    ms until a returning tab shows its list, has another device's edit, and has its own one saved
+ *   rest     the traffic of an open tab in 30 s
+ *   wake     an edit of a tab that wakes with dead sockets
+ *   photo    3 MB to and from the keeper, and an edit meanwhile
+ *   direct   3 MB to another tab, without a keeper
+ *   node     3 MB to and from `tabring keep`
+ *   no-udp   `visit` in a network that drops UDP
+ */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { type BrowserContext, chromium } from '@playwright/test';
+import { bundleOf } from '../../e2e/support/bundle.ts';
+import { Namespaces } from '../../e2e/support/faults/namespaces.ts';
+import { Internet, serverAddress } from '../../e2e/support/internet.ts';
+import { buildCli } from '../../scripts/build-cli.mjs';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { withTimeout } from '../../src/async/timeout.ts';
+import { createSealedSecret, formatInvitation } from '../../src/index.ts';
+import { Line } from './line.ts';
+import { type OpenTab, type Scene, stores, visit, works } from './works.ts';
+
+const text = (standard: string) => ({ type: 'string', default: standard }) as const;
+const { only, ...options } = parseArgs({
+  options: {
+    only: text(Object.keys(works).join()),
+    rtt: text('150'),
+    down: text('10'),
+    up: text('2'),
+    loss: text('0'),
+    slow: text('1'),
+    items: text('200'),
+    times: text('5'),
+  },
+}).values;
+for (const name of only.split(',')) if (!(name in works)) throw new Error(`there is no work "${name}": see --help`);
+for (const [name, value] of Object.entries(options))
+  if (!(Number(value) >= 0)) throw new Error(`--${name} must be a number`);
+const node = findNewerNode() ?? '';
+const lack = node === '' ? withoutNewerNode : await Namespaces.unavailable();
+if (lack !== undefined) throw new Error(lack);
+
+const beside = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const origin = `http://${serverAddress}:7420`;
+const peers = `${serverAddress}:7421`;
+const secret = createSealedSecret();
+const cli = beside('../../node_modules/.cache/tabring-cli-phone');
+/** In ms. */
+const workMs = 400_000;
+
+await using internet = await Internet.create();
+const line = await Line.open(internet, options);
+await startServers();
+await using laptop = await browserOn(internet.server);
+await using phone = await browserOn(line.phone);
+const scene: Scene = {
+  line,
+  peers,
+  times: Number(options.times),
+  laptop: tabsOf(laptop, 1),
+  phone: tabsOf(phone, Number(options.slow)),
+  keep: (room) => tabring('keep', formatInvitation({ room, secret }, origin), '--data', join(internet.folder, 'node')),
+};
+
+console.log(
+  `${options.rtt} ms, ${options.down}/${options.up} Mbit/s, ${options.loss}% loss, ${options.items} items, slowed ${options.slow} times`,
+);
+for (const store of stores) {
+  const page = await scene.laptop(store);
+  await page.evaluate(
+    (length) => phoneList.add(Array.from({ length }, (_, at) => `item ${at}`)),
+    Number(options.items),
+  );
+  await page.close();
+  print('first visit', { [store]: await visit(scene, store) });
+}
+for (const [name, work] of Object.entries(works)) {
+  if (!only.split(',').includes(name)) continue;
+  const rows = await withTimeout(workMs, work(scene), () => undefined);
+  if (rows === undefined) throw new Error(`the work "${name}" has not ended within ${workMs / 1000} s`);
+  print(name, rows);
+}
+
+function print(work: string, rows: Record<string, Record<string, number>>): void {
+  for (const [name, figures] of Object.entries(rows)) {
+    const cells = Object.entries(figures).map(([figure, value]) => `${figure} ${Math.round(value)}`.padEnd(15));
+    console.log(work.padEnd(13) + name.padEnd(22) + cells.join('').trimEnd());
+  }
+}
+
+function tabring(...args: readonly string[]): Promise<void> {
+  return internet.start(internet.server, [node, join(cli, 'main.js'), ...args], /\n/);
+}
+
+async function startServers(): Promise<void> {
+  const site = join(internet.folder, 'site');
+  for (const store of stores) {
+    for (const [path, bytes] of await bundleOf(beside(`${store}-page.ts`))) {
+      const file = join(site, path.replace('/main.js', `/${store}.js`));
+      await mkdir(dirname(file), { recursive: true });
+      await writeFile(file, bytes);
+    }
+    await writeFile(
+      join(site, `${store}.html`),
+      `<link rel="icon" href="data:,"><script type="module" src="/${store}.js"></script>`,
+    );
+  }
+  await writeFile(join(site, 'index.html'), '');
+  buildCli(cli);
+  await writeFile(join(cli, 'package.json'), '{ "type": "module" }');
+  await tabring('serve', '--static', site, '--host', serverAddress, '--keep', join(internet.folder, 'rooms'));
+  await internet.start(internet.server, [node, '--import', 'tsx', beside('peer-server.ts')], /served/, {
+    PORT: '7421',
+  });
+}
+
+async function browserOn(namespace: string): Promise<BrowserContext> {
+  const args = ['--no-proxy-server', `--unsafely-treat-insecure-origin-as-secure=${origin}`];
+  const executablePath = await internet.chromiumIn(namespace);
+  return chromium.launchPersistentContext(`${executablePath}.profile`, { executablePath, args });
+}
+
+function tabsOf(browser: BrowserContext, slowdown: number): OpenTab {
+  return async (store, asked) => {
+    const page = await browser.newPage();
+    if (slowdown > 1)
+      await (await browser.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: slowdown });
+    await page.goto(
+      `${origin}/${store}.html#${new URLSearchParams({ room: 'kept', secret, peers, items: options.items, ...asked })}`,
+    );
+    await page.waitForFunction(() => 'phoneList' in globalThis);
+    return page;
+  };
+}
