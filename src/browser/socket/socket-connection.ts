@@ -5,6 +5,7 @@
 import type { KnownLink, Lane } from '../../api/ports.ts';
 import type { CloseReason, Connection, ConnectionEvents } from '../webrtc/connection.ts';
 import { FrameStream } from '../webrtc/frame-stream.ts';
+import { paceOfTcp } from '../webrtc/send-window.ts';
 import type { ProvenSocket } from './hello.ts';
 import { SilenceTimer } from './silence-timer.ts';
 
@@ -25,7 +26,7 @@ export class SocketConnection implements Connection {
     this.#proven = proven;
     this.#events = events;
     const send = (frame: Uint8Array): void => socket.send(ciphers.sending.encrypt(frame));
-    this.#stream = new FrameStream({ send, failed: (why) => this.#fail(why) }, events);
+    this.#stream = new FrameStream({ pace: paceOfTcp, send, failed: (why) => this.#fail(why) }, events);
     this.#stream.startWindow();
     if (end === 'tab') this.#silence = new SilenceTimer(() => this.#stream.check(patienceMs.afterSilence));
     socket.listen({

@@ -15,6 +15,7 @@ import type { SignalStep } from '../signaling/negotiation-steps.ts';
 import { DataPeer, type DataPeerOptions } from './data-peer.ts';
 import { FrameStream, type StreamEvents, type StreamFailure } from './frame-stream.ts';
 import { knowsMarks } from './link-payloads.ts';
+import { paceOfSctp } from './send-window.ts';
 
 /** `refused`: the other end has closed a socket link before its first frame. */
 export type CloseReason = StreamFailure | 'ended' | 'refused';
@@ -217,7 +218,7 @@ class WebRtcConnection implements Connection {
       return channel.bufferedAmount < mostBytes;
     };
     const stream = new FrameStream(
-      { send: (frame) => peer.send(frame), hasRoom, failed: (why) => this.#fail(why) },
+      { pace: paceOfSctp, send: (frame) => peer.send(frame), hasRoom, failed: (why) => this.#fail(why) },
       this.#events,
     );
     this.#stream = stream;

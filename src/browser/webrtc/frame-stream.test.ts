@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { decodeMark } from '../../wire/marks.ts';
 import { FrameStream } from './frame-stream.ts';
 import { knowsMarks } from './link-payloads.ts';
+import { paceOfSctp, paceOfTcp } from './send-window.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -14,17 +15,19 @@ class End {
   readonly log: string[] = [];
   readonly sent: Uint8Array[] = [];
   peer: End | undefined;
+  longestQueueMs = 0;
   #freeAt = 0;
 
-  constructor(mbits: number, roundTripMs: number) {
+  constructor(mbits: number, roundTripMs: number, pace = paceOfTcp) {
     const send = (bytes: Uint8Array): void => {
       const frame = bytes.slice();
       this.sent.push(frame);
       this.#freeAt = Math.max(this.#freeAt, performance.now()) + frame.length / (125 * mbits);
+      this.longestQueueMs = Math.max(this.longestQueueMs, this.#freeAt - performance.now());
       setTimeout(() => this.peer?.stream.receive(frame), Math.ceil(this.#freeAt - performance.now()) + roundTripMs / 2);
     };
     this.stream = new FrameStream(
-      { send, failed: (why) => this.log.push(why) },
+      { pace, send, failed: (why) => this.log.push(why) },
       {
         message: ({ length }) => this.arrivals.set(length, performance.now()).size > 0,
         payload: () => true,
@@ -35,8 +38,8 @@ class End {
   }
 }
 
-async function line(mbits: number, roundTripMs: number): Promise<[End, End]> {
-  const [a, b] = [new End(mbits, roundTripMs), new End(mbits, roundTripMs)];
+async function line(mbits: number, roundTripMs: number, pace = paceOfTcp): Promise<[End, End]> {
+  const [a, b] = [new End(mbits, roundTripMs, pace), new End(mbits, roundTripMs, pace)];
   [a.peer, b.peer] = [b, a];
   a.stream.sendPayload(knowsMarks);
   await vi.advanceTimersByTimeAsync(3 * roundTripMs);
@@ -62,6 +65,14 @@ test.each([
     expect([...a.log, ...b.log]).toEqual([]);
   },
 );
+
+test.each([50, 150, 400])('[NET-15] a data channel fills a line of %i ms, and not its queue', async (roundTripMs) => {
+  const [a, b] = await line(2, roundTripMs, paceOfSctp);
+  a.stream.send(new Uint8Array(3_000_000), 'bulk');
+  await vi.advanceTimersByTimeAsync(14_000);
+  expect(b.arrivals.size).toBe(1);
+  expect(a.longestQueueMs).toBeLessThan(250);
+});
 
 test('[NET-15] a peer of an earlier build gets no marks, and all messages', async () => {
   const end = new End(10, 100);

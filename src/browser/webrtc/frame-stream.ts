@@ -10,7 +10,7 @@ import type { KnownLink, Lane } from '../../api/ports.ts';
 import { type FrameKind, FrameReader, FrameWriter, type Received } from '../../wire/frames.ts';
 import { decodeMark, encodeMark, type Mark } from '../../wire/marks.ts';
 import { healing, isPayload, knowsMarks } from './link-payloads.ts';
-import { SendWindow } from './send-window.ts';
+import { type Pace, SendWindow } from './send-window.ts';
 
 /** `overflow`: the peer reads so little that the send queue is full. */
 export type StreamFailure = 'failed' | 'malformed' | 'overflow';
@@ -27,6 +27,7 @@ export interface StreamEvents {
 
 /** Carries frames whole and in order. */
 export interface Pipe {
+  readonly pace: Pace;
   /** The frame is valid only during the call. Throws if the pipe is broken. */
   send(frame: Uint8Array): void;
   /** A pipe that says no MUST call `flush` when it has room again. */
@@ -66,7 +67,7 @@ export class FrameStream {
   /** The peer answers marks. The first one measures the round trip of the idle line. */
   startWindow(): void {
     if (this.#window !== undefined) return;
-    this.#window = new SendWindow();
+    this.#window = new SendWindow(this.#pipe.pace);
     this.#sendMark();
   }
 

@@ -1,18 +1,32 @@
 /**
  * How many bytes of a connection may be under way ([NET-15]). Browsers, kernels and proxies buffer megabytes, and nothing overtakes
- * those. So the sender keeps bulk in its own queue, and has only as much under way as the peer has read in the last two round trips.
- * On an idle line, that doubles in each round trip. On a full one, a small message waits for about one round trip more.
+ * those. So the sender keeps bulk in its own queue, and has only as much under way as the peer has read in the last moments:
+ * the *horizon*. That is longer than a round trip, so the window grows until the line is full. The difference is the wait of a small message.
  */
 import type { Lane } from '../../api/ports.ts';
 import { limits } from '../../core/limits.ts';
 
-/** The window of a connection that has been idle, and the largest one. */
-const leastBytes = 2 * limits.frameBytes;
+export interface Pace {
+  /** The window of a connection that has been idle. */
+  readonly leastBytes: number;
+  horizonMs(roundTripMs: number): number;
+}
+
+/** TCP takes a round trip to repair a loss, and the window must stay open meanwhile. */
+export const paceOfTcp: Pace = { leastBytes: 2 * limits.frameBytes, horizonMs: (roundTripMs) => 2 * roundTripMs + 100 };
+
+/**
+ * If the queue of a line overflows, Chromium's SCTP sends much again that has arrived, and stalls for seconds. So this window
+ * keeps the queue short. The least horizon is for a near peer that is busy.
+ */
+export const paceOfSctp: Pace = {
+  leastBytes: limits.frameBytes,
+  horizonMs: (roundTripMs) => Math.max(120, roundTripMs + 50),
+};
+
 const mostBytes = 2_097_152;
 /** The control lane may exceed the window by this much. */
 const controlBytes = 65_536;
-/** In ms. It is added to the round trips, since a busy peer answers late. */
-const slackMs = 100;
 /** The round trip that is assumed until one is measured, and the longest that counts, in ms. */
 const roundTripMaxMs = 1000;
 const marksPerWindow = 8;
@@ -26,6 +40,7 @@ interface Position {
 export class SendWindow {
   /** The shortest one so far, in ms. */
   roundTripMs = roundTripMaxMs;
+  readonly #pace: Pace;
   #sent = 0;
   #marked = 0;
   #read = 0;
@@ -34,6 +49,10 @@ export class SendWindow {
   readonly #unanswered = new Map<number, Position>();
   /** The recent echoes, oldest first, each with the bytes that the peer had read before it. */
   readonly #echoes: { readonly at: number; readonly readBefore: number }[] = [];
+
+  constructor(pace: Pace) {
+    this.#pace = pace;
+  }
 
   /** Whether another frame with this lane may leave. If not, a mark is under way, whose echo makes room. */
   hasRoom(lane: Lane, now: number): boolean {
@@ -67,9 +86,9 @@ export class SendWindow {
   }
 
   #size(now: number): number {
-    const since = now - 2 * this.roundTripMs - slackMs;
+    const since = now - this.#pace.horizonMs(this.roundTripMs);
     while ((this.#echoes[0]?.at ?? now) < since) this.#echoes.shift();
     const recentBytes = this.#read - (this.#echoes[0]?.readBefore ?? this.#read);
-    return Math.min(mostBytes, leastBytes + recentBytes);
+    return Math.min(mostBytes, this.#pace.leastBytes + recentBytes);
   }
 }
