@@ -75,6 +75,7 @@ export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = tr
       nodes.push(startNode('ws://keeper.invalid/', natives, { id: keeperId, keys }));
     },
     wake: () => undefined,
+    has: () => true,
     welcome: () => ({ isKept: true }),
     keep: () => ({}),
     metrics: () => '',
