@@ -37,25 +37,32 @@ const keysAtOnce = 5000;
 const pageLength = 500;
 
 /** Begins the transaction for these batches. If one of them is strict, the browser flushes to the disk before `complete`. */
-export function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
+function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
   const durability = batches.some(({ strict }) => strict) ? 'strict' : 'relaxed';
   return unwrap(database).transaction(['meta', 'entries', 'values'], 'readwrite', { durability });
 }
 
-/** Writes the batches, all or none. Resolves at the transaction's `complete` event. */
-export async function commit(transaction: IDBTransaction, batches: readonly WriteBatch[]): Promise<void> {
+/**
+ * Writes the batches, all or none. Resolves at the transaction's `complete` event. `begun` gets the transaction, whose requests are all
+ * made at once: a tab that is frozen between two of them would block the other tabs' reads.
+ */
+export async function commit(
+  database: Database,
+  batches: readonly WriteBatch[],
+  begun: (transaction: IDBTransaction) => void,
+): Promise<void> {
+  const writes = batches.flatMap(({ writes }) => writes);
+  const changes = [...changesOf(writes)];
+  const keeping = changes.filter(([, change]) => keptSmall(change).length > 0).map(([key]) => key);
+  const before = keeping.length > 0 ? await recordsOf(database, keeping) : undefined;
+  const transaction = begin(database, batches);
   const ended = endOf(transaction);
+  begun(transaction);
   try {
-    const writes = batches.flatMap(({ writes }) => writes);
-    let isReading = false;
-    for (const [key, change] of changesOf(writes)) {
-      const readsFirst = putKey(transaction, key, change);
-      if (readsFirst) isReading = true;
-    }
+    for (const [key, change] of changes) putKey(transaction, key, change, before?.get(key));
     for (const write of writes) if (write.kind !== 'key') putMeta(transaction, write);
     for (const shard of lastShards(batches)) transaction.objectStore('meta').put(shard, `reaped ${shard.shard}`);
-    // An explicit commit is quicker, but forbids the puts that follow a read. Without it, the transaction commits by itself.
-    if (!isReading) transaction.commit();
+    transaction.commit();
   } catch (error) {
     // Without this the writes before the one that failed would be committed.
     ended.catch(() => undefined);
@@ -221,8 +228,20 @@ function withWrite(before: KeyChange | undefined, { entry, values, drop }: KeyWr
   };
 }
 
-/** Writes the records of one key. Returns true if it reads the old record first, to copy the small values that stay. */
-function putKey(transaction: IDBTransaction, key: string, { entry, values, dropped, wasRemoved }: KeyChange): boolean {
+/** The names of the small values that stay. The new record copies them from the old one. */
+function keptSmall({ entry, values, wasRemoved }: KeyChange): string[] {
+  if (entry === undefined || wasRemoved) return [];
+  const small = entry.live.filter(({ size }) => size > 0 && size <= smallMax);
+  return small.map(({ dot }) => dotName(dot)).filter((name) => !values.has(name));
+}
+
+async function recordsOf(database: Database, keys: readonly string[]): Promise<Map<string, KeyRecord | undefined>> {
+  const entries = beginReading(database).objectStore('entries');
+  return new Map(await Promise.all(keys.map(async (key) => [key, await entries.get(key)] as const)));
+}
+
+function putKey(transaction: IDBTransaction, key: string, change: KeyChange, before: KeyRecord | undefined): void {
+  const { entry, values, dropped, wasRemoved } = change;
   const entries = transaction.objectStore('entries');
   const large = transaction.objectStore('values');
   // An array sorts after every string: this is all of the key's values.
@@ -230,27 +249,17 @@ function putKey(transaction: IDBTransaction, key: string, { entry, values, dropp
   else for (const name of dropped) large.delete([key, name]);
   if (entry === undefined) {
     entries.delete(key);
-    return false;
+    return;
   }
   const small = new Map<string, Uint8Array>();
   for (const [name, value] of values)
     if (value.length <= smallMax) small.set(name, compact(value));
     else large.put(compact(value), [key, name]);
-  const record = (): KeyRecord => (small.size > 0 ? { ...entry, values: small } : entry);
-  const keptSmall = entry.live.filter(({ dot, size }) => size > 0 && size <= smallMax && !values.has(dotName(dot)));
-  if (wasRemoved || keptSmall.length === 0) {
-    entries.put(record(), key);
-    return false;
+  for (const name of before ? keptSmall(change) : []) {
+    const value = before?.values?.get(name);
+    if (value) small.set(name, value);
   }
-  const before: IDBRequest<KeyRecord | undefined> = entries.get(key);
-  before.addEventListener('success', () => {
-    for (const name of keptSmall.map(({ dot }) => dotName(dot))) {
-      const value = before.result?.values?.get(name);
-      if (value) small.set(name, value);
-    }
-    entries.put(record(), key);
-  });
-  return true;
+  entries.put(small.size > 0 ? { ...entry, values: small } : entry, key);
 }
 
 function putMeta(transaction: IDBTransaction, write: Exclude<Write, KeyWrite>): void {

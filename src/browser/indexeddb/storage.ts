@@ -16,7 +16,7 @@ import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.t
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, WriteBatch } from '../../core/storage.ts';
-import { begin, commit, type Database, readAll, type Schema } from './records.ts';
+import { commit, type Database, readAll, type Schema } from './records.ts';
 import { SharedReads } from './shared-reads.ts';
 import { upgrade } from './upgrade.ts';
 import { databaseVersion } from './version.ts';
@@ -136,8 +136,8 @@ export class IdbStorage implements StoragePort {
   }
 
   async read(read: Read): Promise<Found> {
-    // Waits for the writes of this turn. IndexedDB itself waits for a commit under way.
-    await this.#nextGroup?.done.catch(() => undefined);
+    // A read must find all earlier writes.
+    await this.#settled;
     const database = this.#database;
     if (database === undefined) throw failure(notOpen());
     try {
@@ -171,8 +171,9 @@ export class IdbStorage implements StoragePort {
       if (this.#database !== database) throw failure(notOpen());
       this.#nextGroup = undefined;
       try {
-        this.#transaction = begin(database, batches);
-        await commit(this.#transaction, batches);
+        await commit(database, batches, (transaction) => {
+          this.#transaction = transaction;
+        });
       } catch (error) {
         throw this.#failureOf(database, error);
       }
