@@ -17,6 +17,7 @@ import {
   holdAgain,
   isHistoryFree,
   profileOf,
+  surveyProfile,
 } from './identity/identity.ts';
 import { namespaceOf } from './identity/namespace.ts';
 import { abandoned, inherit, nodesOf, peekAt, silentFor, unsyncedOf } from './identity/orphans.ts';
@@ -44,6 +45,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     };
     return { ports, onHidden };
   }
+  const survey = surveyProfile();
   const room = await abortable(rooms.find(options), options.signal);
   const { namespace } = room;
   let claimed: ClaimedNode | undefined;
@@ -52,7 +54,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     if (claimed) remember(browserApis.session, room.namespace.prefix, claimed.node);
   };
   // The disk is asked first, since it takes longest. Meanwhile the transport calls the introducer, and the clock's worker starts.
-  const claiming = claimNode(namespace);
+  const claiming = claimNode(namespace, browserApis, survey);
   let transport: TransportPort | undefined;
   const { clock, random } = clockAndRandom(given);
   try {

@@ -30,8 +30,11 @@ interface SecretHooks extends RotationHooks {
 
 export class SecretRooms implements Rooms {
   async find(given: RoomOptions): Promise<Room> {
-    let { namespace, options, earlier = [] } = await findNamespace(given);
-    namespace = withFormer(namespace, await serverlessPrefixes(options));
+    let [{ namespace, options, earlier = [] }, serverless] = await Promise.all([
+      findNamespace(given),
+      serverlessPrefixes(given),
+    ]);
+    namespace = withFormer(namespace, options === given ? serverless : await serverlessPrefixes(options));
     let noted = Promise.resolve();
     const replaced = new Set<string>();
     const named = (secret = secretOf(options)) => ({ ...given, secret });

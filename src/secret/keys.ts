@@ -34,8 +34,17 @@ export const createSecret = (): string => toBase64Url(randomBytes(secretBytes));
 export const isSecret = (text: unknown): text is string =>
   typeof text === 'string' && (/^[\w-]{43}$/.test(text) || isSealed(text));
 
+/** An opening asks for the keys of its room many times, and each derivation takes a page that has just loaded several ms. */
+let last: { readonly of: string; readonly keys: RoomKeys } | undefined;
+
 /** `secret` must pass `isSecret`. Both secrets of a sealed room have the same keys. */
 export function keysOf(secret: string, app: string, room: string): RoomKeys {
+  const of = JSON.stringify([secret, app, room]);
+  if (last?.of !== of) last = { of, keys: deriveKeys(secret, app, room) };
+  return last.keys;
+}
+
+function deriveKeys(secret: string, app: string, room: string): RoomKeys {
   const material = isSealed(secret) ? utf8Of(admissionOf(secret)) : (fromBase64Url(secret) ?? new Uint8Array());
   const derive = (use: string, length: number): Uint8Array => deriveKey(material, length, use, app, room);
   return {

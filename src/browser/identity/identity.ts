@@ -106,12 +106,21 @@ export function holdAgain(database: string, wasAway: boolean): Promise<void> {
   return wasAway ? webLocks.renew(database) : webLocks.hold(database);
 }
 
+/** The questions of a claim that need no namespace. The browser answers them while the page derives the room's keys. */
+export function surveyProfile(apis: IdentityApis = browserApis) {
+  // The disk is asked first of all: the page stands still until it has localStorage.
+  const databases = apis.databaseNames();
+  databases.catch(() => undefined);
+  return { databases, agreement: loadProfile(apis, answerMs) };
+}
+
 /** StorageError if the browser does not answer. */
-export async function claimNode(namespace: Namespace, apis: IdentityApis = browserApis): Promise<ClaimedNode> {
-  // The disk is asked for both at once, and first of all: the page stands still until it has localStorage.
-  const claiming = claimFree(namespace, apis);
-  const agreement = loadProfile(apis, answerMs);
-  const claimed = await claiming;
+export async function claimNode(
+  namespace: Namespace,
+  apis: IdentityApis = browserApis,
+  { databases, agreement } = surveyProfile(apis),
+): Promise<ClaimedNode> {
+  const claimed = await claimFree(namespace, await allDatabases(namespace.prefixes, apis, databases), apis);
   const { database } = claimed;
   try {
     const node = nodeOf(database);
@@ -125,14 +134,17 @@ export async function claimNode(namespace: Namespace, apis: IdentityApis = brows
 
 async function claimFree(
   { prefix, prefixes }: Namespace,
+  databaseNames: readonly string[],
   apis: IdentityApis,
 ): Promise<Hold & Pick<ClaimedNode, 'database' | 'fresh' | 'databaseNames'>> {
-  const databaseNames = await allDatabases(prefixes, apis);
   const existing = nodesAmong(databaseNames, prefixes);
   // Before a reload, the page may have opened the room without a server.
   const [last] = prefixes.flatMap((each) => recall(apis.session, each, nodePattern) ?? []);
   const isLast = (database: string): boolean => nodeOf(database) === last;
-  const free = (await freeOf(existing, apis)).filter((database) => !isLast(database));
+  const free = await freeOf(
+    existing.filter((database) => !isLast(database)),
+    apis,
+  );
   /** The first one with a history, else the first one with any data. */
   let best: Free | undefined;
   // The closing page may still hold the node that this tab was.
@@ -222,9 +234,13 @@ async function freeOf(databases: readonly string[], apis: IdentityApis): Promise
 /** The node whose database this is. */
 export const nodeOf = (database: string): NodeId => database.slice(database.lastIndexOf('/') + 1);
 
-const allDatabases = (prefixes: readonly string[], apis: IdentityApis): Promise<readonly string[]> =>
+const allDatabases = (
+  prefixes: readonly string[],
+  apis: IdentityApis,
+  names = apis.databaseNames(),
+): Promise<readonly string[]> =>
   answered(
-    apis.databaseNames().catch(() => lastOnes(prefixes, apis)),
+    names.catch(() => lastOnes(prefixes, apis)),
     'which databases this page has (IndexedDB)',
   );
 

@@ -22,6 +22,10 @@ export async function agreeOnProfile(made: Profile, isSound: (profile: Profile) 
     upgrade: (opened) => void opened.createObjectStore('profile'),
   });
   try {
+    // Only a profile's first opening needs the strict transaction.
+    const { store, done } = database.transaction('profile');
+    const [stored] = await Promise.all([store.get('profile'), done]);
+    if (stored && isSound(stored)) return stored;
     const transaction = database.transaction('profile', 'readwrite', { durability: 'strict' });
     // It rejects as well when one of its requests does, as while the site's data are cleared.
     transaction.done.catch(() => undefined);
