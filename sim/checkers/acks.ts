@@ -187,6 +187,8 @@ export class AcksChecker implements Observer {
     if (reply.kind !== 'get' || reply.outcome.quorum === 'under') return;
     const { replicas } = reply.outcome;
     if (replicas.length >= this.#needed(read, read.r, 'r')) return;
+    // A kept node stands for the owners that do not answer, unless the client has named R ([KEEP-3]).
+    if (read.r === 0 && replicas.some((node) => isKeptZone(this.#world.host(node)?.zone ?? ''))) return;
     this.#world.report('GET-1', `read ${read.index} of ${read.key}: a quorum of ${replicas.map(shortName)} only`);
   }
 

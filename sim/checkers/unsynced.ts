@@ -4,6 +4,7 @@
  * - `stays-unsynced`: if a witness has had a key for a few quiet seconds, no node beside it calls the key unsynced.
  */
 import type { Dot } from '../../src/core/ids.ts';
+import { SHORT_BYTES } from '../../src/core/line/line.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { WriteBatch } from '../../src/core/storage.ts';
@@ -14,7 +15,7 @@ import { shortName } from '../world/names.ts';
 import type { Loss, Observer } from '../world/observer.ts';
 import type { World } from '../world/world.ts';
 
-/** In ms, from the last write or arrival. */
+/** In ms, from the last write, or the last arrival of a node or of a long value. */
 const quietMs = 6000;
 
 interface Write {
@@ -62,6 +63,7 @@ export class UnsyncedChecker implements Observer {
   committed(host: Host, { writes }: WriteBatch): void {
     for (const stored of writes) {
       if (stored.kind !== 'key') continue;
+      if (stored.entry?.live.some(({ size }) => size > SHORT_BYTES)) this.#changedAt = this.#world.now;
       for (const write of this.#writes.get(stored.key) ?? [])
         if (covers(stored.entry?.seen ?? [], write.dot)) write.committedAt.add(host);
     }

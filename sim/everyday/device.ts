@@ -3,6 +3,7 @@
  * tab hands off the nodes of closed ones ([ID-2]).
  */
 import { isKeptZone } from '../../src/core/ring/kept.ts';
+import type { AccessLine } from '../world/access-line.ts';
 import type { Backup } from '../world/disk.ts';
 import type { Host } from '../world/host.ts';
 import type { World } from '../world/world.ts';
@@ -10,6 +11,7 @@ import type { World } from '../world/world.ts';
 export class Device {
   /** For reports, such as `device 2`. */
   readonly name: string;
+  line: AccessLine | undefined;
   readonly #world: World;
   #zone: string;
   #nodes: Host[] = [];
@@ -61,6 +63,7 @@ export class Device {
     const zone = this.#zone;
     const host = isKeptZone(zone) ? this.#world.addKeptNode(zone) : this.#world.addHost({ zone });
     this.#nodes.push(host);
+    if (this.line) this.#world.network.lines.set(host.id, this.line);
     return host;
   }
 }

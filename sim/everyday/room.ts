@@ -2,14 +2,16 @@
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Clients } from '../load/clients.ts';
 import { CollectionTab } from '../load/collection-tab.ts';
+import { AccessLine, dataCenter, type LineSpeed } from '../world/access-line.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
-import type { Occasion, StorageEvent, Visit } from './calendar.ts';
+import type { Calendar, Occasion, PhotoUse, StorageEvent, Visit } from './calendar.ts';
 import { Device } from './device.ts';
 import { dayOf, Editors } from './editors.ts';
 import { inherit } from './heir.ts';
 import { Lists, type OpenPage } from './lists.ts';
+import { Photos } from './photos.ts';
 
 /** In ms. */
 const pace = {
@@ -35,15 +37,20 @@ export class Room {
   readonly #keeper: Device;
   readonly #devices = new Map<number, Device>();
   readonly #pages = new Map<Host, OpenPage>();
+  readonly #photos: Photos;
+  readonly #lines: readonly LineSpeed[];
   #itemsToAdd: number;
 
-  constructor(world: World, clients: Clients, firstItems: number) {
+  constructor(world: World, clients: Clients, { firstItems, lines = [] }: Calendar) {
     this.#world = world;
     this.#clients = clients;
     this.#itemsToAdd = firstItems;
     this.#editors = new Editors(world);
     this.#lists = new Lists(world, this.#editors);
     this.#keeper = new Device(world, 'the keeper', keeperZone);
+    this.#keeper.line = new AccessLine(dataCenter);
+    this.#photos = new Photos(world);
+    this.#lines = lines;
   }
 
   play({ gapMs, before, visits, isOffline, keeperAt }: Occasion): void {
@@ -63,9 +70,16 @@ export class Room {
 
   #device(which: number | 'keeper' | 'private'): Device {
     if (which === 'keeper') return this.#keeper;
-    if (which === 'private') return new Device(this.#world, 'a private window');
-    const device = this.#devices.get(which) ?? new Device(this.#world, `device ${which}`);
+    if (which === 'private') return this.#newDevice('a private window');
+    const device = this.#devices.get(which) ?? this.#newDevice(`device ${which}`);
     this.#devices.set(which, device);
+    return device;
+  }
+
+  #newDevice(name: string): Device {
+    const device = new Device(this.#world, name);
+    const speed = this.#lines[this.#devices.size % this.#lines.length];
+    device.line = speed && new AccessLine(speed);
     return device;
   }
 
@@ -96,6 +110,8 @@ export class Room {
         world.report('no-list', `${dayOf(world)}: ${device.name} shows no list ${pace.opened} ms after it opened`);
     });
     for (const { at, of } of visit.edits) world.after(at - visit.from, () => this.#edit(host, of));
+    const { photo } = visit;
+    if (photo) this.#whileOpen(host, photo.at - visit.from, () => this.#usePhoto(host, photo));
     this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device, host));
     world.after(visit.until - visit.from, () => {
       this.#close(host, visit.end);
@@ -137,6 +153,11 @@ export class Room {
     this.#lists.changed();
   }
 
+  #usePhoto(host: Host, use: PhotoUse): void {
+    const session = this.#clients.session(host);
+    if (session && this.#pages.has(host)) this.#photos.use(session, use);
+  }
+
   #inherit(device: Device, heir: Host): void {
     for (const orphan of device.free) {
       inherit(this.#world, heir, orphan, () => {
@@ -148,6 +169,9 @@ export class Room {
 
   #close(host: Host, end: Visit['end']): void {
     this.#look();
+    const { network } = this.#world;
+    if (network.linksOf(host.id).some((peer) => network.queued(host.id, peer) > 0))
+      this.#world.mark('closed in mid-transfer');
     this.#world.stop(host, end);
     this.#pages.get(host)?.tab.close();
     this.#pages.delete(host);

@@ -93,8 +93,8 @@ export const reads: readonly Mutant[] = [
   {
     name: 'a long copy is sent again after each suspicion',
     file: 'reactions.ts',
-    find: 'if (mayArrive)',
-    replace: 'if (false)',
+    find: 'refusing.clear(peer);',
+    replace: 'refusing.clear(peer); this.#parts.lines.lost(peer);',
     test: 'sim/scenarios/slow-links.test.ts',
   },
   {

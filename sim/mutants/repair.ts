@@ -5,8 +5,9 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a hint is deleted when it is sent',
     file: 'repair/hints.ts',
-    find: 'if (isFor && !this.#sender.keysTo(owner).includes(key)) this.#sender.send(key, owner, true);',
-    replace: 'if (isFor) { this.#sender.send(key, owner, true); this.#replica.drop(key); }',
+    find: 'this.#hintFor(owner, key)) this.#send(key, owner);',
+    replace:
+      'this.#hintFor(owner, key)) { this.#send(key, owner); this.#outgoing.stepped(); this.#replica.drop(key); }',
     seed: 2,
   },
   {
@@ -175,7 +176,7 @@ export const repair: readonly Mutant[] = [
   {
     name: 'a comparison asks only for keys that are missing',
     file: 'repair/sync.ts',
-    find: 'listed.stored && this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed)',
+    find: 'listed.stored && this.#lacks(listed)',
     replace: 'listed.stored && this.#replica.held(listed.key) === undefined',
     seed: 2,
   },

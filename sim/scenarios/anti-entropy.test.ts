@@ -172,7 +172,11 @@ describe('a comparison', () => {
     for (const host of cluster.except(b)) {
       // Keys that were asked for and have not come yet, in the order of events at the owner that asks.
       const asked = cluster.sends('want', since).filter(({ from, to }) => from === b.id && to === host.id);
-      const came = cluster.arrivals('store', since).filter(({ from, to }) => from === host.id && to === b.id);
+      const accepted = new Set(cluster.sends('stored', since).map(({ message }) => message.id));
+      const offers = cluster.arrivals('offer', since).filter(({ message }) => accepted.has(message.id));
+      const came = [...cluster.arrivals('store', since), ...offers].filter(
+        ({ from, to }) => from === host.id && to === b.id,
+      );
       for (const { at } of asked) {
         const open = asked.filter((want) => want.at <= at).flatMap(({ message }) => message.keys.map(([key]) => key));
         for (const { message } of came.filter((store) => store.at <= at)) {

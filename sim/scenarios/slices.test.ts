@@ -85,6 +85,7 @@ describe('work over many keys', () => {
   test('[OVR-1] [HINT-1] turns a few hints at a time into plain copies when the ring has changed', () => {
     const { parts, until, step, most } = opened(hint, [peer, gone, self], { hintScan: 100 });
     until(() => parts.replica.isOpen);
+    until(() => !parts.env.slices.isUnderWay('hints'));
     const { sends } = step({ type: 'peer-up', peer: gone });
     const sent = sends.flatMap(({ message }) => (message.type === 'store' ? [message.id] : []));
     expect(sent.length).toBeGreaterThan(0);

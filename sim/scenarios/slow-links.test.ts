@@ -43,14 +43,15 @@ describe.each([
   ['a repair', withDifference],
 ])('%s of 1 MB', (_, begin) => {
   test('[NET-14] is not sent again while its link stands still for some seconds now and then', () => {
-    const { cluster, sender, owner, copies } = begin(25);
+    const { cluster, sender, owner, copies } = begin(15);
     cluster.wait(1000);
     const atFirst = copies();
     for (let stall = 0; stall < 3; stall++) {
-      cluster.world.network.slow(sender.id, owner.id, 3500);
+      cluster.world.network.slow(sender.id, owner.id, 9000);
       cluster.until(() => cluster.status(sender, owner) !== 'up', 'the suspicion');
       cluster.world.network.slow(sender.id, owner.id, 0);
-      cluster.wait(6000);
+      cluster.until(() => cluster.status(sender, owner) === 'up', 'the end of the suspicion');
+      cluster.wait(10_000);
     }
     expect(copies()).toBe(atFirst);
     cluster.until(() => owner.disk.entry('photo') !== undefined, 'the value', 60_000);
@@ -66,10 +67,10 @@ describe.each([
   });
 });
 
-test('[NET-14] [HINT-1] a hint is delivered though it takes longer than on the slowest link, which other copies share', () => {
+test('[NET-14] [HINT-1] a hint is sent once, though it takes over a minute', () => {
   const { cluster, sender, copies } = withHint(12);
   cluster.until(() => sender.disk.entry('photo') === undefined, 'the end of the hint', 600_000);
-  expect(copies()).toBe(2);
+  expect(copies()).toBe(1);
 });
 
 test('[REQ-2] a get waits for a value that three owners send at once, over a reader’s link of 300 kilobits a second', () => {

@@ -269,8 +269,8 @@ test('[SYNC-2] a note names the unsynced serials, and all later ones', () => {
 
 test.each([
   { what: 'a few short keys unasked', count: 3, value: 'tea', unasked: 3 },
-  { what: 'many keys by comparison', count: 33, value: 'tea', unasked: 0 },
-  { what: 'a long value by comparison', count: 1, value: 'x'.repeat(70_000), unasked: 0 },
+  { what: 'many keys when it asks for them', count: 257, value: 'tea', unasked: 0 },
+  { what: 'a long value when it asks for it', count: 1, value: 'x'.repeat(70_000), unasked: 0 },
 ])('[AE-14] an owner that meets a witness sends $what', ({ count, value, unasked }) => {
   const { cluster, world, untilSynced, start } = room(2);
   const [writer, witness] = [cluster.host(0), cluster.host(1)];
@@ -281,7 +281,9 @@ test.each([
   const since = world.now;
   start(witness);
   untilSynced(writer);
-  const [firstList] = cluster.sends('listed', since);
+  const [firstList] = cluster.sent.filter(
+    ({ at, message }) => at >= since && ['listed', 'confirmed'].includes(message.type),
+  );
   const early = cluster.sends('store', since).filter(({ at }) => at < (firstList?.at ?? Number.POSITIVE_INFINITY));
   expect(early).toHaveLength(unasked);
 });

@@ -123,8 +123,8 @@ test('[VER-4] a value of 100 KiB can be read while other nodes write it ten time
   for (let i = 0; i < 150; i++) {
     const put = cluster.begin(first, 'doc', `${i}`.padEnd(100_000, 'y'), { context });
     cluster.wait(30);
-    const [reply] = put.replies;
-    if (reply?.kind === 'put' && reply.outcome.ok) context = reply.outcome.context;
+    const outcome = cluster.outcome(put);
+    if (outcome.ok) context = outcome.context;
     const [got] = asked.replies;
     if (got?.kind !== 'get') continue;
     found.push(`${got.outcome.quorum} ${got.outcome.lacksSiblings ?? 'whole'} ${got.outcome.siblings.length}`);

@@ -13,6 +13,7 @@ import type { Message } from '../../src/core/message.ts';
 import type { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../src/core/ready.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from '../../src/core/storage.ts';
+import type { Lane } from '../../src/wire/lanes.ts';
 import { soundEntry } from '../../src/wire/stored.ts';
 import { soundHistory } from '../../src/wire/valid-history.ts';
 import { isDeepEqual } from './deep-equal.ts';
@@ -28,7 +29,7 @@ export type CreateCore = (options: NodeOptions) => Core;
 export interface HostEvents {
   now(): number;
   at(time: number, run: () => void): void;
-  send(from: NodeId, to: NodeId, message: Message): void;
+  send(from: NodeId, to: NodeId, message: Message, lane: Lane): void;
   /** `hasJoined`: the node has just become a member. */
   dialled(host: Host, hangUp: readonly NodeId[], hasJoined: boolean): void;
   replied(host: Host, id: number, reply: ClientReply): void;
@@ -392,7 +393,7 @@ export class Host {
   }
 
   #send(send: Send): void {
-    if (send.to !== this.id) this.#events.send(this.id, send.to, send.message);
+    if (send.to !== this.id) this.#events.send(this.id, send.to, send.message, send.isBulk ? 'bulk' : 'control');
     else {
       const deliver = this.#later(() => this.#step({ type: 'message', from: this.id, message: send.message }));
       this.#events.at(this.#events.now(), deliver);

@@ -10,9 +10,10 @@
  */
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
-import { type Lane, laneOf } from '../../src/wire/lanes.ts';
+import type { Lane } from '../../src/wire/lanes.ts';
+import type { AccessLine } from './access-line.ts';
 import { type Cut, type Link, type LinkEnd, newLink } from './link.ts';
-import { laneBytesMax, Pipe, sizeOf } from './pipe.ts';
+import { laneBytesMax, Pipe } from './pipe.ts';
 import type { SeededRandom } from './random.ts';
 
 /** Cuts all directions for which `between` holds, also those of later nodes. */
@@ -58,6 +59,8 @@ export class Network {
   /** In the order in which they were made. */
   readonly #links: Link[] = [];
   readonly #linksBetween = new Map<NodeId, Map<NodeId, Link>>();
+  /** Nodes without one have links without limits, and so have the nodes of one line among each other. */
+  readonly lines = new Map<NodeId, AccessLine>();
   readonly #barriers = new Set<Barrier>();
 
   constructor(random: SeededRandom, events: NetworkEvents) {
@@ -86,11 +89,10 @@ export class Network {
     });
   }
 
-  send(from: NodeId, to: NodeId, message: Message): void {
+  send(from: NodeId, to: NodeId, message: Message, lane: Lane = 'control'): void {
     const link = this.#link(from, to);
     const end = this.#end(link, from);
     if (!end.up || link.state !== 'up' || end.cut === 'filter' || this.#random.chance(this.loss)) return;
-    const lane = laneOf(message, sizeOf(message));
     if (end.pipe === undefined) this.#carry(link, end, message, lane);
     else if (!end.pipe.push(message, lane)) {
       this.#events.overflowed(from, to);
@@ -183,13 +185,26 @@ export class Network {
     const end = this.#end(link, from);
     const old = end.pipe;
     end.pipe =
-      bytesPerMs === undefined
-        ? undefined
-        : new Pipe(bytesPerMs, laneBytes, {
-            after: (delay, run) => this.#after(delay, run),
-            out: (message, lane) => this.#carry(link, end, message, lane),
-          });
+      bytesPerMs === undefined ? undefined : this.#pipe(link, end, (bytes) => Math.ceil(bytes / bytesPerMs), laneBytes);
     old?.flush();
+  }
+
+  #pipe(link: Link, end: LinkEnd, msFor: (frameBytes: number) => number, laneBytes = laneBytesMax): Pipe {
+    return new Pipe(msFor, laneBytes, {
+      after: (delay, run) => this.#after(delay, run),
+      out: (message, lane) => this.#carry(link, end, message, lane),
+    });
+  }
+
+  #limitByLines(link: Link, end: LinkEnd): void {
+    const from = this.lines.get(end.node);
+    const to = this.lines.get(end.peer);
+    if (from === undefined || to === undefined || from === to) return;
+    end.pipe = this.#pipe(link, end, (bytes) => {
+      const { takenMs, travelMs } = from.carry(to, bytes, this.#events.now());
+      end.slow = travelMs;
+      return takenMs;
+    });
   }
 
   /** Bytes that wait for the limited rate of the direction. */
@@ -241,6 +256,7 @@ export class Network {
     for (const end of link.ends) {
       // A node that has not heard of the end of the old link learns of it only now.
       this.#lower(end);
+      this.#limitByLines(link, end);
       const upAt = this.#events.now() + this.#random.int(1, 15);
       const { lastArrival } = this.#end(link, end.peer);
       lastArrival.control = upAt;
@@ -260,7 +276,8 @@ export class Network {
     }
     const jitter = this.jitter === 0 ? 0 : this.#random.around(this.jitter);
     const soonest = this.#events.now() + end.slow + jitter + this.#random.around(this.delay);
-    const arrival = Math.max(end.lastArrival[lane], soonest);
+    // Bulk overtakes nothing.
+    const arrival = Math.max(end.lastArrival[lane], end.lastArrival.control, soonest);
     end.lastArrival[lane] = arrival;
     this.#arriveAt(link, end, message, lane, arrival);
   }

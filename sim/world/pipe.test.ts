@@ -14,7 +14,7 @@ function pipe(bytesPerMs: number, laneBytes = 1e9) {
   const out: string[] = [];
   const name = (message: Message): string =>
     message.type === 'ping' ? `ping ${message.seq}` : 'id' in message ? `store ${message.id}` : '';
-  const made = new Pipe(bytesPerMs, laneBytes, {
+  const made = new Pipe((bytes) => Math.ceil(bytes / bytesPerMs), laneBytes, {
     after: (delay, run) => heap.after(delay, run),
     out: (message) => out.push(`${heap.now} ${name(message)}`),
   });

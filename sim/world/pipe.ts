@@ -3,9 +3,8 @@
  * bulk, with a limit for each lane. Invariant: the messages of a lane leave in the order in which they came.
  */
 import { limits } from '../../src/core/limits.ts';
+import { lengthOf } from '../../src/core/line/contents.ts';
 import type { Message } from '../../src/core/message.ts';
-import type { Seen } from '../../src/core/version/seen.ts';
-import type { VersionMetadata } from '../../src/core/version/state.ts';
 import type { Lane } from '../../src/wire/lanes.ts';
 
 /** The most bytes that a lane of a real link holds, see wire/frames.ts. */
@@ -22,7 +21,7 @@ interface PipeEvents {
 }
 
 export class Pipe {
-  readonly #bytesPerMs: number;
+  readonly #msFor: (frameBytes: number) => number;
   readonly #laneBytes: number;
   readonly #events: PipeEvents;
   readonly #lanes = {
@@ -32,8 +31,8 @@ export class Pipe {
   #sending = false;
   #open = true;
 
-  constructor(bytesPerMs: number, laneBytes: number, events: PipeEvents) {
-    this.#bytesPerMs = bytesPerMs;
+  constructor(msFor: (frameBytes: number) => number, laneBytes: number, events: PipeEvents) {
+    this.#msFor = msFor;
     this.#laneBytes = laneBytes;
     this.#events = events;
   }
@@ -77,7 +76,7 @@ export class Pipe {
     this.#sending = first !== undefined;
     if (first === undefined) return;
     const frame = Math.min(first.left, limits.frameBytes);
-    this.#events.after(Math.ceil(frame / this.#bytesPerMs), () => {
+    this.#events.after(this.#msFor(frame), () => {
       if (!this.#open) return;
       if (queue.waiting[0] === first) {
         first.left -= frame;
@@ -95,31 +94,11 @@ export class Pipe {
 /** About how many bytes a message takes on the wire. Encoding each message would cost too much. */
 export function sizeOf(message: Message): number {
   switch (message.type) {
-    case 'store':
-    case 'loaded':
-      return 60 + seenSize(message.seen) + versionsSize(message.live);
-    case 'fetched':
-    case 'changed': {
-      const values = message.live.filter(({ value }) => value !== undefined);
-      return 60 + seenSize(message.seen) + 40 * message.live.length + versionsSize(values);
-    }
-    case 'listed':
-      return 60 + message.entries.reduce((sum, { seen, live }) => sum + 40 + seenSize(seen) + 30 * live.length, 0);
-    case 'fetched-page':
-      return message.states.reduce((sum, { seen, live }) => sum + 20 + seenSize(seen) + versionsSize(live), 60);
-    case 'page':
-    case 'store-page':
-      return 60 + message.states.reduce((sum, { seen, live }) => sum + 20 + seenSize(seen) + versionsSize(live), 0);
     case 'history':
       return 40 + 80 * message.events.length;
     case 'compare':
       return 40 + 20 * message.roots.length + 2 * (message.brief?.partitions.length ?? 0);
     default:
-      return 60;
+      return lengthOf(message);
   }
 }
-
-const seenSize = (seen: Seen): number => 17 * seen.length;
-
-const versionsSize = (versions: readonly VersionMetadata[]): number =>
-  versions.reduce((sum, { size }) => sum + 30 + size, 0);

@@ -203,6 +203,10 @@ export class Vocabulary {
     switch (message.type) {
       case 'store':
         return this.#store(message);
+      case 'offer':
+        return `store ${message.key}, if you have its values`;
+      case 'lacking':
+        return 'send the values';
       case 'stored':
         return message.strict ? 'stored' : 'stored, relaxed';
       case 'refused':
@@ -370,6 +374,8 @@ export class Vocabulary {
 }
 
 type DataType =
+  | 'offer'
+  | 'lacking'
   | 'store'
   | 'store-page'
   | 'fetch-page'

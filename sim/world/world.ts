@@ -228,14 +228,14 @@ export class World {
     const host = new Host(options, plan, this.#create, this.random, {
       now: () => this.now,
       at: (time, run) => this.at(time, run),
-      send: (from, to, message) => {
+      send: (from, to, message, lane) => {
         const liar = this.lies.liar(from);
         if (liar) {
           for (const said of liar.says(message)) this.lie(from, to, said);
           return;
         }
         const passed = plan.lastsDays ? message : this.#wire.pass(message);
-        if (passed !== undefined) this.network.send(from, to, passed);
+        if (passed !== undefined) this.network.send(from, to, passed, lane);
       },
       dialled: (dialling, hangUp, hasJoined) => {
         for (const peer of dialling.dial) this.network.meet(dialling.id, peer);

@@ -7,7 +7,7 @@ const callsOf = (seed: number) => new Calls(new Random(seed), new Timers());
 
 test('a suspicion is told only to the parts that wait for that peer, clients first', () => {
   const calls = callsOf(1);
-  const hint = calls.begin('hint', 'a');
+  const hint = calls.begin('copy', 'a');
   const put = calls.begin('put', 'a', 'b');
   const get = calls.begin('get', 'b');
   calls.asked(get, 'a');
@@ -15,7 +15,7 @@ test('a suspicion is told only to the parts that wait for that peer, clients fir
   expect(calls.to('a')).toEqual([
     { id: put, purpose: 'put' },
     { id: get, purpose: 'get' },
-    { id: hint, purpose: 'hint' },
+    { id: hint, purpose: 'copy' },
   ]);
 });
 

@@ -9,22 +9,11 @@ import type { Random } from './random.ts';
 import type { Timers } from './timers.ts';
 
 /** In the order in which the parts hear of a suspicion: clients first. */
-const peerPurposes = [
-  'put',
-  'get',
-  'put-page',
-  'get-page',
-  'load',
-  'inspect',
-  'list',
-  'hint',
-  'sync',
-  'refill',
-] as const;
+const peerPurposes = ['put', 'get', 'put-page', 'get-page', 'load', 'inspect', 'list', 'copy'] as const;
 /** The part of a node that made a call. */
 export type PeerPurpose = (typeof peerPurposes)[number];
 
-const answers = ['stored', 'refused', 'fetched', 'fetched-page', 'loaded'] as const;
+const answers = ['stored', 'refused', 'lacking', 'fetched', 'fetched-page', 'loaded'] as const;
 const answerTypes: ReadonlySet<string> = new Set(answers);
 
 /** The answers to a call. */
@@ -42,6 +31,8 @@ export interface CallOwner {
 interface Call {
   readonly purpose: PeerPurpose;
   readonly peers: NodeId[];
+  /** Those of them that have not answered. */
+  awaited: readonly NodeId[];
 }
 
 export class Calls {
@@ -62,13 +53,25 @@ export class Calls {
 
   begin(purpose: PeerPurpose, ...peers: NodeId[]): number {
     const id = this.nextId();
-    this.#calls.set(id, { purpose, peers });
+    this.#calls.set(id, { purpose, peers, awaited: [...peers] });
     return id;
   }
 
   /** One more peer is asked under this id. */
   asked(id: number, peer: NodeId): void {
-    this.#calls.get(id)?.peers.push(peer);
+    const call = this.#calls.get(id);
+    if (call === undefined) return;
+    call.peers.push(peer);
+    call.awaited = [...call.awaited, peer];
+  }
+
+  answered(id: number, peer: NodeId): void {
+    const call = this.#calls.get(id);
+    if (call) call.awaited = call.awaited.filter((other) => other !== peer);
+  }
+
+  awaited(id: number): readonly NodeId[] {
+    return this.#calls.get(id)?.awaited ?? [];
   }
 
   /** Stops waiting for answers to the call. */

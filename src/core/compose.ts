@@ -23,6 +23,9 @@ import { Environment, type Sources } from './environment.ts';
 import { Holds } from './hold/holds.ts';
 import { Refills } from './hold/refills.ts';
 import type { NodeId } from './ids.ts';
+import { Lines } from './line/lines.ts';
+import { Offers } from './line/offers.ts';
+import { Outgoing } from './line/outgoing.ts';
 import { Attendance } from './membership/attendance.ts';
 import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
@@ -55,7 +58,6 @@ import { EntryLoader } from './replica/entry-loader.ts';
 import { PageAnswers } from './replica/page-answers.ts';
 import { Replica } from './replica/replica.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
-import { StateSender } from './replica/state-sender.ts';
 import { ValueReader } from './replica/value-reader.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
 import { Devices } from './unsynced/devices.ts';
@@ -92,7 +94,16 @@ export function compose(options: NodeOptions) {
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing);
   const values = new ValueReader(env, replica, loader);
-  const sender = new StateSender(env, values);
+  const { lines, knowsDirectly } = peers;
+  const outgoing = new Outgoing({
+    env,
+    lines,
+    values,
+    refusing,
+    stateOf: (key) => unsynced.state(key),
+    isAwaited: (key) => unsynced.keys.has(key),
+    takesOffers: (peer) => knowsDirectly(peer, 'lines'),
+  });
   const answers = new ReplicaAnswers(env, replica, entrance, values, handOff);
 
   const prefixWatches = new PrefixWatches(env);
@@ -100,7 +111,7 @@ export function compose(options: NodeOptions) {
   const shared = new SharedFeeds(env, replica.reaped, prefixWatches);
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
-  const refills = new Refills(env, unsynced, sender);
+  const refills = new Refills(env, outgoing);
   const holds: Holds = new Holds({
     env,
     replica,
@@ -121,7 +132,10 @@ export function compose(options: NodeOptions) {
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
 
   const budget = new HedgeBudget(env);
-  const loads = new Loads(env, budget);
+  const loads = new Loads(env, budget, {
+    stores: (key) => env.owns(env.partitionOf(key)) || env.holds(key),
+    store: (key, state, from) => loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from })),
+  });
   const seenHere = (key: string) => replica.state(key).seen;
   const puts = new Puts(env, writer, budget, seenHere, (key, write, acks, reply) => {
     unsynced.acknowledged(key, write.seen, acks);
@@ -132,8 +146,6 @@ export function compose(options: NodeOptions) {
     });
   });
   const gets = new Gets(env, writer, loads, budget, replica);
-  const knowsDirectly = (peer: NodeId, feature: Feature) =>
-    peers.directLinks.knows(peer, feature) && peers.detector.via(peer) === undefined;
   const takesPages = (node: NodeId) => node === env.self || knowsDirectly(node, 'requestPages');
   const isReady = (node: NodeId) => takesPages(node) && env.isUsable(node);
   const putPages = new PutPages(env, puts, isReady);
@@ -141,17 +153,17 @@ export function compose(options: NodeOptions) {
   const inspections = new Inspections(env, loads);
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
-  const hints = new Hints(env, replica, sender, refusing);
+  const hints = new Hints(env, replica, outgoing, refusing);
   const knowsPages = (peer: NodeId) => knowsDirectly(peer, 'pulls');
   const pulls: Pulls = new Pulls(env, replica, handOff, {
     knowsPages,
     entrance,
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
-    completeHolds: () => holds.complete(),
+    heldPrefixes: () => holds.toStore().holds ?? [],
   });
-  const sync = new Sync(env, replica, sender, handOff, refusing, forgetting, pulls);
-  const syncAnswers = new SyncAnswers(env, replica, sender, handOff, forgetting, pulls);
+  const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, prefixWatches);
+  const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, prefixWatches);
   const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     put: puts,
@@ -161,9 +173,7 @@ export function compose(options: NodeOptions) {
     load: loads,
     inspect: inspections,
     list: listings,
-    hint: hints,
-    refill: refills,
-    sync,
+    copy: outgoing,
   };
   return {
     env,
@@ -173,6 +183,8 @@ export function compose(options: NodeOptions) {
     ...peers,
     replica,
     loader,
+    outgoing,
+    offers: new Offers({ out: env.out, values, stateOf: (key) => replica.state(key) }),
     answers,
     handOff,
     refusing,
@@ -202,7 +214,10 @@ export function compose(options: NodeOptions) {
       devices,
       unsynced,
       isWriting: (key) => puts.isWriting(key) || putPages.isWriting(key),
-      refill: (owner, key) => refills.add(owner, key, []),
+      refill: (owner, key, known) => refills.add(owner, key, known),
+      isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
+      isRefusing: (owner) => refusing.isPaused(owner),
+      isPulling: (key) => pulls.isUnderWay(env.partitionOf(key)),
     }),
     feeds,
     subscriptions,
@@ -226,7 +241,10 @@ export function compose(options: NodeOptions) {
 /** The parts that know the other nodes, and the links to them. */
 function composePeers(env: Environment, uptime: Uptime) {
   const membership: Membership = new Membership(env, (peer) => links.saysTo(peer));
-  const detector = new Detector(env, (node) => membership.isHidden(node));
+  const detector: Detector = new Detector(env, {
+    isHidden: (node) => membership.isHidden(node),
+    isBusy: (node) => lines.isBusy(node),
+  });
   const crowd = new Crowd(env);
   const gateways = new Gateways(env, crowd, detector);
   const lifecycle = new Lifecycle(env, membership, crowd, gateways);
@@ -238,8 +256,17 @@ function composePeers(env: Environment, uptime: Uptime) {
   const relayRole = new RelayRole(env, directLinks);
   const relayedLinks = new RelayedLinks(env, directLinks, detector, gateways);
   const relay = new Relay(env, gateways, detector, relayedLinks);
+  const knowsDirectly = (peer: NodeId, feature: Feature) =>
+    directLinks.knows(peer, feature) && detector.via(peer) === undefined;
+  const lines = new Lines({
+    env,
+    nextHop: (node) => (detector.isLinked(node) ? node : gateways.routes.get(node)),
+    knowsLines: (peer) => knowsDirectly(peer, 'lines'),
+  });
   return {
     membership,
+    knowsDirectly,
+    lines,
     detector,
     attendance,
     outVoting,

@@ -88,7 +88,7 @@ export interface Times {
   readonly stalledAfter: number;
   /** If a replica has not answered for this long, the next node of the preference list is asked as well. */
   readonly hedgeAfter: number;
-  /** A request ends after this long, with the answers that it has. */
+  /** A request ends after this long, with the answers that it has. Time on a slow line does not count ([NET-14]). */
   readonly requestTimeout: number;
   /** How long a get waits for stragglers, to repair them ([GET-2]). */
   readonly straggler: number;
@@ -120,12 +120,6 @@ export interface Times {
   /** The pause between two slices of work over many keys ([OVR-5]). */
   readonly slice: number;
 }
-
-/** The slowest link on which copies arrive before they are sent again, in bytes per ms: 128 kilobits a second. */
-const slowest = 16;
-
-/** How many ms to wait for the answer to a message of this size. */
-export const patienceFor = (bytes: number, { requestTimeout }: Times): number => requestTimeout + bytes / slowest;
 
 /** The speed of most links, in bytes per ms: 2 megabits a second. */
 const usual = 250;

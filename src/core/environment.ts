@@ -6,6 +6,7 @@ import { Calls } from './calls.ts';
 import type { NodeOptions, Times } from './config.ts';
 import type { NodeId, Partition } from './ids.ts';
 import type { Limits } from './limits.ts';
+import type { Lines, Wait } from './line/lines.ts';
 import { Outbox } from './outbox.ts';
 import { Random } from './random.ts';
 import type { Ring } from './ring/fold.ts';
@@ -39,6 +40,7 @@ export interface Sources {
     readonly forest: { has(partition: Partition): boolean; partitions(): readonly Partition[] };
     partitionsOutsideTrees(): Iterable<Partition>;
   };
+  readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
   readonly holds: { prefixOf(key: string): string | undefined; readonly isHandedOver: boolean };
   readonly unsynced: {
     committed(node: NodeId, key: string, seen: Seen): void;
@@ -292,6 +294,15 @@ export class Environment {
   get unlinked(): readonly NodeId[] {
     const { detector } = this.#sources;
     return this.introducedWithoutLink.filter((node) => detector.via(node) === undefined || !detector.usable(node));
+  }
+
+  /** Whether the peer's answer would be here by now, however slow the link is ([NET-14]). */
+  isOverdue(peer: NodeId, wait: Wait): boolean {
+    return this.#sources.lines.isOverdue(peer, wait);
+  }
+
+  get carried(): Lines['carried'] {
+    return this.#sources.lines.carried;
   }
 
   /** The bytes of states that may be under way to a peer. Behind a relay, all senders share one link, and so one window. */

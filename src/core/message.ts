@@ -58,6 +58,9 @@ export interface PagedState extends KeyState<Version> {
   readonly key: string;
 }
 
+/** `dots`: the versions that need not come. */
+export type WantedKey = readonly [key: string, dots: readonly Dot[]];
+
 /** Some writes of a key. */
 export interface SeenKey {
   readonly key: string;
@@ -161,6 +164,17 @@ export type Relayed =
       /** Set by a busy coordinator: the receiver may gather this request with others ([BATCH-2]). */
       readonly mayWait?: true;
     }
+  /** As a `store` of a plain copy, but it only names the values. A receiver that lacks one answers `lacking` ([NET-18]). */
+  | {
+      readonly type: 'offer';
+      readonly id: number;
+      readonly key: string;
+      readonly seen: Seen;
+      readonly live: readonly VersionMetadata[];
+      readonly reason: Exclude<StoreReason, 'put'>;
+      readonly strict: boolean;
+    }
+  | { readonly type: 'lacking'; readonly id: number }
   /** Sent only when the write is complete. */
   | { readonly type: 'stored'; readonly id: number; readonly strict: boolean }
   /**
@@ -197,9 +211,23 @@ export type Relayed =
   /**
    * Asks for the values of these versions. If some were replaced since, the
    * answer has all current versions instead, as far as one message takes them.
+   * `stores`: the sender stores the key, so the answer may leave out values that another message has just brought ([NET-18]).
    */
-  | { readonly type: 'load'; readonly id: number; readonly key: string; readonly dots: readonly Dot[] }
-  | { readonly type: 'loaded'; readonly id: number; readonly seen: Seen; readonly live: readonly Version[] }
+  | {
+      readonly type: 'load';
+      readonly id: number;
+      readonly key: string;
+      readonly dots: readonly Dot[];
+      readonly stores?: true;
+    }
+  /** `key`: set if the receiver stores it. */
+  | {
+      readonly type: 'loaded';
+      readonly id: number;
+      readonly key?: string;
+      readonly seen: Seen;
+      readonly live: readonly Version[];
+    }
   // Many gets or puts at once [PAGE-1]. These messages go by direct links only, since an older relay would refuse them.
   /** Puts of distinct keys, for an owner. One `stored` or `refused` answers all of them. */
   | {
@@ -268,8 +296,16 @@ export type Relayed =
    * the receiver's. `digest`: of all that the sender has.
    */
   | { readonly type: 'news'; readonly events: readonly RingEvent[]; readonly after: string; readonly digest: string }
-  /** `rttMs`: how long the answer to the sender's previous ping took; left out if there was none. */
-  | { readonly type: 'ping'; readonly seq: number; readonly rttMs?: number }
+  | {
+      readonly type: 'ping';
+      readonly seq: number;
+      /** How long the answer to the sender's previous ping took; left out if there was none. */
+      readonly rttMs?: number;
+      /** Set if the ping ends a convoy in the bulk lane ([NET-14]). */
+      readonly isMarker?: true;
+      /** The `seq` of such a marker, which is on its way. */
+      readonly announces?: number;
+    }
   | { readonly type: 'pong'; readonly seq: number }
   /** Asks a third node whether it has a working link to `target` ([MEM-14]). */
   | { readonly type: 'probe'; readonly target: NodeId }
@@ -345,11 +381,11 @@ export type Relayed =
       /** For each of the asker's `runs`, how many of its first keys are left out of `entries`, since they are the same here. */
       readonly omitted?: readonly number[];
     }
-  /** Asks for these keys; each comes as a `store`. `dots`: the versions that need not come. */
+  /** Asks for these keys; each comes as a `store`. */
   | {
       readonly type: 'want';
       readonly id: number;
-      readonly keys: readonly (readonly [key: string, dots: readonly Dot[]])[];
+      readonly keys: readonly WantedKey[];
     }
   /** The sender has found that the receiver lacks nothing of these partitions. */
   | { readonly type: 'synced'; readonly partitions: readonly Partition[] }
@@ -360,7 +396,7 @@ export type Relayed =
       readonly id: number;
       readonly partitions: readonly Partition[];
       readonly after: string;
-      /** The prefixes whose keys the sender has got as a holder ([AE-13]). An earlier build sends these keys all the same. */
+      /** The prefixes whose keys the sender gets as a holder ([AE-13]). An earlier build sends these keys all the same. */
       readonly except?: readonly string[];
     }
   | {
@@ -376,7 +412,14 @@ export type Relayed =
   /** The sender does not know these writes to be synced. It has the `copies` from the receiver, a tab of its own device. */
   | { readonly type: 'unsynced'; readonly states: readonly SeenKey[]; readonly copies: readonly SeenKey[] }
   /** From another device: these writes are on its disk. From a tab of the same device: they are synced, by the rule `by`. `at`: as in the note. */
-  | { readonly type: 'confirmed'; readonly states: readonly SeenKey[]; readonly by: SyncedBy; readonly at?: number }
+  | {
+      readonly type: 'confirmed';
+      readonly states: readonly SeenKey[];
+      readonly by: SyncedBy;
+      readonly at?: number;
+      /** The keys of the question that the sender owns and lacks, as in `want`. */
+      readonly wants?: readonly WantedKey[];
+    }
   // The reaped set [REAP-3]
   /** The digest of each of the sender's shards, some records, and the digests of some ranges of fingerprints. */
   | {

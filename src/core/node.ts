@@ -2,15 +2,17 @@
  * The node: one pure state machine. This file is the switch: each input, request, message, answer and timer goes to the one
  * part that takes it. Events that concern several parts go to reactions.ts. The invariant: no input is offered to two parts.
  */
+import { mayWait } from './batching/batcher.ts';
 import { type Answer, isAnswer } from './calls.ts';
 import type { ClientRequest } from './client-requests.ts';
 import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import type { Environment } from './environment.ts';
 import type { NodeId, Partition } from './ids.ts';
+import { holdBack } from './line/late-calls.ts';
 import type { Message, MessageOf, Relayed } from './message.ts';
 import { Reactions } from './reactions.ts';
-import type { Input, Ready } from './ready.ts';
+import type { Input, Ready, Send } from './ready.ts';
 import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
 import {
@@ -44,7 +46,7 @@ export class RingNode {
 
   /** Takes one input at absolute time `now` (ms, never going back). Returns what to do. */
   step(now: number, input: Input): Ready {
-    const { env, detector, relay } = this.#parts;
+    const { env, lines } = this.#parts;
     const { out, timers } = env;
     const stalledMs = now - env.now;
     const lateMs = now - timers.next;
@@ -60,15 +62,17 @@ export class RingNode {
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
     this.#parts.confirmations.stepped();
+    this.#parts.outgoing.stepped();
     const taken = out.take(timers.next);
-    for (const { to, message } of taken.sends) detector.sent(to, message);
-    if (!relay.isUsed) return taken;
-    const sends = taken.sends.map((send) => {
-      const routed = relay.route(send);
-      if (routed !== send) detector.sent(routed.to, routed.message);
-      return routed;
-    });
-    return { ...taken, sends };
+    return { ...taken, sends: lines.dispatch(taken.sends, mayWait(input)).map((send) => this.#routed(send)) };
+  }
+
+  #routed(send: Send): Send {
+    const { detector, relay } = this.#parts;
+    detector.sent(send.to, send.message);
+    const routed = relay.isUsed ? relay.route(send) : send;
+    if (routed !== send) detector.sent(routed.to, routed.message);
+    return routed;
   }
 
   #input(input: Input): void {
@@ -94,6 +98,7 @@ export class RingNode {
       case 'peer-up':
         directLinks.up(input.peer, input.protocol);
         detector.up(input.peer);
+        this.#parts.lines.lost(input.peer);
         this.#parts.reapedSync.peerUp(input.peer, input.protocol);
         this.#parts.forgetting.peerUp(input.peer, input.protocol);
         return this.#reactions.peerUsable(input.peer);
@@ -166,6 +171,7 @@ export class RingNode {
 
   /** A message has come by a link, direct or relayed. */
   #heard(from: NodeId, message: Message): void {
+    this.#parts.lines.heard(from, message);
     if (this.#parts.detector.heard(from, message)) this.#reactions.peerUsable(from);
     this.#message(from, message);
   }
@@ -201,6 +207,10 @@ export class RingNode {
         };
         return replica.isOpen ? take() : loader.whenKnown(message.key, take);
       }
+      case 'offer':
+        return loader.whenKnown(message.key, () =>
+          this.#parts.offers.receive(from, message, (store) => this.#asked(from, store)),
+        );
       case 'store-page':
       case 'fetch-page':
         return this.#parts.pageAnswers.receive(from, message);
@@ -280,11 +290,13 @@ export class RingNode {
     const { env, callers, refusing, budget } = this.#parts;
     if (answer.type === 'stored') refusing.clear(from);
     budget.answered(answer.id, from);
+    env.calls.answered(answer.id, from);
     const purpose = env.calls.purpose(answer.id);
     if (purpose) callers[purpose].answered(from, answer);
   }
 
   #timer(timer: Timer): void {
+    if ('id' in timer && holdBack(this.#parts, timer)) return;
     const { env, detector, membership, watches, hints, scrub, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, listings: list, loads: load } = this.#parts;
     const { putPages, getPages } = this.#parts;
@@ -300,8 +312,6 @@ export class RingNode {
         return membership.gossip();
       case 'probe':
         return detector.probeEnded(timer.peer);
-      case 'copies':
-        return this.#reactions.giveUpCopies(timer.peer);
       case 'join':
         return this.#reactions.tryJoin();
       case 'hedge':

@@ -56,6 +56,11 @@ export class Outbox {
     else this.#effects.sends.push({ to, message });
   }
 
+  /** The message must not overtake any earlier one to this peer. */
+  sendBehind(to: NodeId, message: Message): void {
+    this.#effects.sends.push({ to, message, isBulk: true });
+  }
+
   reply(id: number, reply: ClientReply): void {
     this.#effects.replies.push({ id, reply });
   }

@@ -50,6 +50,8 @@ export type PrefixMessage =
       readonly shared: boolean;
       /** Whether the sender holds the prefix. An earlier build leaves it out, and compares only the keys that its source owns. */
       readonly holds?: boolean;
+      /** The exact checksums of a holder, for ranges of equal width. A new subscription begins with the keys that differ ([PREFIX-14]). */
+      readonly checksums?: readonly number[];
     }
   /** The keys that have changed, or the answer to a `prefix-watch`. The next one comes only when this one is confirmed. */
   | {
@@ -76,6 +78,8 @@ export type PrefixMessage =
       readonly next: number;
       /** With a list: the digest of the source's reaped set. An earlier build leaves it out. */
       readonly reaped?: string;
+      /** Set if values are left out since another message has brought them. A watcher that still lacks them asks again ([NET-18]). */
+      readonly spares?: true;
     };
 
 export const isPrefixMessage = (message: { readonly type: string }): message is PrefixMessage =>

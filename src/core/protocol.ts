@@ -16,6 +16,8 @@ const firstWith = {
   requestPages: 7,
   /** [VER-27] */
   fewWriters: 8,
+  /** [NET-14], [NET-18] */
+  lines: 10,
 } as const;
 
 export type Feature = keyof typeof firstWith;

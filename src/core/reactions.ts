@@ -75,6 +75,7 @@ export class Reactions {
     loader.begin(opened, more);
     for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
     this.#parts.inheritance.clear();
+    this.#parts.outgoing.clear();
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
@@ -190,6 +191,7 @@ export class Reactions {
   #peerDown(peer: NodeId, saidGoodbye: boolean): void {
     const { detector, membership, crowd, topics, devices, uptime, outVoting } = this.#parts;
     detector.down(peer);
+    this.#parts.lines.lost(peer);
     this.#parts.reapedSync.peerDown(peer);
     this.#parts.forgetting.peerDown(peer);
     for (const part of [membership, crowd, topics, devices, uptime]) part.lost(peer);
@@ -211,24 +213,11 @@ export class Reactions {
   }
 
   #outOfReach(peer: NodeId): void {
-    const { env, callers, refusing, hints, sync, handOff, gets } = this.#parts;
+    const { env, callers, refusing, outgoing, sync, pulls, handOff, gets } = this.#parts;
     env.out.notice({ kind: 'membership' });
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     refusing.clear(peer);
-    // Long copies on an open link most likely still arrive. If they were sent again, they would only keep the link full ([NET-14]).
-    const mayArrive =
-      env.linked().includes(peer) && hints.bytesTo(peer) + sync.bytesWith(peer) > env.limits.answerBytes;
-    if (mayArrive) env.timers.at(env.now + env.times.requestTimeout, { kind: 'copies', peer });
-    else for (const part of [hints, sync]) part.forget(peer);
-    for (const part of [handOff, gets]) part.forget(peer);
-    this.#parts.pulls.forget(peer);
-    this.#parts.refills.forget(peer);
-  }
-
-  /** Gives up the hints and repairs that are under way, unless the suspect is back. */
-  giveUpCopies(peer: NodeId): void {
-    const { env, hints, sync } = this.#parts;
-    if (!env.isUsable(peer)) for (const part of [hints, sync]) part.forget(peer);
+    for (const part of [sync, outgoing, handOff, gets, pulls]) part.forget(peer);
   }
 
   /** The introducer has said whether the room is a crowd. */
@@ -352,7 +341,8 @@ export class Reactions {
     this.#linksMayHaveChanged();
     watches.remind();
     this.#parts.holds.tick();
-    this.#parts.refills.tick();
+    this.#parts.lines.tick();
+    this.#parts.outgoing.tick();
     this.#parts.unsynced.witnessesMayHaveChanged();
     this.#parts.confirmations.tick();
     if (!this.#parts.holds.isCatchingUp) this.#parts.unsynced.mayBeInStep();

@@ -67,6 +67,8 @@ export interface Send {
   readonly to: NodeId;
   readonly message: Message;
   readonly after?: number;
+  /** Set if the message takes the bulk lane of its link ([NET-7]). */
+  readonly isBulk?: true;
 }
 
 /** An event for observers: store events, traces, "sometimes" coverage. */

@@ -10,7 +10,7 @@ import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { PutPages } from './coordinator/put-pages.ts';
 import { Watches } from './coordinator/watch.ts';
-import { Refills } from './hold/refills.ts';
+import { Outgoing } from './line/outgoing.ts';
 import { Detector } from './membership/detector.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
@@ -21,7 +21,6 @@ import { Subscriptions } from './prefix/subscriptions.ts';
 import { PresenceExchange } from './presence/presence-exchange.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
-import { Hints } from './repair/hints.ts';
 import { PullAnswers } from './repair/pull-answers.ts';
 import { Pulls } from './repair/pulls.ts';
 import { ReapedSync } from './repair/reaped-sync.ts';
@@ -39,6 +38,7 @@ const receivers: {
   readonly [T in Exclude<MessageType, Answer['type']>]: readonly [Extract<Message, { type: T }>, string];
 } = {
   store: [store, 'ReplicaAnswers'],
+  offer: [{ ...store, type: 'offer', reason: 'sync' }, 'ReplicaAnswers'],
   relay: [{ type: 'relay', from: 'cccccccccccc', message: store }, 'ReplicaAnswers'],
   'relay-request': [{ type: 'relay-request', nodes: [] }, 'RelayRole'],
   'relay-offer': [{ type: 'relay-offer', nodes: [] }, 'RelayedLinks'],
@@ -89,6 +89,7 @@ const answers: { readonly [T in Answer['type']]: (id: number) => Extract<Message
   refused: (id) => ({ type: 'refused', id }),
   fetched: (id) => ({ type: 'fetched', id, seen: [], live: [], settled: true }),
   'fetched-page': (id) => ({ type: 'fetched-page', id, states: [] }),
+  lacking: (id) => ({ type: 'lacking', id }),
   loaded: (id) => ({ type: 'loaded', id, seen: [], live: [] }),
 };
 
@@ -100,9 +101,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   load: Loads,
   inspect: Inspections,
   list: Listings,
-  hint: Hints,
-  refill: Refills,
-  sync: Sync,
+  copy: Outgoing,
 };
 const messageParts = [
   ReplicaAnswers,
@@ -156,7 +155,7 @@ test.each(Object.values(receivers))('$0.type goes to one part, $1', (message, re
   expect(taken).toEqual([receiver]);
 });
 
-const purposes: readonly PeerPurpose[] = ['put', 'get', 'load', 'inspect', 'list', 'hint', 'sync'];
+const purposes: readonly PeerPurpose[] = ['put', 'get', 'load', 'inspect', 'list', 'copy'];
 
 test.each(Object.entries(answers))('%s goes to the part that has asked, and to no other', (_, answer) => {
   for (const purpose of purposes) {

@@ -5,22 +5,27 @@
 import type { NodeId } from './ids.ts';
 import { placeIn } from './sorted.ts';
 
+/** For a request under way, by its id. `hedge`: other nodes are asked as well. `end`: the request ends with what it has. */
+export type CallTimer = {
+  readonly id: number;
+  /** When it first fired, if a slow line has held it back since ([NET-14]). */
+  readonly dueAt?: number;
+} & (
+  | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'put-page' | 'load' }
+  /** `event`: a client's change of the ring. */
+  | {
+      readonly kind: 'end';
+      readonly of: 'put' | 'get' | 'put-page' | 'get-page' | 'inspect' | 'list' | 'load' | 'event';
+    }
+);
+
 /** The kinds of deadlines. */
 export type Timer =
   | { readonly kind: 'ping' }
   | { readonly kind: 'gossip' }
   | { readonly kind: 'probe'; readonly peer: NodeId }
-  /** A suspect with long copies under way has had its time to be heard again. */
-  | { readonly kind: 'copies'; readonly peer: NodeId }
   | { readonly kind: 'join' }
-  /** For a request under way, by its id. `hedge`: other nodes are asked as well. `end`: the request ends with what it has. */
-  | { readonly kind: 'hedge'; readonly of: 'put' | 'get' | 'put-page' | 'load'; readonly id: number }
-  | {
-      readonly kind: 'end';
-      /** `event`: a client's change of the ring. */
-      readonly of: 'put' | 'get' | 'put-page' | 'get-page' | 'inspect' | 'list' | 'load' | 'event';
-      readonly id: number;
-    }
+  | CallTimer
   | { readonly kind: 'lease' }
   | { readonly kind: 'prefix' }
   | { readonly kind: 'hints' }
@@ -31,7 +36,7 @@ export type Timer =
   | { readonly kind: 'scrub' }
   | { readonly kind: 'slice' };
 
-const AWAIT_ANSWERS: ReadonlySet<Timer['kind']> = new Set(['hedge', 'end', 'probe', 'copies']);
+const AWAIT_ANSWERS: ReadonlySet<Timer['kind']> = new Set(['hedge', 'end', 'probe']);
 
 interface Entry {
   time: number;

@@ -131,19 +131,15 @@ test('one message to several nodes is encoded once', async () => {
   expect(wire.raw[0]).toBe(wire.raw[1]);
 });
 
-test('[NET-1] large states and background work travel in the bulk lane, the rest in control', async () => {
-  const store = (bytes: number, reason: 'put' | 'sync'): Message => {
-    const live = [{ dot: ['aaaaaaaaaa', 1] as const, size: bytes, time: 0, value: new Uint8Array(bytes) }];
-    const seen = [['aaaaaaaaaa', 0, [1, 1]]] as const;
-    return { type: 'store', id: 1, key: 'k', seen, live, hintFor: [], reason, strict: true };
-  };
-  const messages = [ping(1), store(10, 'put'), store(9000, 'put'), store(10, 'sync')];
-  const { wire, receive } = await started(
-    onMessage(() => ({ sends: messages.map((message) => ({ to: peer, message })) })),
-  );
+test('[NET-7] a message takes the lane that the core has chosen', async () => {
+  const sends = [
+    { to: peer, message: ping(1) },
+    { to: peer, message: ping(2), isBulk: true },
+  ] as const;
+  const { wire, receive } = await started(onMessage(() => ({ sends })));
   receive(ping(1));
   await turn();
-  expect(wire.sent.map(({ lane }) => lane)).toEqual(['control', 'control', 'bulk', 'bulk']);
+  expect(wire.sent.map(({ lane }) => lane)).toEqual(['control', 'bulk']);
 });
 
 test('[API-1] a message that no peer would take is not sent, and is an alarm', async () => {

@@ -419,7 +419,8 @@ export class Driver {
     if (!this.#inputs.isClosed) this.#release(this.#batcher.flush());
   }
 
-  #send({ to, message }: Send): void {
+  #send(send: Send): void {
+    const { to, message } = send;
     if (to === this.#self) {
       this.#inputs.feed({ type: 'message', from: to, message });
       return;
@@ -435,7 +436,7 @@ export class Driver {
       this.#encoded = { message, bytes };
     }
     const { bytes } = this.#encoded;
-    this.#transport.send(to, bytes, laneOf(message, bytes.length));
+    this.#transport.send(to, bytes, laneOf(send, bytes.length));
     if (this.traces.isRead) this.traces.sent(this.deadlines.now(), to, message);
   }
 

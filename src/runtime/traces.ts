@@ -197,7 +197,7 @@ export class Traces {
 /** Observers hear of each get or put of a page as if it had a message of its own. */
 function questionsIn(message: Message): readonly Question[] {
   if (message.type === 'fetch-page') return message.keys.map((key) => ({ type: 'fetch', id: message.id, key }));
-  if (message.type !== 'store-page') return 'key' in message ? [message] : [];
+  if (message.type !== 'store-page') return 'key' in message && message.type !== 'loaded' ? [message] : [];
   const { id, states, strict } = message;
   return states.map((state) => ({ type: 'store', id, ...state, hintFor: [], reason: 'put', strict }));
 }

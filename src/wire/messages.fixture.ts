@@ -188,6 +188,17 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       { requiredKeys: ['type', 'id', 'key', 'hintFor', 'reason', 'strict'] },
     ),
   ),
+  offer: both(
+    state.map(({ seen, live }) => ({ seen, live: live.map(({ dot, size, time }) => ({ dot, size, time })) })),
+    fc.record({
+      type: type('offer'),
+      id: counter,
+      key: keyArbitrary,
+      reason: fc.constantFrom('repair', 'hint', 'sync'),
+      strict: fc.boolean(),
+    }),
+  ),
+  lacking: fc.record({ type: type('lacking'), id: counter }),
   stored: fc.record({ type: type('stored'), id: counter, strict: fc.boolean() }),
   refused: fc.record(
     { type: type('refused'), id: counter, why: fc.constantFrom('siblings', 'seen', 'page') },
@@ -219,8 +230,14 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       { requiredKeys: ['type', 'id', 'settled'] },
     ),
   ),
-  load: fc.record({ type: type('load'), id: counter, key: keyArbitrary, dots }),
-  loaded: both(state, fc.record({ type: type('loaded'), id: counter })),
+  load: fc.record(
+    { type: type('load'), id: counter, key: keyArbitrary, dots, stores: fc.constant(true) },
+    { requiredKeys: ['type', 'id', 'key', 'dots'] },
+  ),
+  loaded: both(
+    state,
+    fc.record({ type: type('loaded'), id: counter, key: keyArbitrary }, { requiredKeys: ['type', 'id'] }),
+  ),
   'store-page': fc.record({
     type: type('store-page'),
     id: counter,
@@ -256,6 +273,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     prefix: fc.oneof(fc.constant(''), keyArbitrary),
     lease: fc.integer({ min: 0, max: 60_000 }),
     shared: fc.boolean(),
+    checksums: fc.array(counter, { maxLength: 16 }),
   }),
   'prefix-changed': fc.record(
     {
@@ -280,6 +298,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       states: keyedStates,
       next: counter,
       reaped: hash,
+      spares: fc.constant(true),
     },
     { requiredKeys: ['type', 'id', 'seq', 'checksums', 'states', 'next'] },
   ),
@@ -313,7 +332,10 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   history: fc.record({ type: type('history'), events: history }),
   news: fc.record({ type: type('news'), events: history, after: hash, digest: hash }),
-  ping: fc.record({ type: type('ping'), seq: counter, rttMs: ms }, { requiredKeys: ['type', 'seq'] }),
+  ping: fc.record(
+    { type: type('ping'), seq: counter, rttMs: ms, isMarker: fc.constant(true), announces: counter },
+    { requiredKeys: ['type', 'seq'] },
+  ),
   pong: fc.record({ type: type('pong'), seq: counter }),
   probe: fc.record({ type: type('probe'), target: name }),
   probed: fc.record({ type: type('probed'), target: name, alive: fc.boolean() }),
@@ -423,7 +445,12 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     ranges: fc.array(fc.tuple(fingerprint, fingerprint), { maxLength: 1 }),
   }),
   unsynced: fc.record({ type: type('unsynced'), states: seenKeys, copies: seenKeys }),
-  confirmed: fc.record({ type: type('confirmed'), states: seenKeys, by: fc.oneof(fc.constant('devices'), name) }),
+  confirmed: fc.record({
+    type: type('confirmed'),
+    states: seenKeys,
+    by: fc.oneof(fc.constant('devices'), name),
+    wants: fc.array(fc.tuple(keyArbitrary, dots), { maxLength: 3 }),
+  }),
   'reaped-ack': fc.record({
     type: type('reaped-ack'),
     id: counter,

@@ -58,6 +58,8 @@ const presenceEntry = v.strictTuple([
   v.pipe(value, v.maxLength(limits.presenceBytes + limits.sealBytes)),
 ]);
 
+const wantedKey = v.strictTuple([key, dots]);
+
 const seenKeys = listOf(v.object({ key, seen }), limits.pageKeys);
 
 const pagedStates = listOf(
@@ -84,6 +86,18 @@ const direct = {
     }),
     v.check((told) => isSound(told)),
   ),
+  offer: v.pipe(
+    message('offer', {
+      id,
+      key,
+      seen,
+      live: versions,
+      strict: v.boolean(),
+      reason: v.picklist(['repair', 'hint', 'sync']),
+    }),
+    v.check((told) => isSound(told)),
+  ),
+  lacking: message('lacking', { id }),
   stored: message('stored', { id, strict: v.boolean() }),
   refused: message('refused', { id, why: v.exactOptional(v.picklist(['siblings', 'seen', 'page'])) }),
   fetch: message('fetch', {
@@ -106,9 +120,9 @@ const direct = {
     }),
     v.check((told) => told.all !== undefined || isSound(told)),
   ),
-  load: message('load', { id, key, dots }),
+  load: message('load', { id, key, dots, stores: v.exactOptional(v.literal(true)) }),
   loaded: v.pipe(
-    message('loaded', { id, seen, live: siblings }),
+    message('loaded', { id, key: v.exactOptional(key), seen, live: siblings }),
     v.check((told) => isSound(told)),
   ),
   'store-page': message('store-page', { id, states: pagedStates, strict: v.boolean() }),
@@ -149,6 +163,7 @@ const direct = {
     lease,
     shared: v.boolean(),
     holds: v.exactOptional(v.boolean()),
+    checksums: v.exactOptional(checksums),
   }),
   'prefix-changed': message('prefix-changed', {
     id,
@@ -167,6 +182,7 @@ const direct = {
     states: keyedStates,
     next: counter,
     reaped: v.exactOptional(hash),
+    spares: v.exactOptional(v.literal(true)),
   }),
   status: message('status', {
     digest,
@@ -198,7 +214,12 @@ const direct = {
   }),
   history: message('history', { events: history }),
   news: message('news', { events: history, after: digest, digest }),
-  ping: message('ping', { seq: counter, rttMs: v.exactOptional(duration) }),
+  ping: message('ping', {
+    seq: counter,
+    rttMs: v.exactOptional(duration),
+    isMarker: v.exactOptional(v.literal(true)),
+    announces: v.exactOptional(counter),
+  }),
   pong: message('pong', { seq: counter }),
   probe: message('probe', { target: nodeId }),
   probed: message('probed', { target: nodeId, alive: v.boolean() }),
@@ -246,7 +267,7 @@ const direct = {
     partial: v.exactOptional(partitions),
   }),
   // Of 64 keys at most, see WINDOW in comparison.ts.
-  want: message('want', { id, keys: listOf(v.strictTuple([key, dots])) }),
+  want: message('want', { id, keys: listOf(wantedKey) }),
   synced: message('synced', { partitions }),
   pull: message('pull', {
     id,
@@ -267,7 +288,12 @@ const direct = {
     ranges: v.exactOptional(reapedRanges),
   }),
   unsynced: message('unsynced', { states: seenKeys, copies: seenKeys }),
-  confirmed: message('confirmed', { states: seenKeys, by: syncedBy, at: v.exactOptional(wallTime) }),
+  confirmed: message('confirmed', {
+    states: seenKeys,
+    by: syncedBy,
+    at: v.exactOptional(wallTime),
+    wants: v.exactOptional(listOf(wantedKey, limits.pageKeys)),
+  }),
   'reaped-ack': message('reaped-ack', {
     id,
     differ: listOf(shard, REAPED_SHARDS),

@@ -20,11 +20,14 @@
  *       Values and presence may be longer by a nonce and a tag, in sealed rooms, which no earlier node can enter.
  *       Nodes name their zones, and confirm unsynced keys. An earlier owner gets such a key once more, and its ack confirms it
  *   9   a comparison begins with one digest of its roots. An earlier node or relay drops it, and the roots follow
+ *  10   pings mark and announce the messages of the bulk lane. An earlier node only answers them.
+ *       Offers, and answers that leave out values which have just crossed the link. An earlier node gets the values.
+ *       A holder subscribes with its checksums, and a witness asks for the keys that it lacks. Earlier nodes find both by comparison
  */
 import type { Protocols } from '../core/protocol.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
-export const protocols: Protocols = { protocol: 9, oldest: 3 };
+export const protocols: Protocols = { protocol: 10, oldest: 3 };
 
 /** By protocol, a hash of all schemas of messages; `tests/repository/formats.test.ts` holds the last against the code. */
 export const protocolHashes: Readonly<Record<number, string>> = {
@@ -36,4 +39,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   7: '84b77df1576d8224',
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
+  10: 'e5a177c4a5f33e5c',
 };

@@ -11,7 +11,7 @@
 /** @typedef {{ is: string, imports: readonly string[] | 'anything', tests?: readonly string[] }} Wall */
 
 const core = 'src/core/**';
-const ofTheCore = ['src/core', 'src/core/ring', 'src/core/version', 'src/core/replica'];
+const ofTheCore = ['src/core', 'src/core/ring', 'src/core/version', 'src/core/replica', 'src/core/line'];
 const hashes = '@noble/hashes';
 const browserParts = ['src/browser/webrtc', 'src/browser/signaling', 'src/browser/indexeddb', 'src/browser/identity'];
 const browserTests = [
@@ -148,7 +148,7 @@ export const walls = {
   'src/async': { is: 'abort signals, timeouts and tasks: it knows nothing of the store', imports: [] },
   'src/core': {
     is: "names, configuration and messages of the core, and what a node's parts share",
-    imports: ['src/core/ring', 'src/core/version', 'pure-rand', hashes],
+    imports: ['src/core/ring', 'src/core/version', 'src/core/line/lines.ts', 'pure-rand', hashes],
     tests: [core],
   },
   'src/core/{node,compose,reactions,view}.ts': { is: '`step`, and the parts wired together', imports: [core] },
@@ -190,6 +190,7 @@ export const walls = {
     is: 'a small state of each node, carried to all others and never stored',
     imports: ['src/core', 'src/core/membership', 'src/core/relay'],
   },
+  'src/core/line': { is: 'what a node sends to each peer next, and when an answer is overdue', imports: ofTheCore },
   'src/core/unsynced': { is: 'the writes of this device that no other device is known to have', imports: ofTheCore },
   'src/core/batching': { is: 'when the drivers of a busy node send and commit', imports: ['src/core'] },
   'src/core/coordinator': {

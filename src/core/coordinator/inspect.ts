@@ -3,8 +3,8 @@ import type { Answer, CallOwner } from '../calls.ts';
 import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
-import type { MessageOf } from '../message.ts';
-import { versionAt } from '../version/state.ts';
+import type { MessageOf, Told } from '../message.ts';
+import { type KeyState, versionAt } from '../version/state.ts';
 import type { Loads } from './loads.ts';
 
 interface Inspection {
@@ -58,10 +58,11 @@ export class Inspections implements CallOwner {
     replicas.set(from, told);
     const missing = values ? live.filter(({ value }) => value === undefined) : [];
     if (missing.length === 0) return this.#heard(id, from);
-    this.#loads.ask(from, key, missing, (found) => {
+    const done = (found: KeyState<Told>): void => {
       replicas.set(from, { ...told, versions: live.map((version) => versionAt(found.live, version.dot) ?? version) });
       this.#heard(id, from);
-    });
+    };
+    this.#loads.ask(from, { key, versions: missing, done });
   }
 
   suspected(peer: NodeId, id: number): void {

@@ -2,24 +2,38 @@
  * Loads long values, which the answers to gets and watches only name ([VER-14]). A version never changes, so any node that
  * has it can send it. If the version was replaced meanwhile, the node sends its replacement. At most `windowBytes` are under way
  * from each peer, so that no link overflows. The invariant: each caller is called back once, with the values that have come.
+ * A node that owns or holds the key stores what it loads, so that no repair brings the value a second time ([NET-18]).
  * Scenarios: sim/scenarios/large-values.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
-import { lateAfter, patienceFor } from '../config.ts';
+import { lateAfter } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import { partsOf } from '../replica/replica.ts';
-import { type KeyState, nothing, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
+import { covers } from '../version/seen.ts';
+import { type KeyState, merge, nothing, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
 import type { Answers } from './answers.ts';
 import type { HedgeBudget } from './hedging.ts';
 
-interface Load {
-  readonly id: number;
+/** This node's own replica. */
+interface OwnCopies {
+  /** Whether this node owns or holds the key. */
+  stores(key: string): boolean;
+  store(key: string, state: KeyState<Version>, from: NodeId): void;
+}
+
+interface Question {
   readonly key: string;
   readonly versions: readonly VersionMetadata[];
-  readonly then: (found: KeyState<Version>) => void;
+  readonly done: (found: KeyState<Version>) => void;
   /** Called if the values have not come in the usual time. */
   readonly late?: () => void;
+  /** As in the message `load`. */
+  readonly stores?: true;
+}
+
+interface Load extends Question {
+  readonly id: number;
   readonly askedAt: number;
   isUnderWay: boolean;
 }
@@ -29,25 +43,27 @@ export class Loads implements CallOwner {
   /** The queue of each peer: first the loads that are under way, then those that wait for room in the window. */
   readonly #queues = new Map<NodeId, Load[]>();
 
-  /** When each peer has last answered a load. */
+  /** When each peer has last answered a load, or became a suspect. */
   readonly #heardAt = new Map<NodeId, number>();
   readonly #budget: HedgeBudget;
+  readonly #own: OwnCopies;
 
-  constructor(env: Environment, budget: HedgeBudget) {
+  constructor(env: Environment, budget: HedgeBudget, own: OwnCopies) {
+    this.#own = own;
     this.#env = env;
     this.#budget = budget;
   }
 
   /** Asks the peer for the values of these versions of the key. Returns the call's id. */
-  ask(peer: NodeId, key: string, versions: readonly VersionMetadata[], then: Load['then'], late?: () => void): number {
+  ask(peer: NodeId, question: Question): number {
     const { calls, timers, now, times } = this.#env;
     const id = calls.begin('load', peer);
-    const load: Load = { id, key, versions, then, askedAt: now, isUnderWay: false, ...(late && { late }) };
+    const load: Load = { ...question, id, askedAt: now, isUnderWay: false };
     const loads = [...(this.#queues.get(peer) ?? []), load];
     this.#queues.set(peer, loads);
-    timers.at(now + patienceFor(sizeOf(versions), times), { kind: 'end', of: 'load', id });
+    timers.at(now + times.requestTimeout, { kind: 'end', of: 'load', id });
     const bytes = loads.reduce((sum, load) => sum + sizeOf(load.versions), 0);
-    if (late) timers.at(now + lateAfter(bytes, times), { kind: 'hedge', of: 'load', id });
+    if (load.late) timers.at(now + lateAfter(bytes, times), { kind: 'hedge', of: 'load', id });
     this.#fillWindow(peer);
     return id;
   }
@@ -81,11 +97,34 @@ export class Loads implements CallOwner {
           answers.came(node, found);
           goOn();
         };
-        const id = this.ask(node, key, versions, came, late);
+        const id = this.#load(node, { key, versions, done: came, late });
         if (isHedge) this.#budget.spend(id, node);
       }
     };
     goOn();
+  }
+
+  /** If the peer leaves out a value, another message has most likely brought it to this node's replica. If not, it is asked again. */
+  #load(peer: NodeId, question: Question): number {
+    const env = this.#env;
+    const { key, versions, done } = question;
+    if (peer === env.self || !this.#own.stores(key)) return this.ask(peer, question);
+    const askForRest = (found: KeyState<Version>, [node, ...others]: readonly NodeId[]): void => {
+      const rest = versions.filter(({ dot }) => !covers(found.seen, dot));
+      if (rest.length === 0 || node === undefined || !env.isReadable(node)) return done(found);
+      this.ask(node, { key, versions: rest, done: (more) => askForRest(merge(found, more), others) });
+    };
+    const came = (found: KeyState<Version>): void => {
+      if (found.live.length > 0) this.#own.store(key, found, peer);
+      askForRest(found, found === nothing ? [] : [env.self, peer]);
+    };
+    return this.ask(peer, { ...question, stores: true, done: came });
+  }
+
+  /** The nodes that have named the version. A kept node most likely has a better line than a tab. */
+  #holdersOf(answers: Answers, version: VersionMetadata): NodeId[] {
+    const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.isKept(node) ? 1 : 2);
+    return answers.holdersOf(version).sort((a, b) => rank(a) - rank(b));
   }
 
   /** Chooses a node for each missing value, among those not asked for it yet. Values beyond `readBytes` are left out ([VER-18]). */
@@ -97,7 +136,9 @@ export class Loads implements CallOwner {
     for (const version of missing) {
       const name = dotName(version.dot);
       const before = tried.get(name) ?? [];
-      const holder = answers.holdersOf(version).find((node) => !before.includes(node) && this.#env.isReadable(node));
+      const holder = this.#holdersOf(answers, version).find(
+        (node) => !before.includes(node) && this.#env.isReadable(node),
+      );
       bytes += version.size;
       if (holder === undefined || bytes > readBytes) continue;
       tried.set(name, [...before, holder]);
@@ -116,8 +157,8 @@ export class Loads implements CallOwner {
       if (load.isUnderWay) continue;
       if (underWay > limits.windowBytes && underWay > bytes) return;
       load.isUnderWay = true;
-      const { id, key, versions } = load;
-      out.send(peer, { type: 'load', id, key, dots: versions.map(({ dot }) => dot) });
+      const { id, key, versions, stores } = load;
+      out.send(peer, { type: 'load', id, key, dots: versions.map(({ dot }) => dot), ...(stores && { stores }) });
     }
   }
 
@@ -128,8 +169,7 @@ export class Loads implements CallOwner {
 
   /** A link that carries long values may stand still for seconds. So a peer that is still linked has time to be heard again ([REQ-2]). */
   suspected(peer: NodeId, id: number): void {
-    const { timers, now, times } = this.#env;
-    if (this.#env.linked().includes(peer)) timers.at(now + times.requestTimeout, { kind: 'end', of: 'load', id });
+    if (this.#env.linked().includes(peer)) this.#heardAt.set(peer, this.#env.now);
     else this.#giveUp(peer, id);
   }
 
@@ -147,9 +187,9 @@ export class Loads implements CallOwner {
     for (const [peer, loads] of this.#queues) {
       const load = loads.find((each) => each.id === id);
       if (load === undefined) continue;
-      const until = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + patienceFor(this.#bytesAtOnce, times);
-      if (now < until && this.#env.isReadable(peer)) timers.at(until, { kind: 'end', of: 'load', id });
-      else this.#giveUp(peer, id);
+      const dueAt = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + times.requestTimeout;
+      if (this.#env.isOverdue(peer, { id, dueAt, bytes: this.#bytesAtOnce })) this.#giveUp(peer, id);
+      else timers.at(now + times.ping, { kind: 'end', of: 'load', id });
     }
   }
 
@@ -184,6 +224,6 @@ export class Loads implements CallOwner {
     }
     this.#env.calls.end(id);
     this.#fillWindow(peer);
-    load.then(found);
+    load.done(found);
   }
 }

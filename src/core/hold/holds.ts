@@ -75,11 +75,6 @@ export class Holds {
     return this.#parts.refills.isBusy || [...this.#holds.values()].some(({ isCatchingUp }) => isCatchingUp);
   }
 
-  /** The prefixes whose holds have compared with all their sources. */
-  complete(): string[] {
-    return [...this.#holds].flatMap(([prefix, { isCatchingUp }]) => (isCatchingUp ? [] : [prefix]));
-  }
-
   toStore(): Pick<Alive, 'holds'> {
     return this.#lasting.length > 0 ? { holds: this.#lasting } : {};
   }

@@ -68,12 +68,21 @@ const MOST_DOUBLINGS = 5;
 const SMOOTHING = 0.2;
 
 /** Requests that one of the PROOFS answers, if the node is there. */
-const ASKS: ReadonlySet<MessageType> = new Set(['store', 'fetch', 'store-page', 'fetch-page', 'load', 'compare']);
+const ASKS: ReadonlySet<MessageType> = new Set([
+  'store',
+  'offer',
+  'fetch',
+  'store-page',
+  'fetch-page',
+  'load',
+  'compare',
+]);
 
 /** Messages that only come in answer to one of this node's: they prove that the link works both ways. */
 const PROOFS: ReadonlySet<MessageType> = new Set([
   'stored',
   'refused',
+  'lacking',
   'fetched',
   'fetched-page',
   'loaded',
@@ -87,18 +96,25 @@ const PROOFS: ReadonlySet<MessageType> = new Set([
 /** A gateway owes the answer to a request that it is to pass on, and the answer proves the link to it. */
 const typeOf = (message: Message): MessageType => (message.type === 'relay' ? message.message : message).type;
 
+/** What other parts know of a peer. */
+interface Conditions {
+  isHidden(node: NodeId): boolean;
+  /** Whether long messages fill the link. */
+  isBusy(node: NodeId): boolean;
+}
+
 export class Detector {
   readonly #env: Environment;
-  readonly #isHidden: (node: NodeId) => boolean;
+  readonly #conditions: Conditions;
   readonly #peers = new Map<NodeId, Peer>();
   #linked: readonly NodeId[] | undefined;
   #seq = 0;
   /** When any peer has last answered. */
   #answeredAt = Number.NEGATIVE_INFINITY;
 
-  constructor(env: Environment, isHidden: (node: NodeId) => boolean) {
+  constructor(env: Environment, conditions: Conditions) {
     this.#env = env;
-    this.#isHidden = isHidden;
+    this.#conditions = conditions;
   }
 
   #peer(node: NodeId): Peer {
@@ -129,6 +145,10 @@ export class Detector {
     return peer?.linked === true && peer.verdict === 'up';
   }
 
+  isLinked(node: NodeId): boolean {
+    return this.#peers.get(node)?.linked === true;
+  }
+
   usableDirectly(node: NodeId): boolean {
     return this.usable(node) && this.via(node) === undefined;
   }
@@ -152,6 +172,12 @@ export class Detector {
 
   heardOfAt(node: NodeId): number | undefined {
     return this.#peers.get(node)?.heardOfAt;
+  }
+
+  /** For how many ms the peer has owed an answer. */
+  silentMs(node: NodeId): number {
+    const { now } = this.#env;
+    return now - (this.#peers.get(node)?.owesSince ?? now);
   }
 
   roundTrip(node: NodeId): number | undefined {
@@ -238,7 +264,7 @@ export class Detector {
     switch (message.type) {
       case 'ping':
         if (message.rttMs !== undefined) this.#measured(from, message.rttMs);
-        this.#peer(from).pongedAt = this.#env.now;
+        if (!message.isMarker && message.announces === undefined) this.#peer(from).pongedAt = this.#env.now;
         return out.send(from, { type: 'pong', seq: message.seq });
       case 'pong':
         return this.#pong(from, message.seq);
@@ -280,7 +306,7 @@ export class Detector {
     const ticks = (links: number): number => Math.max(TURN.least, Math.ceil(links * TURN.perLink));
     if (crowd.isGuest(node)) return ticks(crowd.linksOf(self));
     if (crowd.isVisitor) return ticks(this.usable(node) ? crowd.linksOf(node) : 0);
-    const isUnseen = this.#isHidden(self) && this.#isHidden(node) && this.usable(node);
+    const isUnseen = this.#conditions.isHidden(self) && this.#conditions.isHidden(node) && this.usable(node);
     return Math.min(TURN.most, ticks(this.#env.peers().length) * (isUnseen ? times.hiddenFactor : 1));
   }
 
@@ -318,8 +344,11 @@ export class Detector {
 
   /** How many ms the peer may owe an answer. If its answers mostly take long, it gets more time, up to twice as much. */
   #patience(node: NodeId, { rttMs = 0 }: Peer): number {
-    const { suspectAfter, hiddenFactor } = this.#env.times;
-    return (suspectAfter + Math.min(rttMs, suspectAfter)) * (this.#isHidden(node) ? hiddenFactor : 1);
+    const { suspectAfter, hiddenFactor, requestTimeout } = this.#env.times;
+    const { isHidden, isBusy } = this.#conditions;
+    // A full link has pings wait in its buffers, and stands still for seconds after a lost packet ([NET-14]).
+    const stallMs = isBusy(node) ? requestTimeout : 0;
+    return (suspectAfter + Math.min(rttMs, suspectAfter)) * (isHidden(node) ? hiddenFactor : 1) + stallMs;
   }
 
   /**

@@ -16,7 +16,10 @@ test('[PREFIX-4] a page names the version that has replaced one while its value 
     state = stateAt(2);
     then([]);
   };
-  const page = new Page({ state: () => state, read } as unknown as Feed, limits);
+  const page = new Page({ state: () => state, read } as unknown as Feed, limits, {
+    shortBytes: limits.answerBytes,
+    spares: () => false,
+  });
   page.addShort('todo/a');
   const pages: (readonly KeyedState[])[] = [];
   page.read((states) => pages.push(states));

@@ -8,15 +8,25 @@ import type { Feed } from './feed.ts';
 /** Bytes that a writer or a version takes in a message, roughly. */
 const ENTRY_BYTES = 32;
 
+/** Which values a page only names, so that its receiver gets each of them once ([NET-18]). */
+export interface Naming {
+  /** The values of a key that are longer together go only if the receiver has asked for them. */
+  readonly shortBytes: number;
+  /** Whether the receiver most likely has the value. */
+  spares(key: string, version: Told): boolean;
+}
+
 export class Page {
   readonly #feed: Feed;
   readonly #limits: Limits;
   /** `toRead`: the versions whose values go with the state. */
   readonly #entries: { readonly key: string; readonly state: KeyState<Told>; readonly toRead: readonly Told[] }[] = [];
+  readonly #naming: Naming;
   #hasValue = false;
   bytes = 0;
 
-  constructor(feed: Feed, limits: Limits) {
+  constructor(feed: Feed, limits: Limits, naming: Naming) {
+    this.#naming = naming;
     this.#feed = feed;
     this.#limits = limits;
   }
@@ -28,7 +38,7 @@ export class Page {
   /** Adds a key with its values if they are short. Long ones are only named, so that the watcher gets them from one source. */
   addShort(key: string): void {
     const state = this.#feed.state(key);
-    this.add(key, state, sizeOf(state.live) <= this.#limits.answerBytes ? state.live : []);
+    this.add(key, state, sizeOf(state.live) <= this.#naming.shortBytes ? state.live : []);
   }
 
   /** Adds a key, with as many of these values as fit. A key of which nothing is known is left out. */
@@ -54,8 +64,15 @@ export class Page {
         // A write may have replaced the value. With the old state, the watcher would conclude that this source has no values.
         const { seen, live } = found.length < toRead.length ? this.#feed.state(key) : state;
         states.push({ key, seen, live: live.map((version) => versionAt(found, version.dot) ?? metadataOf(version)) });
-        if (states.length === this.#entries.length) then(states);
+        if (states.length === this.#entries.length) then(states.map(this.#withoutSpared));
       });
     }
   }
+
+  /** This comes last, since other messages leave while storage is read. */
+  readonly #withoutSpared = ({ key, seen, live }: KeyedState): KeyedState => ({
+    key,
+    seen,
+    live: live.map((version) => (version.value && this.#naming.spares(key, version) ? metadataOf(version) : version)),
+  });
 }

@@ -20,6 +20,7 @@ import { type Dotted, type KeyState, lacks, merge, nothing, versionAt } from '..
 import { differenceOf } from './buckets.ts';
 import { Comparison, type Method } from './comparison.ts';
 import { isComplete, lacksOwners, mayBeApart, missesNodes, staysComplete } from './coverage.ts';
+import { openingChecksums } from './first-page.ts';
 import type { Sink } from './sink.ts';
 import { Source } from './source.ts';
 
@@ -72,6 +73,12 @@ export class PrefixWatch {
     return !this.hasLoaded && this.#options.isWanted();
   }
 
+  /** Whether a hold is getting many keys from a source that it has just met. */
+  get isFillingReplica(): boolean {
+    const isFilling = ({ isSynced, isLate, comparison }: Source) => !isSynced && !isLate && comparison?.isCostly;
+    return this.#sink.kind === 'replica' && [...this.#sources.values()].some(isFilling);
+  }
+
   resume(): void {
     this.#isPaused = false;
     this.update();
@@ -111,17 +118,29 @@ export class PrefixWatch {
       for (const other of this.#sources.values()) if (other.isHolder) other.renewSoon();
     }
     for (const node of nodes) {
-      if (!this.#sources.has(node)) this.#sources.set(node, new Source(env, this.#options, node, node === home));
+      if (!this.#sources.has(node)) this.#sources.set(node, this.#newSource(node, node === home));
     }
     if (this.#partitions !== ring.partitions) for (const source of this.#sources.values()) source.restart();
     this.#partitions = ring.partitions;
+  }
+
+  /** While one source brings keys, a second one would most likely bring the same. */
+  #newSource(node: NodeId, isHome: boolean): Source {
+    const source = new Source(this.#env, this.#options, node, isHome);
+    const isPeer = (each: Source): boolean => each.node !== this.#env.self && !each.isHome;
+    const isFirst = ![...this.#sources.values()].some((other) => isPeer(other) && (other.opening || other.comparison));
+    if (this.#sink.kind === 'replica' && isPeer(source) && isFirst)
+      source.opening = openingChecksums(this.#sink.buckets);
+    return source;
   }
 
   // What the watch hears
 
   changed(source: Source, message: MessageOf<'prefix-changed'>): void {
     source.changed(message);
-    this.#hear(source, message.states, 'pushed');
+    const isFirstPage = message.seq === message.since;
+    this.#hear(source, message.states, isFirstPage ? 'fetched' : 'pushed');
+    if (isFirstPage) this.#awaitDisk(source, message.states);
     this.#goOn();
   }
 
@@ -134,8 +153,8 @@ export class PrefixWatch {
     this.#hear(source, message.states, 'fetched');
     const theirs = new Map(message.states.map((state) => [state.key, state]));
     if (query.kind === 'keys') {
-      for (const question of query.keys.slice(0, Math.max(1, message.next)))
-        this.#lookedUp(source, question, theirs.get(question[0]) ?? nothing);
+      const answered = message.spares ? [] : query.keys.slice(0, Math.max(1, message.next));
+      for (const question of answered) this.#lookedUp(source, question, theirs.get(question[0]) ?? nothing);
     } else {
       // The list says all that the source knows, unless its reaped set has further records ([PREFIX-11]).
       const saysAll = sink.kind === 'replica' && !source.isHome && sink.hasReaped(message.reaped);
@@ -144,8 +163,7 @@ export class PrefixWatch {
         else this.#listed(source, key, theirs.get(key) ?? nothing);
       }
     }
-    const write = sink.kind === 'replica' ? sink.uncommitted([...theirs.keys()]) : undefined;
-    if (write !== undefined) source.unsaved.add(write);
+    this.#awaitDisk(source, message.states);
     if (source.node === this.#env.self) {
       this.#isPaused = true;
       this.#pause();
@@ -155,6 +173,11 @@ export class PrefixWatch {
 
   #hear({ questions }: Source, states: readonly KeyedState[], way: Watched['way']): void {
     for (const { key, seen, live } of states) if (key.startsWith(this.prefix)) questions.hear(key, { seen, live }, way);
+  }
+
+  #awaitDisk(source: Source, states: readonly KeyedState[]): void {
+    const write = this.#sink.kind === 'replica' ? this.#sink.uncommitted(states.map(({ key }) => key)) : undefined;
+    if (write !== undefined) source.unsaved.add(write);
   }
 
   /** A source that has not seen a version may have it in its reaped set. So the watch asks before it refills. */
@@ -227,7 +250,7 @@ export class PrefixWatch {
   #ask(source: Source): void {
     if (!source.isReady || source.query || source.unsaved.size >= UNSAVED_PAGES) return;
     if (this.#isPaused && source.node === this.#env.self) return;
-    source.comparison ??= this.#nextComparison(source);
+    if (source.unsaved.size === 0) source.comparison ??= this.#nextComparison(source);
     const query = source.comparison?.query;
     if (query) return source.ask(query);
     if (!source.questions.isEmpty) this.#askForKeys(source);

@@ -41,6 +41,11 @@ export class PrefixWatches {
     return [...this.#owners.keys()].some(({ isLoading }) => isLoading);
   }
 
+  /** Anti-entropy waits meanwhile, since it would bring the same keys ([AE-11]). */
+  get isFillingReplica(): boolean {
+    return [...this.#owners.keys()].some(({ isFillingReplica }) => isFillingReplica);
+  }
+
   /** Runs the work in a later step, which keeps this one short ([OVR-5]). */
   later(work: () => void): void {
     const { timers, now, times } = this.#env;

@@ -5,7 +5,7 @@ import type { MessageOf, Told } from '../message.ts';
 import type { BucketRange, KeyQuestion, PrefixQuery } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed } from './feed.ts';
-import { Page } from './page.ts';
+import { type Naming, Page } from './page.ts';
 import { BUCKETS } from './ranges.ts';
 
 type QueryAnswer = Pick<MessageOf<'prefix-fetched'>, 'checksums' | 'states' | 'next' | 'reaped'>;
@@ -14,6 +14,7 @@ interface Source {
   readonly feed: Feed;
   readonly limits: Limits;
   readonly replica: Pick<Replica, 'reaped'>;
+  readonly naming: Naming;
   /** The room's time, in seconds. */
   readonly second: number;
 }
@@ -24,7 +25,7 @@ export function answerQuery(source: Source, query: PrefixQuery, then: (answer: Q
     const checksums = query.ranges.map((range) => feed.buckets.checksum([range], query.exact));
     return then({ checksums, states: [], next: 0 });
   }
-  const page = new Page(feed, limits);
+  const page = new Page(feed, limits, source.naming);
   const next = query.kind === 'list' ? list(feed, page, query.ranges, query.brief) : lookUp(source, page, query.keys);
   const reaped = query.kind === 'list' && { reaped: replica.reaped.digest };
   page.read((states) => then({ checksums: [], states, next, ...reaped }));

@@ -4,7 +4,6 @@
  */
 
 import { backoff } from '../backoff.ts';
-import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
@@ -20,8 +19,8 @@ const LEASE_IN_PAUSES = 2.5;
 
 interface Call {
   readonly message: MessageOf<'prefix-fetch'>;
-  /** In ms: the wait before the first repeat of the query. */
-  readonly patience: number;
+  /** Of the values that the answer is known to bring. */
+  readonly bytes: number;
   repeats: number;
   sentAt: number;
   isLate: boolean;
@@ -47,6 +46,8 @@ export class Source {
   comparison: Comparison | undefined;
   /** Since when due partitions have waited for comparisons with other sources. */
   waitsSince: number | undefined;
+  /** The checksums that go with the subscription, until the source has answered ([PREFIX-14]). */
+  opening: readonly number[] | undefined;
   readonly questions: KeyQuestions;
   /** The writes under way that store its answers. */
   readonly unsaved = new Set<number>();
@@ -75,7 +76,8 @@ export class Source {
   /** Whether the source answers no renewals, as a node of an earlier build does not. */
   get isSilent(): boolean {
     const { now, times } = this.#env;
-    return now - (this.#unansweredSince ?? now) >= (this.#wasHeard ? times.watchLease : times.requestTimeout);
+    const dueAt = (this.#unansweredSince ?? now) + (this.#wasHeard ? times.watchLease : times.requestTimeout);
+    return this.#env.isOverdue(this.node, { id: this.id, dueAt });
   }
 
   /** Whether the source takes queries. */
@@ -158,7 +160,8 @@ export class Source {
     if (now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
     const call = this.#call;
     if (call === undefined || this.isSilent) return;
-    if (now - call.sentAt < backoff({ least: call.patience }, call.repeats)) return;
+    const dueAt = call.sentAt + backoff({ least: times.requestTimeout }, call.repeats);
+    if (!this.#env.isOverdue(this.node, { id: this.id, dueAt, bytes: call.bytes })) return;
     call.repeats++;
     call.sentAt = now;
     call.isLate = true;
@@ -174,7 +177,13 @@ export class Source {
     this.#renewedAt = now;
     this.#unansweredSince ??= now;
     this.needsCheck = true;
-    out.send(this.node, { type: 'prefix-watch', id: this.id, lease, ...this.#subscription });
+    out.send(this.node, {
+      type: 'prefix-watch',
+      id: this.id,
+      lease,
+      ...this.#subscription,
+      ...(this.opening && { checksums: this.opening }),
+    });
   }
 
   end(): void {
@@ -203,14 +212,15 @@ export class Source {
 
   #heard(): void {
     this.#wasHeard = true;
+    this.opening = undefined;
     this.#unansweredSince = undefined;
   }
 
   /** `bytes`: of the values that the answer is known to bring. */
   ask(query: PrefixQuery, bytes = 0): void {
-    const { calls, now, times, out } = this.#env;
+    const { calls, now, out } = this.#env;
     const message = { type: 'prefix-fetch', id: this.id, seq: calls.nextId(), query } as const;
-    this.#call = { message, patience: patienceFor(bytes, times), repeats: 0, sentAt: now, isLate: false };
+    this.#call = { message, bytes, repeats: 0, sentAt: now, isLate: false };
     out.send(this.node, message);
   }
 

@@ -5,15 +5,17 @@
  * The invariant: while a subscription keeps its `since`, each changed key is sent until the subscriber has confirmed it.
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
-import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import { SHORT_BYTES } from '../line/line.ts';
 import type { MessageOf } from '../message.ts';
 import type { SourceSummary } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Feed, Feeds } from './feed.ts';
-import { Page } from './page.ts';
+import { addDifferences } from './first-page.ts';
+import { type Naming, Page } from './page.ts';
 import { answerQuery } from './queries.ts';
+import { outside, ownedRanges } from './ranges.ts';
 
 /** In ms. A feed without subscribers is kept for so long, since a tab that reloads soon asks for it again. */
 const LINGER_MS = 60_000;
@@ -34,6 +36,8 @@ interface Subscriber {
   readonly topic: Topic;
   /** As in `prefix-watch`. */
   readonly holds: boolean | undefined;
+  /** The same, until the first page has left. */
+  checksums: readonly number[] | undefined;
   /** The end of its lease. */
   until: number;
   /** The `seq` from which on every change is noted. Undefined while the feed is not ready. */
@@ -100,7 +104,7 @@ export class Subscriptions {
   }
 
   /** Undefined at a limit. */
-  #begin(node: NodeId, { id, prefix, shared, holds }: MessageOf<'prefix-watch'>): Subscriber | undefined {
+  #begin(node: NodeId, { id, prefix, shared, holds, checksums }: MessageOf<'prefix-watch'>): Subscriber | undefined {
     const ofNode = this.#subscribers.get(node) ?? new Map<number, Subscriber>();
     const topic = ofNode.size < this.#env.limits.watches ? this.#topicOf(prefix, shared) : undefined;
     if (topic === undefined) return undefined;
@@ -109,6 +113,7 @@ export class Subscriptions {
       id,
       topic,
       holds,
+      checksums,
       until: 0,
       since: undefined,
       changed: new Set(),
@@ -212,15 +217,17 @@ export class Subscriptions {
 
   /** Sends the next page, if the subscriber has something to hear and has confirmed the last one. */
   #push(subscriber: Subscriber): void {
-    if (subscriber.unconfirmed !== undefined) return;
-    const { id, topic, changed } = subscriber;
+    const { id, topic, changed, unconfirmed } = subscriber;
     const { feed } = topic;
+    // A page that only says that the feed is loading must not cost the first real one a round trip.
+    const isOutdated = typeof unconfirmed === 'object' && unconfirmed.message.since === undefined && feed.isReady;
+    if (unconfirmed !== undefined && !isOutdated) return;
     const summary = feed.isReady ? feed.summary() : undefined;
     const isNews = summary !== undefined && (subscriber.since === undefined || differs(summary, subscriber.told));
     if (!subscriber.isDue && !subscriber.isAsking && !isNews) return;
     const seq = this.#env.calls.nextId();
     if (summary) subscriber.since ??= seq;
-    const page = new Page(feed, this.#env.limits);
+    const page = this.#firstPage(subscriber) ?? this.#newPage(subscriber);
     for (const key of changed) {
       if (page.isFull) break;
       changed.delete(key);
@@ -241,12 +248,47 @@ export class Subscriptions {
     });
   }
 
-  #fetch({ node, id, topic: { feed } }: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
-    const { limits, second, out } = this.#env;
+  #newPage(subscriber: Subscriber): Page {
+    return new Page(subscriber.topic.feed, this.#env.limits, this.#namingFor(subscriber));
+  }
+
+  /** The keys in which a new subscriber differs ([PREFIX-14]). A node that has only a part of the prefix cannot tell. */
+  #firstPage(subscriber: Subscriber): Page | undefined {
+    const env = this.#env;
+    const { checksums, topic } = subscriber;
+    if (checksums === undefined || !topic.feed.isReady) return undefined;
+    subscriber.checksums = undefined;
+    const hasAll = env.holds(topic.prefix) || outside(ownedRanges(env.ring, env.self)).length === 0;
+    const page = this.#newPage(subscriber);
+    return hasAll && addDifferences(page, topic.feed, checksums) ? page : undefined;
+  }
+
+  /** Puts and repairs bring values to a holder as well. It has those that have just crossed the link, such as its own. */
+  #namingFor({ node, holds = false }: Subscriber): Naming {
+    const { limits, carried } = this.#env;
+    return {
+      shortBytes: holds ? SHORT_BYTES : limits.answerBytes,
+      spares: (key, version) => holds && carried.has(node, key, version),
+    };
+  }
+
+  #fetch(subscriber: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
+    const { limits, second, out, carried } = this.#env;
+    const { node, id, topic, holds } = subscriber;
+    const { feed } = topic;
     if (!feed.isReady) return;
-    answerQuery({ feed, limits, replica: this.#replica, second }, query, (answer) =>
-      out.send(node, { type: 'prefix-fetched', id, seq, ...answer }),
-    );
+    let hasSpared = false;
+    const spares: Naming['spares'] = (key, version) => {
+      const isSpared = holds === true && carried.spare(node, key, version);
+      hasSpared ||= isSpared;
+      return isSpared;
+    };
+    const naming = { ...this.#namingFor(subscriber), ...(query.kind === 'keys' && { spares }) };
+    answerQuery({ feed, limits, replica: this.#replica, second, naming }, query, (answer) => {
+      const message = { type: 'prefix-fetched', id, seq, ...answer } as const;
+      if (hasSpared) out.sendBehind(node, { ...message, spares: true });
+      else out.send(node, message);
+    });
   }
 
   /** Sends the keys that have waited. */
@@ -273,9 +315,11 @@ export class Subscriptions {
     this.flush();
   }
 
-  #repeat({ node, unconfirmed }: Subscriber): void {
+  #repeat({ node, id, unconfirmed }: Subscriber): void {
     const { now, times, out } = this.#env;
-    if (typeof unconfirmed !== 'object' || now - unconfirmed.sentAt < patienceFor(unconfirmed.bytes, times)) return;
+    if (typeof unconfirmed !== 'object') return;
+    const { sentAt, bytes } = unconfirmed;
+    if (!this.#env.isOverdue(node, { id, dueAt: sentAt + times.requestTimeout, bytes, isAck: true })) return;
     unconfirmed.sentAt = now;
     out.send(node, unconfirmed.message);
   }

@@ -1,9 +1,14 @@
 /** The state of a comparison that this node has begun ([AE-1]): plain data, which sync.ts takes from stage to stage. */
-import type { Dot, NodeId, Partition } from '../ids.ts';
-import { SendWindow } from './windowed-sender.ts';
+import type { NodeId, Partition } from '../ids.ts';
+import type { Listed } from '../message.ts';
 
-/** Keys that one comparison has under way at once in each direction. */
+/** Keys that one comparison asks for at once. */
 export const WINDOW = 64;
+
+/** A comparison waits while a hold gets many keys, since it would bring them a second time ([AE-11]). */
+export interface Holders {
+  readonly isFillingReplica: boolean;
+}
 
 /** The stage of a partition that differs. */
 type Stage = { readonly kind: 'descending'; readonly branches: readonly number[] } | Listing | Exchange;
@@ -24,9 +29,10 @@ type Result = 'committed' | 'fresh' | 'refused';
 /** The stage in which the keys that differ are sent and asked for. */
 export interface Exchange {
   readonly kind: 'exchanging';
-  /** The keys to send, and to ask for, with the versions that both nodes have. */
-  push: { readonly key: string; readonly known: readonly Dot[] }[];
-  readonly want: { readonly key: string; readonly known: readonly Dot[]; readonly bytes: number }[];
+  /** How many keys are on their way to the peer. */
+  pushing: number;
+  /** The keys that this node has yet to ask for, as the peer has listed them. */
+  readonly want: Listed[];
   /** The result for the keys listed so far. */
   result: Result;
   /** Set if the peer has more keys, after this one. */
@@ -50,8 +56,8 @@ export interface Comparison {
   readonly lacked: Set<Partition>;
   /** The partitions that are being compared, side by side. */
   readonly stages: Map<Partition, Stage>;
-  /** The keys that were asked for and have not come. */
-  readonly wanted: SendWindow<string>;
+  /** The keys that were asked for and have not come, with the bytes of their values. */
+  readonly wanted: Map<string, number>;
   /** Partitions that differed, and of which the peer lacks nothing by now. */
   readonly done: Partition[];
   /** Whether there was any key to send or to ask for. */
@@ -68,7 +74,7 @@ export const newComparison = (beginning: Beginning): Comparison => ({
   partial: new Set(),
   lacked: new Set(),
   stages: new Map(),
-  wanted: new SendWindow(WINDOW),
+  wanted: new Map(),
   done: [],
   moved: false,
 });
@@ -76,8 +82,5 @@ export const newComparison = (beginning: Beginning): Comparison => ({
 export const exchangesOf = ({ stages }: Comparison): [Partition, Exchange][] =>
   [...stages].flatMap(([partition, stage]) => (stage.kind === 'exchanging' ? [[partition, stage]] : []));
 
-/** The peer's disk refuses writes: this node sends nothing, and still asks for keys. */
-export function stop(exchange: Exchange): void {
-  exchange.push = [];
-  exchange.result = 'refused';
-}
+export const wantedBytes = ({ wanted }: Comparison): number =>
+  [...wanted.values()].reduce((sum, bytes) => sum + bytes, 0);

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { compose } from '../compose.ts';
 import { defaultOptions } from '../config.ts';
 import { limits } from '../limits.ts';
+import { Outgoing } from '../line/outgoing.ts';
 import { RingNode } from '../node.ts';
 import { asHint, open } from '../replica/opened.fixture.ts';
 import { Replica } from '../replica/replica.ts';
-import { StateSender } from '../replica/state-sender.ts';
 import { ValueReader } from '../replica/value-reader.ts';
 import type { RingEvent } from '../ring/history.ts';
 import { Hints } from './hints.ts';
@@ -37,7 +37,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   ];
   const opened = { storeId: self, epoch: 1, history, entries: [] };
   node.step(1, { type: 'opened', opened });
-  node.step(2, { type: 'peer-up', peer: back });
+  node.step(2, { type: 'peer-up', peer: back, protocol: 9 });
   const replica = new CountingReplica(parts.env.out, limits);
   open(replica, opened);
   // Keys of which the other two are the owners.
@@ -49,24 +49,35 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
     replica.ended(replica.merge(key, state, asHint([owner])) ?? 0, true, 0);
     parts.env.out.take(0);
   }
+  const { env, lines } = parts;
+  const refusing = new RefusingPeers(env);
+  const outgoing = new Outgoing({
+    env,
+    lines,
+    refusing,
+    values: new ValueReader(env, replica, parts.loader),
+    stateOf: (key) => replica.state(key),
+    isAwaited: () => false,
+    takesOffers: () => false,
+  });
   const sent = (): number[] => {
-    return parts.env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' ? [message.id] : []));
+    outgoing.stepped();
+    return env.out.take(0).sends.flatMap(({ message }) => (message.type === 'store' ? [message.id] : []));
   };
-  const sender = new StateSender(parts.env, new ValueReader(parts.env, replica, parts.loader));
-  return { node, replica, sent, delivery: new Hints(parts.env, replica, sender, new RefusingPeers(parts.env)) };
+  return { node, replica, sent, outgoing, delivery: new Hints(env, replica, outgoing, refusing) };
 }
 
 test('[HINT-1] an ack does not search all hints for those of one owner', () => {
   const of = (owner: string, count: number) => {
     return Array.from({ length: count }, (_, i) => ({ key: `${owner}${i}`, owner, size: 0 }));
   };
-  const { replica, sent, delivery } = setUp([...of(dead, 1000), ...of(back, 100)]);
+  const { replica, sent, outgoing, delivery } = setUp([...of(dead, 1000), ...of(back, 100)]);
   replica.looks = 0;
   delivery.deliver(back);
   let delivered = 0;
   for (let ids = sent(); ids.length > 0; ids = sent()) {
     delivered += ids.length;
-    for (const id of ids) delivery.answered(back, { type: 'stored', id: id, strict: true });
+    for (const id of ids) outgoing.answered(back, { type: 'stored', id: id, strict: true });
   }
   expect([delivered, replica.hints.size]).toEqual([100, 1000]);
   expect(replica.looks).toBeLessThan(1500);
@@ -74,17 +85,19 @@ test('[HINT-1] an ack does not search all hints for those of one owner', () => {
 
 test('[HINT-1] hints under way to an owner are bounded in bytes, too', () => {
   const large = Array.from({ length: 16 }, (_, i) => ({ key: `large${i}`, owner: back, size: 1_000_000 }));
-  const { replica, sent, delivery } = setUp(large);
+  const { replica, sent, outgoing, delivery } = setUp(large);
   delivery.deliver(back);
-  let ids = sent();
-  expect(ids).toHaveLength(5);
-  for (; ids.length > 0; ids = sent())
-    for (const id of ids) delivery.answered(back, { type: 'stored', id: id, strict: true });
+  const counts: number[] = [];
+  for (let ids = sent(); ids.length > 0; ids = sent()) {
+    counts.push(ids.length);
+    for (const id of ids) outgoing.answered(back, { type: 'stored', id, strict: true });
+  }
+  expect(counts).toEqual([2, 3, 5, 5, 1]);
   expect(replica.hints.size).toBe(0);
 });
 
 test('[HINT-1] a hint of several messages stays until each is acknowledged, even if one is acknowledged twice', () => {
-  const { replica, sent, delivery } = setUp([{ key: 'large', owner: back, size: 1_000_000 }]);
+  const { replica, sent, outgoing, delivery } = setUp([{ key: 'large', owner: back, size: 1_000_000 }]);
   const [key = ''] = replica.hints.keys();
   const seen = [['y', 0, [1, 2]]] as const;
   const live = [1, 2].map((n) => ({ dot: ['y', n], size: 900_000, time: 0, value: new Uint8Array(900_000) }) as const);
@@ -92,7 +105,7 @@ test('[HINT-1] a hint of several messages stays until each is acknowledged, even
   sent();
   delivery.deliver(back);
   const [first = 0, second = 0] = sent();
-  const answer = (id: number) => delivery.answered(back, { type: 'stored', id, strict: true });
+  const answer = (id: number) => outgoing.answered(back, { type: 'stored', id, strict: true });
   answer(first);
   answer(first);
   expect(replica.hints.size).toBe(1);
@@ -100,11 +113,12 @@ test('[HINT-1] a hint of several messages stays until each is acknowledged, even
   expect(replica.hints.size).toBe(0);
 });
 
-test('[HINT-1] [NET-1] a large copy on its way over a slow link is not sent again before it can have come', () => {
-  const { node, sent, delivery } = setUp([{ key: 'large', owner: back, size: 1_000_000 }]);
+test('[HINT-1] [NET-1] a large copy on its way to an older build is not sent again before it can have come', () => {
+  const { node, sent, outgoing, delivery } = setUp([{ key: 'large', owner: back, size: 1_000_000 }]);
   const { requestTimeout } = defaultOptions.times;
   const again = (at: number): number => {
     node.step(at, { type: 'wake' });
+    outgoing.tick();
     delivery.scan();
     return sent().length;
   };

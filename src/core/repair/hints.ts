@@ -9,21 +9,17 @@
  * least W nodes. So a write that W nodes had on disk reaches W owners, and a put that asked for more than W reaches most owners.
  * Scenarios: sim/scenarios/hints.test.ts.
  */
-import type { Answer, CallOwner } from '../calls.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
+import type { CopyOutcome } from '../line/copy-queue.ts';
+import type { Outgoing } from '../line/outgoing.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { StateSender } from '../replica/state-sender.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Entry } from '../storage.ts';
 import type { Seen } from '../version/seen.ts';
 import { merge } from '../version/state.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
-import { type SentCopy, WindowedSender } from './windowed-sender.ts';
-
-/** The most hints that one delivery turns into plain copies. */
-const reassignedAtOnce = 16;
 
 /** Old hints that stay because too few other primaries are within reach, and their owners. */
 export interface Stranded {
@@ -31,29 +27,26 @@ export interface Stranded {
   readonly owners: ReadonlySet<NodeId>;
 }
 
-export class Hints implements CallOwner {
+export class Hints {
   readonly #env: Environment;
   readonly #replica: Replica;
-  readonly #sender: WindowedSender;
+  readonly #outgoing: Outgoing;
   readonly #refusing: RefusingPeers;
-  /** How far the delivery to each owner has come, so that an ack does not begin with the first hint again. */
-  readonly #cursors = new Map<NodeId, Iterator<string>>();
   /** Since when each owner has hints here and has taken none, by `awake`: a sleep makes no hint old. */
   #since = new Map<NodeId, number>();
   /** The kept nodes that have committed a hint, by its `seen`, which each further write replaces. */
   readonly #keptBy = new WeakMap<Seen, readonly NodeId[]>();
   stranded: Stranded = { count: 0, owners: new Set() };
 
-  constructor(env: Environment, replica: Replica, sender: StateSender, refusing: RefusingPeers) {
+  constructor(env: Environment, replica: Replica, outgoing: Outgoing, refusing: RefusingPeers) {
     this.#env = env;
     this.#replica = replica;
-    this.#sender = new WindowedSender(env, replica, sender, { purpose: 'hint', reason: 'hint', window: 64 });
+    this.#outgoing = outgoing;
     this.#refusing = refusing;
   }
 
   /** The periodic scan: delivers the hints of each owner that can be used. */
   scan(): void {
-    this.#sender.giveUpLate();
     const owners = this.#replica.hints.owners();
     this.#since = new Map(owners.map((owner) => [owner, this.#since.get(owner) ?? this.#env.awake]));
     if (!this.#env.slices.isUnderWay('hints')) this.reassign();
@@ -62,45 +55,40 @@ export class Hints implements CallOwner {
 
   /** Goes through the owner's hints once. If one changes meanwhile and is passed over, the scan delivers it. */
   deliver(owner: NodeId): void {
-    if (!this.#env.isUsable(owner)) return;
-    if (!this.#cursors.has(owner)) this.#cursors.set(owner, this.#replica.hints.of(owner).values());
-    this.#pump(owner);
+    const { slices } = this.#env;
+    const hasHints = this.#replica.hints.of(owner).size > 0;
+    if (hasHints && !slices.isUnderWay(`hints for ${owner}`)) slices.begin(`hints for ${owner}`, this.#sendAll(owner));
   }
 
-  #pump(owner: NodeId): void {
-    const cursor = this.#cursors.get(owner);
-    if (cursor === undefined || !this.#takes(owner)) return;
-    // Each hint that becomes a plain copy is a write. After this many, the scan goes on with the rest.
-    for (let written = 0; written < reassignedAtOnce && this.#sender.hasRoom(owner); ) {
-      const next = cursor.next();
-      if (next.done) {
-        this.#cursors.delete(owner);
-        return;
-      }
-      const key = next.value;
-      if (this.#reassign(key)) written += 1;
-      const isFor = this.#replica.held(key)?.entry.hintFor.includes(owner);
-      if (isFor && !this.#sender.keysTo(owner).includes(key)) this.#sender.send(key, owner, true);
+  *#sendAll(owner: NodeId): SlicedWork {
+    for (const key of this.#replica.hints.of(owner)) {
+      if (!this.#takes(owner)) return;
+      if (!this.#outgoing.has(owner, key, 'hint') && this.#hintFor(owner, key)) this.#send(key, owner);
+      yield;
     }
   }
 
-  answered(from: NodeId, answer: Answer): void {
-    const copy = this.#sender.answered(from, answer);
-    if (copy === undefined) return;
-    if (answer.type === 'stored') this.#stored(copy);
-    else this.#refused(from);
-  }
-
-  #stored({ key, to: owner, state, lacksValue }: SentCopy): void {
+  /** The key's entry, if it is still a hint for this owner. */
+  #hintFor(owner: NodeId, key: string): Entry | undefined {
     this.#reassign(key);
     const entry = this.#replica.held(key)?.entry;
-    // A value that was lost may be back by now. The scan sends the hint again.
-    if (entry?.hintFor.includes(owner) && !lacksValue) {
-      if (merge(state, entry) === state) this.#delivered(key, owner, entry);
-      // The hint has changed meanwhile, if only in its dates: by the earlier ones the owner would forget too soon ([DEL-2]).
-      else this.#sender.send(key, owner, true);
-    }
-    this.#pump(owner);
+    return entry?.hintFor.includes(owner) ? entry : undefined;
+  }
+
+  #send(key: string, owner: NodeId): void {
+    const terms = { reason: 'hint', strict: true, known: [] } as const;
+    this.#outgoing.add(owner, key, terms, (outcome) => this.#ended(key, owner, outcome));
+  }
+
+  /** Unless the owner has stored all of the hint, the scan sends it again. A value that was lost may be back by then. */
+  #ended(key: string, owner: NodeId, outcome: CopyOutcome): void {
+    if (outcome.kind !== 'stored' || outcome.lacksValue) return;
+    const { state } = outcome;
+    const entry = this.#hintFor(owner, key);
+    if (entry === undefined) return;
+    if (merge(state, entry) === state) this.#delivered(key, owner, entry);
+    // The hint has changed meanwhile, if only in its dates: by the earlier ones the owner would forget too soon ([DEL-2]).
+    else this.#send(key, owner);
   }
 
   #delivered(key: string, owner: NodeId, { hintFor, seen }: Entry): void {
@@ -110,23 +98,6 @@ export class Hints implements CallOwner {
     const rest = hintFor.filter((other) => other !== owner);
     if (rest.length > 0) this.#replica.setHintFor(key, rest);
     else this.#replica.drop(key, this.#env.holds(key));
-  }
-
-  /** The owner's disk refuses the hint: the rest waits, and delivery begins with the first hint again. */
-  #refused(owner: NodeId): void {
-    this.#cursors.delete(owner);
-    this.#refusing.refused(owner);
-  }
-
-  /** The bytes of hints on their way to this peer. */
-  bytesTo(peer: NodeId): number {
-    return this.#sender.bytesTo(peer);
-  }
-
-  /** When a suspected peer is back, delivery begins with the first hint. */
-  forget(peer: NodeId): void {
-    this.#sender.forget(peer);
-    this.#cursors.delete(peer);
   }
 
   /**

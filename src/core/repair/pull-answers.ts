@@ -33,7 +33,7 @@ export class PullAnswers {
   }
 
   receive(from: NodeId, pull: MessageOf<'pull'>): void {
-    const { keys, done, after } = this.#select(pull);
+    const { keys, done, after } = this.#select(from, pull);
     this.#read(keys, (states) => {
       if (!this.#knowsPages(from)) return;
       this.#env.out.send(from, { type: 'page', id: pull.id, states, done, after });
@@ -42,9 +42,11 @@ export class PullAnswers {
   }
 
   /** Goes through the partitions in the asker's order, and through the keys of each in theirs, until the page is full. */
-  #select({ partitions, after: start, except = [] }: MessageOf<'pull'>): Selection {
+  #select(to: NodeId, { partitions, after: start, except = [] }: MessageOf<'pull'>): Selection {
     const { pageKeys, pageBytes } = this.#env.limits;
-    const isWanted = (key: string): boolean => !except.some((prefix) => key.startsWith(prefix));
+    const isCarried = (key: string) =>
+      this.#replica.state(key).live.some((version) => this.#env.carried.has(to, key, version));
+    const isWanted = (key: string): boolean => !isCarried(key) && !except.some((prefix) => key.startsWith(prefix));
     const keys: string[] = [];
     let looked = 0;
     let bytes = 0;

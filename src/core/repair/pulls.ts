@@ -9,7 +9,6 @@
  * partition, or this node call it settled. So a pull may skip keys or break off. A partition is pulled once, and is not compared meanwhile.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
-import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
@@ -53,8 +52,8 @@ interface Neighbours {
   ended(): void;
   /** Whether a prefix watch of this node is loading its keys for the first time. */
   isWatchLoading(): boolean;
-  /** The held prefixes of which this node has all that the nodes within reach have. */
-  completeHolds(): readonly string[];
+  /** The holds of these prefixes bring their keys. */
+  heldPrefixes(): readonly string[];
 }
 
 export class Pulls {
@@ -120,7 +119,7 @@ export class Pulls {
       const id = this.#env.calls.nextId();
       stream.state = { kind: 'asking', id };
       const { partitions, after } = stream;
-      const except = this.#neighbours.completeHolds();
+      const except = this.#neighbours.heldPrefixes();
       this.#env.out.send(peer, { type: 'pull', id, partitions, after, ...(except.length > 0 && { except }) });
     }
   }
@@ -168,9 +167,10 @@ export class Pulls {
 
   /** Gives up the pulls whose peers are silent, and continues those that have yielded. */
   tick(): void {
-    const { now, limits, times } = this.#env;
+    const { limits, times } = this.#env;
     for (const [peer, pull] of this.#pulls) {
-      if (now >= pull.heardAt + patienceFor(limits.pageBytes, times)) this.forget(peer);
+      if (this.#env.isOverdue(peer, { dueAt: pull.heardAt + times.requestTimeout, bytes: limits.pageBytes }))
+        this.forget(peer);
       else this.#askForPages(peer, pull);
     }
   }

@@ -9,9 +9,9 @@
  * Scenarios: sim/scenarios/late-returns.test.ts.
  */
 import { backoff } from '../backoff.ts';
-import { patienceFor } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import type { Wait } from '../line/lines.ts';
 import type { MessageOf } from '../message.ts';
 import { hasFeature } from '../protocol.ts';
 import { shardOf } from '../replica/reaped-set.ts';
@@ -19,9 +19,6 @@ import type { Replica } from '../replica/replica.ts';
 import { REAPED_SHARDS } from '../storage.ts';
 import { digestOf } from '../version/seen.ts';
 import type { Forgetting } from './forgetting.ts';
-
-/** Bytes that a record takes in a message, roughly. */
-const RECORD_BYTES = 32;
 
 /** A range with more records is compared in sixteenths, and not sent whole ([REAP-6]). */
 const RANGE_RECORDS = 24;
@@ -39,12 +36,10 @@ interface Round {
 }
 
 /** A `reaped` message that the peer has not answered yet. */
-interface Offer extends Round {
+interface Offer extends Round, Wait {
   readonly id: number;
   /** The ranges whose digests the message has. */
   readonly compared: readonly string[];
-  /** When the offer counts as lost. */
-  readonly expiresAt: number;
 }
 
 interface Holders {
@@ -100,7 +95,8 @@ export class ReapedSync {
     if (this.#replica.reaped.isEmpty) return;
     const holders = this.#env.peers().filter((peer) => this.#holders.isHolder(peer) && this.#env.isUsable(peer));
     for (const peer of new Set([...this.#receivers(), ...holders])) {
-      const isWaiting = this.#env.now < (this.#offers.get(peer)?.expiresAt ?? Number.NEGATIVE_INFINITY);
+      const offer = this.#offers.get(peer);
+      const isWaiting = offer !== undefined && !this.#env.isOverdue(peer, offer);
       const isPausing =
         !this.#env.leaves && this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);
       if (isWaiting || isPausing) continue;
@@ -147,8 +143,7 @@ export class ReapedSync {
     const id = calls.nextId();
     const records = sent.toSorted().flatMap((range) => reaped.recordsIn(range));
     const ranges = compared.toSorted().map((range) => [range, digestOf(reaped.recordsIn(range))] as const);
-    const expiresAt = now + patienceFor((records.length + ranges.length) * RECORD_BYTES, times);
-    this.#offers.set(peer, { ...round, id, compared, expiresAt });
+    this.#offers.set(peer, { ...round, id, compared, dueAt: now + times.requestTimeout });
     out.send(peer, { type: 'reaped', id, digests: reaped.digests(), records, ranges });
   }
 

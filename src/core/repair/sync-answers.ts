@@ -6,13 +6,13 @@
 import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
+import type { Outgoing } from '../line/outgoing.ts';
 import type { Listed, MessageOf } from '../message.ts';
 import { withoutRuns } from '../replica/listed-runs.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf, type Replica } from '../replica/replica.ts';
-import type { StateSender } from '../replica/state-sender.ts';
 import { firstOf } from '../sorted.ts';
-import { WINDOW } from './comparison.ts';
+import { type Holders, WINDOW } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
@@ -20,27 +20,30 @@ import type { Pulls } from './pulls.ts';
 export class SyncAnswers {
   readonly #env: Environment;
   readonly #replica: Replica;
-  readonly #sender: StateSender;
+  readonly #outgoing: Outgoing;
   readonly #handOff: HandOff;
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
+  readonly #holders: Holders;
   /** Copies sent because they were asked for. */
   sent = 0;
 
   constructor(
     env: Environment,
     replica: Replica,
-    sender: StateSender,
+    outgoing: Outgoing,
     handOff: HandOff,
     forgetting: Forgetting,
     pulls: Pulls,
+    holders: Holders,
   ) {
     this.#env = env;
     this.#replica = replica;
-    this.#sender = sender;
+    this.#outgoing = outgoing;
     this.#handOff = handOff;
     this.#forgetting = forgetting;
     this.#pulls = pulls;
+    this.#holders = holders;
   }
 
   receive(from: NodeId, message: MessageOf<'compare' | 'descend' | 'list' | 'want' | 'synced'>): void {
@@ -65,10 +68,7 @@ export class SyncAnswers {
   #compare(from: NodeId, { id, roots: told, brief, strict, partial = [] }: MessageOf<'compare'>): void {
     const env = this.#env;
     const { forest, isOpen } = this.#replica;
-    if (isOpen && !this.#forgetting.catchUp()) {
-      env.out.send(from, { type: 'compared', id, uptime: env.uptime, differ: [], foreign: [] });
-      return;
-    }
+    if (isOpen && (!this.#forgetting.catchUp() || this.#holders.isFillingReplica)) return this.#putOff(from, id);
     // A node that is still loading answers that all partitions are foreign, whatever their roots.
     const roots = brief?.partitions.map((each) => [each, isOpen ? forest.root(each) : ''] as const) ?? told;
     if (brief && isOpen && brief.digest !== digestOfRoots(roots))
@@ -102,12 +102,19 @@ export class SyncAnswers {
     );
   }
 
+  /** The peer begins another comparison a little later. */
+  #putOff(peer: NodeId, id: number): void {
+    const { out, uptime } = this.#env;
+    out.send(peer, { type: 'compared', id, uptime, differ: [], foreign: [] });
+  }
+
   #descend(from: NodeId, { id, partition, branches }: MessageOf<'descend'>): void {
     const leaves = this.#replica.forest.leaves(partition, branches);
     this.#env.out.send(from, { type: 'leaves', id, partition, leaves });
   }
 
   #list(from: NodeId, { id, partition, leaves, after, strict, prefix, runs }: MessageOf<'list'>): void {
+    if (prefix === undefined && this.#holders.isFillingReplica) return this.#putOff(from, id);
     const fresh = [...this.#replica.underWay()].filter((key) => {
       const held = this.#replica.held(key);
       return (
@@ -143,10 +150,9 @@ export class SyncAnswers {
 
   /** If a key was dropped meanwhile, an empty state is sent, so that the peer does not wait for it. */
   #want(from: NodeId, { keys }: MessageOf<'want'>): void {
-    const { options, calls, out } = this.#env;
-    const about = { nextId: () => calls.nextId(), reason: 'sync', strict: mustBeStrict(options) } as const;
+    const { options, out } = this.#env;
     for (const [key, known] of keys.slice(0, WINDOW)) {
-      this.#sender.send(key, this.#replica.state(key), from, about, known);
+      this.#outgoing.add(from, key, { reason: 'sync', strict: mustBeStrict(options), known });
       out.mark('sync-push');
       this.sent += 1;
     }

@@ -16,14 +16,14 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Answer, CallOwner } from '../calls.ts';
-import { mustBeStrict, patienceFor } from '../config.ts';
+import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';
-import type { Listed, MessageOf } from '../message.ts';
+import type { CopyOutcome } from '../line/copy-queue.ts';
+import type { Outgoing } from '../line/outgoing.ts';
+import type { Listed, MessageOf, WantedKey } from '../message.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { StateSender } from '../replica/state-sender.ts';
 import { dateOf } from '../version/seen.ts';
 import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
 import { lacksDates } from '../version/writer-limit.ts';
@@ -31,16 +31,16 @@ import {
   type Comparison,
   type Exchange,
   exchangesOf,
+  type Holders,
   type Listing,
   newComparison,
-  stop,
   WINDOW,
+  wantedBytes,
 } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
-import { WindowedSender } from './windowed-sender.ts';
 
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
 const SIDE_BY_SIDE = 48;
@@ -48,14 +48,15 @@ const SIDE_BY_SIDE = 48;
 /** Up to this many roots cost less than the round trip after a digest that differs ([AE-15]). */
 const FEW_ROOTS = 16;
 
-export class Sync implements CallOwner {
+export class Sync {
   readonly #env: Environment;
   readonly #replica: Replica;
-  readonly #sender: WindowedSender;
+  readonly #outgoing: Outgoing;
   readonly #handOff: HandOff;
   readonly #refusing: RefusingPeers;
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
+  readonly #holders: Holders;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -68,19 +69,21 @@ export class Sync implements CallOwner {
   constructor(
     env: Environment,
     replica: Replica,
-    sender: StateSender,
+    outgoing: Outgoing,
     handOff: HandOff,
     refusing: RefusingPeers,
     forgetting: Forgetting,
     pulls: Pulls,
+    holders: Holders,
   ) {
     this.#env = env;
     this.#replica = replica;
-    this.#sender = new WindowedSender(env, replica, sender, { purpose: 'sync', reason: 'sync', window: WINDOW });
+    this.#outgoing = outgoing;
     this.#handOff = handOff;
     this.#refusing = refusing;
     this.#forgetting = forgetting;
     this.#pulls = pulls;
+    this.#holders = holders;
   }
 
   /** Compares with a peer as soon as that is possible. */
@@ -109,16 +112,11 @@ export class Sync implements CallOwner {
     }
   }
 
-  /** The bytes of copies on their way to this peer, or from it. */
-  bytesWith(peer: NodeId): number {
-    return this.#sender.bytesTo(peer) + (this.#sessions.get(peer)?.wanted.bytes ?? 0);
-  }
-
   /** The peer is suspected: its comparison is dropped. When the peer is back, it is `due`. */
   forget(peer: NodeId): void {
     this.#busyRounds.delete(peer);
     this.#due.delete(peer);
-    this.#close(peer);
+    this.#sessions.delete(peer);
   }
 
   /**
@@ -134,12 +132,7 @@ export class Sync implements CallOwner {
 
   /** Storage was opened again: comparisons under way are void. */
   clear(): void {
-    for (const peer of [...this.#sessions.keys()]) this.#close(peer);
-  }
-
-  #close(peer: NodeId): void {
-    this.#sender.forget(peer);
-    this.#sessions.delete(peer);
+    this.#sessions.clear();
   }
 
   /** `isLikelyEqual`: the comparison may begin with a digest of the roots. */
@@ -147,6 +140,7 @@ export class Sync implements CallOwner {
     const { now, out, calls } = this.#env;
     if (this.#sessions.has(peer) || !this.#env.isUsable(peer) || !this.#replica.isOpen) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
+    if (this.#holders.isFillingReplica) return;
     this.#due.delete(peer);
     const partitions = this.#handOff.toCompare(peer).filter((partition) => !this.#pulls.isUnderWay(partition));
     if (partitions.length === 0) return;
@@ -175,15 +169,22 @@ export class Sync implements CallOwner {
 
   /** If a peer is silent, its session is dropped, and begun again later. */
   #dropIfSilent(session: Comparison): void {
-    const { now, times, out } = this.#env;
-    if (now < session.heardAt + patienceFor(this.bytesWith(session.peer), times)) return;
+    const { times } = this.#env;
+    const { id, peer, heardAt } = session;
+    // The outgoing queue reports a copy that is lost.
+    if (exchangesOf(session).some(([, { pushing }]) => pushing > 0)) return;
+    if (!this.#env.isOverdue(peer, { id, dueAt: heardAt + times.requestTimeout, bytes: wantedBytes(session) })) return;
+    this.#interrupt(session);
+  }
+
+  #interrupt(session: Comparison): void {
     this.#putOff(session, 0);
-    out.mark('sync-interrupted');
+    this.#env.out.mark('sync-interrupted');
   }
 
   /** Drops the session. The next one is due after so many ms. */
   #putOff({ peer }: Comparison, ms: number): void {
-    this.#close(peer);
+    this.#sessions.delete(peer);
     this.#due.set(peer, this.#env.now + ms);
   }
 
@@ -263,16 +264,18 @@ export class Sync implements CallOwner {
   #listed(session: Comparison, { partition, entries, more }: MessageOf<'listed'>): void {
     const stage = session.stages.get(partition);
     if (stage?.kind !== 'listing') return;
+    if (this.#holders.isFillingReplica) return this.#putOff(session, this.#env.times.syncAgain);
     const upTo = more ? entries.at(-1)?.key : undefined;
     // A peer that says that there is more, and gets no further, is ignored.
     if (upTo !== undefined && upTo <= stage.after) return;
     const theirs = new Map(entries.map((entry) => [entry.key, entry]));
-    const exchange = this.#exchange(partition, stage, theirs, upTo);
+    const { push, exchange } = this.#exchange(partition, stage, theirs, upTo);
     session.stages.set(partition, exchange);
-    session.moved ||= exchange.push.length > 0 || exchange.want.length > 0;
+    session.moved ||= push.length > 0 || exchange.want.length > 0;
     // While the disk refuses writes, nothing is asked for: it would be the same keys again and again.
     if (this.#replica.isRefusing && exchange.want.splice(0).length > 0) session.lacked.add(partition);
-    if (exchange.push.length > 0 && this.#refusing.isPaused(session.peer)) stop(exchange);
+    if (push.length > 0 && this.#refusing.isPaused(session.peer)) exchange.result = 'refused';
+    else for (const wanted of push) this.#push(session, partition, exchange, wanted);
     this.#pump(session);
   }
 
@@ -282,7 +285,7 @@ export class Sync implements CallOwner {
     listing: Listing,
     theirs: ReadonlyMap<string, Listed>,
     upTo: string | undefined,
-  ): Exchange {
+  ): { readonly push: readonly WantedKey[]; readonly exchange: Exchange } {
     const { leaves, after } = listing;
     const mine = leaves
       .flatMap((leaf) => this.#replica.forest.keys(partition, leaf))
@@ -293,19 +296,18 @@ export class Sync implements CallOwner {
       const listed = theirs.get(key);
       const has = listed && (listed.stored || shares) ? listed : nothing;
       const state = this.#replica.state(key);
-      return this.#needs(has, state) ? [{ key, known: this.#knownTo(has, state) }] : [];
+      return this.#needs(has, state) ? [[key, this.#knownTo(has, state)] as const] : [];
     });
     // A key on its way to the peer's disk is mostly on its way here, too.
-    const want = (shares ? [...theirs.values()] : [])
-      .filter((listed) => listed.stored && this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed))
-      .map((listed) => {
-        const { key, live } = listed;
-        return { key, known: this.#knownTo(this.#replica.state(key), listed), bytes: sizeOf(live) };
-      });
+    const want = (shares ? [...theirs.values()] : []).filter((listed) => listed.stored && this.#lacks(listed));
     const isFresh = shares && [...theirs.values()].some(({ stored }) => !stored);
     const result = isFresh && listing.result === 'committed' ? 'fresh' : listing.result;
     const more = upTo === undefined ? undefined : { leaves, after: upTo };
-    return { kind: 'exchanging', push, want, result, more };
+    return { push, exchange: { kind: 'exchanging', pushing: 0, want, result, more } };
+  }
+
+  #lacks(listed: Listed): boolean {
+    return this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed);
   }
 
   /** Whether a replica with the state `own` must get `other` for both to become equal. */
@@ -320,28 +322,32 @@ export class Sync implements CallOwner {
     return inBoth.filter(([writer]) => (dateOf(own.seen, writer) ?? 0) >= (dateOf(other.seen, writer) ?? 0));
   }
 
-  /** Fills both windows, and ends the exchange of each partition that has no keys left or under way. */
+  /** Asks for further keys, and ends the exchange of each partition that has no keys left or under way. */
   #pump(session: Comparison): void {
+    // A window that is filled when half of it is free carries many keys in each frame and each commit.
+    if (session.wanted.size <= WINDOW / 2) this.#want(session);
+    const busy = new Set([...session.wanted.keys()].map((key) => this.#replica.place(key).partition));
+    for (const [partition, exchange] of exchangesOf(session)) {
+      if (exchange.pushing + exchange.want.length === 0 && !busy.has(partition))
+        this.#exchanged(session, partition, exchange);
+    }
+    this.#next(session);
+  }
+
+  #want(session: Comparison): void {
     const { peer, id, wanted } = session;
-    const exchanges = exchangesOf(session);
-    const keys: MessageOf<'want'>['keys'][number][] = [];
-    for (const [partition, { push, want }] of exchanges) {
-      for (let next = push[0]; next && this.#sender.hasRoom(peer); next = push[0]) {
-        push.shift();
-        this.#push(next, peer, partition);
-      }
-      for (let next = want[0]; next && wanted.hasRoom; next = want[0]) {
+    const hasRoom = (): boolean => wanted.size < WINDOW && wantedBytes(session) < this.#env.limits.windowBytes;
+    const keys: WantedKey[] = [];
+    for (const [, { want }] of exchangesOf(session)) {
+      for (let listed = want[0]; listed && hasRoom(); listed = want[0]) {
         want.shift();
-        wanted.add(next.key, next.bytes);
-        keys.push([next.key, next.known]);
+        // The key may have come by another way since it was listed.
+        if (!this.#lacks(listed)) continue;
+        wanted.set(listed.key, sizeOf(listed.live));
+        keys.push([listed.key, this.#knownTo(this.#replica.state(listed.key), listed)]);
       }
     }
     if (keys.length > 0) this.#env.out.send(peer, { type: 'want', id, keys });
-    const over = exchanges.filter(([, { push, want }]) => push.length + want.length === 0);
-    const underWay = over.length > 0 ? [...this.#sender.keysTo(peer), ...wanted.entries()] : [];
-    const busy = new Set(underWay.map((key) => this.#replica.place(key).partition));
-    for (const [partition, exchange] of over) if (!busy.has(partition)) this.#exchanged(session, partition, exchange);
-    this.#next(session);
   }
 
   #exchanged(session: Comparison, partition: Partition, { result, more }: Exchange): void {
@@ -352,22 +358,23 @@ export class Sync implements CallOwner {
     if (!session.lacked.has(partition)) this.#learnt(session, partition);
   }
 
-  #push({ key, known }: Exchange['push'][number], peer: NodeId, partition: Partition): void {
-    if (this.#replica.held(key) === undefined) return;
-    this.#sender.send(key, peer, this.#handsOver(partition) || mustBeStrict(this.#env.options), known);
+  #push(session: Comparison, partition: Partition, exchange: Exchange, [key, known]: WantedKey): void {
+    const strict = this.#handsOver(partition) || mustBeStrict(this.#env.options);
+    const ended = (outcome: CopyOutcome): void => this.#pushed(session, exchange, outcome);
+    this.#outgoing.add(session.peer, key, { reason: 'sync', strict, known }, ended);
+    exchange.pushing += 1;
     this.#env.out.mark('sync-push');
     this.sent += 1;
   }
 
-  answered(from: NodeId, answer: Answer): void {
-    const session = this.#sessions.get(from);
-    if (session) session.heardAt = this.#env.now;
-    if (this.#sender.answered(from, answer) === undefined || session === undefined) return;
-    const isStored = answer.type === 'stored';
-    if (!isStored) this.#refusing.refused(from);
-    // The peer's disk refuses writes: its keys are still asked for.
-    if (!isStored) for (const [, exchange] of exchangesOf(session)) stop(exchange);
-    if (this.#sender.isLow(from)) this.#pump(session);
+  /** If the peer's disk refuses writes, its keys are still asked for. */
+  #pushed(session: Comparison, exchange: Exchange, { kind }: CopyOutcome): void {
+    if (this.#sessions.get(session.peer) !== session) return;
+    if (kind === 'lost') return this.#interrupt(session);
+    session.heardAt = this.#env.now;
+    if (kind === 'refused') exchange.result = 'refused';
+    exchange.pushing -= 1;
+    if (exchange.pushing === 0) this.#pump(session);
   }
 
   /** A state has come from a peer, perhaps one that was asked for. */
@@ -375,7 +382,7 @@ export class Sync implements CallOwner {
     const session = this.#sessions.get(from);
     if (!session?.wanted.delete(key)) return;
     session.heardAt = this.#env.now;
-    if (session.wanted.isLow) this.#pump(session);
+    if (session.wanted.size <= WINDOW / 2) this.#pump(session);
   }
 
   #learnt({ peer, partial, revisions }: Comparison, partition: Partition): void {
@@ -389,7 +396,7 @@ export class Sync implements CallOwner {
   #end(session: Comparison): void {
     const { now, out, times } = this.#env;
     const { peer, done, moved, lacked } = session;
-    this.#close(peer);
+    this.#sessions.delete(peer);
     if (lacked.size > 0) this.#handOff.mayLack([peer]);
     if (done.length > 0) out.send(peer, { type: 'synced', partitions: done });
     this.#handOff.dropHandedOver();

@@ -185,7 +185,8 @@ export class ReplicaAnswers {
     });
   }
 
-  #load(from: NodeId, { id, key, dots }: MessageOf<'load'>): void {
+  #load(from: NodeId, { id, key, dots, stores }: MessageOf<'load'>): void {
+    const { out, carried } = this.#env;
     const isAsked = ({ dot }: { dot: readonly [string, number] }): boolean => dots.some((other) => sameDot(other, dot));
     const state = this.#replica.state(key);
     const asked = state.live.filter(isAsked);
@@ -194,10 +195,15 @@ export class ReplicaAnswers {
     // One message has a bounded size: the reader asks again for the rest.
     const [some = []] = partsOf(versions, this.#env.limits.partBytes);
     this.#values.read(key, some, (found: readonly Version[]) => {
-      const versions = found.toSorted((a, b) => compareDots(a.dot, b.dot));
+      const versions = found
+        .filter((version) => !(stores && carried.spare(from, key, version)))
+        .sort((a, b) => compareDots(a.dot, b.dot));
       // Watchers ask, too: versions that replaced those asked for are sent only once they are on disk ([WATCH-2]).
       const write = asked.length < dots.length ? this.#replica.uncommitted(key) : undefined;
-      this.#env.out.send(from, { type: 'loaded', id, ...partOf(state, versions) }, write);
+      const answer = { type: 'loaded', id, ...partOf(state, versions), ...(stores && { key }) } as const;
+      if (write === undefined && found.some((version) => carried.isUnderWay(from, key, version)))
+        out.sendBehind(from, answer);
+      else out.send(from, answer, write);
     });
   }
 

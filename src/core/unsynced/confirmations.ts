@@ -1,7 +1,7 @@
 /**
  * Asks about the unsynced keys that no ack has confirmed ([SYNC-4]). So it does not matter by which way a write has travelled.
  *
- *   `unsynced` ─► a witness          names the writes that are on its disk
+ *   `unsynced` ─► a witness          names the writes that are on its disk, and asks for the keys that it owns and lacks
  *              ─► another tab here   names the writes that it knows to be synced, and counts the others as well ([SYNC-5])
  *
  * The invariant: `confirmed` states a fact, so it may be lost, late or repeated.
@@ -9,8 +9,8 @@
  */
 import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
-import type { NodeId } from '../ids.ts';
-import type { MessageOf, SeenKey } from '../message.ts';
+import type { Dot, NodeId } from '../ids.ts';
+import type { MessageOf, SeenKey, WantedKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
 import { includes, joinSeen } from '../version/seen.ts';
@@ -27,7 +27,7 @@ const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 /** In ms. A witness of an earlier build gets the values in each round. */
 const REFILL_PAUSE_MS = 10_000;
 /** More unsynced keys are not sent unasked, since the witness may have them. */
-const FEW_KEYS = 32;
+const FEW_KEYS = 256;
 
 interface Parts {
   readonly env: Environment;
@@ -38,7 +38,13 @@ interface Parts {
   /** Whether a put of the key by this node has no reply yet. */
   isWriting(key: string): boolean;
   /** Sends the key's state to an owner. Its ack confirms the key. */
-  refill(owner: NodeId, key: string): void;
+  refill(owner: NodeId, key: string, known: readonly Dot[]): void;
+  /** Whether such a refill has not ended yet. */
+  isRefilling(owner: NodeId, key: string): boolean;
+  /** Whether the owner's disk has just refused a write ([STO-11]). */
+  isRefusing(owner: NodeId): boolean;
+  /** Whether this node is copying the key's partition in pages ([AE-7]). */
+  isPulling(key: string): boolean;
 }
 
 /** The questions to one peer. One page of them is under way at a time. */
@@ -69,20 +75,24 @@ export class Confirmations {
     this.#sendFewEdits(peer);
   }
 
-  /** Anti-entropy takes several round trips to find a key that both nodes own, and a visit may end before that ([AE-14]). */
+  /** A question would cost a round trip, and a visit may end before that ([AE-14]). */
   #sendFewEdits(peer: NodeId): void {
-    const { env, devices, replica, unsynced, refill } = this.#parts;
-    if (unsynced.keys.size > FEW_KEYS || !env.isUsable(peer) || !devices.answers(peer) || !devices.isWitness(peer))
-      return;
-    let bytes = 0;
+    const { env, devices, replica, unsynced } = this.#parts;
+    if (unsynced.keys.size > FEW_KEYS || !env.isUsable(peer) || !devices.isWitness(peer)) return;
+    let room = env.limits.answerBytes;
     for (const key of unsynced.keys.keys()) {
-      const { primaries } = env.preferenceOf(key);
-      const entry = replica.ringEntry(key);
-      if (entry === undefined || !primaries.includes(env.self) || !primaries.includes(peer)) continue;
-      bytes += sizeOf(entry.live);
-      if (bytes > env.limits.answerBytes) return;
-      refill(peer, key);
+      const bytes = sizeOf(replica.state(key).live);
+      if (bytes > Math.min(room, env.limits.frameBytes)) continue;
+      room -= bytes;
+      this.#send(peer, key);
     }
+  }
+
+  /** A put that is under way brings the key by itself. */
+  #send(witness: NodeId, key: string, known: readonly Dot[] = []): void {
+    const { env, unsynced, refill, isRefusing, isWriting } = this.#parts;
+    const isOwed = unsynced.state(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(witness);
+    if (isOwed && !isRefusing(witness) && !isWriting(key)) refill(witness, key, known);
   }
 
   /** A peer may have become a witness by a change of the ring, or reachable through a gateway. */
@@ -142,17 +152,16 @@ export class Confirmations {
 
   /** Another tab says by itself when it learns more, so it gets one round. */
   #beginRound(peer: NodeId, asking: Asking): void {
-    const { env, devices, unsynced, refill } = this.#parts;
+    const { env, devices, unsynced, isRefilling } = this.#parts;
     const { keys } = unsynced;
     if (!devices.answers(peer)) {
       asking.roundAt = env.now + (asking.rounds++ === 0 ? PAUSE.most : REFILL_PAUSE_MS);
-      for (const key of keys.keys())
-        if (unsynced.state(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(peer)) refill(peer, key);
+      for (const key of keys.keys()) this.#send(peer, key);
       return;
     }
     const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
     asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
-    for (const key of keys.keys()) asking.queue.add(key);
+    for (const key of keys.keys()) if (!isRefilling(peer, key)) asking.queue.add(key);
   }
 
   #sendPage(peer: NodeId, asking: Asking): void {
@@ -187,7 +196,7 @@ export class Confirmations {
     // Without an answer, the peer asks again.
     if (!devices.answers(from)) return;
     if (!unsynced.isOn || !devices.isHere(from))
-      return this.#answer(from, [...states, ...copies].filter(this.#isStored));
+      return this.#answer(from, [...states, ...copies].filter(this.#isStored), states.flatMap(this.#wanted));
     this.#answer(from, [...this.#adopt(states), ...this.#adopt(copies, true)]);
   }
 
@@ -219,13 +228,20 @@ export class Confirmations {
     return includes(stored, seen) || includes(joinSeen(stored, replica.reaped.storedOf(key, seen)), seen);
   };
 
-  #answer(peer: NodeId, states: readonly SeenKey[]): void {
+  readonly #wanted = ({ key, seen }: SeenKey): WantedKey[] => {
+    const { env, replica, isPulling } = this.#parts;
+    if (includes(replica.state(key).seen, seen) || this.#isStored({ key, seen })) return [];
+    if (!env.owns(env.partitionOf(key)) || isPulling(key)) return [];
+    return [[key, replica.storedEntry(key)?.live.map(({ dot }) => dot) ?? []]];
+  };
+
+  #answer(peer: NodeId, states: readonly SeenKey[], wants: readonly WantedKey[] = []): void {
     const { env, devices, unsynced } = this.#parts;
     const at = devices.isHere(peer) && unsynced.syncedAt !== undefined && { at: unsynced.syncedAt };
-    env.out.send(peer, { type: 'confirmed', states, by: devices.by, ...at });
+    env.out.send(peer, { type: 'confirmed', states, by: devices.by, ...at, ...(wants.length > 0 && { wants }) });
   }
 
-  #confirmed(from: NodeId, { states, by, at }: MessageOf<'confirmed'>): void {
+  #confirmed(from: NodeId, { states, by, at, wants = [] }: MessageOf<'confirmed'>): void {
     const { devices, unsynced } = this.#parts;
     const counts = devices.isHere(from) ? devices.accepts(by) : devices.isWitness(from);
     for (const { key, seen } of counts ? states : []) {
@@ -233,6 +249,7 @@ export class Confirmations {
       // If the key has stopped being a copy since this node asked, the tab's answer proves nothing.
       if (known?.askedAsCopy !== from || known.copyOf === from) unsynced.confirm(key, seen);
     }
+    for (const [key, known] of wants) if (unsynced.keys.has(key)) this.#send(from, key, known);
     if (counts && at !== undefined) unsynced.syncedAt = Math.max(at, unsynced.syncedAt ?? at);
     unsynced.mayBeInStep();
     const asking = this.#peers.get(from);

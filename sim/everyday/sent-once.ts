@@ -1,0 +1,93 @@
+/**
+ * `sent-once`: the bytes of long values that a node sends a peer are hardly more than those that were new to the peer ([NET-18]).
+ * A value is new once, unless the peer's disk has had it for a while, or the peer has sent it. A get may fetch it once more.
+ */
+import { dotName, type NodeId } from '../../src/core/ids.ts';
+import type { Message } from '../../src/core/message.ts';
+import type { Input, Ready } from '../../src/core/ready.ts';
+import type { WriteBatch } from '../../src/core/storage.ts';
+import type { Host } from '../world/host.ts';
+import { type LongValue, longValuesIn } from '../world/long-values.ts';
+import { shortName } from '../world/names.ts';
+import type { Observer } from '../world/observer.ts';
+import type { World } from '../world/world.ts';
+import { dayOf } from './editors.ts';
+
+/** `slackBytes`: a visit begins with the unsynced writes, which the peer may have. */
+const bound = { factor: 1.1, slackBytes: 65_536 };
+
+/** In ms. A sender cannot know what the peer has got from a third node since their last exchange. */
+const NEWS_MS = 2000;
+
+/** One direction of a link. */
+interface Count {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The values that the sender has sent on the link, or has got by it. */
+  readonly names: Set<string>;
+  sentBytes: number;
+  newBytes: number;
+  lastOld: string;
+}
+
+export class SentOnceChecker implements Observer {
+  readonly #world: World;
+  readonly #counts = new Map<string, Count>();
+  /** By node and key. */
+  readonly #committedAt = new Map<string, number>();
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  committed({ id }: Host, { writes }: WriteBatch): void {
+    for (const write of writes) if (write.kind === 'key') this.#committedAt.set(`${id} ${write.key}`, this.#world.now);
+  }
+
+  stepped({ id }: Host, input: Input, { sends }: Ready): void {
+    if (input.type === 'message')
+      for (const { key, dot } of longValuesIn(input.message))
+        this.#count(id, input.from).names.add(`${key} ${dotName(dot)}`);
+    for (const { to, message } of sends) {
+      if (!this.#world.network.met(to, id) || message.type === 'relay') continue;
+      for (const value of longValuesIn(message)) this.#sent(this.#count(id, to), value, message);
+    }
+  }
+
+  #count(from: NodeId, to: NodeId): Count {
+    const count = this.#counts.get(`${from} ${to}`) ?? {
+      from,
+      to,
+      names: new Set<string>(),
+      sentBytes: 0,
+      newBytes: 0,
+      lastOld: '',
+    };
+    this.#counts.set(`${from} ${to}`, count);
+    return count;
+  }
+
+  #sent(count: Count, { key, dot, size }: LongValue, { type }: Message): void {
+    if (key === undefined) return;
+    const world = this.#world;
+    const name = `${key} ${dotName(dot)}`;
+    const isRecent = world.now - (this.#committedAt.get(`${count.to} ${key}`) ?? 0) < NEWS_MS;
+    const isStored = !isRecent && world.host(count.to)?.disk.knows(key, dot);
+    if (isStored || count.names.has(name)) count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
+    else count.newBytes += size;
+    count.names.add(name);
+    count.sentBytes += size;
+  }
+
+  stopped({ id }: Host): void {
+    const world = this.#world;
+    for (const [link, { from, to, sentBytes, newBytes, lastOld }] of this.#counts) {
+      if (from !== id && to !== id) continue;
+      this.#counts.delete(link);
+      world.mark('long values counted');
+      if (sentBytes <= bound.factor * newBytes + bound.slackBytes) continue;
+      const sent = `${shortName(from)} sent ${shortName(to)} ${sentBytes} bytes of long values, of which ${newBytes} were new`;
+      world.report('sent-once', `${dayOf(world)}: ${sent}; not new was ${lastOld}`);
+    }
+  }
+}

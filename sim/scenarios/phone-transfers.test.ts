@@ -1,0 +1,129 @@
+/** Long values on a phone's line: each crosses it once, at the line's speed, and short ones overtake them. */
+import { describe, expect, test } from 'vitest';
+import { PhoneRoom } from './phone.fixture.ts';
+import { holder } from './prefix.fixture.ts';
+
+const photoBytes = 2_000_000;
+
+const keysOf = (chunkBytes: number): string[] =>
+  Array.from({ length: photoBytes / chunkBytes }, (_, at) => `todo/photo ${at}`);
+
+describe.each([
+  { up: 0.25, roundTripMs: 600, chunkBytes: 1_000_000 },
+  { up: 1, roundTripMs: 150, chunkBytes: 250_000 },
+  { up: 1, roundTripMs: 400, chunkBytes: 40_000 },
+  { up: 2, roundTripMs: 50, chunkBytes: 8000 },
+])('at $up Mbit/s and $roundTripMs ms, with values of $chunkBytes bytes', ({ up, roundTripMs, chunkBytes }) => {
+  const keys = keysOf(chunkBytes);
+  const chunk = 'x'.repeat(chunkBytes);
+  const mostMs = (1.15 * photoBytes) / (125 * up) + 6 * roundTripMs;
+
+  function withHolder(): PhoneRoom {
+    const room = new PhoneRoom({ up, down: up, roundTripMs });
+    holder(room, room.phone).until('live');
+    return room;
+  }
+
+  test('[NET-14] [NET-18] puts wait for their line, and no value goes twice or comes back', () => {
+    const room = withHolder();
+    const suspicions = room.mark('suspect');
+    const puts = keys.map((key) => room.begin(room.phone, key, chunk));
+    room.wait(100);
+    expect(room.untilSynced()).toBeLessThan(mostMs);
+    for (const put of puts) expect(room.outcome(put)).toMatchObject({ quorum: 'met', kept: true });
+    room.wait(30_000);
+    expect([room.carriedBytes, room.mark('suspect')]).toEqual([photoBytes, suspicions]);
+  });
+
+  test('[NET-17] [SYNC-4] offline writes fill the line, and go once', () => {
+    const room = withHolder();
+    room.offline(() => {
+      for (const key of keys) room.put(room.phone, key, chunk);
+    });
+    room.restart(room.phone);
+    expect(room.untilSynced()).toBeLessThan(mostMs);
+    room.wait(30_000);
+    expect(room.carriedBytes).toBe(photoBytes);
+  });
+
+  test('[NET-18] a hold and anti-entropy bring each value once', () => {
+    const room = withHolder();
+    room.atLaptop(() => {
+      for (const key of keys) room.put(room.laptop, key, chunk);
+    });
+    room.restart(room.phone);
+    room.until(() => keys.every((key) => room.phone.disk.entry(key)), 'the photo', mostMs);
+    room.wait(30_000);
+    expect(room.carriedBytes).toBe(photoBytes);
+  });
+});
+
+const keys = keysOf(250_000);
+const chunk = 'x'.repeat(250_000);
+
+test.each([0, 1500])('[NET-18] [REQ-2] gets that begin %i ms after anti-entropy cost no further value', (afterMs) => {
+  const room = new PhoneRoom({ down: 1 });
+  room.atLaptop(() => {
+    for (const key of keys) room.put(room.laptop, key, chunk);
+  });
+  room.restart(room.phone);
+  room.wait(afterMs);
+  const gets = keys.map((key) => room.beginGet(room.phone, key));
+  room.wait(60_000);
+  for (const { replies } of gets) expect(replies).toMatchObject([{ outcome: { quorum: 'met', siblings: [{}] } }]);
+  expect(room.carriedBytes).toBe(photoBytes);
+});
+
+test.each([100, 30_000])('[NET-7] an edit of %i bytes is saved within 2 s during an upload at 1 Mbit/s', (bytes) => {
+  const room = new PhoneRoom();
+  for (const key of keys) room.begin(room.phone, key, chunk);
+  room.wait(3000);
+  const since = room.world.now;
+  expect(room.put(room.phone, 'edit', 'x'.repeat(bytes))).toMatchObject({ kept: true });
+  expect(room.world.now - since).toBeLessThan(2000);
+});
+
+test('[NET-17] items go before the photo that was put before them, and the photo resumes at each visit', () => {
+  const room = new PhoneRoom();
+  const items = Array.from({ length: 300 }, (_, at) => `item ${at}`);
+  room.offline(() => {
+    for (const key of keys) room.put(room.phone, key, chunk);
+    for (const key of items) room.put(room.phone, key, 'tea');
+  });
+  for (let visit = 0; visit < 4; visit++) {
+    room.restart(room.phone);
+    room.wait(4000);
+    expect(items.filter((key) => room.unsynced.has(key))).toEqual([]);
+    room.wait(2000);
+    room.close(room.phone);
+  }
+  expect([room.unsynced.size, room.carriedBytes]).toEqual([0, photoBytes]);
+});
+
+test('[NET-17] long values go to the keeper first, which passes them on', () => {
+  const room = new PhoneRoom();
+  room.offline(() => {
+    for (const key of keys) room.put(room.phone, key, chunk);
+  });
+  room.restart(room.laptop);
+  room.restart(room.phone);
+  expect(room.untilSynced()).toBeLessThan((1.2 * photoBytes) / 125);
+});
+
+test('[NET-14] [REQ-1] a put ends in time after its arrival if the disks stall, though the line stays full', () => {
+  const room = new PhoneRoom();
+  room.freeze(room.keeper);
+  const [first] = keys.map((key) => room.begin(room.phone, key, chunk));
+  room.wait(7500);
+  expect(first?.replies).toMatchObject([{ outcome: { quorum: 'under' } }]);
+});
+
+test('[NET-14] a cut in mid-transfer is noticed, and the transfer goes on after it', () => {
+  const room = new PhoneRoom();
+  for (const key of keys) room.begin(room.phone, key, chunk);
+  room.wait(3000);
+  room.isolate(room.phone);
+  room.until(() => room.status(room.phone, room.keeper) !== 'up', 'the suspicion', 9000);
+  room.heal();
+  expect(room.untilSynced()).toBeLessThan(10_000);
+});

@@ -1,0 +1,15 @@
+/** The long values that a message carries, for checkers and scenarios that count them. */
+import type { Message, Told } from '../../src/core/message.ts';
+
+const LONG_BYTES = 4096;
+
+/** The answers to gets name no key. */
+export type LongValue = Told & { readonly key: string | undefined };
+
+export function longValuesIn(message: Message): LongValue[] {
+  if (message.type === 'relay') return longValuesIn(message.message);
+  const states: readonly object[] = 'states' in message ? message.states : [message];
+  return states.flatMap(({ key, live = [] }: { key?: string; live?: readonly Told[] }) =>
+    live.flatMap((version) => (version.value && version.size >= LONG_BYTES ? [{ ...version, key }] : [])),
+  );
+}

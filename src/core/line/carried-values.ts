@@ -1,0 +1,74 @@
+/**
+ * The values that are crossing a link, or have just crossed it in either direction ([NET-18]). A put, a repair, a hold and a get may all
+ * ask for one value at once. The first message carries it, and the others only name it.
+ *
+ * The invariant: this is only a guess at what the peer has. A peer that lacks a named value asks again, and then gets it.
+ */
+import { dotName, type NodeId } from '../ids.ts';
+import type { Message } from '../message.ts';
+import type { VersionMetadata } from '../version/state.ts';
+import { statesIn } from './contents.ts';
+import type { Convoy } from './line.ts';
+
+/** A shorter value costs less than the messages that would avoid it. */
+const LEAST_BYTES = 512;
+
+interface Passage {
+  readonly convoy: Pick<Convoy, 'arrivedAt'>;
+  /** Whether a message has left the value out since it arrived. */
+  isSpared: boolean;
+}
+
+const nameOf = (key: string, { dot }: VersionMetadata): string => `${dotName(dot)} ${key}`;
+
+export class CarriedValues {
+  readonly #passages = new Map<NodeId, Map<string, Passage>>();
+  readonly #asksAgain: (peer: NodeId) => boolean;
+
+  /** `asksAgain`: false for an older build, which takes a value that is left out for lost. */
+  constructor(asksAgain: (peer: NodeId) => boolean) {
+    this.#asksAgain = asksAgain;
+  }
+
+  /** A message goes to the peer, or has come from it. */
+  note(peer: NodeId, message: Message, convoy: Passage['convoy']): void {
+    for (const { key, live } of statesIn(message)) {
+      for (const version of live) {
+        if (version.size < LEAST_BYTES || version.value === undefined) continue;
+        const passages = this.#passages.get(peer) ?? new Map<string, Passage>();
+        this.#passages.set(peer, passages.set(nameOf(key, version), { convoy, isSpared: false }));
+      }
+    }
+  }
+
+  has(peer: NodeId, key: string, version: VersionMetadata): boolean {
+    return this.#passageOf(peer, key, version) !== undefined;
+  }
+
+  /** Whether the value is in the bulk lane. A message that relies on it must follow it there. */
+  isUnderWay(peer: NodeId, key: string, version: VersionMetadata): boolean {
+    return this.#passageOf(peer, key, version)?.convoy.arrivedAt === Number.POSITIVE_INFINITY;
+  }
+
+  /** Whether to leave out a value that the peer has asked for. If the peer asks twice after its arrival, the value was lost. */
+  spare(peer: NodeId, key: string, version: VersionMetadata): boolean {
+    const passage = this.#passageOf(peer, key, version);
+    if (passage === undefined || passage.isSpared || !this.#asksAgain(peer)) return false;
+    passage.isSpared = !this.isUnderWay(peer, key, version);
+    return true;
+  }
+
+  #passageOf(peer: NodeId, key: string, version: VersionMetadata): Passage | undefined {
+    return version.size < LEAST_BYTES ? undefined : this.#passages.get(peer)?.get(nameOf(key, version));
+  }
+
+  lost(peer: NodeId): void {
+    this.#passages.delete(peer);
+  }
+
+  /** Forgets the values that arrived before this time. */
+  forgetBefore(time: number): void {
+    for (const passages of this.#passages.values())
+      for (const [name, { convoy }] of passages) if (convoy.arrivedAt < time) passages.delete(name);
+  }
+}

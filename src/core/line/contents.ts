@@ -1,0 +1,67 @@
+/** What a message carries, as far as its line has to know. */
+import type { Message, Told } from '../message.ts';
+import type { KeyedState } from '../prefix-messages.ts';
+import type { KeyState } from '../version/state.ts';
+
+/** Bytes that the parts of a message take on the wire, roughly. */
+const BYTES = { message: 60, key: 20, writer: 17, version: 30, range: 8 };
+
+/** The states in a message that its receiver may store. */
+export function statesIn(message: Message): readonly KeyedState[] {
+  switch (message.type) {
+    case 'store':
+      return [message];
+    case 'loaded':
+      return message.key === undefined ? [] : [{ ...message, key: message.key }];
+    case 'store-page':
+    case 'page':
+    case 'prefix-changed':
+    case 'prefix-fetched':
+      return message.states;
+    default:
+      return [];
+  }
+}
+
+/** About how many bytes a message takes on the wire. Only a driver encodes it. */
+export const lengthOf = (message: Message): number => BYTES.message + lengthOfContent(message);
+
+function lengthOfContent(message: Message): number {
+  switch (message.type) {
+    case 'relay':
+      return lengthOfContent(message.message);
+    case 'store':
+    case 'offer':
+    case 'loaded':
+    case 'fetched':
+    case 'changed':
+      return lengthOfState(message);
+    case 'store-page':
+    case 'fetched-page':
+    case 'page':
+    case 'prefix-changed':
+      return lengthOfStates(message.states);
+    case 'prefix-fetched':
+      return lengthOfStates(message.states) + BYTES.range * message.checksums.length;
+    case 'listed':
+      return lengthOfStates(message.entries);
+    case 'fetch-page':
+      return message.keys.reduce((sum, { length }) => sum + length, 0);
+    case 'prefix-fetch': {
+      const { query } = message;
+      return query.kind === 'keys'
+        ? (BYTES.key + BYTES.version) * query.keys.length
+        : BYTES.range * query.ranges.length;
+    }
+    case 'reaped':
+      return BYTES.version * message.records.length;
+    default:
+      return 0;
+  }
+}
+
+const lengthOfState = ({ seen, live }: KeyState<Told>): number =>
+  live.reduce((sum, { value }) => sum + BYTES.version + (value?.length ?? 0), BYTES.writer * seen.length);
+
+const lengthOfStates = (states: readonly KeyedState[]): number =>
+  states.reduce((sum, state) => sum + BYTES.key + state.key.length + lengthOfState(state), 0);

@@ -1,0 +1,163 @@
+/**
+ * The copies that wait for one peer, and those under way to it ([NET-17]). This decides which copy is next; outgoing.ts sends it.
+ * The invariants: a key waits once and is under way once, and no copy waits for one of a longer class.
+ */
+import { type Dot, sameDot } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { StoreReason } from '../message.ts';
+import type { KeyState } from '../version/state.ts';
+import { SHORT_BYTES } from './line.ts';
+
+/** A receiver does for each reason all that it does for the earlier ones. */
+const REASONS = ['repair', 'hint', 'sync'] as const satisfies readonly StoreReason[];
+export type CopyReason = (typeof REASONS)[number];
+
+export type CopyOutcome =
+  /** `lacksValue`: a value of the state could not be read, so the peer knows less. */
+  | { readonly kind: 'stored'; readonly state: KeyState; readonly lacksValue: boolean }
+  /** `refused`: by the peer's disk. `lost`: no answer will come. */
+  | { readonly kind: 'refused' | 'lost' };
+
+/** What a part of the node wants of a copy. */
+export interface CopyTerms {
+  readonly reason: CopyReason;
+  /** Whether this node may drop its own copy once the peer has it ([STO-10]). */
+  readonly strict: boolean;
+  /** The versions that the peer has. */
+  readonly known: readonly Dot[];
+}
+
+export interface Copy extends CopyTerms {
+  readonly key: string;
+  /** About what it takes on the wire. */
+  readonly bytes: number;
+  /** Whether a user waits for it. */
+  readonly isAwaited: boolean;
+  /** Each reason has one listener, however often its part has asked. */
+  readonly listeners: Readonly<Partial<Record<CopyReason, (outcome: CopyOutcome) => void>>>;
+}
+
+/** The most bytes of a copy of each class. */
+const CLASSES = [SHORT_BYTES, limits.answerBytes, Number.POSITIVE_INFINITY];
+const LONG = CLASSES.length - 1;
+
+const classOf = ({ bytes }: Copy): number => CLASSES.findIndex((most) => bytes <= most);
+
+/** Short copies go first, and within a class the awaited ones. */
+const rankOf = (copy: Copy): number => 2 * classOf(copy) + (copy.isAwaited ? 0 : 1);
+
+const WINDOW = {
+  /** One copy is on the link while the one before is being committed. */
+  leastCopies: 2,
+  /** With round trips of 100 ms, a visit of ten seconds can send some 20,000 keys. */
+  mostCopies: 256,
+  leastBytes: 2 * limits.frameBytes,
+  /** The window grows until copies take this many ms longer than the quickest. Other messages wait as long behind them. */
+  queueMs: 400,
+};
+
+const has = (dots: readonly Dot[], dot: Dot): boolean => dots.some((other) => sameDot(other, dot));
+
+/** Whether a copy on the terms `a` does all that one of the same state on the terms `b` would. */
+export const satisfies = (a: CopyTerms, b: CopyTerms): boolean =>
+  REASONS.indexOf(a.reason) >= REASONS.indexOf(b.reason) &&
+  (a.strict || !b.strict) &&
+  a.known.every((dot) => has(b.known, dot));
+
+const united = (a: Copy, b: Copy): Copy => ({
+  key: a.key,
+  reason: REASONS.indexOf(a.reason) > REASONS.indexOf(b.reason) ? a.reason : b.reason,
+  strict: a.strict || b.strict,
+  known: a.known.filter((dot) => has(b.known, dot)),
+  bytes: Math.max(a.bytes, b.bytes),
+  isAwaited: a.isAwaited || b.isAwaited,
+  listeners: { ...a.listeners, ...b.listeners },
+});
+
+export class CopyQueue {
+  /** By rank and key, in the order in which they came. */
+  readonly #waiting = Array.from({ length: 2 * CLASSES.length }, () => new Map<string, Copy>());
+  readonly #underWay = new Map<string, Copy>();
+  /** By class, the copies under way and their bytes. */
+  readonly #loads = CLASSES.map(() => ({ copies: 0, bytes: 0 }));
+  #windowBytes = WINDOW.leastBytes;
+  #quickestMs = Number.POSITIVE_INFINITY;
+
+  get isEmpty(): boolean {
+    return this.#underWay.size === 0 && this.#waiting.every(({ size }) => size === 0);
+  }
+
+  get hasLongCopies(): boolean {
+    return this.#loads[LONG]?.copies !== 0 || this.#waiting.slice(2 * LONG).some(({ size }) => size > 0);
+  }
+
+  /** Whether a copy of the key, waiting or under way, has a listener for this reason. */
+  has(key: string, reason: CopyReason): boolean {
+    return (this.#underWay.get(key)?.listeners[reason] ?? this.waiting(key)?.listeners[reason]) !== undefined;
+  }
+
+  waiting(key: string): Copy | undefined {
+    return this.#waiting.find((copies) => copies.has(key))?.get(key);
+  }
+
+  add(copy: Copy): void {
+    const before = this.waiting(copy.key);
+    const both = before ? united(before, copy) : copy;
+    if (before && rankOf(before) !== rankOf(both)) this.remove(before);
+    this.#waiting[rankOf(both)]?.set(both.key, both);
+  }
+
+  remove(copy: Copy): void {
+    this.#waiting[rankOf(copy)]?.delete(copy.key);
+  }
+
+  /** Removes the waiting copies: all, or those of this copy's class and of longer ones. */
+  removeFrom(copy?: Copy): Copy[] {
+    const ranks = this.#waiting.slice(copy ? 2 * classOf(copy) : 0);
+    const removed = ranks.flatMap((copies) => [...copies.values()]);
+    for (const copies of ranks) copies.clear();
+    return removed;
+  }
+
+  /** The copies that fit into the window. They are under way from now on. */
+  take(mostBytes: number, takesLong: boolean): Copy[] {
+    const taken: Copy[] = [];
+    for (const copies of takesLong ? this.#waiting : this.#waiting.slice(0, 2 * LONG)) {
+      for (const copy of copies.values()) {
+        if (!this.#hasRoom(copy, mostBytes)) return taken;
+        if (this.#underWay.has(copy.key)) continue;
+        copies.delete(copy.key);
+        this.#underWay.set(copy.key, copy);
+        this.#count(copy, 1);
+        taken.push(copy);
+      }
+    }
+    return taken;
+  }
+
+  #hasRoom(copy: Copy, mostBytes: number): boolean {
+    const { copies = 0, bytes = 0 } = this.#loads[classOf(copy)] ?? {};
+    if (copies >= WINDOW.mostCopies || bytes >= mostBytes) return false;
+    return copies < WINDOW.leastCopies || bytes < this.#windowBytes;
+  }
+
+  #count(copy: Copy, sign: 1 | -1): void {
+    const load = this.#loads[classOf(copy)];
+    if (load === undefined) return;
+    load.copies += sign;
+    load.bytes += sign * copy.bytes;
+  }
+
+  /** The copy is no longer under way. */
+  ended(copy: Copy): void {
+    this.#underWay.delete(copy.key);
+    this.#count(copy, -1);
+  }
+
+  /** A message of so many bytes has got its ack after so many ms. Within a round trip, the window doubles or halves. */
+  acked(bytes: number, ms: number): void {
+    this.#quickestMs = Math.min(this.#quickestMs, ms);
+    const change = ms < this.#quickestMs + WINDOW.queueMs ? bytes : -bytes / 2;
+    this.#windowBytes = Math.min(limits.windowBytes, Math.max(WINDOW.leastBytes, this.#windowBytes + change));
+  }
+}

@@ -1,0 +1,25 @@
+/** Holds the hedges and deadlines of requests back while their lines still deliver ([NET-14]). */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { CallTimer } from '../timers.ts';
+import type { Lines } from './lines.ts';
+
+/** In ms, between two looks at a timer that is held back. */
+const LOOK_MS = 200;
+
+interface Parts {
+  readonly env: Pick<Environment, 'now' | 'times' | 'calls' | 'timers'>;
+  readonly lines: Pick<Lines, 'isOverdue'>;
+  readonly detector: { silentMs(peer: NodeId): number };
+}
+
+/** Sets a timer that has fired again if an answer may still be on its way. Returns whether it has. */
+export function holdBack({ env, lines, detector }: Parts, timer: CallTimer): boolean {
+  const { id, of, kind, dueAt = env.now } = timer;
+  const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };
+  // A busy link has more time before its peer is suspected. A hedge does not wait for that.
+  const delivers = (peer: NodeId): boolean => kind === 'end' || detector.silentMs(peer) < env.times.suspectAfter;
+  const isHeld = env.calls.awaited(id).some((peer) => delivers(peer) && !lines.isOverdue(peer, wait));
+  if (isHeld) env.timers.at(env.now + LOOK_MS, { ...timer, dueAt });
+  return isHeld;
+}

@@ -1,0 +1,136 @@
+/**
+ * The lines of this node: the progress of each link. All messages pass here as they leave, and get their lane ([NET-7]). Each part that
+ * waits for a peer asks here whether the answer is overdue.
+ *
+ * The invariant: time that a message spends on a link that still delivers counts towards no deadline ([NET-14]).
+ * Scenarios: sim/scenarios/slow-links.test.ts. docs/decisions/slow-lines.md has the reasons.
+ */
+import type { Calls } from '../calls.ts';
+import type { Times } from '../config.ts';
+import type { NodeId } from '../ids.ts';
+import { limits } from '../limits.ts';
+import type { Message } from '../message.ts';
+import type { Send } from '../ready.ts';
+import { CarriedValues } from './carried-values.ts';
+import { lengthOf } from './contents.ts';
+import { Line, SHORT_BYTES, SLOWEST } from './line.ts';
+
+/** In ms. No peer can hold a request up for longer. */
+const LONGEST_DELAY_MS = 600_000;
+
+interface Parts {
+  readonly env: {
+    readonly now: number;
+    readonly times: Times;
+    readonly calls: Pick<Calls, 'nextId'>;
+    isReadable(node: NodeId): boolean;
+  };
+  /** The linked node that gets the messages for this one: itself, or a gateway in a crowd. */
+  nextHop(node: NodeId): NodeId | undefined;
+  /** False for a peer of an older build, or behind a relay that may be one. Its announcements may not come. */
+  knowsLines(peer: NodeId): boolean;
+}
+
+/** A wait for the answer of a peer. */
+export interface Wait {
+  /** That of the question, if it may be long. */
+  readonly id?: number;
+  /** When the answer is due on a link that carries nothing else. */
+  readonly dueAt: number;
+  /** The most that question and answer are expected to have. */
+  readonly bytes?: number;
+  /** Whether the answer is short, and so waits behind no other message. */
+  readonly isAck?: boolean;
+}
+
+export class Lines {
+  readonly carried: CarriedValues;
+  readonly #parts: Parts;
+  readonly #lines = new Map<NodeId, Line>();
+  /** The peers that may be due for a marker at the end of this step. */
+  readonly #toMark = new Set<NodeId>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.carried = new CarriedValues(parts.knowsLines);
+  }
+
+  /** Whether long messages are under way, in either direction. */
+  isBusy(peer: NodeId): boolean {
+    return this.#lines.get(peer)?.isBusy === true;
+  }
+
+  isOverdue(peer: NodeId, { id, dueAt, bytes = 0, isAck = false }: Wait): boolean {
+    const { env, nextHop, knowsLines } = this.#parts;
+    if (env.now < dueAt) return false;
+    if (!env.isReadable(peer) || env.now >= dueAt + LONGEST_DELAY_MS) return true;
+    const line = this.#lines.get(nextHop(peer) ?? peer);
+    const unseenMs = knowsLines(peer) ? 0 : bytes / SLOWEST;
+    const transitMs = id === undefined ? 0 : (line?.transitOf(id) ?? 0);
+    const answeredBy = dueAt + transitMs + unseenMs;
+    return env.now >= answeredBy && (isAck || !line?.isBringing(answeredBy));
+  }
+
+  /** The messages of a step as they leave. `mayWait`: the driver gathers them, and a marker would end that ([BATCH-2]). */
+  dispatch(sends: readonly Send[], mayWait: boolean): readonly Send[] {
+    const leaving = sends.map((send) => this.#withLane(send, mayWait));
+    const { now, times } = this.#parts.env;
+    for (const to of this.#toMark) {
+      const seq = this.#lines.get(to)?.mark(now, times.gossip);
+      if (seq === undefined) continue;
+      leaving.push({ to, message: { type: 'ping', seq: 0, announces: seq } });
+      leaving.push({ to, message: { type: 'ping', seq, isMarker: true }, isBulk: true });
+    }
+    this.#toMark.clear();
+    return leaving;
+  }
+
+  #withLane(send: Send, mayWait: boolean): Send {
+    const { env, nextHop } = this.#parts;
+    const { to, message } = send;
+    const hop = nextHop(to);
+    if (hop === undefined) return send;
+    // A relay keeps a marker behind the messages that it has passed on.
+    if (message.type === 'relay' && 'isMarker' in message.message) return { ...send, isBulk: true };
+    const bytes = lengthOf(message);
+    if (!send.isBulk && (bytes <= SHORT_BYTES || this.#lineTo(hop).letsOvertake(bytes, env.now))) {
+      if (hop === to) this.carried.note(to, message, { arrivedAt: env.now });
+      return send;
+    }
+    const line = this.#lineTo(hop);
+    const convoy = line.addBulk(message, bytes, env.now, env.calls.nextId());
+    if (hop === to) this.carried.note(to, message, convoy);
+    if (!mayWait || line.unmarkedBytes > limits.pageBytes) this.#toMark.add(hop);
+    return { ...send, isBulk: true };
+  }
+
+  #lineTo(peer: NodeId): Line {
+    const line = this.#lines.get(peer) ?? new Line();
+    this.#lines.set(peer, line);
+    return line;
+  }
+
+  heard(from: NodeId, message: Message): void {
+    const { env, nextHop } = this.#parts;
+    if (nextHop(from) !== from) return;
+    if (message.type === 'pong') this.#lines.get(from)?.ponged(message, env.now);
+    else if (message.type === 'ping') this.#lineTo(from).pinged(message, env.now);
+    else this.carried.note(from, message, { arrivedAt: env.now });
+  }
+
+  /** The link has closed, and its messages are gone. */
+  lost(peer: NodeId): void {
+    this.#lines.delete(peer);
+    this.carried.lost(peer);
+  }
+
+  tick(): void {
+    const { now, times } = this.#parts.env;
+    const longAgo = now - times.requestTimeout - times.suspectAfter;
+    this.carried.forgetBefore(longAgo);
+    for (const [peer, line] of this.#lines) {
+      line.forgetBefore(longAgo);
+      if (line.isBusy) this.#toMark.add(peer);
+    }
+  }
+}

@@ -1,0 +1,39 @@
+/**
+ * The receiver's side of an `offer` ([NET-18]). The invariant: the node accepts an offer only with the values in hand, read from its
+ * own disk. So its ack says all that the ack of a `store` does.
+ */
+import type { NodeId } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import type { Outbox } from '../outbox.ts';
+import type { ValueReader } from '../replica/value-reader.ts';
+import { type KeyState, merge, versionAt } from '../version/state.ts';
+
+interface Parts {
+  readonly out: Pick<Outbox, 'send' | 'mark'>;
+  readonly values: Pick<ValueReader, 'read'>;
+  stateOf(key: string): KeyState;
+}
+
+export class Offers {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Calls `accept` with the message that the offer stands for, or asks the peer for that message. */
+  receive(from: NodeId, offer: MessageOf<'offer'>, accept: (store: MessageOf<'store'>) => void): void {
+    const { out, values, stateOf } = this.#parts;
+    const { id, key } = offer;
+    const own = stateOf(key);
+    const askForValues = (): void => out.send(from, { type: 'lacking', id });
+    if (merge(own, offer).live.some((version) => versionAt(own.live, version.dot) !== version)) return askForValues();
+    // The other versions of the offer were replaced.
+    const shared = own.live.filter(({ dot }) => versionAt(offer.live, dot));
+    values.read(key, shared, (live) => {
+      if (live.length < shared.length || stateOf(key).live !== own.live) return askForValues();
+      out.mark('offer-accepted');
+      accept({ ...offer, type: 'store', live, hintFor: [] });
+    });
+  }
+}

@@ -1,0 +1,223 @@
+/**
+ * Sends copies of this node's keys in the background, through one queue for each peer ([NET-17]). Hints, anti-entropy, holds and the
+ * sync state say here which key a peer lacks. A copy has the key's state of the moment at which it leaves.
+ *
+ *   waiting ─► short values: `store` ────────────────────────────► `stored`
+ *           └► long values: `offer` ─► the peer has them ────────► `stored`
+ *                                    └ `lacking` ─────► `store` ─► `stored`
+ *
+ * The invariant: each copy ends once. A lost one is not repeated: its part finds again that the peer lacks the key.
+ * Scenarios: sim/scenarios/slow-links.test.ts, sim/scenarios/large-values.test.ts.
+ */
+import type { Answer, CallOwner } from '../calls.ts';
+import type { Environment } from '../environment.ts';
+import { type Dot, type NodeId, sameDot } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import { pagedBytes } from '../replica/paged-bytes.ts';
+import { partsOf } from '../replica/replica.ts';
+import type { ValueReader } from '../replica/value-reader.ts';
+import { type KeyState, merge, partOf, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
+import { lengthOf } from './contents.ts';
+import { type Copy, type CopyOutcome, CopyQueue, type CopyReason, type CopyTerms, satisfies } from './copy-queue.ts';
+import { SHORT_BYTES } from './line.ts';
+import type { Lines } from './lines.ts';
+
+interface Parts {
+  readonly env: Pick<Environment, 'now' | 'times' | 'limits' | 'calls' | 'out' | 'isKept' | 'windowTo' | 'committed'>;
+  readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
+  readonly values: Pick<ValueReader, 'read'>;
+  readonly refusing: { refused(peer: NodeId): void };
+  stateOf(key: string): KeyState;
+  isAwaited(key: string): boolean;
+  takesOffers(peer: NodeId): boolean;
+}
+
+/** A copy under way. */
+interface Transfer {
+  readonly to: NodeId;
+  readonly queue: CopyQueue;
+  readonly copy: Copy;
+  readonly state: KeyState;
+  /** The ids of its parts that have no ack yet. */
+  readonly ids: Set<number>;
+  lacksValue: boolean;
+}
+
+/** One message of a transfer. Each is a state of its own, so they may arrive in any order ([VER-4]). */
+interface Part {
+  readonly id: number;
+  readonly transfer: Transfer;
+  readonly versions: readonly VersionMetadata[];
+  sentAt: number;
+  bytes: number;
+  isOffer: boolean;
+}
+
+const newsIn = ({ live }: KeyState, known: readonly Dot[]): VersionMetadata[] =>
+  live.filter(({ dot }) => !known.some((other) => sameDot(other, dot)));
+
+function tell({ listeners }: Copy, outcome: CopyOutcome): void {
+  for (const listener of Object.values(listeners)) listener(outcome);
+}
+
+export class Outgoing implements CallOwner {
+  readonly #parts: Parts;
+  readonly #queues = new Map<NodeId, CopyQueue>();
+  /** By id. */
+  readonly #underWay = new Map<number, Part>();
+  /** Whether a queue has got a copy or room in this step. */
+  #hasChanged = false;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** The peer lacks something of the key. `ended` replaces an earlier listener for the same key and reason. */
+  add(to: NodeId, key: string, terms: CopyTerms, ended?: (outcome: CopyOutcome) => void): void {
+    const { stateOf, isAwaited } = this.#parts;
+    const queue = this.#queues.get(to) ?? new CopyQueue();
+    this.#queues.set(to, queue);
+    const state = stateOf(key);
+    const bytes = pagedBytes(key, { seen: state.seen, live: newsIn(state, terms.known) });
+    queue.add({ ...terms, key, bytes, isAwaited: isAwaited(key), listeners: ended ? { [terms.reason]: ended } : {} });
+    this.#hasChanged = true;
+  }
+
+  has(to: NodeId, key: string, reason: CopyReason): boolean {
+    return this.#queues.get(to)?.has(key, reason) === true;
+  }
+
+  /** Runs at the end of each step, when all copies of the step have their place. */
+  stepped(): void {
+    if (!this.#hasChanged) return;
+    this.#hasChanged = false;
+    const { env } = this.#parts;
+    // All peers share this node's uplink, and a kept node passes long values on.
+    const feedsKeptNode = [...this.#queues].some(([peer, { hasLongCopies }]) => hasLongCopies && env.isKept(peer));
+    for (const [to, queue] of this.#queues) {
+      for (const copy of queue.take(env.windowTo(to), !feedsKeptNode || env.isKept(to))) this.#begin(to, queue, copy);
+    }
+  }
+
+  #begin(to: NodeId, queue: CopyQueue, copy: Copy): void {
+    const { env, stateOf, isAwaited, takesOffers } = this.#parts;
+    const transfer: Transfer = { to, queue, copy, state: stateOf(copy.key), ids: new Set(), lacksValue: false };
+    const parts = partsOf(newsIn(transfer.state, copy.known), env.limits.partBytes);
+    // An offer costs a round trip, and the peer is unlikely to have a write that a user waits for.
+    const unofferedBytes = isAwaited(copy.key) ? env.limits.frameBytes : SHORT_BYTES;
+    for (const part of parts.map((versions) => this.#newPart(transfer, versions))) {
+      if (takesOffers(to) && sizeOf(part.versions) > unofferedBytes) this.#offer(part);
+      else this.#read(part);
+    }
+  }
+
+  #newPart(transfer: Transfer, versions: readonly VersionMetadata[]): Part {
+    const { calls, now } = this.#parts.env;
+    const part = { id: calls.begin('copy', transfer.to), transfer, versions, sentAt: now, bytes: 0, isOffer: false };
+    transfer.ids.add(part.id);
+    this.#underWay.set(part.id, part);
+    return part;
+  }
+
+  #offer(part: Part): void {
+    const { id, transfer, versions } = part;
+    const { key, reason, strict } = transfer.copy;
+    this.#send(part, { type: 'offer', id, key, reason, strict, ...partOf(transfer.state, versions) });
+  }
+
+  #read(part: Part): void {
+    this.#parts.values.read(part.transfer.copy.key, part.versions, (found) => {
+      if (this.#underWay.has(part.id)) this.#store(part, found);
+    });
+  }
+
+  /** Another message may have taken the values along since the copy was queued, or even since it was offered. */
+  #store(part: Part, found: readonly Version[]): void {
+    const { lines } = this.#parts;
+    const { id, transfer, versions } = part;
+    const { to, state } = transfer;
+    const { key, reason, strict } = transfer.copy;
+    if (found.some((version) => lines.carried.spare(to, key, version))) return this.#offer(part);
+    if (this.#isBehindValues(part)) return this.#end(transfer, { kind: 'lost' });
+    transfer.lacksValue ||= found.length < versions.length;
+    this.#send(part, { type: 'store', id, key, reason, strict, hintFor: [], ...partOf(state, found) });
+  }
+
+  #isBehindValues({ transfer: { to, copy }, versions }: Part): boolean {
+    return versions.some((version) => this.#parts.lines.carried.isUnderWay(to, copy.key, version));
+  }
+
+  #send(part: Part, message: MessageOf<'offer' | 'store'>): void {
+    const { out, now } = this.#parts.env;
+    part.sentAt = now;
+    part.bytes = lengthOf(message);
+    part.isOffer = message.type === 'offer';
+    if (this.#isBehindValues(part)) out.sendBehind(part.transfer.to, message);
+    else out.send(part.transfer.to, message);
+  }
+
+  answered(from: NodeId, answer: Answer): void {
+    const part = this.#underWay.get(answer.id);
+    if (part?.transfer.to !== from) return;
+    const { transfer } = part;
+    this.#endPart(transfer, part.id);
+    if (answer.type === 'lacking' && part.isOffer) return this.#read(this.#newPart(transfer, part.versions));
+    if (answer.type !== 'stored') return this.#refused(transfer);
+    transfer.queue.acked(part.bytes, this.#parts.env.now - part.sentAt);
+    if (transfer.ids.size === 0) this.#stored(transfer);
+  }
+
+  #stored(transfer: Transfer): void {
+    const { env, stateOf } = this.#parts;
+    const { to, queue, copy, state, lacksValue } = transfer;
+    const outcome = { kind: 'stored', state, lacksValue } as const;
+    if (!lacksValue) env.committed(to, copy.key, state.seen);
+    const next = queue.waiting(copy.key);
+    const isNeedless = next !== undefined && satisfies(copy, next) && merge(state, stateOf(copy.key)) === state;
+    if (isNeedless) queue.remove(next);
+    this.#end(transfer, outcome);
+    if (isNeedless) tell(next, outcome);
+  }
+
+  /** A disk that is nearly full may still take shorter copies. */
+  #refused(transfer: Transfer): void {
+    const { to, queue, copy } = transfer;
+    this.#parts.refusing.refused(to);
+    for (const waiting of queue.removeFrom(copy)) tell(waiting, { kind: 'refused' });
+    this.#end(transfer, { kind: 'refused' });
+  }
+
+  #endPart({ ids }: Transfer, id: number): void {
+    ids.delete(id);
+    this.#underWay.delete(id);
+    this.#parts.env.calls.end(id);
+  }
+
+  #end(transfer: Transfer, outcome: CopyOutcome): void {
+    for (const id of transfer.ids) this.#endPart(transfer, id);
+    transfer.queue.ended(transfer.copy);
+    this.#hasChanged = true;
+    tell(transfer.copy, outcome);
+  }
+
+  /** Gives up the copies whose acks are overdue. */
+  tick(): void {
+    const { env, lines } = this.#parts;
+    for (const { id, transfer, sentAt, bytes } of this.#underWay.values()) {
+      const wait = { id, dueAt: sentAt + env.times.requestTimeout, bytes, isAck: true };
+      if (lines.isOverdue(transfer.to, wait)) this.#end(transfer, { kind: 'lost' });
+    }
+    for (const [peer, { isEmpty }] of this.#queues) if (isEmpty) this.#queues.delete(peer);
+  }
+
+  /** The peer is out of reach. Its line remembers the values that may still arrive. */
+  forget(peer: NodeId): void {
+    for (const copy of this.#queues.get(peer)?.removeFrom() ?? []) tell(copy, { kind: 'lost' });
+    for (const { transfer } of this.#underWay.values()) if (transfer.to === peer) this.#end(transfer, { kind: 'lost' });
+  }
+
+  /** Storage was opened again, and may have other keys. */
+  clear(): void {
+    for (const peer of this.#queues.keys()) this.forget(peer);
+  }
+}
