@@ -88,7 +88,9 @@ describe('[SIG-2] flow control', () => {
   });
 
   it('a client that reads too slowly misses some messages, and keeps its connection', async () => {
-    const url = await startWith({ messagesPerSecond: 10_000, messageBurst: 10_000 });
+    // The client reads nothing until all messages are relayed, which takes long on a busy machine.
+    const patient = { answerTimeoutMs: 600_000, pingIntervalMs: 600_000 };
+    const url = await startWith({ ...patient, messagesPerSecond: 10_000, messageBurst: 10_000 });
     const [first, second] = await pair(url);
     second.socket.pause();
     const big = { ...payload, data: 'x'.repeat(49_152) };

@@ -28,33 +28,50 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   });
 }
 
+/** Each script prints a line when a test or a file of tests ends. So a slow machine only takes longer. */
+const silenceMinutes = 10;
+
 /**
- * Runs a script and prints its output. Returns whether it succeeded, and its last line.
- * @param {number} minutes after which the script counts as hung, and is ended
+ * Runs a script and prints its output. Returns whether it succeeded, and its last line. Rejects if it hangs.
  * @param {string} name
  * @param {string[]} parameters without quotes, `$` or `%`
+ */
+export function runScript(name, ...parameters) {
+  // On Windows, only a shell can start npm. Double quotes work in both cmd and sh.
+  return runCommand(['npm run --silent', name, '--', ...parameters.map((parameter) => `"${parameter}"`)].join(' '));
+}
+
+/**
+ * @param {string} command
  * @returns {Promise<{ ok: boolean, lastLine: string }>}
  */
-export function runScript(minutes, name, ...parameters) {
+export function runCommand(command) {
   return new Promise((resolve, reject) => {
-    // On Windows, only a shell can start npm. Double quotes work in both cmd and sh.
-    const command = ['npm run --silent', name, '--', ...parameters.map((parameter) => `"${parameter}"`)].join(' ');
-    const child = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'inherit'], detached: hasProcessGroups });
+    const child = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'pipe'], detached: hasProcessGroups });
     running.add(child);
-    const timer = setTimeout(() => {
-      console.error(`${name} was ended, since it took more than ${minutes} minutes`);
-      end(child);
-    }, minutes * 60_000);
     let tail = '';
+    const lastLine = () => tail.trimEnd().split('\n').at(-1) ?? '';
+    const watchdog = setTimeout(() => {
+      end(child);
+      // A process that has left the group may keep the pipes open.
+      for (const pipe of [child.stdout, child.stderr]) pipe.destroy();
+      const where = `\n  its last line: ${lastLine()}\n  to run it alone: ${command}`;
+      reject(new Error(`it made no progress for ${silenceMinutes} minutes, and was ended${where}`));
+    }, silenceMinutes * 60_000);
     child.stdout.on('data', (data) => {
+      watchdog.refresh();
       process.stdout.write(data);
       tail = (tail + data).slice(-100_000);
     });
+    child.stderr.on('data', (data) => {
+      watchdog.refresh();
+      process.stderr.write(data);
+    });
     child.on('error', reject);
     child.on('close', (code) => {
-      clearTimeout(timer);
+      clearTimeout(watchdog);
       running.delete(child);
-      resolve({ ok: code === 0, lastLine: tail.trimEnd().split('\n').at(-1) ?? '' });
+      resolve({ ok: code === 0, lastLine: lastLine() });
     });
   });
 }
