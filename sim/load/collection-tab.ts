@@ -4,8 +4,8 @@
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
 import type { Edit } from '../../src/collection/edit.ts';
+import { editorName } from '../../src/collection/item/stamp.ts';
 import { type Change, CollectionModel, type ItemPut } from '../../src/collection/model.ts';
-import { editorName } from '../../src/collection/stamp.ts';
 import type { KeyVersions } from '../../src/collection/stored-item.ts';
 import { inverseOf } from '../../src/collection/undo.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';

@@ -14,8 +14,9 @@ type Sources = ReadonlyMap<string, string>;
 
 /** Those of the core, and those of collections, which the simulator runs as well. */
 export function coreSources(): Sources {
-  const ofCollections = readdirSync(`${corePath}../collection`).map((file) => `../collection/${file}`);
-  const all = [...readdirSync(corePath, { recursive: true, encoding: 'utf8' }), ...ofCollections];
+  const filesIn = (folder: string) => readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  const ofCollections = filesIn(`${corePath}../collection`).map((file) => `../collection/${file}`);
+  const all = [...filesIn(corePath), ...ofCollections];
   const files = all.filter((file) => file.endsWith('.ts') && !/\.(test|fixture)\.ts$/.test(file));
   return new Map(files.map((file) => [file.replaceAll(sep, '/'), readFileSync(corePath + file, 'utf8')]));
 }

@@ -143,19 +143,19 @@ const ofHolds: readonly Change[] = [
 const ofItems: readonly Change[] = [
   {
     name: 'collection: a put merges only the first sibling',
-    file: '../collection/item-format.ts',
+    file: '../collection/item/item-format.ts',
     find: 'siblings.length > 0 ? mergeSiblings(siblings) : undefined',
     replace: 'siblings.length > 0 ? mergeSiblings(siblings.slice(0, 1)) : undefined',
   },
   {
     name: 'collection: a write that a sibling has not seen counts as replaced',
-    file: '../collection/item.ts',
+    file: '../collection/item/item.ts',
     find: 'hasReplaced(item, stamp, writesOf(item)[0]?.stamp.time)',
     replace: 'true',
   },
   {
     name: 'collection: each state of a share is counted',
-    file: '../collection/share.ts',
+    file: '../collection/item/share.ts',
     find: 'const name = stampText(each.first);',
     replace: 'const name = stampText(each.first) + each.time;',
   },
@@ -164,17 +164,17 @@ const ofItems: readonly Change[] = [
 const ofLaws: readonly Mutant[] = [
   {
     name: 'collection: a seed wins against a tombstone',
-    file: '../collection/item-format.ts',
+    file: '../collection/item/item-format.ts',
     find: 'texts.includes(tombstone) &&',
     replace: 'false &&',
     test: 'src/collection/seeds.test.ts',
   },
   {
     name: 'collection: a removal takes an addition that it has not seen',
-    file: '../collection/tagged-set.ts',
+    file: '../collection/item/tagged-set.ts',
     find: 'hasSeen(stamp) &&',
     replace: '',
-    test: 'src/collection/sets.test.ts',
+    test: 'src/collection/item/sets.test.ts',
   },
   {
     name: 'collection: an undo wins against a concurrent edit',

@@ -47,13 +47,13 @@ const inTest: readonly Mutant[] = [
   },
   {
     name: 'everyday: a merge drops what the third device has counted',
-    file: '../collection/counter.ts',
+    file: '../collection/item/counter.ts',
     find: 'const all = counters.flatMap(',
     replace: 'const all = counters.slice(0, 2).flatMap(',
   },
   {
     name: 'everyday: a counter grows with each increment',
-    file: '../collection/counter.ts',
+    file: '../collection/item/counter.ts',
     find: 'const own = shares[at];',
     replace: 'const own = shares[-1];',
   },

@@ -4,10 +4,10 @@
  */
 import { MissingItemError } from './errors.ts';
 import { type Author, addElement, removeElement, writeField } from './field-writes.ts';
-import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from './item.ts';
-import { readItem } from './item-format.ts';
+import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from './item/item.ts';
+import { readItem } from './item/item-format.ts';
+import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from './item/stamp.ts';
 import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from './json.ts';
-import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from './stamp.ts';
 
 type FieldsEdit =
   | {

@@ -7,7 +7,7 @@ import { limits } from '../core/limits.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { applyEdit, type Edit, writeSeed } from './edit.ts';
 import { joinSets } from './field-writes.ts';
-import { hasRemoval, horizonOf } from './forgotten-editors.ts';
+import { hasRemoval, horizonOf } from './item/forgotten-editors.ts';
 import {
   emptyItem,
   fieldsOf,
@@ -18,12 +18,12 @@ import {
   seenStampsOf,
   timeAfter,
   trim,
-} from './item.ts';
-import { readItem, textOf } from './item-format.ts';
+} from './item/item.ts';
+import { readItem, textOf } from './item/item-format.ts';
+import { tombstone } from './item/markers.ts';
+import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from './item/stamp.ts';
 import type { Fields } from './json.ts';
 import { collectionLimits } from './limits.ts';
-import { tombstone } from './markers.ts';
-import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from './stamp.ts';
 
 export interface Written {
   /** Undefined if the item is deleted after the edits, and needs no tombstone. */

@@ -4,9 +4,9 @@ import { utf8Of } from '../core/utf8.ts';
 import { type Dotted, type KeyState, merge, nothing, writeOf } from '../core/version/state.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
 import type { Edit } from './edit.ts';
+import { editorName } from './item/stamp.ts';
 import type { Fields } from './json.ts';
 import { type Change, CollectionModel, type ItemPut } from './model.ts';
-import { editorName } from './stamp.ts';
 import { inverseOf } from './undo.ts';
 
 type State = KeyState<Dotted & { readonly value: Uint8Array }>;

@@ -13,14 +13,14 @@ import type { Context } from '../api/request-options.ts';
 import { Pause } from '../async/pacing.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { type Edit, editedFields } from './edit.ts';
-import { conflictsOf } from './item.ts';
-import { readFields, readItem } from './item-format.ts';
+import { conflictsOf } from './item/item.ts';
+import { readFields, readItem } from './item/item-format.ts';
+import { isMarker } from './item/markers.ts';
+import type { Stamp } from './item/stamp.ts';
 import { bytesOf, ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
 import { differingFields, type Fields, frozen, isDeeperThan, patched } from './json.ts';
 import { collectionLimits as limits } from './limits.ts';
-import { isMarker } from './markers.ts';
-import type { Stamp } from './stamp.ts';
 import {
   emptyContext,
   isForgotten,

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { seenOf } from '../core/version/seen.ts';
 import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
 import { tea, todosOf } from './collection.fixture.ts';
-import { tombstone } from './markers.ts';
+import { tombstone } from './item/markers.ts';
 import { deletion, increment, meet, patch, seed, set, Tab, unset } from './model.fixture.ts';
 
 const runs = { seed: 14, numRuns: 60 };

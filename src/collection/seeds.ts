@@ -2,8 +2,8 @@
  * Finds the keys of this tab's seeds that need a tombstone ([COLL-14]). A delete of a seeded item leaves one by itself. A delete by a tab
  * of 1.0.0, by the store, or of an item that `set` has made does not. A tombstone never hides an edit, so a needless one does no harm.
  */
-import { isSeedText } from './item-format.ts';
-import { tombstone } from './markers.ts';
+import { isSeedText } from './item/item-format.ts';
+import { tombstone } from './item/markers.ts';
 import { hasObsoleteWrites, type StoredItem } from './stored-item.ts';
 
 export class Seeds {

@@ -3,7 +3,7 @@ import type { Store } from '../api/api.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { attachmentsOf } from '../store/attachments.ts';
-import { editorName } from './stamp.ts';
+import { editorName } from './item/stamp.ts';
 
 /** The codec of the store does not matter. */
 export type CollectionStore = Pick<Store<unknown>, 'bytes' | 'closed'>;

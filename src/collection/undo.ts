@@ -2,14 +2,15 @@
  * The edit that takes back an earlier edit of this tab ([COLL-16]). The invariant: it changes nothing that another tab has written since.
  * It leaves out the writes that this tab has, and its own writes are weak, so they lose against those that come later.
  */
-import { totalOf } from './counter.ts';
+
 import type { Edit, ElementEdit } from './edit.ts';
-import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from './item.ts';
-import { readItem } from './item-format.ts';
+import { totalOf } from './item/counter.ts';
+import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from './item/item.ts';
+import { readItem } from './item/item-format.ts';
+import { isOfSet, type Stamp } from './item/stamp.ts';
+import { stampsIn } from './item/tagged-set.ts';
 import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson } from './json.ts';
 import type { Change, CollectionModel } from './model.ts';
-import { isOfSet, type Stamp } from './stamp.ts';
-import { stampsIn } from './tagged-set.ts';
 
 /** The item at the time of the undo. */
 interface Present {

@@ -221,17 +221,31 @@ export const walls = {
     imports: [
       'src/api',
       'src/async',
+      'src/collection/item',
       'src/core',
       'src/core/version',
       'src/runtime/random-id.ts',
       'src/schema',
-      'src/store/{attachments,validation}.ts',
+      'src/store/attachments.ts',
+      'src/store/validation.ts',
       'src/sync/unsynced-keys.ts',
       'src/wire/token.ts',
       '@standard-schema/spec',
-      'idb',
     ],
-    tests: ['src/index.ts', 'src/store', 'src/browser/page.fixture.ts', 'arktype', 'esbuild', 'valibot', 'zod'],
+    tests: [
+      'src/browser/page.fixture.ts',
+      'src/index.ts',
+      'src/store/store.fixture.ts',
+      'arktype',
+      'esbuild',
+      'valibot',
+      'zod',
+    ],
+  },
+  'src/collection/item': {
+    is: 'an item as a CRDT: its registers, counters and sets, their merge and their format',
+    imports: ['src/collection', 'src/schema'],
+    tests: ['src/api'],
   },
   'src/yjs': {
     is: 'the entry `tabring/yjs`: a provider for Yjs, on the public API alone',
@@ -371,7 +385,7 @@ export const walls = {
   },
   'sim/load': {
     is: 'clients and their requests',
-    imports: [core, 'src/api/errors.ts', 'src/collection', 'src/reconcile', 'src/wire/token.ts', 'sim/world'],
+    imports: [core, 'src/api/errors.ts', 'src/collection/**', 'src/reconcile', 'src/wire/token.ts', 'sim/world'],
     tests: ['sim/checkers/fixture.ts'],
   },
   'sim/faults': { is: 'faults of nodes, disks and links', imports: [core, 'sim/world'], tests: [cluster] },
@@ -382,7 +396,7 @@ export const walls = {
   },
   'sim/everyday': {
     is: 'months of short visits by a few devices, and what their lists must show',
-    imports: [core, 'src/collection', 'sim/world', 'sim/load'],
+    imports: [core, 'src/collection/**', 'sim/world', 'sim/load'],
     tests: ['sim/checkers/fixture.ts'],
   },
   'sim/run': {

@@ -2,12 +2,12 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { Edit } from '../edit.ts';
+import { collectionLimits as limits } from '../limits.ts';
+import { increment, meet, patch, Tab, tabsWith, unset } from '../model.fixture.ts';
 import { incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
-import type { Edit } from './edit.ts';
 import { emptyItem, type Item, mergeItems } from './item.ts';
 import { readFields, readItem, textOf } from './item-format.ts';
-import { collectionLimits as limits } from './limits.ts';
-import { increment, meet, patch, Tab, tabsWith, unset } from './model.fixture.ts';
 import { recorded, recordedSteps } from './recorded-items.fixture.ts';
 import { wholeShare } from './share.ts';
 

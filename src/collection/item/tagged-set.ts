@@ -5,7 +5,7 @@
  * An array that was written as a whole, or whose tags a tab of 1.0.0 has dropped, gets *wildcard* tags with the stamp of its write. An
  * item with a wildcard does not know which tags the element had, so it removes none of them.
  */
-import { canonicalOf } from './json.ts';
+import { canonicalOf } from '../json.ts';
 import { type Stamp, stampIn, stampText } from './stamp.ts';
 
 /** The sorted tags of each element, by its canonical JSON. */

@@ -4,8 +4,8 @@
  * A device holds its own writes, so an item that has seen one of them has seen the earlier ones. That is false for two copies of a
  * disk. So a horizon alone drops no write: the item must also have a later write of the field, or a later removal.
  */
-import { canonicalOf, type Fields, fieldOf } from './json.ts';
-import { collectionLimits as limits } from './limits.ts';
+import { canonicalOf, type Fields, fieldOf } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import { deviceOf } from './stamp.ts';
 
 /** By device, the time of its last forgotten write. */

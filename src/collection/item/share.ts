@@ -5,8 +5,8 @@
  * because a copy of that disk continues the same share: a merge then has the steps of both. A restored backup lacks the steps of one long
  * pause. So the sum leaves out its longest pauses, the *gaps*, and a step that began in one still counts.
  */
-import { compareTexts } from './json.ts';
-import { collectionLimits as limits } from './limits.ts';
+import { compareTexts } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import { compareStamps, type Stamp, stampText } from './stamp.ts';
 
 /** Some increments: the stamp of the first, which names them, the time of the last, and their sum. */

@@ -5,10 +5,11 @@
  * The invariant: `seen` never claims a write that the item has not merged. For the editors that it forgets, see
  * forgotten-editors.ts.
  */
+
+import { canonicalOf, compareTexts, type Fields, isSameJson } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import { type Counter, incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
 import { advanceHorizon, forgetOldDevices, type Horizons, horizonOf } from './forgotten-editors.ts';
-import { canonicalOf, compareTexts, type Fields, isSameJson } from './json.ts';
-import { collectionLimits as limits } from './limits.ts';
 import { compareStamps, deviceOf, isOfSet, isSeedEditor, isWeak, type Stamp, stampText } from './stamp.ts';
 import { elementsOf, mergeTags, stampsIn, type Tags, wildcardsOf } from './tagged-set.ts';
 

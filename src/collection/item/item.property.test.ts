@@ -1,11 +1,11 @@
 /** The laws of merging, for random histories of four tabs with clocks that are far apart. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { StorageError } from '../api/errors.ts';
-import { type Edit, editedFields, needsItem } from './edit.ts';
+import { StorageError } from '../../api/errors.ts';
+import { type Edit, editedFields, needsItem } from '../edit.ts';
+import { deletion, id, increment, meet, patch, set, Tab, unset } from '../model.fixture.ts';
 import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
 import { readFields, readItem, textOf } from './item-format.ts';
-import { deletion, id, increment, meet, patch, set, Tab, unset } from './model.fixture.ts';
 
 const runs = { seed: 58, numRuns: 100 };
 

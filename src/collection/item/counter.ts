@@ -2,7 +2,7 @@
  * The increments of one field ([COLL-7]), as in a PN-counter. Each device adds to a *share* of its own, and a merge takes the latest
  * state of each share. So a put that arrives twice counts once, and a counter grows with devices alone ([COLL-9]).
  */
-import { collectionLimits as limits } from './limits.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import { byName, mergeShares, type Share, sumOf, wholeShare, withIncrement } from './share.ts';
 import { deviceOf, type Stamp } from './stamp.ts';
 

@@ -1,5 +1,5 @@
 /** Names and orders the writes of one item. Times choose among concurrent writes; `seen` says which writes were replaced. */
-import { checksumText, compareTexts, type Fields } from './json.ts';
+import { checksumText, compareTexts, type Fields } from '../json.ts';
 
 export interface Stamp {
   /** A hybrid logical clock in ms: the editor's wall time, or more. */

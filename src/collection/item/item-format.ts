@@ -12,7 +12,9 @@
  * The invariant: the fields at the top level are the truth. A program that knows nothing of collections may change them, and keep or drop
  * the metadata. The checksums show which fields it has changed, and each such change counts as a *foreign* write.
  */
-import * as v from '../schema/valibot.ts';
+import * as v from '../../schema/valibot.ts';
+import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from '../json.ts';
+import { collectionLimits } from '../limits.ts';
 import { totalOf } from './counter.ts';
 import { countersIn, countersSchema, stampSchema, storedCounters, sumSchema, timeSchema } from './counter-format.ts';
 import {
@@ -26,8 +28,6 @@ import {
   timeAfter,
   type Write,
 } from './item.ts';
-import { canonicalOf, checksumText, type Fields, fieldOf, isDeeperThan, isRecord, isSameJson } from './json.ts';
-import { collectionLimits } from './limits.ts';
 import { tombstone } from './markers.ts';
 import { isSeedEditor, type Stamp, seededStamp, stampIn, stampPattern, stampText } from './stamp.ts';
 import { stampsIn, stampTextOf } from './tagged-set.ts';

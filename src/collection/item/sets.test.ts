@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { add, meet, patch, remove, type Tab, tabsWith } from '../model.fixture.ts';
 import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
 import { readItem, textOf } from './item-format.ts';
-import { add, meet, patch, remove, type Tab, tabsWith } from './model.fixture.ts';
 
 const runs = { seed: 15, numRuns: 60 };
 const tabIndex = fc.constantFrom(0, 1, 2);
