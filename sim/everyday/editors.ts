@@ -2,7 +2,7 @@
  * The people of an everyday room: they add, rename and delete notes, and count. This also reads the lists that their tabs show.
  * Invariant: an item gets no edit while its last one is under way, so each edit applies to what its tab shows.
  */
-import type { Edit } from '../../src/collection/edit.ts';
+import type { Edit } from '../../src/collection/editing/edit.ts';
 import { defaultTimes } from '../../src/core/config.ts';
 import { type CollectionTab, type ItemEdit, prefix, type TabListener } from '../load/collection-tab.ts';
 import type { WriteOperation } from '../world/operation-log.ts';

@@ -3,11 +3,11 @@
  * listener what it was shown and what it has put, and judges nothing.
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';
-import type { Edit } from '../../src/collection/edit.ts';
+import type { Edit } from '../../src/collection/editing/edit.ts';
+import { type Change, CollectionModel, type ItemPut } from '../../src/collection/editing/model.ts';
+import type { KeyVersions } from '../../src/collection/editing/stored-item.ts';
+import { inverseOf } from '../../src/collection/editing/undo.ts';
 import { editorName } from '../../src/collection/item/stamp.ts';
-import { type Change, CollectionModel, type ItemPut } from '../../src/collection/model.ts';
-import type { KeyVersions } from '../../src/collection/stored-item.ts';
-import { inverseOf } from '../../src/collection/undo.ts';
 import type { ClientReply, KnownKey } from '../../src/core/client-requests.ts';
 import { dotName } from '../../src/core/ids.ts';
 import type { PrefixStatus } from '../../src/core/prefix-messages.ts';

@@ -1,5 +1,5 @@
 /** Edits of items that each tab seeds: of a set, a counter and a text, with undo and redo. Invariant: each edit is put at once. */
-import type { Edit } from '../../src/collection/edit.ts';
+import type { Edit } from '../../src/collection/editing/edit.ts';
 import type { SeededRandom } from '../world/random.ts';
 import type { CollectionTab } from './collection-tab.ts';
 

@@ -178,10 +178,10 @@ const ofLaws: readonly Mutant[] = [
   },
   {
     name: 'collection: an undo wins against a concurrent edit',
-    file: '../collection/edit.ts',
+    file: '../collection/editing/edit.ts',
     find: 'edit.isUndo ?',
     replace: 'false ?',
-    test: 'src/collection/undo.test.ts',
+    test: 'src/collection/editing/undo.test.ts',
   },
 ];
 

@@ -6,7 +6,7 @@
 import { ClosedError } from '../api/errors.ts';
 import { nextTask } from '../async/next-task.ts';
 import type { Collection, CollectionOptions, FullCollection } from '../collection/api.ts';
-import { newId } from '../collection/new-id.ts';
+import { newId } from '../collection/editing/new-id.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import {
   type CollectionName,

@@ -5,9 +5,9 @@ import { nextTask } from '../async/next-task.ts';
 import { limits } from '../core/limits.ts';
 import { heal, isolate, open, ring, until, within } from '../store/store.fixture.ts';
 import { isLive, type Todo, tea, todosOf } from './collection.fixture.ts';
+import { CollectionModel } from './editing/model.ts';
 import { MissingItemError } from './errors.ts';
 import { readItem } from './item/item-format.ts';
-import { CollectionModel } from './model.ts';
 import { openCollection } from './open-collection.ts';
 
 /** A watch that never yields. */

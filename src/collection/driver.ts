@@ -6,10 +6,10 @@ import type { ByteStore, Receipt } from '../api/api.ts';
 import { Pacer } from '../async/pacing.ts';
 import { withTimeout } from '../async/timeout.ts';
 import type { CollectionSnapshot } from './api.ts';
-import type { Edit } from './edit.ts';
+import type { Edit } from './editing/edit.ts';
+import { type Change, CollectionModel, type ItemPut } from './editing/model.ts';
+import type { KeyVersions } from './editing/stored-item.ts';
 import { collectionLimits as limits } from './limits.ts';
-import { type Change, CollectionModel, type ItemPut } from './model.ts';
-import type { KeyVersions } from './stored-item.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {

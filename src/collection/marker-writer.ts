@@ -2,11 +2,11 @@
 import type { ByteStore } from '../api/api.ts';
 import { utf8Of } from '../core/utf8.ts';
 import type { CollectionSnapshot } from './api.ts';
+import { emptyContext, isForgotten, type KeyVersions, type StoredItem, storedItemOf } from './editing/stored-item.ts';
 import { OutdatedError } from './errors.ts';
 import { isSeedText } from './item/item-format.ts';
 import { minVersionId, minVersionIn, minVersionText, tombstone } from './item/markers.ts';
 import { Seeds } from './seeds.ts';
-import { emptyContext, isForgotten, type KeyVersions, type StoredItem, storedItemOf } from './stored-item.ts';
 
 interface Versions {
   readonly version?: number | undefined;

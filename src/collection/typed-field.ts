@@ -3,7 +3,7 @@
  * and the page would then reset the control. So this tab shows the typed value until the control loses the focus, or until another edit
  * changes the field. The invariant: the value is only shown. The stored item has passed the schema.
  */
-import type { Edit } from './edit.ts';
+import type { Edit } from './editing/edit.ts';
 import { fieldOf, frozen, isRecord } from './json.ts';
 import { isSameOutput } from './same-output.ts';
 import { type LazyMap, lazyMap } from './sorted-items.ts';

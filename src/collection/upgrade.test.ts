@@ -3,9 +3,9 @@ import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { ring, until, within } from '../store/store.fixture.ts';
 import { jsonBytes, tea, todosOf } from './collection.fixture.ts';
+import { add, increment, meet, patch, set, unset } from './editing/model.fixture.ts';
 import { OutdatedError } from './errors.ts';
 import { Page } from './lens.fixture.ts';
-import { add, increment, meet, patch, set, unset } from './model.fixture.ts';
 import { openCollection } from './open-collection.ts';
 import type { Migrate } from './upgrade.ts';
 

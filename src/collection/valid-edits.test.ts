@@ -5,11 +5,11 @@ import { z } from 'zod';
 import { StorageError } from '../api/errors.ts';
 import { ring, within } from '../store/store.fixture.ts';
 import { tea, todosOf } from './collection.fixture.ts';
-import type { Edit } from './edit.ts';
+import type { Edit } from './editing/edit.ts';
+import { add, deletion, id, increment, meet, patch, remove, set } from './editing/model.fixture.ts';
+import { inverseOf } from './editing/undo.ts';
 import { InvalidItemError, MissingItemError } from './errors.ts';
 import { Page } from './lens.fixture.ts';
-import { add, deletion, id, increment, meet, patch, remove, set } from './model.fixture.ts';
-import { inverseOf } from './undo.ts';
 
 const purse = z
   .object({ title: z.string(), sum: z.number().min(0), limit: z.number(), tags: z.array(z.string()).max(2) })

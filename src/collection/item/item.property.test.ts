@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { StorageError } from '../../api/errors.ts';
-import { type Edit, editedFields, needsItem } from '../edit.ts';
-import { deletion, id, increment, meet, patch, set, Tab, unset } from '../model.fixture.ts';
+import { type Edit, editedFields, needsItem } from '../editing/edit.ts';
+import { deletion, id, increment, meet, patch, set, Tab, unset } from '../editing/model.fixture.ts';
 import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
 import { readFields, readItem, textOf } from './item-format.ts';
 

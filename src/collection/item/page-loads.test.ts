@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Edit } from '../edit.ts';
+import type { Edit } from '../editing/edit.ts';
+import { increment, meet, patch, Tab, tabsWith, unset } from '../editing/model.fixture.ts';
 import { collectionLimits as limits } from '../limits.ts';
-import { increment, meet, patch, Tab, tabsWith, unset } from '../model.fixture.ts';
 import { incremented, mergeCounters, noIncrements, totalOf } from './counter.ts';
 import { emptyItem, type Item, mergeItems } from './item.ts';
 import { readFields, readItem, textOf } from './item-format.ts';

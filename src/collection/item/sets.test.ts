@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { add, meet, patch, remove, type Tab, tabsWith } from '../model.fixture.ts';
+import { add, meet, patch, remove, type Tab, tabsWith } from '../editing/model.fixture.ts';
 import { emptyItem, fieldsOf, type Item, mergeItems } from './item.ts';
 import { readItem, textOf } from './item-format.ts';
 

@@ -1,8 +1,8 @@
 /** Checks the arguments of a collection's edits, and copies them: the caller may go on changing its objects. */
-import { checkedCopyOf } from '../api/codec.ts';
-import { describeValue } from '../store/validation.ts';
+import { checkedCopyOf } from '../../api/codec.ts';
+import { describeValue } from '../../store/validation.ts';
+import { type Fields, isRecord } from '../json.ts';
 import type { Edit } from './edit.ts';
-import { type Fields, isRecord } from './json.ts';
 import { checkDepth } from './model.ts';
 
 function givenFields(method: string, given: unknown): Fields {

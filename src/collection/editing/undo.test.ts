@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { StorageError } from '../api/errors.ts';
-import { ring, within } from '../store/store.fixture.ts';
-import { tea, todosOf } from './collection.fixture.ts';
+import { StorageError } from '../../api/errors.ts';
+import { ring, within } from '../../store/store.fixture.ts';
+import { tea, todosOf } from '../collection.fixture.ts';
 import { needsItem } from './edit.ts';
 import { add, deletion, increment, meet, patch, remove, set, tabsWith, unset } from './model.fixture.ts';
 

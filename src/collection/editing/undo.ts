@@ -3,13 +3,13 @@
  * It leaves out the writes that this tab has, and its own writes are weak, so they lose against those that come later.
  */
 
+import { totalOf } from '../item/counter.ts';
+import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from '../item/item.ts';
+import { readItem } from '../item/item-format.ts';
+import { isOfSet, type Stamp } from '../item/stamp.ts';
+import { stampsIn } from '../item/tagged-set.ts';
+import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson } from '../json.ts';
 import type { Edit, ElementEdit } from './edit.ts';
-import { totalOf } from './item/counter.ts';
-import { emptyItem, type Item, seenStampsOf, tagsOf, valuesOf } from './item/item.ts';
-import { readItem } from './item/item-format.ts';
-import { isOfSet, type Stamp } from './item/stamp.ts';
-import { stampsIn } from './item/tagged-set.ts';
-import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson } from './json.ts';
 import type { Change, CollectionModel } from './model.ts';
 
 /** The item at the time of the undo. */

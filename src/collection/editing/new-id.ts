@@ -2,8 +2,8 @@
  * Ids for new items: a time and a random part. A new id sorts after all such ids that its collection has seen ([COLL-22]). After an id from
  * the future, it has that id's time, `~`, and its own time. So later items keep the order in which they were made.
  */
-import { randomId } from '../runtime/random-id.ts';
-import { collectionLimits as limits } from './limits.ts';
+import { randomId } from '../../runtime/random-id.ts';
+import { collectionLimits as limits } from '../limits.ts';
 
 const idPattern = /^(\d[0-9a-z]{8})(?:~(\d[0-9a-z]{8}))?[a-z2-7]{12}$/;
 const timeText = (time: number): string => time.toString(36).padStart(9, '0');

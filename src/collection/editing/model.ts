@@ -8,19 +8,19 @@
  *
  * The invariants: an edit is shown exactly once from `edit` on, unless it fails ([COLL-3]). Only an edit causes a put ([COLL-2]).
  */
-import { OverloadedError, UnknownOutcomeError, ValueTooLargeError } from '../api/errors.ts';
-import type { Context } from '../api/request-options.ts';
-import { Pause } from '../async/pacing.ts';
-import { utf8Of } from '../core/utf8.ts';
+import { OverloadedError, UnknownOutcomeError, ValueTooLargeError } from '../../api/errors.ts';
+import type { Context } from '../../api/request-options.ts';
+import { Pause } from '../../async/pacing.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { conflictsOf } from '../item/item.ts';
+import { readFields, readItem } from '../item/item-format.ts';
+import { isMarker } from '../item/markers.ts';
+import type { Stamp } from '../item/stamp.ts';
+import { differingFields, type Fields, frozen, isDeeperThan, patched } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import { type Edit, editedFields } from './edit.ts';
-import { conflictsOf } from './item/item.ts';
-import { readFields, readItem } from './item/item-format.ts';
-import { isMarker } from './item/markers.ts';
-import type { Stamp } from './item/stamp.ts';
 import { bytesOf, ItemSizes } from './item-sizes.ts';
 import { areSeeds, ItemWriter } from './item-writer.ts';
-import { differingFields, type Fields, frozen, isDeeperThan, patched } from './json.ts';
-import { collectionLimits as limits } from './limits.ts';
 import {
   emptyContext,
   isForgotten,

@@ -1,6 +1,6 @@
 /** The steps that undo and redo can take back ([COLL-16]). The invariant: a stack has no empty step, and no edit that has failed. */
-import { isSameJson } from './json.ts';
-import { collectionLimits as limits } from './limits.ts';
+import { isSameJson } from '../json.ts';
+import { collectionLimits as limits } from '../limits.ts';
 import type { Change } from './model.ts';
 
 /** The changes of one action of the user, oldest first. */

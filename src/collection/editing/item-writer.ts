@@ -3,11 +3,9 @@
  * writes of that editor, or has replaced them. `seen` relies on that.
  */
 
-import { limits } from '../core/limits.ts';
-import { utf8Of } from '../core/utf8.ts';
-import { applyEdit, type Edit, writeSeed } from './edit.ts';
-import { joinSets } from './field-writes.ts';
-import { hasRemoval, horizonOf } from './item/forgotten-editors.ts';
+import { limits } from '../../core/limits.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import { hasRemoval, horizonOf } from '../item/forgotten-editors.ts';
 import {
   emptyItem,
   fieldsOf,
@@ -18,12 +16,14 @@ import {
   seenStampsOf,
   timeAfter,
   trim,
-} from './item/item.ts';
-import { readItem, textOf } from './item/item-format.ts';
-import { tombstone } from './item/markers.ts';
-import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from './item/stamp.ts';
-import type { Fields } from './json.ts';
-import { collectionLimits } from './limits.ts';
+} from '../item/item.ts';
+import { readItem, textOf } from '../item/item-format.ts';
+import { tombstone } from '../item/markers.ts';
+import { deviceOf, isAutomatic, plainEditorOf, type Stamp, seededStamp } from '../item/stamp.ts';
+import type { Fields } from '../json.ts';
+import { collectionLimits } from '../limits.ts';
+import { applyEdit, type Edit, writeSeed } from './edit.ts';
+import { joinSets } from './field-writes.ts';
 
 export interface Written {
   /** Undefined if the item is deleted after the edits, and needs no tombstone. */

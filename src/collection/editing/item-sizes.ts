@@ -1,6 +1,6 @@
 /** The bytes of a collection's items as JSON ([COLL-13]). An item is measured only when an edit needs its size, so loading costs nothing. */
-import { utf8Of } from '../core/utf8.ts';
-import type { Fields } from './json.ts';
+import { utf8Of } from '../../core/utf8.ts';
+import type { Fields } from '../json.ts';
 
 export const bytesOf = (fields: Fields | undefined): number => (fields ? utf8Of(JSON.stringify(fields)).length : 0);
 

@@ -1,9 +1,9 @@
 /** Writes one field of an item. The invariant: a write replaces only the values and tags that its author could see ([COLL-6]). */
-import { totalOf } from './item/counter.ts';
-import { type Item, isSet, latestFirst, noteSeen, tagsOf, valuesOf } from './item/item.ts';
-import { compareStamps, type Stamp, setStamp } from './item/stamp.ts';
-import { elementsOf, type Tags, tagOf, unionOfTags, wildcardsOf, withoutTags } from './item/tagged-set.ts';
-import { canonicalOf, isSameJson } from './json.ts';
+import { totalOf } from '../item/counter.ts';
+import { type Item, isSet, latestFirst, noteSeen, tagsOf, valuesOf } from '../item/item.ts';
+import { compareStamps, type Stamp, setStamp } from '../item/stamp.ts';
+import { elementsOf, type Tags, tagOf, unionOfTags, wildcardsOf, withoutTags } from '../item/tagged-set.ts';
+import { canonicalOf, isSameJson } from '../json.ts';
 
 export interface Author {
   readonly stamp: Stamp;

@@ -2,12 +2,12 @@
  * The edits of an item. Each applies in two ways: to plain fields, for what the tab shows at once, and to the item, for the put.
  * The invariant: both ways give the same fields, unless the item has a write that the edit's author could not see.
  */
-import { MissingItemError } from './errors.ts';
+import { MissingItemError } from '../errors.ts';
+import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from '../item/item.ts';
+import { readItem } from '../item/item-format.ts';
+import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from '../item/stamp.ts';
+import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from '../json.ts';
 import { type Author, addElement, removeElement, writeField } from './field-writes.ts';
-import { hasSeen, type Item, incrementField, noteSeen, seenStampsOf, valuesOf, type Write } from './item/item.ts';
-import { readItem } from './item/item-format.ts';
-import { impliedStamp, type Stamp, seededStamp, seedStamp, stampText, undoStamp } from './item/stamp.ts';
-import { canonicalOf, differingFields, type Fields, fieldOf, isSameJson, patched } from './json.ts';
 
 type FieldsEdit =
   | {
