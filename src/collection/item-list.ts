@@ -1,9 +1,9 @@
 /** The items as the application sees them: checked by the schema, and sorted. The invariant: an item is checked once for each change. */
 import { leftOutErrors } from './console-report.ts';
 import { InvalidItemError } from './errors.ts';
-import type { ItemLens } from './item-lens.ts';
 import type { Fields } from './json.ts';
-import type { Checked } from './schema.ts';
+import type { ItemLens } from './schema/item-lens.ts';
+import type { Checked } from './schema/schema.ts';
 import { type LazyMap, SortedItems } from './sorted-items.ts';
 
 export interface ItemListEvents {

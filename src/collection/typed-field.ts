@@ -5,7 +5,7 @@
  */
 import type { Edit } from './editing/edit.ts';
 import { fieldOf, frozen, isRecord } from './json.ts';
-import { isSameOutput } from './same-output.ts';
+import { isSameOutput } from './schema/same-output.ts';
 import { type LazyMap, lazyMap } from './sorted-items.ts';
 import { listenToPage } from './surroundings.ts';
 

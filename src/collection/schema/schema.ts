@@ -1,7 +1,7 @@
 /** Checks items against a Standard Schema ([COLL-11]). A synchronous schema gives each result at once, an asynchronous one a promise. */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { InvalidItemError, type ItemIssue } from './errors.ts';
-import { type Fields, frozen } from './json.ts';
+import { InvalidItemError, type ItemIssue } from '../errors.ts';
+import { type Fields, frozen } from '../json.ts';
 import { isSameOutput } from './same-output.ts';
 
 export type Checked<T> = { readonly item: T; readonly error?: undefined } | { readonly error: InvalidItemError };

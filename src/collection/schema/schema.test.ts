@@ -3,10 +3,10 @@ import { type } from 'arktype';
 import * as v from 'valibot';
 import { expect, expectTypeOf, test, vi } from 'vitest';
 import { z } from 'zod';
-import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
-import { isLive, jsonBytes, type Todo, tea, todosOf } from './collection.fixture.ts';
-import { InvalidItemError } from './errors.ts';
-import { openCollection } from './open-collection.ts';
+import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
+import { isLive, jsonBytes, type Todo, tea, todosOf } from '../collection.fixture.ts';
+import { InvalidItemError } from '../errors.ts';
+import { openCollection } from '../open-collection.ts';
 
 const schemas = {
   Zod: z.object({ title: z.string().min(1), done: z.boolean(), likes: z.number().default(0) }),

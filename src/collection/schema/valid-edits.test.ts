@@ -2,13 +2,13 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { StorageError } from '../api/errors.ts';
-import { ring, within } from '../store/store.fixture.ts';
-import { tea, todosOf } from './collection.fixture.ts';
-import type { Edit } from './editing/edit.ts';
-import { add, deletion, id, increment, meet, patch, remove, set } from './editing/model.fixture.ts';
-import { inverseOf } from './editing/undo.ts';
-import { InvalidItemError, MissingItemError } from './errors.ts';
+import { StorageError } from '../../api/errors.ts';
+import { ring, within } from '../../store/store.fixture.ts';
+import { tea, todosOf } from '../collection.fixture.ts';
+import type { Edit } from '../editing/edit.ts';
+import { add, deletion, id, increment, meet, patch, remove, set } from '../editing/model.fixture.ts';
+import { inverseOf } from '../editing/undo.ts';
+import { InvalidItemError, MissingItemError } from '../errors.ts';
 import { Page } from './lens.fixture.ts';
 
 const purse = z

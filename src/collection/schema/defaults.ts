@@ -1,7 +1,7 @@
 /** Stores a schema's defaults at every depth, so that all tabs see the same default also if it is a time or random ([COLL-19]). */
-import { checkedCopyOf } from '../api/codec.ts';
-import { InvalidItemError } from './errors.ts';
-import { type Fields, fieldOf, isRecord } from './json.ts';
+import { checkedCopyOf } from '../../api/codec.ts';
+import { InvalidItemError } from '../errors.ts';
+import { type Fields, fieldOf, isRecord } from '../json.ts';
 import { isSameOutput } from './same-output.ts';
 import { type Checking, readsAs, validOutputOf } from './schema.ts';
 

@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { add, increment, meet, patch, remove, set, unset } from './editing/model.fixture.ts';
-import { InvalidItemError } from './errors.ts';
+import { add, increment, meet, patch, remove, set, unset } from '../editing/model.fixture.ts';
+import { InvalidItemError } from '../errors.ts';
 import { Page } from './lens.fixture.ts';
 
 const runs = { seed: 19, numRuns: 30 };

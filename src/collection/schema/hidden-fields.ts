@@ -1,5 +1,5 @@
 /** Keeps the stored values that a page's schema hides, so that an older page does not erase the fields of a newer one ([COLL-20]). */
-import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched } from './json.ts';
+import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched } from '../json.ts';
 import { isSameOutput } from './same-output.ts';
 import { type Checking, readsAs } from './schema.ts';
 

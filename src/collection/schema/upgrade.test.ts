@@ -1,12 +1,12 @@
 /** Several versions of one application in a room. */
 import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { ring, until, within } from '../store/store.fixture.ts';
-import { jsonBytes, tea, todosOf } from './collection.fixture.ts';
-import { add, increment, meet, patch, set, unset } from './editing/model.fixture.ts';
-import { OutdatedError } from './errors.ts';
+import { ring, until, within } from '../../store/store.fixture.ts';
+import { jsonBytes, tea, todosOf } from '../collection.fixture.ts';
+import { add, increment, meet, patch, set, unset } from '../editing/model.fixture.ts';
+import { OutdatedError } from '../errors.ts';
+import { openCollection } from '../open-collection.ts';
 import { Page } from './lens.fixture.ts';
-import { openCollection } from './open-collection.ts';
 import type { Migrate } from './upgrade.ts';
 
 const first = z.object({ name: z.string(), done: z.boolean() });

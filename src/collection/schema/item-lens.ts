@@ -5,13 +5,13 @@
  *   plan:  edit ─► fitted to the schema ─► with the upgrade that it needs ─► edit for the model
  */
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { type Edit, editedFields, writtenBy } from './editing/edit.ts';
-import type { CollectionModel } from './editing/model.ts';
-import { InvalidItemError } from './errors.ts';
+import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
+import type { CollectionModel } from '../editing/model.ts';
+import { InvalidItemError } from '../errors.ts';
+import { type Item, isSet } from '../item/item.ts';
+import { readFields, readItem } from '../item/item-format.ts';
+import { differingFields, type Fields, fieldOf, frozen, isSameJson, picked } from '../json.ts';
 import { fitEdit } from './fit-edit.ts';
-import { type Item, isSet } from './item/item.ts';
-import { readFields, readItem } from './item/item-format.ts';
-import { differingFields, type Fields, fieldOf, frozen, isSameJson, picked } from './json.ts';
 import { andThen, type Checked, type Checking, type Eventually, ItemSchema, validOutputOf } from './schema.ts';
 import { type Migrate, Upgrade, withoutRecords } from './upgrade.ts';
 

@@ -1,8 +1,8 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import type { Edit } from './editing/edit.ts';
-import { id, Tab } from './editing/model.fixture.ts';
+import type { Edit } from '../editing/edit.ts';
+import { id, Tab } from '../editing/model.fixture.ts';
+import type { Fields } from '../json.ts';
 import { ItemLens } from './item-lens.ts';
-import type { Fields } from './json.ts';
 import type { Eventually } from './schema.ts';
 import type { Migrate } from './upgrade.ts';
 

@@ -1,9 +1,10 @@
 /** Fits an edit to the schema. The invariant: the edited item is valid, and each tab with this schema reads it alike ([COLL-19]). */
+
+import { type Edit, editedFields, writtenBy } from '../editing/edit.ts';
+import { InvalidItemError } from '../errors.ts';
+import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from '../json.ts';
 import { withDefaults } from './defaults.ts';
-import { type Edit, editedFields, writtenBy } from './editing/edit.ts';
-import { InvalidItemError } from './errors.ts';
 import { withHidden, withUnseen } from './hidden-fields.ts';
-import { differingFields, type Fields, fieldOf, isRecord, isSameJson, omitted, patched, picked } from './json.ts';
 import { isSameOutput } from './same-output.ts';
 import { type Checking, readsAs } from './schema.ts';
 
