@@ -1,5 +1,5 @@
 /**
- * One opening of a collection in a tab: the product's model, driven as src/collection/driver.ts drives it. Invariant: it tells its
+ * One opening of a collection in a tab: the product's model, driven as src/collection/requests/driver.ts drives it. Invariant: it tells its
  * listener what it was shown and what it has put, and judges nothing.
  */
 import { UnknownOutcomeError } from '../../src/api/errors.ts';

@@ -167,7 +167,7 @@ const ofLaws: readonly Mutant[] = [
     file: '../collection/item/item-format.ts',
     find: 'texts.includes(tombstone) &&',
     replace: 'false &&',
-    test: 'src/collection/seeds.test.ts',
+    test: 'src/collection/requests/seeds.test.ts',
   },
   {
     name: 'collection: a removal takes an addition that it has not seen',

@@ -224,6 +224,7 @@ export const walls = {
       'src/async',
       'src/collection/editing',
       'src/collection/item',
+      'src/collection/requests',
       'src/collection/schema',
       'src/core',
       'src/runtime/random-id.ts',
@@ -232,7 +233,7 @@ export const walls = {
       'src/sync/unsynced-keys.ts',
       '@standard-schema/spec',
     ],
-    tests: ['src/browser/page.fixture.ts', 'src/core/version', 'src/index.ts', 'src/store/store.fixture.ts', 'esbuild'],
+    tests: ['src/browser/page.fixture.ts', 'src/index.ts', 'src/store/store.fixture.ts', 'esbuild'],
   },
   'src/collection/item': {
     is: 'an item as a CRDT: its registers, counters and sets, their merge and their format',
@@ -265,6 +266,11 @@ export const walls = {
       '@standard-schema/spec',
     ],
     tests: ['src/store/store.fixture.ts', 'arktype', 'valibot', 'zod'],
+  },
+  'src/collection/requests': {
+    is: "a collection's watch, gets and puts",
+    imports: ['src/api', 'src/async', 'src/collection', 'src/collection/editing', 'src/collection/item', 'src/core'],
+    tests: ['src/core/version', 'src/store/store.fixture.ts'],
   },
   'src/yjs': {
     is: 'the entry `tabring/yjs`: a provider for Yjs, on the public API alone',

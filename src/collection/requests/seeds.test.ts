@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { seenOf } from '../core/version/seen.ts';
-import { heal, isolate, ring, until, within } from '../store/store.fixture.ts';
-import { tea, todosOf } from './collection.fixture.ts';
-import { deletion, increment, meet, patch, seed, set, Tab, unset } from './editing/model.fixture.ts';
-import { tombstone } from './item/markers.ts';
+import { seenOf } from '../../core/version/seen.ts';
+import { heal, isolate, ring, until, within } from '../../store/store.fixture.ts';
+import { tea, todosOf } from '../collection.fixture.ts';
+import { deletion, increment, meet, patch, seed, set, Tab, unset } from '../editing/model.fixture.ts';
+import { tombstone } from '../item/markers.ts';
 
 const runs = { seed: 14, numRuns: 60 };
 const name = fc.constantFrom('a', 'b', 'c');

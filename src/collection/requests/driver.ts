@@ -2,14 +2,14 @@
  * Drives the model of a collection with a store: it feeds in the watch, sends the puts, and keeps the timer.
  * The invariant: each ticket that the model has taken is settled exactly once.
  */
-import type { ByteStore, Receipt } from '../api/api.ts';
-import { Pacer } from '../async/pacing.ts';
-import { withTimeout } from '../async/timeout.ts';
-import type { CollectionSnapshot } from './api.ts';
-import type { Edit } from './editing/edit.ts';
-import { type Change, CollectionModel, type ItemPut } from './editing/model.ts';
-import type { KeyVersions } from './editing/stored-item.ts';
-import { collectionLimits as limits } from './limits.ts';
+import type { ByteStore, Receipt } from '../../api/api.ts';
+import { Pacer } from '../../async/pacing.ts';
+import { withTimeout } from '../../async/timeout.ts';
+import type { CollectionSnapshot } from '../api.ts';
+import type { Edit } from '../editing/edit.ts';
+import { type Change, CollectionModel, type ItemPut } from '../editing/model.ts';
+import type { KeyVersions } from '../editing/stored-item.ts';
+import { collectionLimits as limits } from '../limits.ts';
 
 /** An edit, as its caller waits for it. */
 export interface Ticket {

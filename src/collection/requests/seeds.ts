@@ -3,9 +3,9 @@
  * of 1.0.0, by the store, or of an item that `set` has made does not. A tombstone never hides an edit, so a needless one does no harm.
  */
 
-import { hasObsoleteWrites, type StoredItem } from './editing/stored-item.ts';
-import { isSeedText } from './item/item-format.ts';
-import { tombstone } from './item/markers.ts';
+import { hasObsoleteWrites, type StoredItem } from '../editing/stored-item.ts';
+import { isSeedText } from '../item/item-format.ts';
+import { tombstone } from '../item/markers.ts';
 
 export class Seeds {
   /** For each seeded key, the dots of its seeds while nothing else was known to have happened to it. */
