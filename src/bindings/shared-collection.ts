@@ -5,8 +5,8 @@
 import { callListener } from '../async/call-listener.ts';
 import type { CollectionOptions, CollectionSnapshot, FullCollectionSnapshot } from '../collection/api.ts';
 import type { LiveCollection } from '../collection/collection.ts';
-import { consoleReport } from '../collection/console-report.ts';
 import type { InvalidItemError } from '../collection/errors.ts';
+import { consoleReport } from '../collection/list/console-report.ts';
 import { openLiveCollection } from '../collection/open-collection.ts';
 import type { CollectionStore } from '../collection/surroundings.ts';
 import { Registry } from './registry.ts';

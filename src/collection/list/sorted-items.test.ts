@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ring, within } from '../store/store.fixture.ts';
-import { tea, todosOf } from './collection.fixture.ts';
+import { ring, within } from '../../store/store.fixture.ts';
+import { tea, todosOf } from '../collection.fixture.ts';
 import { SortedItems } from './sorted-items.ts';
 
 test('[COLL-1] each version has the items of its moment in order, however late it is read', () => {

@@ -2,7 +2,7 @@
  * Items in the order of their ids, in short arrays that never change. So a change, and a version of the whole list, cost little however
  * long the list is. An application gets a real `Map`, since only that survives `structuredClone`.
  */
-import { compareTexts } from './json.ts';
+import { compareTexts } from '../json.ts';
 
 /** Builds its map at the first call, and then returns the same one. */
 export type LazyMap<T> = () => ReadonlyMap<string, T>;

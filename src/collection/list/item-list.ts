@@ -1,9 +1,10 @@
 /** The items as the application sees them: checked by the schema, and sorted. The invariant: an item is checked once for each change. */
+
+import { InvalidItemError } from '../errors.ts';
+import type { Fields } from '../json.ts';
+import type { ItemLens } from '../schema/item-lens.ts';
+import type { Checked } from '../schema/schema.ts';
 import { leftOutErrors } from './console-report.ts';
-import { InvalidItemError } from './errors.ts';
-import type { Fields } from './json.ts';
-import type { ItemLens } from './schema/item-lens.ts';
-import type { Checked } from './schema/schema.ts';
 import { type LazyMap, SortedItems } from './sorted-items.ts';
 
 export interface ItemListEvents {

@@ -3,11 +3,11 @@
  * and the page would then reset the control. So this tab shows the typed value until the control loses the focus, or until another edit
  * changes the field. The invariant: the value is only shown. The stored item has passed the schema.
  */
-import type { Edit } from './editing/edit.ts';
-import { fieldOf, frozen, isRecord } from './json.ts';
-import { isSameOutput } from './schema/same-output.ts';
+import type { Edit } from '../editing/edit.ts';
+import { fieldOf, frozen, isRecord } from '../json.ts';
+import { isSameOutput } from '../schema/same-output.ts';
+import { listenToPage } from '../surroundings.ts';
 import { type LazyMap, lazyMap } from './sorted-items.ts';
-import { listenToPage } from './surroundings.ts';
 
 interface Control {
   readonly value: string;
