@@ -1,53 +1,40 @@
 /**
  * Unit tests lie beside their subject; anything that needs a browser is in e2e.
  *
- * Each file is in exactly one project. The projects `long-*` are part of `npm run test:long`, the others of `npm test`.
+ * The projects `long-*` are part of `npm run test:long`, the others of `npm test`. Most files share a process and its modules, since
+ * loading and compiling the store takes longer than their tests.
  */
 import { defineConfig } from 'vitest/config';
 import { simplePeerPlugin } from './scripts/simple-peer/build.mjs';
+import { filesOf, ownFixtures } from './scripts/test/unit-projects.ts';
 
 /** In ms. It ends a test that hangs, and says nothing about speed. */
-const testTimeout = 120_000;
+const testTimeout = 300_000;
 
-/** These tests change nothing outside of themselves, and share what they load. */
-const pure = { isolate: false, testTimeout };
-
-const edges = {
-  testTimeout,
-  hookTimeout: testTimeout,
-  setupFiles: ['tests/repository/patient-waits.ts'],
-  expect: { poll: { timeout: 20_000 } },
-};
-
-const wholeSimulations = 'sim/{run,experiments,mutants}/**/*.test.ts';
-
-/** These need more than npm's packages: a Node.js with SQLite, and actionlint. */
-const withOtherPrograms = ['src/node/sqlite-storage.test.ts', 'tests/repository/workflow.test.ts'];
+const project = (name: string, isolate: boolean) => ({
+  plugins: [simplePeerPlugin(), !isolate && ownFixtures],
+  test: {
+    name,
+    include: filesOf(name),
+    isolate,
+    // Most objects of a test are short-lived. With more room for them, V8 collects garbage less often.
+    execArgv: isolate ? [] : ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+    testTimeout,
+    hookTimeout: testTimeout,
+    setupFiles: ['scripts/test/unit-setup.ts'],
+    expect: { poll: { timeout: 20_000 } },
+  },
+});
 
 export default defineConfig({
   test: {
     // By itself it leaves one core of two idle.
     maxWorkers: 2,
     projects: [
-      { test: { ...pure, name: 'pure', include: ['{src/core,sim}/**/*.test.ts'], exclude: [wholeSimulations] } },
-      { test: { ...pure, name: 'long-pure', include: [wholeSimulations] } },
-      {
-        plugins: [simplePeerPlugin()],
-        test: {
-          ...edges,
-          name: 'edges',
-          include: ['{src,signaling-server,web,tests/repository,scripts}/**/*.test.ts'],
-          exclude: ['src/core/**', ...withOtherPrograms],
-        },
-      },
-      {
-        plugins: [simplePeerPlugin()],
-        test: {
-          ...edges,
-          name: 'long-edges',
-          include: ['{cli,tests/servers,tests/robustness}/**/*.test.ts', ...withOtherPrograms],
-        },
-      },
+      project('shared', false),
+      project('isolated', true),
+      project('long-shared', false),
+      project('long-isolated', true),
     ],
   },
 });

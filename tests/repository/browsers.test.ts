@@ -19,10 +19,11 @@ const used = new Map<string, { readonly files: Set<string>; readonly compat: Com
 /** APIs that types call by other names than browsers. */
 const nameOf = (type: string): string => type.replace(/^Readonly(?=[A-Z])|Constructor$/g, '');
 
+const { api, javascript } = bcd;
+const all: Identifier = { ...api, ...javascript.builtins };
+
 /** `__type` is the constructor in the DOM's types. */
 function compatOf(type: string | undefined, name: string): CompatStatement | undefined {
-  const { api, javascript } = bcd;
-  const all: Identifier = { ...api, ...javascript.builtins };
   if (type === undefined || type === 'globalThis') return all[name]?.__compat;
   if (type === '__type')
     return Object.values(api)
@@ -79,7 +80,7 @@ beforeAll(() => {
       node.forEachChild(walk);
     };
     project.program.getSourceFile(file)?.forEachChild(walk);
-    for (const symbol of project.checker.getSymbolAtLocation(identifiers)) {
+    for (const symbol of new Set(project.checker.getSymbolAtLocation(identifiers))) {
       if (!symbol?.declarations.some(({ path }) => /\/lib\.[^/]*\.d\.ts$/.test(path))) continue;
       const type = symbol.getParent()?.name;
       const compat = compatOf(type, symbol.name);
@@ -90,7 +91,7 @@ beforeAll(() => {
     }
   }
   types.close();
-}, 60_000);
+});
 
 test('the oldest browsers that are supported have every API that the code uses', () => {
   expect(used.size).toBeGreaterThan(200);
