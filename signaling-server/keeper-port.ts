@@ -13,6 +13,8 @@ export interface KeeperPort {
   wake(room: string, address: string): Promise<boolean> | undefined;
   /** Whether the room is kept, open or not. */
   has(room: string): boolean;
+  /** Whether the room has another secret by now ([KEEP-20]). */
+  isReplaced(room: string): boolean;
   /** What the keeper tells each client of the room. */
   welcome(room: string): KeeperWelcome;
   /** A client of the room asks for a kept node. */
@@ -26,6 +28,8 @@ export interface KeeperServer {
   connect(events: LocalEvents): LocalLine;
   /** Whether any client is in the room, apart from those within the process. */
   hasClients(room: string): boolean;
+  /** Closes the sockets of those clients, which then join again, and get a new welcome. */
+  disconnect(room: string): void;
 }
 
 /** The server calls these in the middle of its own work: they MUST NOT send at once. */

@@ -7,6 +7,7 @@ import { hostname } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
+import type { ClientMessage } from '../src/signaling/client-messages.ts';
 import { closeCodes } from '../src/signaling/protocol.ts';
 import { AddressLimiter } from './address-limiter.ts';
 import { Connection, type Refusal } from './connection.ts';
@@ -111,6 +112,10 @@ export class Signaling {
           ended: (from) => this.#dispatcher.leave(from),
         }),
       hasClients: (room) => this.#rooms.socketsIn(room).some((socket) => socket instanceof Connection),
+      disconnect: (room) => {
+        for (const socket of this.#rooms.socketsIn(room))
+          if (socket instanceof Connection) socket.close(1001, 'join again');
+      },
     };
   }
 
@@ -151,7 +156,7 @@ export class Signaling {
     this.#sockets.handleUpgrade(request, socket, head, (webSocket) => {
       isSocket = true;
       const connection = new Connection(webSocket, this.#limits, {
-        message: (from, message) => this.#dispatcher.message(from, message),
+        message: (from, message) => this.#message(from, message),
         refused: (reason) => {
           if (reason === 'flood') this.#addresses.penalize(address, performance.now());
           this.refused(reason);
@@ -161,6 +166,12 @@ export class Signaling {
       });
       this.#connections.set(connection, { hostHeader: request.headers.host, address });
     });
+  }
+
+  /** Tabs of earlier builds would go on linking under a replaced secret, also with a device that was shut out ([KEEP-20]). */
+  #message(from: Connection, message: ClientMessage): string | undefined {
+    const isDropped = message.type === 'signal' && this.#keeper?.isReplaced(this.#rooms.roomOf(from) ?? '');
+    return isDropped ? undefined : this.#dispatcher.message(from, message);
   }
 
   /** Prometheus text: counts only, no names. `waiting`: connections that are no sockets of tabs. */

@@ -92,6 +92,7 @@ export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { createEditor } from './store/editor.ts';
 export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';
+export { revokeInvitation } from './store/revoke-invitation.ts';
 export { eraseRoom, listRooms, type PageRoom, pageRooms } from './store/rooms-on-device.ts';
 export type { Sync, SyncDevice, SyncState } from './sync/api.ts';
 export { openSync } from './sync/open-sync.ts';

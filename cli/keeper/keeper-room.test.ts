@@ -21,7 +21,7 @@ test('[KEEP-10] a tab that waits for the node keeps its room from being closed a
     natives: Object(),
     roomBytes: 100_000,
     // The server does not count a tab whose join waits.
-    server: () => ({ connect: vi.fn(), hasClients: () => false }),
+    server: () => ({ connect: vi.fn(), hasClients: () => false, disconnect: vi.fn() }),
     renamed: vi.fn(),
     log: vi.fn(),
   });

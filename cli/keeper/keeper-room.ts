@@ -16,6 +16,7 @@ import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
 import { isBlankFile } from '../../src/node/sqlite-tables.ts';
 import { keysOf } from '../../src/secret/keys.ts';
+import { markRevoked } from '../../src/secret/revocation.ts';
 import type { KeepRequest } from '../../src/signaling/client-messages.ts';
 import { lineageMax } from '../../src/signaling/protocol.ts';
 import { openStore } from '../../src/store/open-store.ts';
@@ -48,6 +49,7 @@ interface Run {
   /** Resolves when tabs need not wait for this node any longer; undefined from then on. */
   joining: Promise<void> | undefined;
   store: Store<Uint8Array> | undefined;
+  isRevoked?: true;
 }
 
 /** The name under which tabs with these options meet at the server. */
@@ -191,15 +193,20 @@ export class KeeperRoom {
     this.bytes = this.#host.folder.bytesOf(this.id);
   }
 
-  async #open({ storage, stop }: Run, joined: () => void): Promise<Store<Uint8Array>> {
+  async #open(run: Run, joined: () => void): Promise<Store<Uint8Array>> {
+    const { storage, stop } = run;
     // The token is read first: a file that cannot be used fails here, before the server hears of the node.
     const { token } = storage;
     this.#failure = undefined;
     const { app, room, secret } = this.record;
     const place = { app, room, signaling };
+    const onSecret = (successor: string): void => {
+      // A node that closes after a revocation may still hear the peers of the old secret.
+      if (!run.isRevoked) this.#follow(successor);
+    };
     const linked = {
       ...place,
-      ...(secret !== undefined && { secret, onSecret: (successor: string) => this.#follow(successor) }),
+      ...(secret !== undefined && { secret, onSecret }),
       natives: keeperNatives(this.#host.natives, this.#host.server(), joined),
     };
     const transport = roomsOf(linked).transportOf(linked, () => token);
@@ -214,12 +221,35 @@ export class KeeperRoom {
 
   /** The secret was replaced. From here on, the old one does not lead to this room ([KEEP-9]). */
   #follow(secret: string): void {
-    const before = this.name;
-    const { app, room, secret: old = secret, former = [] } = this.record;
-    const replaced = { name: before, lineage: keysOf(old, app, room).lineage };
-    this.record = { ...this.record, secret, former: [...former, replaced].slice(-lineageMax) };
-    this.name = nameAtServer(this.record);
+    this.#rename({ ...this.record, secret, former: this.#allSecrets() });
     this.#save();
+  }
+
+  /** Takes a secret that the node's peers do not get, so the caller must close the node. Returns false, with nothing changed, if the disk refuses. */
+  revoke(secret: string): boolean {
+    const former = this.#allSecrets().map(({ name, lineage }) => ({ name, lineage: markRevoked(lineage) }));
+    const record = { ...this.record, secret, former };
+    try {
+      this.#host.folder.save(this.id, record);
+    } catch (error) {
+      this.#host.log(this.id, `cannot take a new secret: ${messageOf(error)}`);
+      return false;
+    }
+    if (this.#run !== undefined) this.#run.isRevoked = true;
+    this.#rename(record);
+    return true;
+  }
+
+  /** The former secrets and the present one. */
+  #allSecrets(): NonNullable<RoomRecord['former']> {
+    const { app, room, secret = '', former = [] } = this.record;
+    return [...former, { name: this.name, lineage: keysOf(secret, app, room).lineage }].slice(-lineageMax);
+  }
+
+  #rename(record: RoomRecord): void {
+    const before = this.name;
+    this.record = record;
+    this.name = nameAtServer(record);
     this.#host.renamed(this, before);
   }
 

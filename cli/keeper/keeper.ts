@@ -8,6 +8,7 @@ import type { NodeNetwork } from '../../src/node/ice-config.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { isTrialRoom } from '../../src/node/trial-link.ts';
 import { isSecret } from '../../src/secret/keys.ts';
+import { mayReplace, withAdmission } from '../../src/secret/rotation.ts';
 import type { KeepRequest } from '../../src/signaling/client-messages.ts';
 import { type KeepAnswer, type KeeperWelcome, lineageMax } from '../../src/signaling/protocol.ts';
 import { keepError, refusalError } from '../../src/store/keeper-errors.ts';
@@ -114,14 +115,14 @@ export class Keeper implements KeeperPort {
   }
 
   welcome(name: string): KeeperWelcome {
-    if (this.#isReplaced(name)) return { isKept: false, isReplaced: true };
+    if (this.isReplaced(name)) return { isKept: false, isReplaced: true };
     const rooms = this.#named.get(name) ?? [];
     const lineage = rooms.flatMap(({ record }) => record.former ?? []).map((former) => former.lineage);
     const isKept = rooms.some((room) => room.isAwake || this.#open.isWaiting(room));
     return { isKept, ...(lineage.length > 0 && { lineage: lineage.slice(-lineageMax) }) };
   }
 
-  #isReplaced(name: string): boolean {
+  isReplaced(name: string): boolean {
     return this.#replaced.has(name) && !this.#named.has(name);
   }
 
@@ -150,11 +151,31 @@ export class Keeper implements KeeperPort {
     // A client speaks only for the room that it is in. The name of a room with a secret is derived from that secret.
     const isSound = request.secret === undefined || isSecret(request.secret);
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
-    if (this.#isReplaced(name)) return { refusal: 'replaced' };
+    if (request.successor !== undefined) return this.#revoke(name, request, request.successor);
+    if (this.isReplaced(name)) return { refusal: 'replaced' };
     const known = this.#named.get(name)?.find(({ record }) => record.secret === request.secret);
     if (known === undefined) return this.#keepNew(request, address);
     void this.#open.wake(known, address);
     return known.problem() === undefined ? { overflows: known.overflows } : { refusal: 'failed' };
+  }
+
+  /** The first request wins, and its client may repeat it ([SEC-21]). */
+  #revoke(name: string, request: KeepRequest, successor: string): KeepAnswer {
+    const { secret } = request;
+    if (secret === undefined || !isSecret(successor)) return { refusal: 'other-room' };
+    const next = nameAtServer({ ...request, secret: successor });
+    if (this.isReplaced(name))
+      return this.#replaced.get(name)?.name === next ? { isRevoked: true } : { refusal: 'replaced' };
+    const isNext = withAdmission(secret, successor) === successor && mayReplace(secret, successor);
+    if (!isNext || this.has(next) || this.isReplaced(next)) return { refusal: 'other-room' };
+    for (const room of this.#named.get(name) ?? []) {
+      if (room.record.secret !== secret) continue;
+      if (!room.revoke(successor)) return { refusal: 'failed' };
+      void this.#open.close(room);
+    }
+    // After the answer.
+    setImmediate(() => this.#requireServer().disconnect(name));
+    return { isRevoked: true };
   }
 
   #keepNew(request: KeepRequest, address: string): KeepAnswer {

@@ -44,6 +44,7 @@ test('[KEEP-21] an idle room gives its place first', () => {
   for (const room of [busy, idle, next]) {
     expect(open.isFull).toBe(false);
     void open.wake(room, 'home');
+    vi.advanceTimersByTime(2000);
   }
   expect([busy.isOpen, idle.isOpen, next.isOpen, open.isFull]).toEqual([true, false, true, true]);
 });

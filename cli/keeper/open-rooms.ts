@@ -20,6 +20,10 @@ interface Place {
 
 /** In ms. A room that has waited takes only the place of one that has been open for this long. */
 const turnMs = 10_000;
+/** In ms. The tab that has opened a room is not in it until its handshake has ended. */
+const arrivalMs = 2000;
+
+const isIdle = ({ room, since }: Place): boolean => Date.now() - since >= arrivalMs && !room.hasTabs();
 
 export class OpenRooms {
   readonly #settings: Pick<KeeperSettings, 'openRooms' | 'idleMs'>;
@@ -57,9 +61,9 @@ export class OpenRooms {
 
   /** Runs once a second. */
   tick(): void {
-    for (const room of this.#open.keys()) {
+    for (const [room, place] of this.#open) {
       // This also opens a node again that has failed.
-      if (room.hasTabs()) void room.wake();
+      if (!isIdle(place)) void room.wake();
       else if (Date.now() - room.usedAt >= this.#settings.idleMs) void this.close(room);
     }
     for (const room of this.#waiting.keys()) if (!room.hasTabs()) this.#waiting.delete(room);
@@ -81,7 +85,7 @@ export class OpenRooms {
   }
 
   #idlePlace(): Place | undefined {
-    return [...this.#open.values()].find(({ room }) => !room.hasTabs());
+    return [...this.#open.values()].find(isIdle);
   }
 
   #takePlace(room: Room, address: string): boolean {

@@ -92,6 +92,8 @@ export interface TransportPort {
    * time for that. Missing where there is none.
    */
   rotate?(secret: string): Promise<void>;
+  /** Replaces the room's secret, and tells it to no peer ([SEC-21]). Resolves with the new secret, which may be that of an earlier try. */
+  revoke?(secret: string): Promise<string>;
   /** The room's present secret, from which a sealed room makes the next one. Missing where there is none. */
   secret?(): string;
   /** The keeper of the room's signaling server ([KEEP-4]). Missing, or undefined, where there can be none. */

@@ -47,7 +47,9 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   }
   const survey = surveyProfile();
   const room = await abortable(rooms.find(options), options.signal);
-  const { namespace } = room;
+  // A node of a revoked secret never runs under the new one.
+  const prefixes = room.namespace.prefixes.filter((prefix) => !room.revoked?.includes(prefix));
+  const namespace = { ...room.namespace, prefixes };
   let claimed: ClaimedNode | undefined;
   /** For when the tab is loaded again. */
   const resumeHere = (): void => {
@@ -136,6 +138,7 @@ const closedHere = new Set<NodeId>();
 /** The nodes of a replaced link count as closed here: no reload is about to open them. */
 function orphansOf(room: Room, transport: TransportPort): Orphans {
   const tried = new Set<NodeId>();
+  const isRevoked = (database: string): boolean => room.revoked?.some((prefix) => database.startsWith(prefix)) ?? false;
   return {
     free: async () => {
       const prefixes = [...(room.replaced ?? [])];
@@ -148,7 +151,8 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
     all: () => nodesOf(room.namespace),
     unsynced: (node) => unsyncedOf(room.namespace, node),
     isRunning: async (node) => mayLink(node, transport) && isRunning(node),
-    peek: (node, use) => peekAt(room.namespace, node, use),
+    peek: (node, use) =>
+      peekAt(room.namespace, node, (data, database) => use({ ...data, isRevoked: isRevoked(database) })),
     lock: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
@@ -156,7 +160,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
       const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
       const { database, release, lost } = inherited;
-      return { storage: new IdbStorage(database, holdAgain), release, lost };
+      return { storage: new IdbStorage(database, holdAgain), release, lost, isRevoked: isRevoked(database) };
     },
   };
 }

@@ -12,6 +12,8 @@ export interface Room {
   readonly namespace: Namespace;
   /** The prefixes of earlier secrets that this store has found on the device. No tab opens their nodes again ([SEC-20]). */
   readonly replaced?: ReadonlySet<string>;
+  /** The prefixes from which only this device's own writes come along ([SEC-22]). */
+  readonly revoked?: readonly string[];
   /** `moved` is given for the node of this tab, and is called when the room has another namespace. */
   transport(token: Token, moved?: () => void): TransportPort;
   /** This tab has a node of the room. */

@@ -4,105 +4,176 @@ import { callListener } from '../async/call-listener.ts';
 import { withTimeout } from '../async/timeout.ts';
 import { SecretGate } from '../secret/gate.ts';
 import { keysOf } from '../secret/keys.ts';
+import { markRevoked } from '../secret/revocation.ts';
+import { withAdmission } from '../secret/rotation.ts';
 import { admissionOf } from '../secret/sealed-secret.ts';
 import { evict } from './evictions.ts';
 import {
   announceNamespace,
   findNamespace,
+  intendSuccessor,
   noteNamespace,
+  type RoomNow,
   serverlessPrefixes,
   withFormer,
 } from './identity/former-namespaces.ts';
 import { describeNamespace, descriptionOf, joined, leftBehind, lineageOf } from './identity/lineage.ts';
-import { type Namespace, namespaceOf } from './identity/namespace.ts';
+import { isServerless, type Namespace, namespaceOf } from './identity/namespace.ts';
+import { isRetired, noteRetired } from './identity/retired.ts';
+import { recordOf } from './indexeddb/namespaces.ts';
 import type { Room, RoomOptions, Rooms, Token } from './room.ts';
-import type { Lineage } from './webrtc/rendezvous.ts';
-import { type MakeSecretTransport, RotatingTransport, type RotationHooks } from './webrtc/rotating-transport.ts';
+import type { Lineage, RendezvousOptions } from './webrtc/rendezvous.ts';
+import { type RevocationHooks, RevokingTransport } from './webrtc/revoking-transport.ts';
+import type { MakeSecretTransport } from './webrtc/rotating-transport.ts';
 import { WebRtcTransport } from './webrtc/transport.ts';
 
 /** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
 const noteMs = 3000;
 
-interface SecretHooks extends RotationHooks {
+interface SecretHooks extends Omit<RevocationHooks, 'lineageOf'> {
   /** For the transport of this secret. Missing if the node's storage is not this device's. */
-  lineageFor?(secret: string): Lineage;
+  notesFor?(secret: string): Pick<RendezvousOptions, 'lineage' | 'retirement'>;
 }
 
 export class SecretRooms implements Rooms {
   async find(given: RoomOptions): Promise<Room> {
-    let [{ namespace, options, earlier = [] }, serverless] = await Promise.all([
-      findNamespace(given),
-      serverlessPrefixes(given),
-    ]);
-    namespace = withFormer(namespace, options === given ? serverless : await serverlessPrefixes(options));
-    let noted = Promise.resolve();
-    const replaced = new Set<string>();
-    const named = (secret = secretOf(options)) => ({ ...given, secret });
-    const namespaceWith = (secret: string): Namespace => withFormer(namespaceOf(named(secret)), namespace.prefixes);
-    const describe = (secret: string) => tryToWrite(describeNamespace(namespaceWith(secret), named(secret), earlier));
-    const note = (secret: string) =>
-      tryToWrite(noteNamespace(namespaceWith(secret), secret, descriptionOf(named(secret), earlier)));
-    /** Whether a `takeAlong` has yet to begin. It covers all that is heard until then. */
-    let isDue = false;
-    /** Adds the databases of earlier secrets to the namespace. The store's heir then takes them over. */
-    const takeAlong = async (): Promise<void> => {
-      isDue = false;
-      const prefixes = await leftBehind(namespace, named(), earlier);
-      if (prefixes.length === 0) return describe(secretOf(options));
-      for (const prefix of prefixes) replaced.add(prefix);
-      namespace = withFormer(namespace, prefixes);
-      await note(secretOf(options));
-      evict({ kind: 'replaced', prefixes });
-    };
-    const hooksOf = (moved: () => void): SecretHooks => ({
-      announce: (secret) => announceNamespace(namespaceWith(secret)),
-      moved: (secret) => {
-        earlier = joined(earlier, [lineageOf(named())]);
-        namespace = namespaceWith(secret);
-        options = named(secret);
-        moved();
-        noted = noted.then(() => note(secret)).then(() => reportSecret(given, secret));
-        return noted;
-      },
-      // Those who have only an old secret neither hear the lineage nor add to it.
-      lineageFor: (secret) => ({
-        known: () => (secret === options.secret ? earlier : []),
-        heard: (heard) => {
-          if (secret !== options.secret) return;
-          earlier = joined(heard, earlier);
-          if (!isDue) noted = noted.then(() => tryToWrite(takeAlong()));
-          isDue = true;
-        },
-      }),
-    });
+    const [now, ofGiven] = await Promise.all([findNamespace(given), serverlessPrefixes(given)]);
+    const serverless = now.options === given ? ofGiven : await serverlessPrefixes(now.options);
+    return new SecretRoom(given, { ...now, namespace: withFormer(now.namespace, serverless) });
+  }
+
+  transportOf(options: RoomOptions, token: Token): TransportPort {
+    return transportOf(options, token);
+  }
+}
+
+function transportOf(
+  options: RoomOptions,
+  token: Token,
+  hooks: SecretHooks = { moved: async (secret) => reportSecret(options, secret) },
+): TransportPort {
+  const make: MakeSecretTransport<WebRtcTransport> = (secret, replaced) => {
+    const keys = keysOf(secret, options.app ?? '', options.room);
+    const gateOf = (self: string) => new SecretGate(self, keys);
+    const named = { app: options.app ?? '', room: options.room, secret: admissionOf(secret) };
+    const notes = hooks.notesFor?.(secret);
+    return new WebRtcTransport({ ...options, ...notes, room: keys.room, named, gateOf, token, replaced });
+  };
+  return new RevokingTransport(secretOf(options), make, {
+    ...hooks,
+    lineageOf: (secret) => lineageOf({ ...options, secret }),
+  });
+}
+
+/** A room on this device, and its records, which follow its secret. */
+class SecretRoom implements Room {
+  readonly #given: RoomOptions;
+  readonly replaced = new Set<string>();
+  namespace: Namespace;
+  revoked: readonly string[];
+  #secret: string;
+  #earlier: readonly string[];
+  /** Records are written one after the other. */
+  #noted = Promise.resolve();
+  /** Whether a `takeAlong` has yet to begin. It covers all that is heard until then. */
+  #isDue = false;
+
+  constructor(given: RoomOptions, { namespace, options, earlier = [], revoked = [] }: RoomNow) {
+    this.#given = given;
+    this.namespace = namespace;
+    this.revoked = revoked;
+    this.#secret = secretOf(options);
+    this.#earlier = earlier;
+  }
+
+  transport(token: Token, moved?: () => void): TransportPort {
+    return transportOf(this.#named(), token, moved && this.#hooks(moved));
+  }
+
+  entered(): void {
+    this.#noted = this.#noted.then(() => this.#describe());
+    // This device knew a newer secret.
+    if (this.#secret !== this.#given.secret) reportSecret(this.#given, this.#secret);
+  }
+
+  note(): void {
+    void this.#note(this.#secret);
+  }
+
+  #hooks(moved: () => void): SecretHooks {
+    const whole = (admission: string | undefined) => admission && withAdmission(this.#secret, admission);
     return {
-      get namespace() {
-        return namespace;
+      announce: (secret) => announceNamespace(this.#namespaceWith(secret)),
+      moved: (secret, isRevocation) => {
+        const earlier = [...this.#earlier, lineageOf(this.#named())];
+        this.#earlier = joined(isRevocation ? earlier.map(markRevoked) : earlier);
+        this.namespace = this.#namespaceWith(secret);
+        this.#secret = secret;
+        moved();
+        this.#noted = this.#noted.then(() => this.#note(secret)).then(() => reportSecret(this.#given, secret));
+        return this.#noted;
       },
-      replaced,
-      transport: (token, moved) => this.transportOf(options, token, moved && hooksOf(moved)),
-      entered() {
-        noted = noted.then(() => describe(secretOf(options)));
-        // This device knew a newer secret.
-        if (options.secret !== given.secret) reportSecret(given, secretOf(options));
+      intend: async (secret) => whole(await intendSuccessor(this.namespace, admissionOf(secret))) ?? secret,
+      intended: async () => whole((await recordOf(this.namespace.prefix))?.intended),
+      // This tab may have been frozen when another one opened the new link.
+      stranded: async () => {
+        const { prefix } = this.namespace;
+        if ((await recordOf(prefix))?.successor !== undefined) evict({ kind: 'replaced', prefixes: [prefix] });
       },
-      note: () => void note(secretOf(options)),
+      notesFor: (secret) => {
+        const { prefix } = namespaceOf(this.#named(secret));
+        return {
+          lineage: this.#lineageFor(secret),
+          retirement: { isNoted: () => isRetired(prefix), note: (voucher) => noteRetired(prefix, voucher) },
+        };
+      },
     };
   }
 
-  transportOf(
-    options: RoomOptions,
-    token: Token,
-    hooks: SecretHooks = { moved: async (secret) => reportSecret(options, secret) },
-  ): TransportPort {
-    const make: MakeSecretTransport = (secret, replaced) => {
-      const keys = keysOf(secret, options.app ?? '', options.room);
-      const gateOf = (self: string) => new SecretGate(self, keys);
-      const named = { app: options.app ?? '', room: options.room, secret: admissionOf(secret) };
-      const lineage = hooks.lineageFor?.(secret);
-      return new WebRtcTransport({ ...options, room: keys.room, named, gateOf, token, replaced, lineage });
+  /** Peers that have only an old secret neither hear the lineage nor add to it. */
+  #lineageFor(secret: string): Lineage {
+    return {
+      known: () => (secret === this.#secret ? this.#earlier : []),
+      heard: (heard) => {
+        if (secret !== this.#secret) return;
+        this.#earlier = joined(heard, this.#earlier);
+        if (!this.#isDue) this.#noted = this.#noted.then(() => tryToWrite(this.#takeAlong()));
+        this.#isDue = true;
+      },
     };
-    return new RotatingTransport(secretOf(options), make, hooks);
+  }
+
+  /** Adds the databases of earlier secrets to the namespace. The store's heir then takes them over. */
+  async #takeAlong(): Promise<void> {
+    this.#isDue = false;
+    const { prefixes, revoked } = await leftBehind(this.namespace, this.#named(), this.#earlier);
+    if (prefixes.length === 0) return this.#describe();
+    for (const prefix of prefixes) {
+      this.replaced.add(prefix);
+      // A secret that is replaced at a server says nothing about the room without one.
+      if (!isServerless(prefix)) noteRetired(prefix);
+    }
+    this.revoked = [...this.revoked, ...revoked];
+    this.namespace = withFormer(this.namespace, prefixes);
+    await this.#note(this.#secret);
+    evict({ kind: 'replaced', prefixes });
+  }
+
+  #describe(): Promise<void> {
+    return tryToWrite(describeNamespace(this.namespace, this.#named(), this.#earlier));
+  }
+
+  #note(secret: string): Promise<void> {
+    const description = { ...descriptionOf(this.#named(secret), this.#earlier), revoked: this.revoked };
+    return tryToWrite(noteNamespace(this.#namespaceWith(secret), secret, description));
+  }
+
+  #named(secret = this.#secret) {
+    return { ...this.#given, secret };
+  }
+
+  #namespaceWith(secret: string): Namespace {
+    return withFormer(namespaceOf(this.#named(secret)), this.namespace.prefixes);
   }
 }
 

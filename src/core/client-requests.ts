@@ -75,7 +75,11 @@ export type ClientRequest =
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
 export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }>;
 /** `heldOnly`: the closed node owed the key to no owner. `syncedBy`: set if the key was synced there. */
-export type InheritedState = PagedState & { readonly heldOnly: boolean; readonly syncedBy?: SyncedBy | undefined };
+export type InheritedState = PagedState & {
+  readonly heldOnly: boolean;
+  readonly syncedBy?: SyncedBy | undefined;
+  readonly isOwn?: boolean;
+};
 
 export type HoldRequest = Extract<ClientRequest, { kind: 'hold' }>;
 export type PutRequest = Extract<ClientRequest, { kind: 'put' }>;

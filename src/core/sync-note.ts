@@ -25,6 +25,10 @@ export function isUnsynced({ serial = 0 }: { readonly serial?: number }, note: S
   return place % 2 === 1 || note.except[place] === serial;
 }
 
+/** Whether the room may lack a write of this device in the entry, if any device that has confirmed it may be shut out ([SEC-22]). */
+export const mayLackOwnWrite = (entry: { readonly serial?: number }, note: SyncNote | undefined): boolean =>
+  isUnsynced(entry, note) || (note?.by === 'devices' && entry.serial !== undefined);
+
 const SPANS_MAX = 1000;
 
 /** If there are too many spans, the last one also covers the gaps. A node that opens then asks for these keys once more. */

@@ -31,10 +31,12 @@ export interface Orphans {
 /** The database of another node, open for reading. */
 export interface NodeData extends Pick<StoragePort, 'read'> {
   readonly stored: Stored;
+  /** Set if the node may have met a device that was shut out ([SEC-22]). */
+  readonly isRevoked?: boolean | undefined;
 }
 
 /** The database of a closed tab, which no other tab opens until its release. */
-export interface Orphan extends Pick<NodeClaim, 'lost'> {
+export interface Orphan extends Pick<NodeClaim, 'lost'>, Pick<NodeData, 'isRevoked'> {
   readonly storage: StoragePort;
   release(): void;
 }

@@ -7,7 +7,7 @@ import type { ClientRequest, InheritedState } from '../core/client-requests.ts';
 import type { NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { Entry, StoredEntries } from '../core/storage.ts';
-import { isUnsynced } from '../core/sync-note.ts';
+import { isUnsynced, mayLackOwnWrite } from '../core/sync-note.ts';
 import { type KeyState, partOf, sizeOf } from '../core/version/state.ts';
 import { readInPieces, soundFound, soundStored } from './damaged-records.ts';
 import type { NodeData, Orphan } from './host.ts';
@@ -16,19 +16,19 @@ import type { NodeData, Orphan } from './host.ts';
 type Ask = (request: ClientRequest) => Promise<unknown>;
 
 /** The orphan is released in any case. */
-export async function inherit(node: NodeId, { storage, lost, release }: Orphan, ask: Ask): Promise<void> {
+export async function inherit(node: NodeId, { storage, lost, release, isRevoked }: Orphan, ask: Ask): Promise<void> {
   const held = new AbortController();
   const lose = (): void => held.abort(new Error('another tab has taken the database, or the browser has closed it'));
   void lost.then(lose);
   try {
     try {
-      const data = await sound({ stored: await storage.open(lose), read: (read) => storage.read(read) });
+      const data = await sound({ stored: await storage.open(lose), read: (read) => storage.read(read), isRevoked });
       const askWhileHeld: Ask = async (request) => {
         held.signal.throwIfAborted();
         await ask(request);
       };
       await mergeNotes(data.stored, askWhileHeld);
-      for await (const entries of entriesOf(data.stored)) await mergeEntries(entries, data, askWhileHeld);
+      for await (const entries of entriesOf(data)) await mergeEntries(entries, data, askWhileHeld);
       await askWhileHeld({ kind: 'inherited', node, history: data.stored.history });
     } finally {
       await storage.close();
@@ -56,7 +56,7 @@ export async function copy(other: NodeData, { ask, lacks, hasShortValues }: Copi
   const isLong = ([, { live }]: StoredEntries[number]): boolean => sizeOf(live) > shortBytes;
   const long: StoredEntries[] = [];
   await mergeNotes(data.stored, ask);
-  for await (const entries of entriesOf(data.stored)) {
+  for await (const entries of entriesOf(data)) {
     const lacking = entries.filter(([key, entry]) => lacks(key, entry));
     long.push(lacking.filter(isLong));
     await mergeEntries(
@@ -71,9 +71,10 @@ export async function copy(other: NodeData, { ask, lacks, hasShortValues }: Copi
   await ask({ kind: 'inherited', node: '', history: [] });
 }
 
+/** Leaves out what is damaged. A device that was shut out may have changed the ring and the reaped set ([SEC-22]). */
 async function sound(data: NodeData): Promise<NodeData> {
   const { stored } = await soundStored(data.stored, () => undefined);
-  return { ...data, stored };
+  return { ...data, stored: data.isRevoked ? { ...stored, history: [], reaped: [] } : stored };
 }
 
 /** The held prefixes and the reaped set, which decide what becomes of the entries. */
@@ -89,9 +90,11 @@ async function mergeEntries(entries: StoredEntries, data: NodeData, ask: Ask): P
   }
 }
 
-async function* entriesOf({ entries, rest }: Stored): AsyncGenerator<StoredEntries> {
-  yield entries;
-  yield* rest ?? [];
+async function* entriesOf({ stored, isRevoked }: NodeData): AsyncGenerator<StoredEntries> {
+  const trusted = (entries: StoredEntries): StoredEntries =>
+    isRevoked ? entries.filter(([, entry]) => mayLackOwnWrite(entry, stored.alive?.synced)) : entries;
+  yield trusted(stored.entries);
+  for await (const more of stored.rest ?? []) yield trusted(more);
 }
 
 /** The node takes a page in one step ([OVR-1]). */
@@ -118,5 +121,11 @@ async function withValues(data: NodeData, key: string, entry: Entry): Promise<In
     return value.length === version.size ? [{ ...version, value }] : [];
   });
   const syncedBy = isUnsynced(entry, note) ? undefined : note?.by;
-  return { key, ...partOf(entry, versions), heldOnly: entry.heldOnly === true, syncedBy };
+  return {
+    key,
+    ...partOf(entry, versions),
+    heldOnly: entry.heldOnly === true,
+    syncedBy,
+    isOwn: mayLackOwnWrite(entry, note),
+  };
 }

@@ -12,6 +12,8 @@ const keepRequest = v.object({
   room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
   secret: v.optional(v.pipe(v.string(), v.maxLength(64))),
   token: v.optional(v.pipe(v.string(), v.maxLength(256))),
+  /** Asks to keep the room under this secret from now on, and to tell it to nobody ([SEC-21]). An earlier server ignores it. */
+  successor: v.optional(v.pipe(v.string(), v.maxLength(64))),
 });
 
 const clientMessage = v.variant('type', [

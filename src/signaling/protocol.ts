@@ -45,12 +45,15 @@ export const addressedSignal = v.object({ type: v.literal('signal'), to: id, pay
 const keepAnswer = v.object({
   refusal: v.optional(v.pipe(v.string(), v.maxLength(32))),
   overflows: v.optional(v.number()),
+  /** Answers a request with a `successor`: the keeper has no room under the old secret any longer. */
+  isRevoked: v.optional(v.boolean()),
 });
 
 /** Keepers and devices remember so many replaced secrets of a room. */
 export const lineageMax = 256;
 
 const lineage = v.pipe(v.array(v.pipe(v.string(), v.maxLength(32))), v.maxLength(lineageMax));
+const revocation = v.object({ voucher: v.optional(v.pipe(v.string(), v.maxLength(32))) });
 const withLineage = v.object({ lineage });
 
 /**
@@ -116,6 +119,9 @@ export const parseTabMessage = (text: string): TabMessage | undefined => parseJs
 
 /** Undefined if a peer's payload has no lineage. */
 export const parseLineage = (text: string): readonly string[] | undefined => parseJson(withLineage, text)?.lineage;
+
+/** Undefined if a peer's notice of a revocation has no voucher. */
+export const parseVoucher = (text: string): string | undefined => parseJson(revocation, text)?.voucher;
 
 /** The type that the text names, of this or another build; undefined if it names none. */
 export const typeOf = (text: string): string | undefined => parseJson(typed, text)?.type;

@@ -31,14 +31,24 @@ export async function removeMember(driver: Driver, { members }: NodeView, node: 
   expectReply(await driver.request({ kind: 'remove', node }), 'done');
 }
 
+const withoutSecret = 'this room has no secret that could be replaced';
+
+const successorOf = (secret: string): string => (isSealed(secret) ? withNextEpoch(secret) : createSecret());
+
 /** Resolves with the new secret of the room. TypeError if the room has none, or the store has only a keeper's. */
 export async function rotateSecret(transport: TransportPort): Promise<string> {
-  if (transport.rotate === undefined) throw new TypeError('this room has no secret that could be replaced');
+  if (transport.rotate === undefined) throw new TypeError(withoutSecret);
   // A new secret would make a second room of this device's part.
   if (isReplaced(transport)) throw refusalError('replaced');
   const present = transport.secret?.() ?? '';
-  const secret = isSealed(present) ? withNextEpoch(present) : createSecret();
+  const secret = successorOf(present);
   await transport.rotate(secret);
   // Of several rotations at once, a sealed room skips those that are not the greatest ([SEAL-4]).
   return isSealed(present) ? (transport.secret?.() ?? secret) : secret;
+}
+
+/** As `rotateSecret`, but no peer gets the new secret. */
+export async function revokeSecret(transport: TransportPort): Promise<string> {
+  if (transport.revoke === undefined) throw new TypeError(withoutSecret);
+  return transport.revoke(successorOf(transport.secret?.() ?? ''));
 }

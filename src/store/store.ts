@@ -64,7 +64,8 @@ import { type KeysRequest, keysOf } from './keys.ts';
 import { nodeView } from './node-view.ts';
 import { OtherTabs } from './other-tabs.ts';
 import { digestOf } from './own-digest.ts';
-import { configureRing, joinRing, removeMember, rotateSecret } from './ring-changes.ts';
+import { revokePort } from './revoke-invitation.ts';
+import { configureRing, joinRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import { createNode, type StoreSettings } from './settings.ts';
 import { Shutdown, storageErrorOf } from './shutdown.ts';
 import { StoreEventTarget } from './store-events.ts';
@@ -107,6 +108,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly [attachments]: Attachments;
   readonly [holdPort]: HoldPort = async (request) => void expectReply(await this.#driver.request(request), 'done');
   readonly [presencePort]: PresencePort;
+  readonly [revokePort] = () => revokeSecret(this.#host.ports.transport);
   readonly [syncPort] = () => this.#sync.api;
   readonly #sync: StoreSync;
   #keeperCare: KeeperCare | undefined;

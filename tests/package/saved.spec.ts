@@ -138,7 +138,11 @@ test('a room that began while the server was away is kept when the server is bac
   await expectBoard(await visit(ann.page.url()), 'Saved on the server', ['hotel']);
 });
 
-test('a replaced link says so, and its edits come along to the new link', async ({ ring, visit, startKeeper }) => {
+test('after "Shut out a lost device", the old link says so, and its edits come along to the new link', async ({
+  ring,
+  visit,
+  startKeeper,
+}) => {
   await using server = await startKeeper();
   const ann = await visit(server.url);
   const bookmark = ann.page.url();
@@ -146,7 +150,10 @@ test('a replaced link says so, and its edits come along to the new link', async 
   let ben = await visit(bookmark);
   await expectBoard(ben, 'Saved on the server', ['hotel']);
   await ring.closeTab(ben);
-  await ann.store.evaluate((store) => store.rotate());
+  const offered: string[] = [];
+  ann.page.on('dialog', (dialog) => void dialog.accept().then(() => offered.push(dialog.defaultValue())));
+  await ann.page.getByRole('button', { name: 'Shut out a lost device' }).click();
+  await expect.poll(() => offered[1] === ann.page.url()).toBe(true);
   await expect(ann.page).not.toHaveURL(bookmark);
   await ring.closeTab(ann);
 

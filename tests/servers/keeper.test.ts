@@ -11,7 +11,15 @@ import { recordedFamily, restoreFolder } from '../../e2e/builds/family.ts';
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { startServer } from '../../signaling-server/server.ts';
-import { createSealedSecret, createSecret, json, openCollection, openSync, type Store } from '../../src/index.ts';
+import {
+  createSealedSecret,
+  createSecret,
+  json,
+  openCollection,
+  openSync,
+  revokeInvitation,
+  type Store,
+} from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { keysOf } from '../../src/secret/keys.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
@@ -239,6 +247,21 @@ describe('the keeper', { timeout: 180_000 }, () => {
       expect(JSON.parse(String(welcome)).keeper).toEqual({ isKept: false, isReplaced: true });
     },
   );
+
+  test('[SEC-21] takes one of two revocations at once, and a kill does not undo it', async () => {
+    const old = { room: 'kitchen', secret: createSecret() };
+    await using first = await serve();
+    await keepRoom(first, old);
+    await using one = await openTab(first, old);
+    await using other = await openTab(first, old);
+    const outcomes = await Promise.allSettled([one, other].map(revokeInvitation));
+    await first.stop('SIGKILL');
+    const secrets = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value : []));
+    expect(secrets).toHaveLength(1);
+    await using second = await serve();
+    expect(await nameIn(second, { ...old, secret: secrets.join() })).toEqual(['kitchen']);
+    expect(await nameIn(second, old)).toEqual([]);
+  });
 
   test('[KEEP-5] [KEEP-6] refuses with a reason', async () => {
     const key = 'the secret of the backend';

@@ -76,6 +76,7 @@ export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = tr
     },
     wake: () => undefined,
     has: () => true,
+    isReplaced: () => false,
     welcome: () => ({ isKept: true }),
     keep: () => ({}),
     metrics: () => '',

@@ -4,13 +4,13 @@ import { createRoot } from 'react-dom/client';
 import type { Store } from 'tabring';
 import { openFiles } from 'tabring/files';
 import { Board } from './board.tsx';
-import { hideWhenRemoved, roomOptions } from './room.js';
+import { followRoom, roomOptions } from './room.js';
 
 const signaling: string = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
 const options = roomOptions('board', { signaling: signaling !== 'false' && signaling });
 
 async function onOpen(store: Store<Uint8Array>) {
-  hideWhenRemoved(store);
+  followRoom(store);
   openFiles(store).holdAll().catch(console.warn); // each device stores each photo, and passes it on
   Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests
   if (import.meta.env.DEV) {

@@ -1,6 +1,6 @@
 import './errors.js';
 import { openCollection, openPresence, openStore, openSync } from 'tabring';
-import { hideWhenRemoved, roomOptions } from './room.js';
+import { followRoom, roomOptions } from './room.js';
 import { badgeOf, noticeOf } from './saved.js';
 
 const store = await openStore(roomOptions('dice'));
@@ -37,7 +37,7 @@ openPresence(store).subscribe((states) => {
   document.querySelector('pre').textContent = `npm run bot -- "${location.href}"`;
 });
 
-hideWhenRemoved(store);
+followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -1,6 +1,6 @@
 import './errors.js';
 import { openCollection, openStore, openSync } from 'tabring';
-import { hideWhenRemoved, roomOptions } from './room.js';
+import { followRoom, roomOptions } from './room.js';
 import { showList, showSync } from './view.js';
 
 const store = await openStore(roomOptions('list'));
@@ -14,7 +14,7 @@ const actions = {
 list.subscribe((snapshot) => showList(snapshot, actions)); // now, and after each change in any tab
 openSync(store).subscribe(showSync);
 
-hideWhenRemoved(store);
+followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env?.DEV) {
   const { mountInspector } = await import('tabring/inspector');

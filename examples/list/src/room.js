@@ -1,4 +1,4 @@
-import { eraseRoom, pageInvitation, pageLink, pageRooms, UnsyncedError } from 'tabring';
+import { eraseRoom, pageInvitation, pageLink, pageRooms, revokeInvitation, UnsyncedError } from 'tabring';
 
 /**
  * The options of `openStore` for the room in the address of the page. Without one, the tab returns to the last room of
@@ -40,8 +40,18 @@ async function removeRoom(options) {
   }
 }
 
-/** Empties the page when any tab of this browser removes the room. */
-export function hideWhenRemoved(store) {
+async function shutOut(store) {
+  if (!confirm('Shut out all other devices? Only those to which you send the new invitation can return.')) return;
+  await revokeInvitation(store);
+  prompt(
+    'The old invitation is void. Send this one to everybody who stays, by a way that the lost device cannot read:',
+    location.href,
+  );
+}
+
+/** Gives the store to the room's buttons, and empties the page when any tab of this browser removes the room. */
+export function followRoom(store) {
+  document.querySelector('#shut-out').addEventListener('click', () => shutOut(store), { signal: store.closed });
   store.closed.addEventListener('abort', () => {
     if (!store.view().alarms.some(({ code }) => code === 'erased')) return;
     document.body.replaceChildren('The room is removed from this device. Reload the page to continue in another one.');

@@ -3,7 +3,7 @@ import { openStore, openSync } from 'tabring';
 import { TabringProvider } from 'tabring/yjs';
 import * as Y from 'yjs';
 import { showEditor } from './editor.js';
-import { hideWhenRemoved, roomOptions } from './room.js';
+import { followRoom, roomOptions } from './room.js';
 import { badgeOf, noticeOf } from './saved.js';
 
 const store = await openStore(roomOptions('notes'));
@@ -21,7 +21,7 @@ openSync(store).subscribe((state) => {
   notice.textContent = noticeOf(state);
 });
 
-hideWhenRemoved(store);
+followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -3,7 +3,7 @@ import { mount } from 'svelte';
 import { openCollection, openPresence, openStore, openSync } from 'tabring';
 import * as v from 'valibot';
 import Poll from './Poll.svelte';
-import { hideWhenRemoved, roomOptions } from './room.js';
+import { followRoom, roomOptions } from './room.js';
 
 const question = v.object({ text: v.string(), choices: v.array(v.string()) });
 const vote = v.object({ questionId: v.string(), choice: v.number() });
@@ -16,7 +16,7 @@ people.set({});
 
 mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people, sync: openSync(store) } });
 
-hideWhenRemoved(store);
+followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -32,6 +32,7 @@ export interface RoomNow {
   readonly options: StoreOptions<unknown>;
   /** The room's lineage, as far as this device knows it. */
   readonly earlier?: readonly string[] | undefined;
+  readonly revoked?: readonly string[] | undefined;
 }
 
 /**
@@ -49,12 +50,18 @@ export async function findNamespace(given: StoreOptions<unknown>, local: Notes =
     const {
       former = [],
       earlier,
+      revoked,
       successor: noted,
     } = (await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent)) ?? {};
     const successor = noted === undefined ? undefined : withAdmission(options.secret, noted);
     if (successor === undefined || seen.has(successor)) {
       if (isReplacedIn(local, namespace)) throw replaced();
-      return { namespace: withFormer(namespace, [...former, ...formerIn(local, namespace.prefix)]), options, earlier };
+      return {
+        namespace: withFormer(namespace, [...former, ...formerIn(local, namespace.prefix)]),
+        options,
+        earlier,
+        revoked,
+      };
     }
     if (given.onSecret === undefined) throw replaced();
     options = { ...options, secret: successor };
@@ -82,6 +89,16 @@ export async function serverlessPrefixes(options: StoreOptions<unknown>): Promis
 /** Step 1. No other tab has the new secret yet: if this fails, nothing has changed. StorageError if the disk refuses. */
 export async function announceNamespace({ prefix, prefixes }: Namespace): Promise<void> {
   const change = changeRecords([prefix], (record) => ({ ...record, former: union(record.former, prefixes.slice(1)) }));
+  await stored(change);
+}
+
+/** In place of step 1, for a revocation. Resolves with the admission that a tab of this device has stored first. */
+export async function intendSuccessor({ prefix }: Namespace, admission: string): Promise<string> {
+  await stored(changeRecords([prefix], (record) => ({ intended: admission, ...record })));
+  return (await recordOf(prefix))?.intended ?? admission;
+}
+
+async function stored(change: Promise<void>): Promise<void> {
   await withTimeout<void>(answerMs, change, silent).catch((cause: unknown) => {
     const why = 'the secret was not replaced, since this browser could not store where the room’s data are';
     throw new StorageError(`${why}: free space on this device, then try again`, { cause });
@@ -100,12 +117,19 @@ export async function noteNamespace(
   const moved = prefixes.filter((each) => isServerless(each) === isServerless(prefix));
   await changeRecords(moved, (record, at) =>
     at === prefix
-      ? { ...record, ...description, former: union(record.former, former) }
+      ? {
+          ...record,
+          ...description,
+          former: union(record.former, former),
+          revoked: union(record.revoked, description.revoked),
+        }
       : { ...record, successor: admissionOf(secret) },
   );
 }
 
-const union = (one: readonly string[], other: readonly string[]): string[] => [...new Set([...one, ...other])];
+const union = (one: readonly string[] = [], other: readonly string[] = []): string[] => [
+  ...new Set([...one, ...other]),
+];
 
 /** Earlier builds have noted this in localStorage. */
 const isReplacedIn = (local: Notes, { prefix }: Namespace): boolean =>

@@ -8,11 +8,13 @@ import type { StoreOptions } from '../../api/api.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { deriveKey } from '../../secret/derive.ts';
 import { keysOf } from '../../secret/keys.ts';
+import { markRevoked } from '../../secret/revocation.ts';
 import { rootOf } from '../../secret/sealed-secret.ts';
 import { lineageMax } from '../../signaling/protocol.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
 import { type Namespace, serverPartOf } from './namespace.ts';
+import { isVouchedFor } from './retired.ts';
 
 type Named = Pick<StoreOptions<unknown>, 'app' | 'room'> & { readonly secret: string };
 
@@ -48,19 +50,28 @@ export async function describeNamespace(
   }));
 }
 
-/** The prefixes of these earlier secrets that this device has, and that the namespace lacks. */
+/** The prefixes of these earlier secrets that this device has, and that the namespace lacks. `revoked`: as in a record. */
 export async function leftBehind(
   { prefix, prefixes }: Namespace,
   named: Named,
   earlier: readonly string[],
-): Promise<string[]> {
+): Promise<{ prefixes: string[]; revoked: string[] }> {
   const family = familyOf(named);
+  const isRevoked = ({ lineage = '' }: NamespaceRecord): boolean => earlier.includes(markRevoked(lineage));
   // A namespace with a successor belongs to that one.
   const isFormer = ([at, record]: readonly [string, NamespaceRecord]): boolean =>
     at.startsWith(serverPartOf(prefix)) &&
     record.family === family &&
     record.successor === undefined &&
-    earlier.includes(record.lineage ?? '');
-  const found = [...(await allRecords())].filter(isFormer).flatMap(([at, { former }]) => [at, ...former]);
-  return found.filter((each) => !prefixes.includes(each));
+    (earlier.includes(record.lineage ?? '') || isRevoked(record));
+  const revokedOf = ([at, record]: readonly [string, NamespaceRecord]): readonly string[] =>
+    isRevoked(record) && !isVouchedFor(at, [lineageOf(named), ...earlier])
+      ? [at, ...record.former]
+      : (record.revoked ?? []);
+  const found = [...(await allRecords())].filter(isFormer);
+  const isNew = (each: string): boolean => !prefixes.includes(each);
+  return {
+    prefixes: found.flatMap(([at, { former }]) => [at, ...former]).filter(isNew),
+    revoked: found.flatMap(revokedOf).filter(isNew),
+  };
 }

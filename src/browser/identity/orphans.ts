@@ -43,10 +43,10 @@ export async function unsyncedOf(namespace: Namespace, node: NodeId): Promise<re
 export async function peekAt(
   namespace: Namespace,
   node: NodeId,
-  use: (data: NodeData) => Promise<void>,
+  use: (data: NodeData, database: string) => Promise<void>,
 ): Promise<void> {
   const database = await databaseOf(namespace, node);
-  if (database !== undefined) await peek(database, use);
+  if (database !== undefined) await peek(database, (data) => use(data, database));
 }
 
 const databaseOf = async (namespace: Namespace, node: NodeId): Promise<string | undefined> =>

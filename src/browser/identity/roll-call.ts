@@ -14,10 +14,21 @@ const channelOf = (node: NodeId): BroadcastChannel | undefined =>
 /** Returns the function that ends the answers. */
 export function answerRollCalls(node: NodeId): () => void {
   const channel = channelOf(node);
+  const ended = new AbortController();
+  // Chromium delivers these messages also to a page that it has frozen.
+  let isFrozen = false;
+  const follow = ({ type }: Event): void => {
+    isFrozen = type === 'freeze';
+  };
+  for (const type of ['freeze', 'resume'])
+    globalThis.document?.addEventListener(type, follow, { signal: ended.signal });
   channel?.addEventListener('message', ({ data }) => {
-    if (data === 'call') channel.postMessage('here');
+    if (data === 'call' && !isFrozen) channel.postMessage('here');
   });
-  return () => channel?.close();
+  return () => {
+    ended.abort();
+    channel?.close();
+  };
 }
 
 /** The tab of an earlier build never answers. */

@@ -16,6 +16,10 @@ export interface NamespaceRecord {
   readonly lineage?: string;
   /** The `lineage` of the room's earlier secrets. */
   readonly earlier?: readonly string[];
+  /** The secret by which this device has begun to revoke this one ([SEC-21]). */
+  readonly intended?: string;
+  /** Those former prefixes whose databases may have writes of a device that was shut out ([SEC-22]). */
+  readonly revoked?: readonly string[];
 }
 
 /** On the disk, namespaces are called places. */

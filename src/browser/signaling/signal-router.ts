@@ -14,6 +14,7 @@ import {
   parseAddressedSignal,
   parseLineage,
   parseServerMessage,
+  parseVoucher,
   type ServerMessage,
   type Signal,
   typeOf,
@@ -33,6 +34,8 @@ export interface SignalRouterHost {
   receive(from: PeerName, signal: Signal, path: Path): void;
   /** A member says that this secret replaces the room's own ([SEC-3]). */
   replaced(successor: string): void;
+  /** A member says that it has revoked the room's secret ([SEC-21]). */
+  revoked?(voucher: string | undefined): void;
   /** A member lists the earlier secrets of the room ([SEC-20]). */
   lineage(heard: readonly string[]): void;
   /** A payload for the node above. Returns false if it is not valid. */
@@ -83,6 +86,7 @@ export class SignalRouter {
     if (type === 'hang-up') from.hangUp();
     if (type === 'heal') from.cut(undefined);
     if (type === 'ping') from.sendPayload(pong);
+    if (type === 'revoked') this.#host.revoked?.(parseVoucher(text));
     if (type === 'secret') return this.#receiveSecret(text);
     if (type === 'lineage') return this.#receiveLineage(text);
     if (type === 'ask' || type === 'digest') return this.#host.other(from.peer, bytes);

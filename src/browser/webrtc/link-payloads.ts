@@ -16,6 +16,9 @@ export const pong: Uint8Array = payload('pong');
 /** Lists the earlier secrets of the room ([SEC-20]). */
 export const lineagePayload = (lineage: readonly string[]): Uint8Array => jsonBytes({ type: 'lineage', lineage });
 
+/** Says that the room's secret was revoked, and not by which one ([SEC-21]). */
+export const revokedPayload = (voucher: string | undefined): Uint8Array => jsonBytes({ type: 'revoked', voucher });
+
 /** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');
 

@@ -6,8 +6,9 @@ import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../secret/keys.ts';
+import type { Voucher } from '../../secret/revocation.ts';
 import type { KeepRequest } from '../../signaling/client-messages.ts';
-import type { PeerName, Signal } from '../../signaling/protocol.ts';
+import type { KeepAnswer, PeerName, Signal } from '../../signaling/protocol.ts';
 import { addressOf, type Namespace, serverNameOf } from '../identity/namespace.ts';
 import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
 import { TabChannel } from '../signaling/tab-channel.ts';
@@ -21,6 +22,12 @@ export interface Lineage {
   heard(lineage: readonly string[]): void;
 }
 
+/** This device's note that the room's secret is replaced. */
+export interface Retirement {
+  isNoted(): boolean;
+  note(voucher?: Voucher): void;
+}
+
 export interface RendezvousOptions extends Pick<Namespace, 'room'> {
   /** ws:// or wss://, or false for a room without a server. */
   readonly signaling?: string | URL | false;
@@ -29,6 +36,7 @@ export interface RendezvousOptions extends Pick<Namespace, 'room'> {
   /** The room as the application has named it, for a keeper ([KEEP-4]). */
   readonly named?: Omit<KeepRequest, 'token'>;
   readonly lineage?: Lineage | undefined;
+  readonly retirement?: Retirement | undefined;
   /** WebRTC and WebSocket of a host that is no browser. */
   readonly natives?: Natives | undefined;
 }
@@ -39,6 +47,8 @@ interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected' 
   signal(from: PeerName, signal: Signal, path: DirectPath): void;
   /** The socket to the introducer has another state. */
   introducerChanged(): void;
+  /** From now on, the node meets only the tabs of this browser. */
+  retired(): void;
   /** The other tabs of this browser have had their time to answer. */
   tabsAnswered(): void;
 }
@@ -56,6 +66,7 @@ export class Rendezvous {
   readonly #madeUpToken = createSecret();
   #askAgainTimer: ReturnType<typeof setInterval> | undefined;
   #isInRoom = true;
+  #isRetired: boolean;
   #introducer: SignalingClient | undefined;
   #tabs: TabChannel | undefined;
 
@@ -63,6 +74,24 @@ export class Rendezvous {
     this.#options = options;
     this.#roster = roster;
     this.#events = events;
+    this.#isRetired = options.retirement?.isNoted() ?? false;
+  }
+
+  /** Whether the room's secret is known to be replaced. A device that was shut out has it too, so the node meets no other device ([SEC-21]). */
+  get isRetired(): boolean {
+    return this.#isRetired;
+  }
+
+  /** As `isRetired`, after a look at what the keeper and the other tabs of this browser have said. */
+  checkRetired(): boolean {
+    if (!this.#isRetired && (this.#introducer?.keeper.isReplaced || this.#options.retirement?.isNoted())) this.retire();
+    return this.#isRetired;
+  }
+
+  retire(voucher?: Voucher): void {
+    this.#isRetired = true;
+    this.#options.retirement?.note(voucher);
+    this.#events.retired();
   }
 
   /** Undefined in a room without a server, and while this tab is not in the room. */
@@ -100,18 +129,28 @@ export class Rendezvous {
     if (signaling === false) return;
     const { welcome, joined, left, signal, introducerChanged, rejected } = this.#events;
     const events: SignalingEvents = {
-      welcome: (...welcomed) => {
+      welcome: (peers, iceServers, isSample) => {
         const { lineage = [] } = this.#introducer?.keeper ?? {};
         if (lineage.length > 0) this.#options.lineage?.heard(lineage);
-        welcome(...welcomed);
+        if (this.checkRetired()) welcome([], iceServers, false);
+        else welcome(peers, iceServers, isSample);
       },
-      joined: (peer) => joined(peer, 'room'),
+      joined: (peer) => {
+        // Another tab may have asked for the keeper.
+        if (peer.takesSockets && this.#introducer) this.#introducer.keeper.state = 'kept';
+        if (!this.checkRetired()) joined(peer, 'room');
+      },
       left: ({ id, instance }) => {
         if (this.#roster.room.get(id) === instance) left(id, 'room');
       },
-      signal: (from, sealed) => signal(from, sealed, 'room'),
-      offer: () => this.#events.offer?.(),
-      changed: introducerChanged,
+      signal: (from, sealed) => {
+        if (!this.checkRetired()) signal(from, sealed, 'room');
+      },
+      offer: () => (this.#isRetired ? undefined : this.#events.offer?.()),
+      changed: () => {
+        this.checkRetired();
+        introducerChanged();
+      },
       rejected,
     };
     this.#introducer ??= new SignalingClient(addressOf({ signaling, room }), events, natives);
@@ -159,8 +198,17 @@ export class Rendezvous {
     if (named === undefined || !this.hasServer || client?.trouble instanceof NoSignalingServer) return undefined;
     return {
       state: client?.keeper.state ?? 'unknown',
-      ask: async (token) => client?.keeper.ask({ ...named, token }),
+      ask: async (token) => (this.#isRetired ? { refusal: 'replaced' } : client?.keeper.ask({ ...named, token })),
     };
+  }
+
+  /** Gives the new secret to the server only if that has the old one. Resolves with undefined if the server has not answered. */
+  async revokeAtKeeper(successor: string): Promise<KeepAnswer | undefined> {
+    const { named } = this.#options;
+    const keeper = this.#introducer?.keeper;
+    if (this.hasServer && this.state !== 'open') return undefined;
+    const hasSecret = keeper !== undefined && (keeper.state === 'kept' || keeper.isReplaced);
+    return named && hasSecret ? keeper.ask({ ...named, successor }) : { isRevoked: true };
   }
 
   leaveTabs(): void {

@@ -22,27 +22,27 @@ import { mayReplace, withAdmission } from '../../secret/rotation.ts';
 
 /** The transport of one secret. */
 export interface SecretTransport
-  extends Required<Omit<TransportPort, 'rotate' | 'secret' | 'keeper'>>,
+  extends Required<Omit<TransportPort, 'rotate' | 'revoke' | 'secret' | 'keeper'>>,
     Pick<TransportPort, 'keeper'> {
   /** Tells all linked peers that this secret replaces the transport's own. */
   announceSecret(secret: string): void;
 }
 
 /** `replaced`: a peer says that the secret with this admission replaces the transport's own. */
-export type MakeSecretTransport = (secret: string, replaced: (admission: string) => void) => SecretTransport;
+export type MakeSecretTransport<T> = (secret: string, replaced: (admission: string) => void) => T;
 
 /** Stores a new secret on this device, so that the room's data is found under it. */
 export interface RotationHooks {
   /** Runs before any other tab is told a secret that this tab has made. If it rejects, the room keeps its secret. */
   announce?(secret: string): Promise<void>;
   /** This secret has replaced the one before. */
-  moved(secret: string): Promise<void>;
+  moved(secret: string, isRevocation?: true): Promise<void>;
 }
 
 /** The transport of one secret, and the secret that has replaced that one. */
-interface Stage {
+interface Stage<T = SecretTransport> {
   readonly secret: string;
-  readonly transport: SecretTransport;
+  readonly transport: T;
   successor: string | undefined;
 }
 
@@ -52,19 +52,19 @@ const graceMs = 10_000;
 /** Transports at a time: a faulty member may make new secrets without end. */
 const stagesMax = 4;
 
-export class RotatingTransport implements TransportPort {
-  readonly #make: MakeSecretTransport;
+export class RotatingTransport<T extends SecretTransport = SecretTransport> implements TransportPort {
+  readonly #make: MakeSecretTransport<T>;
   readonly #hooks: RotationHooks;
   /** Resolves when this device has stored the last new secret. */
   #stored: Promise<void> = Promise.resolve();
   /** The newest comes last. */
-  #stages: readonly Stage[] = [];
+  #stages: readonly Stage<T>[] = [];
   /** The stage whose link each peer has. */
-  readonly #stageOf = new Map<NodeId, Stage>();
+  readonly #stageOf = new Map<NodeId, Stage<T>>();
   /** The first answer of any of the transports: an older one may be stopped before it has one. */
   readonly #introduced: Promise<readonly NodeId[]>;
   #resolveIntroduced: (introduced: Promise<readonly NodeId[]>) => void = () => undefined;
-  #isStopped = false;
+  protected isStopped = false;
   #started: { readonly self: NodeId; readonly handlers: TransportHandlers } | undefined;
   #dialled: Parameters<TransportPort['dial']> = [[]];
   readonly #rejected = new Map<string, number>();
@@ -73,7 +73,7 @@ export class RotatingTransport implements TransportPort {
   #isIntroducerAway = false;
   #rotationWaiters: (() => void)[] = [];
 
-  constructor(secret: string, make: MakeSecretTransport, hooks: RotationHooks) {
+  constructor(secret: string, make: MakeSecretTransport<T>, hooks: RotationHooks) {
     this.#make = make;
     this.#hooks = hooks;
     this.#introduced = new Promise((resolve, reject) => {
@@ -94,10 +94,29 @@ export class RotatingTransport implements TransportPort {
     if (this.#hooks.announce) await this.#hooks.announce(secret);
     // A peer that has no link with the last secret yet would not be told.
     while (this.#isRotating) await this.#rotationDone();
-    if (this.#isStopped) throw new ClosedError('the store was closed before the secret was replaced');
+    if (this.isStopped) throw new ClosedError('the store was closed before the secret was replaced');
     this.#replaceSecret(this.#newest, secret);
     if (this.#isRotating) await this.#rotationDone();
     await this.#stored;
+  }
+
+  /** Ends all links, and goes on under this secret. Resolves when this device has stored it. */
+  protected moveAlone(secret: string): Promise<void> {
+    if (!this.isStopped) {
+      const old = this.#stages;
+      const next = this.#addStage(secret);
+      clearTimeout(this.#graceTimer);
+      this.#end(old);
+      this.#startStage(next);
+      next.transport.dial(...this.#dialled);
+      this.#wakeWaiters();
+    }
+    return this.#hooks.moved(secret, true);
+  }
+
+  /** The transport of the newest secret. */
+  protected get current(): T {
+    return this.#newest.transport;
   }
 
   secret(): string {
@@ -105,7 +124,7 @@ export class RotatingTransport implements TransportPort {
   }
 
   get #isRotating(): boolean {
-    return this.#stages.length > 1 && !this.#isStopped;
+    return this.#stages.length > 1 && !this.isStopped;
   }
 
   #rotationDone(): Promise<void> {
@@ -176,32 +195,32 @@ export class RotatingTransport implements TransportPort {
   }
 
   stop(isDeath?: boolean): void {
-    this.#isStopped = true;
+    this.isStopped = true;
     clearTimeout(this.#graceTimer);
     for (const { transport } of this.#stages) transport.stop(isDeath);
     this.#wakeWaiters();
   }
 
-  get #newest(): Stage {
+  get #newest(): Stage<T> {
     const newest = this.#stages.at(-1);
     if (newest === undefined) throw new Error('there is a transport from the beginning');
     return newest;
   }
 
-  #addStage(secret: string): Stage {
+  #addStage(secret: string): Stage<T> {
     const transport = this.#make(secret, (admission) => {
       const successor = withAdmission(secret, admission);
       if (successor !== undefined) this.#replaceSecret(stage, successor);
     });
-    const stage: Stage = { secret, transport, successor: undefined };
+    const stage: Stage<T> = { secret, transport, successor: undefined };
     this.#stages = [...this.#stages, stage];
     this.#resolveIntroduced(transport.introduced());
     return stage;
   }
 
   /** If several secrets were made at the same moment, all tabs take the greatest. */
-  #replaceSecret(stage: Stage, secret: string): void {
-    if (this.#isStopped || !this.#stages.includes(stage) || (stage.successor ?? '') >= secret) return;
+  #replaceSecret(stage: Stage<T>, secret: string): void {
+    if (this.isStopped || !this.#stages.includes(stage) || (stage.successor ?? '') >= secret) return;
     if (!mayReplace(stage.secret, secret)) return;
     stage.successor = secret;
     stage.transport.announceSecret(secret);
@@ -221,7 +240,7 @@ export class RotatingTransport implements TransportPort {
     this.#endOld();
   }
 
-  #startStage(stage: Stage): void {
+  #startStage(stage: Stage<T>): void {
     if (this.#started === undefined) return;
     const { self, handlers } = this.#started;
     const isLink = (peer: NodeId): boolean => this.#stageOf.get(peer) === stage;
@@ -243,7 +262,7 @@ export class RotatingTransport implements TransportPort {
     });
   }
 
-  #up(stage: Stage, peer: NodeId, handlers: TransportHandlers): void {
+  #up(stage: Stage<T>, peer: NodeId, handlers: TransportHandlers): void {
     const before = this.#stageOf.get(peer);
     if (before !== undefined && this.#stages.indexOf(before) > this.#stages.indexOf(stage)) return;
     this.#stageOf.set(peer, stage);
@@ -267,14 +286,14 @@ export class RotatingTransport implements TransportPort {
   #endOld(isLate = false): void {
     const linked = linkedBy(this.#newest);
     const old = this.#stages.slice(0, -1);
-    const isMoved = (stage: Stage): boolean => linkedBy(stage).every((peer) => linked.includes(peer));
+    const isMoved = (stage: Stage<T>): boolean => linkedBy(stage).every((peer) => linked.includes(peer));
     if (old.length === 0 || !(isLate || old.every(isMoved))) return;
     clearTimeout(this.#graceTimer);
     this.#end(old);
     this.#wakeWaiters();
   }
 
-  #end(old: readonly Stage[]): void {
+  #end(old: readonly Stage<T>[]): void {
     this.#stages = this.#stages.filter((stage) => !old.includes(stage));
     for (const { transport } of old) {
       addTo(this.#rejected, transport);

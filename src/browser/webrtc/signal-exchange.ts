@@ -11,7 +11,7 @@ import type { Rendezvous } from './rendezvous.ts';
 import type { Roster } from './roster.ts';
 
 interface SignalExchangeHost
-  extends Pick<SignalRouterHost, 'replaced' | 'lineage' | 'other'>,
+  extends Required<Pick<SignalRouterHost, 'replaced' | 'revoked' | 'lineage' | 'other'>>,
     Pick<LinkHost, 'rejected'> {
   readonly gate: Gate;
   readonly links: LinkTable;
@@ -33,6 +33,7 @@ export class SignalExchange {
       send: (path, to, signal) => host.rendezvous.send(path, to, signal),
       receive: (from, signal, path) => this.receive(from, signal, path),
       replaced: host.replaced,
+      revoked: host.revoked,
       lineage: host.lineage,
       other: host.other,
     });

@@ -13,7 +13,7 @@ import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } fr
 import type { NodeId } from '../../core/ids.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
 import { newSecretPayload } from '../../secret/rotation.ts';
-import type { PeerName } from '../../signaling/protocol.ts';
+import type { KeepAnswer, PeerName } from '../../signaling/protocol.ts';
 import { KeeperDialer } from '../socket/keeper-dialer.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './channel-connection.ts';
@@ -21,7 +21,7 @@ import { connectionsOf } from './connection.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
 import { mayStart, resumeQueued } from './dial-queue.ts';
 import { LinkCuts } from './link-cuts.ts';
-import { lineagePayload } from './link-payloads.ts';
+import { lineagePayload, revokedPayload } from './link-payloads.ts';
 import type { DirectPath, LinkHost } from './link-state.ts';
 import { LinkTable } from './link-table.ts';
 import { followPage } from './page-events.ts';
@@ -72,6 +72,7 @@ export class WebRtcTransport implements SecretTransport {
       signal: (from, signal, path) =>
         this.#running ? this.#running.signals.receive(from, signal, path) : this.#reject('signal'),
       introducerChanged: () => this.#signalingChanged(),
+      retired: () => this.#retired(),
       tabsAnswered: () => this.#bootstrap.changed(),
       rejected: (reason) => this.#reject(reason),
     });
@@ -90,6 +91,10 @@ export class WebRtcTransport implements SecretTransport {
       rendezvous: this.#rendezvous,
       connectivity: this.#connectivity,
       replaced: (successor) => this.#options.replaced?.(successor),
+      revoked: (text) => {
+        // A room without a secret has none to revoke.
+        if (this.#options.gateOf) this.#rendezvous.retire(text === undefined ? undefined : { node: self, text });
+      },
       lineage: (heard) => this.#options.lineage?.heard(heard),
       other: (from, payload) => handlers.payload?.(from, payload) !== false,
       rejected: (reason) => this.#reject(reason),
@@ -190,7 +195,7 @@ export class WebRtcTransport implements SecretTransport {
   dial(...[peers, about]: Parameters<TransportPort['dial']>): void {
     if (this.#running === undefined || this.#stopped.signal.aborted) return;
     const { isMember, hangUp } = about ?? { isMember: this.#links.isMember, hangUp: [] };
-    this.#links.dial(peers, isMember);
+    this.#links.dial(this.#rendezvous.isRetired ? [] : peers, isMember);
     this.#rendezvous.introducer?.setMember(isMember);
     for (const peer of hangUp) this.#links.hangUp(peer);
     this.#chooseLinks();
@@ -228,6 +233,7 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #linkUp(peer: NodeId, afterFailures: boolean, handlers: TransportHandlers): void {
+    if (this.#rendezvous.checkRetired() && !this.#roster.browser.has(peer)) return this.#links.get(peer)?.end();
     this.#cuts.linkUp(peer);
     handlers.up(peer);
     const lineage = this.#options.lineage?.known() ?? [];
@@ -326,7 +332,29 @@ export class WebRtcTransport implements SecretTransport {
     return this.#rendezvous.keeper();
   }
 
+  revokeAtKeeper(successor: string): Promise<KeepAnswer | undefined> {
+    return this.#rendezvous.revokeAtKeeper(successor);
+  }
+
+  announceRevocation(voucherFor: (peer: NodeId) => string | undefined): void {
+    this.#options.retirement?.note();
+    for (const link of this.#links.all) link.sendPayload(revokedPayload(voucherFor(link.peer)));
+  }
+
+  checkRetired(): boolean {
+    return this.#rendezvous.checkRetired();
+  }
+
   // 5. The tab leaves the room.
+
+  #retired(): void {
+    this.#dialer.cancel();
+    this.#roster.room.clear();
+    this.#roster.isSample = false;
+    this.dial([]);
+    for (const link of this.#links.all) if (!this.#roster.browser.has(link.peer)) link.end();
+    this.#reportChange();
+  }
 
   stop(isDeath = false): void {
     if (this.#stopped.signal.aborted) return;
@@ -373,8 +401,8 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   troubles(): ReturnType<NonNullable<TransportPort['troubles']>> {
-    const { introducer } = this.#rendezvous;
-    const replaced = introducer?.keeper.isReplaced ? linkReplaced : undefined;
+    const { introducer, isRetired } = this.#rendezvous;
+    const replaced = isRetired ? linkReplaced : undefined;
     return { signaling: introducer?.trouble?.message, 'no-links': this.#connectivity.alarm, 'link-replaced': replaced };
   }
 

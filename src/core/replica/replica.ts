@@ -43,6 +43,14 @@ export interface Terms {
 
 const withSerial = (entry: Entry, serial: number | undefined): Entry => (serial ? { ...entry, serial } : entry);
 
+/** A synced entry keeps its serial until another device has replaced all that it had. It then has no write of this device ([SEC-22]). */
+function serialAfter(before: Entry | undefined, { live }: KeyState): number | undefined {
+  if (before?.serial === undefined) return undefined;
+  const staysDeleted = before.live.length === 0 && live.length === 0;
+  const keepsVersion = before.live.some((old) => live.some(({ dot }) => sameDot(dot, old.dot)));
+  return staysDeleted || keepsVersion ? before.serial : undefined;
+}
+
 export class Replica {
   readonly index: KeyIndex;
   readonly writes: KeyWrites;
@@ -170,7 +178,7 @@ export class Replica {
       if (reaping !== undefined) return this.#apply(key, before, [], strict);
       return this.#committing(key, strict) ?? (confirm ? this.#apply(key, before, [], strict) : undefined);
     }
-    const serial = terms.serial ?? before?.serial;
+    const serial = terms.serial ?? serialAfter(before, merged);
     const own = before === undefined ? compacted(merged) : withOwnVersions(before, merged);
     this.retention.merged(before?.seen ?? [], own.seen);
     return this.#apply(key, withSerial({ seen: own.seen, live: own.live, ...role }, serial), live, strict);

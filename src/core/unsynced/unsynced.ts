@@ -150,6 +150,7 @@ export class Unsynced implements Serials {
     if (!this.isOn) return undefined;
     const { env, replica } = this.#parts;
     if (origin.way === 'heir') this.#inherited(key, seen, origin.syncedBy);
+    if (origin.way === 'heir' && origin.isOwn && !this.#keys.has(key)) return this.#syncedSerial();
     const tab = this.#tabOf(key, origin);
     if (tab !== undefined && seen.some((sighting) => replica.retention.isUnknown(key, replica.state(key), sighting))) {
       const unsynced = this.#grow(key, seen, tab === env.self ? undefined : tab);
@@ -157,6 +158,12 @@ export class Unsynced implements Serials {
       this.#number(unsynced);
     }
     return this.#keys.get(key)?.serial || undefined;
+  }
+
+  /** A serial that the next note calls synced. */
+  #syncedSerial(): number {
+    this.#isNoteDue = true;
+    return ++this.#lastSerial;
   }
 
   /** The node of this device whose unsynced writes a state of this origin may have. Receipts and heirs count their keys themselves. */
