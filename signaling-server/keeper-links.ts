@@ -21,6 +21,9 @@ import type { Rooms } from './rooms.ts';
 /** In ms. An upgrade waits no longer for a room that wakes: the tab would take the server to be away. */
 const wakeMs = 2000;
 
+/** In ms. A link that has taken the place of another socket keeps it for this long. Displaced tabs call again at once. */
+const turnMs = 10_000;
+
 const requestOf = ({ headers }: IncomingMessage) => linkRequestIn(headers['sec-websocket-protocol']);
 
 /** A socket that has one of the server's places. */
@@ -28,6 +31,8 @@ export interface Occupant {
   readonly address: string;
   /** Undefined until its client has joined, or has proved the secret. */
   room: string | undefined;
+  /** By `performance.now()`. Missing if the socket has found a free place. */
+  readonly turnEndsAt?: number;
   end(): void;
 }
 
@@ -76,7 +81,8 @@ export class KeeperLinks {
     if (asked === undefined) return false;
     if (this.#addresses.admit(address, performance.now()) !== undefined) return false;
     const node = await this.#nodeFor(asked, address);
-    if (node === undefined || socket.destroyed || this.#isClosed || !this.#makePlace(asked.room)) {
+    const isFree = !this.#hasHalf && !this.#server.isFull();
+    if (node === undefined || socket.destroyed || this.#isClosed || !(isFree || this.#makePlace(asked.room, address))) {
       this.#addresses.release(address);
       return false;
     }
@@ -90,22 +96,32 @@ export class KeeperLinks {
         this.#connections.delete(connection);
         webSocket.terminate();
       };
-      this.#connections.set(connection, { address, room: undefined, end });
+      this.#connections.set(connection, {
+        address,
+        room: undefined,
+        end,
+        ...(!isFree && { turnEndsAt: performance.now() + turnMs }),
+      });
       webSocket.once('close', () => this.#connections.delete(connection));
       node.link(asked.room, connection);
     });
     return true;
   }
 
-  /** If no place is free, a kept room gets one from the address that has the most, and there from the largest room ([KEEP-21]). */
-  #makePlace(kept: string): boolean {
-    // Each tab needs a socket for signaling as well.
-    const hasHalf = this.size >= this.#limits.connections / 2;
-    if (!hasHalf && !this.#server.isFull()) return true;
+  /** Links get no more than half of the places, since each tab needs a socket for signaling as well. */
+  get #hasHalf(): boolean {
+    return this.size >= this.#limits.connections / 2;
+  }
+
+  /** A kept room gets a place from the address that has the most, and there from the largest room ([KEEP-21]). */
+  #makePlace(kept: string, caller: string): boolean {
     if (!this.#keeper.has(kept)) return false;
-    const occupants = hasHalf ? this.#connections.values() : this.#server.occupants();
+    const occupants = this.#hasHalf ? [...this.#connections.values()] : this.#server.occupants();
     const ofAddress = largestGroup(occupants, ({ address }) => address);
-    const [yielding] = largestGroup(ofAddress, ({ room }) => room);
+    // Turns do not protect an address that has more than its share: it could renew them without end.
+    const hasMore = ofAddress.length > occupants.filter(({ address }) => address === caller).length + 1;
+    const due = ofAddress.filter(({ turnEndsAt = 0 }) => hasMore || turnEndsAt <= performance.now());
+    const [yielding] = largestGroup(due, ({ room }) => room);
     if (yielding === undefined || yielding.room === kept) return false;
     yielding.end();
     this.#server.refused('busy');

@@ -22,6 +22,7 @@ import {
 } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 import { keysOf } from '../../src/secret/keys.ts';
+import { protocolsOf } from '../../src/signaling/link-request.ts';
 import { type Served, Tabring } from './keeper.fixture.ts';
 
 /** A folder in which the command finds the package for WebRTC. */
@@ -177,6 +178,26 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await Promise.all(sockets.map((socket) => once(socket, 'open')));
     expect(await nameIn(server, { room: 'kitchen' })).toEqual(['kitchen']);
     for (const socket of sockets) socket.close();
+  });
+
+  test('[KEEP-21] a link that has displaced another keeps its place when that one calls again', async () => {
+    await using server = await serve({ TABRING_CONNECTIONS: '2', TABRING_KEEPER_IDLE_MS: '60000' });
+    for (const room of ['garden', 'kitchen']) {
+      await keepRoom(server, { room });
+      for (const sockets of ['tabring_connections', 'tabring_socket_links'])
+        await expect.poll(() => server.metric(sockets), patience).toBe(0);
+    }
+    const isLinked = async (room: string): Promise<boolean> => {
+      const protocols = protocolsOf({ room, nonce: createSecret(), node: undefined });
+      const socket = new WebSocket(server.url.replace('http', 'ws'), protocols, { origin: server.url });
+      await once(socket, 'open');
+      return socket.protocol === protocols[1];
+    };
+    expect([await isLinked('garden'), await isLinked('kitchen'), await isLinked('garden')]).toEqual([
+      true,
+      true,
+      false,
+    ]);
   });
 
   test('[KEEP-21] gives a new room the place of one without a write, and of no other, also after a kill', async () => {
