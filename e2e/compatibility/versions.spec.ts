@@ -320,6 +320,17 @@ test('[NET-5] a newer build may send unknown messages, and no tab is cut off', a
   await expect.poll(async () => (await newer.view()).rejected).toEqual({ message: 1 });
 });
 
+/** Runs in the page. A tab copies the data of nodes that have no tab yet ([ID-11]), which would hide what its own database has lost. */
+function hideOtherDatabases(prefix: string): void {
+  const open = indexedDB.open.bind(indexedDB);
+  let own: string | undefined;
+  indexedDB.open = (name, version) => {
+    if (name.startsWith(prefix) && version !== undefined) own ??= name;
+    if (name.startsWith(prefix) && own !== undefined && name !== own) throw new Error('the database of another node');
+    return open(name, version);
+  };
+}
+
 for (const build of ['tabring-0.1.0', 'tabring-12d161e'] as const)
   test(`[STO-4] [ID-1] [MAP-1] the ring of ${build}, opened by this build: the same nodes, with all that they had`, async ({
     cluster,
@@ -334,6 +345,7 @@ for (const build of ['tabring-0.1.0', 'tabring-12d161e'] as const)
     await page.goto(addressOf(server, 'this'));
     await page.evaluate(writeDatabases, [`tabring/${cluster.room}/`, nodes] as const);
     await page.evaluate((zone) => localStorage.setItem('tabring/zone', zone), zone);
+    await context.addInitScript(hideOtherDatabases, `tabring/${cluster.room}/`);
     for (const _ of nodes) await openBuild('this', await context.newPage());
     expect(cluster.ids).toEqual(nodes.map(({ node }) => node));
     await cluster.agreed();
