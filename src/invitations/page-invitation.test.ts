@@ -111,10 +111,12 @@ const links = {
 };
 
 test.each<[PageInvitationOptions, string[]]>([
-  [{}, ['sealed']],
-  [{ sealed: false }, ['secret', 'sealed']],
+  [{ sealed: true }, ['sealed']],
+  [{ atLeast: 'sealed' }, ['sealed']],
+  [{}, ['open', 'secret', 'sealed']],
+  [{ sealed: false }, ['open', 'secret', 'sealed']],
   [{ atLeast: 'secret' }, ['secret', 'sealed']],
-  [{ atLeast: 'open' }, ['open', 'secret', 'sealed']],
+  [{ sealed: true, atLeast: 'open' }, ['open', 'secret', 'sealed']],
 ])('[INV-5] with %j, a page writes only into %j rooms, linked or remembered', (options, writable) => {
   for (const [kind, link] of Object.entries(links)) {
     expect(!visit(link, options).readOnly).toBe(writable.includes(kind));
@@ -124,11 +126,12 @@ test.each<[PageInvitationOptions, string[]]>([
 });
 
 test("[INV-5] the link of a less protected room does not take the page's plain address", () => {
-  visit(links.open);
-  const { secret, readOnly } = visit('');
+  const options = { sealed: true };
+  visit(links.open, options);
+  const { secret, readOnly } = visit('', options);
   expect(readOnly).toBeUndefined();
-  visit(links.secret);
-  expect(visit('').secret).toBe(secret);
+  visit(links.secret, options);
+  expect(visit('', options).secret).toBe(secret);
 });
 
 test('[INV-5] a page cannot demand more than its own rooms have', () => {

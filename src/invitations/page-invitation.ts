@@ -20,7 +20,7 @@ import { ownPartOf } from './pasted-invitation.ts';
 export interface PageInvitationOptions extends InvitationOptions {
   /**
    * The least protection of a room into which the page writes: it is sealed, it has a secret, or it is open to all. Any other room is
-   * `readOnly`. Default: that of the page's new rooms.
+   * `readOnly`. Default: 'sealed' if the page passes `sealed: true`, else 'open'.
    */
   atLeast?: 'sealed' | 'secret' | 'open';
   /**
@@ -88,8 +88,8 @@ export function pageLink(name: string): string {
   return formatInvitation(room, location.href);
 }
 
-function writableBy({ sealed = true, atLeast = sealed ? 'sealed' : 'secret' }: PageInvitationOptions) {
-  const possible = sealed ? protections : protections.slice(0, -1);
+function writableBy({ sealed, atLeast = sealed ? 'sealed' : 'open' }: PageInvitationOptions) {
+  const possible = sealed === false ? protections.slice(0, -1) : protections;
   if (!possible.includes(atLeast)) throw new TypeError(`pageInvitation: atLeast must be one of ${possible.join(', ')}`);
   return (room: RoomOfLink): boolean => protections.indexOf(protectionOf(room)) >= protections.indexOf(atLeast);
 }

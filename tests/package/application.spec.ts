@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { createInvitation, formatInvitation } from '../../src/index.ts';
 import { type TabRing, test as withRing } from '../../src/testing/playwright.ts';
 import { emptyFolder, environment, run } from './empty.ts';
 import { root, tarball } from './pack.ts';
@@ -36,6 +37,8 @@ async function buildAndStart(application: string) {
   return serving(application, 'npx', 'tabring', 'serve', '--static', 'dist', '--port', '0');
 }
 
+const newLink = ({ url }: { url: string }, name: string) => formatInvitation(createInvitation(name), `${url}/`);
+
 const itemsOf = (page: Page) => page.getByRole('list', { name: 'Items' }).locator('label');
 
 /** If one of two tabs adds an item, both show it. */
@@ -61,7 +64,7 @@ test('two tabs share a list by Vite alone, and are still two nodes after a modul
   // Vite replaces such a module while its page stays, as it does with those of frameworks.
   await writeFile(module, `import.meta.hot?.accept();\n${text}`);
   using server = await develop(application);
-  const url = `${server.url}/#/r/kitchen`;
+  const url = newLink(server, 'kitchen');
   await expectSharedList(ring, url);
   const tabs = ring.tabs.splice(0);
   const reloaded = tabs.map(({ page }) => page.waitForEvent('load'));
@@ -74,7 +77,7 @@ test('two tabs share a list by Vite alone, and are still two nodes after a modul
 
 test('npx tabring serve --static serves the build, with its signaling', async ({ application, ring }) => {
   using server = await buildAndStart(application);
-  const url = `${server.url}/#/r/kitchen`;
+  const url = newLink(server, 'kitchen');
   await expectSharedList(ring, url);
   for (const { page } of ring.tabs) await expect.poll(() => page.workers().length).toBe(1);
 });
@@ -90,7 +93,7 @@ test('[HOST-30] a script of ten lines adds an item that a tab shows, and sees th
 }) => {
   await installWebRtc(application);
   using server = await develop(application);
-  const url = `${server.url}/#/r/kitchen`;
+  const url = newLink(server, 'kitchen');
   const [{ page }] = await ring.open(1, { url });
   const answer = async (): Promise<void> => {
     await expect(itemsOf(page)).toHaveText(['bread']);
@@ -114,8 +117,8 @@ test('a kept node has the list while every browser is closed, and a file takes i
     throw new Error('the kept node has ended');
   };
   using server = await buildAndStart(application);
-  const url = `${server.url}/#/r/kitchen`;
-  const [kitchen, garden] = [url, `${server.url}/#/r/garden`];
+  const url = newLink(server, 'kitchen');
+  const [kitchen, garden] = [url, newLink(server, 'garden')];
   await expectSharedList(ring, url);
   const kept = [await keep(kitchen)];
   try {

@@ -48,7 +48,8 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
     page.setDefaultTimeout(60_000);
     page.on('pageerror', (error) => errors.push(String(error)));
   };
-  const open = async (): Promise<RingTab> => (await ring.open(1, { url: `${served.url}/#/r/kitchen`, prepare }))[0];
+  const url = `${served.url}/#/r/~kitchen?s=${createSealedSecret()}`;
+  const open = async (): Promise<RingTab> => (await ring.open(1, { url, prepare }))[0];
   const [ada, ben, third, fourth, fifth] = [await open(), await open(), await open(), await open(), await open()];
   await ring.agreed(60_000);
   const visitor = await open();
@@ -138,7 +139,8 @@ async function addAll(tab: RingTab, all: readonly string[]): Promise<void> {
 
 test('[HOLD-3] cards, likes and a delete travel along a chain of five devices that meet in pairs', async ({ ring }) => {
   await using served = await serveFolder(board);
-  const visit = (device: BrowserContext) => ring.openIn(device, { url: `${served.url}/#/r/chain` });
+  const url = `${served.url}/#/r/~chain?s=${createSealedSecret()}`;
+  const visit = (device: BrowserContext) => ring.openIn(device, { url });
   let carrier = await visit(await ring.newContext());
   const others: RingTab[] = [];
   for (let count = 0; count < 4; count++) others.push(await visit(await ring.newContext()));

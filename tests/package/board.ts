@@ -1,6 +1,6 @@
 /** examples/board, built against the packed package; its page, and its server. */
 import { execFile } from 'node:child_process';
-import { cp, mkdtemp } from 'node:fs/promises';
+import { cp, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Locator, Page } from '@playwright/test';
@@ -18,7 +18,18 @@ export async function copyBoard(): Promise<string> {
 
 /** Returns the folder of the built page. Without `signaling`, the page uses its own server. */
 export async function buildBoard(signaling: string | false = ''): Promise<string> {
+  return build(await copyBoard(), signaling);
+}
+
+/** A board that calls `pageInvitation` without options, as those from earlier templates do. It also writes into rooms that are not sealed. */
+export async function buildBoardForAnyRoom(): Promise<string> {
   const folder = await copyBoard();
+  const file = join(folder, 'src/room.js');
+  await writeFile(file, (await readFile(file, 'utf8')).replace(', { sealed: true }', ''));
+  return build(folder, '');
+}
+
+async function build(folder: string, signaling: string | false): Promise<string> {
   // In a process of its own: once Vite has served a page, its builds in that process are for development.
   const env = { ...process.env, NODE_ENV: 'production', VITE_SIGNALING: String(signaling) };
   const vite = join(root, 'node_modules/vite/bin/vite.js');

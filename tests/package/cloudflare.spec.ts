@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { fileInManual } from '../../e2e/support/documented-configs.ts';
 import { Workerd, wranglerSetting } from '../../e2e/support/workerd.ts';
+import { createSealedSecret } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
 import { buildBoard } from './board.ts';
 import { emptyFolder, run } from './empty.ts';
@@ -28,7 +29,7 @@ test('[EDGE-5] the board runs on workerd', ({ ring }) =>
     const workerd = await Workerd.start({ main, assets });
     try {
       expect(await run(folder, 'npx', 'tabring', 'check', workerd.url)).toMatch(/^ok +origin/m);
-      const url = `${workerd.url}/#/r/kitchen`;
+      const url = `${workerd.url}/#/r/~kitchen?s=${createSealedSecret()}`;
       const [first, second] = await ring.open(2, { url });
       await ring.agreed();
       await add(first.page, 'milk');

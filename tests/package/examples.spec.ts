@@ -116,10 +116,11 @@ test('[SEC-3] the address of the list invites to its room, even after the secret
     for (const { page } of ring.tabs) await expect(page.getByRole('listitem')).toHaveCount(0);
   });
 
-  await test.step('a cut invitation opens nothing, and the bare address returns to the last room', async () => {
-    const page = await two.page.context().newPage();
-    await page.goto(two.page.url().slice(0, -1));
-    await expect(page.getByRole('alert')).toContainText('ask for the whole link');
+  await test.step('a cut invitation opens only a room that the browser has, and the bare address the last room', async () => {
+    const [stranger, page] = [await (await ring.newContext()).newPage(), await two.page.context().newPage()];
+    for (const each of [stranger, page]) await each.goto(two.page.url().slice(0, -1));
+    await expect(stranger.getByRole('alert')).toContainText('ask for the whole link');
+    await expect(page).toHaveURL(two.page.url());
     await page.goto(server.url);
     await expect(page).toHaveURL(two.page.url());
   });

@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Page } from '@playwright/test';
 import sirv from 'sirv';
+import { createSealedSecret } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
 import { buildBoard } from './board.ts';
 
@@ -17,7 +18,7 @@ test('[SIG-30] the board runs on a plain file server with signaling: false', asy
     socket.destroy();
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/#/r/kitchen`;
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/#/r/~kitchen?s=${createSealedSecret()}`;
   try {
     const [one, other] = await ring.open(2, { url, together: true });
     await ring.agreed(60_000);

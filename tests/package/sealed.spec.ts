@@ -7,7 +7,7 @@ import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret, createSecret, keeperSecretOf } from '../../src/index.ts';
 import { type RingTab, type TabRing, test } from '../../src/testing/playwright.ts';
-import { add, buildBoard, cardsOf, commandIn } from './board.ts';
+import { add, buildBoardForAnyRoom, cardsOf, commandIn } from './board.ts';
 import { project } from './pack.ts';
 
 const node = findNewerNode();
@@ -16,7 +16,7 @@ const name = 'Ada Lovelace';
 
 let board: string;
 test.beforeAll(async () => {
-  board = await buildBoard();
+  board = await buildBoardForAnyRoom();
 });
 
 /** Runs in each page. Passes on all that the page sends to the server or to a peer, with one character for each byte. */

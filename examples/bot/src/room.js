@@ -5,7 +5,7 @@ import { eraseRoom, pageInvitation, pageLink, pageRooms, revokeInvitation, Unsyn
  * this browser, or makes a new sealed room with this name. If the server runs with --keep, it keeps the room.
  */
 export function roomOptions(name, more = {}) {
-  const options = { ...pageInvitation(name), keep: 'auto', ...more };
+  const options = { ...pageInvitation(name, { sealed: true }), keep: 'auto', ...more };
   document.querySelector('#remove').addEventListener('click', () => removeRoom(options));
   document.querySelector('#rooms').addEventListener('toggle', () => showRooms(name));
   document.querySelector('#new-room').addEventListener('click', () => {
