@@ -74,6 +74,13 @@ async function writeDatabase(name: string, { version, stores }: RecordedDatabase
   });
 }
 
+/** A week after the recording, the nodes would rightly raise the alarm `late-return`. */
+const dayOfRecording = Date.parse('2026-12-23T12:00Z');
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['Date'], now: dayOfRecording, shouldAdvanceTime: true });
+  return () => vi.useRealTimers();
+});
 beforeEach(() => Promise.all(databases.map((database) => writeDatabase(nameOf(database.node), database))));
 afterEach(async () => {
   await Promise.all(stores.splice(0).map((store) => store.close()));
