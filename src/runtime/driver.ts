@@ -3,6 +3,7 @@
  * invariant: a message with `after` leaves only once storage has completed that write. Nothing else waits,
  * except in the Batcher.
  */
+
 import { ClosedError } from '../api/errors.ts';
 import { type Ports, reachesRoom, type Stored, type TransportHandlers, type TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
@@ -18,6 +19,7 @@ import type { RingNode } from '../core/node.ts';
 import { isPrefixMessage } from '../core/prefix-messages.ts';
 import { hasFeature } from '../core/protocol.ts';
 import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
+import type { WriteBatch } from '../core/storage.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
 import { protocols } from '../wire/version.ts';
@@ -81,6 +83,8 @@ export class Driver {
   /** Whether the core takes the introducer to have answered since the start ([PUT-15]). */
   #isIntroduced = true;
   #isCrowd = false;
+  /** The inputs `opened` that wait in the queue. Until the core has taken them, its writes are meant for a lost database. */
+  #unseenOpenings = 0;
   #isBulkEnding = false;
   /** When the transport was started. */
   #startedAt = 0;
@@ -173,10 +177,15 @@ export class Driver {
   }
 
   #opened({ rest, ...opened }: Stored): void {
-    // Writes that still wait were meant for the lost database.
-    for (const { id } of this.#batcher.takeWrites()) this.#inputs.completed(id, false, true);
+    this.#unseenOpenings += 1;
+    this.#failWrites(this.#batcher.takeWrites());
     this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
     if (rest) void this.#disk.readRest(rest);
+  }
+
+  /** The next database must not get them: its entries are read already, so the core would not know of them ([STO-2]). */
+  #failWrites(writes: readonly WriteBatch[]): void {
+    for (const { id } of writes) this.#inputs.completed(id, false, true);
   }
 
   /**
@@ -379,6 +388,7 @@ export class Driver {
   #step(input: Input): number {
     if (this.#node === undefined) throw new Error('there is a node before its turns begin');
     const now = this.deadlines.now();
+    if (input.type === 'opened') this.#unseenOpenings -= 1;
     const ready = this.#node.step(now, input);
     this.#overload.stepped(now, input, ready);
     this.#perform(input, ready);
@@ -405,7 +415,8 @@ export class Driver {
   #release({ writes, sends }: Released): void {
     // Messages leave before this node's write begins: another owner needs a round trip besides its commit, so it starts first.
     for (const send of sends) this.#send(send);
-    for (const batch of writes) this.#disk.write(batch);
+    if (this.#unseenOpenings > 0) this.#failWrites([...writes, ...this.#batcher.takeWrites()]);
+    else for (const batch of writes) this.#disk.write(batch);
   }
 
   /** Runs after each turn as well as at its deadline, since the timers of a hidden page may be a second late. */
