@@ -88,15 +88,16 @@ describe('[SIG-2] flow control', () => {
   });
 
   it('a client that reads too slowly misses some messages, and keeps its connection', async () => {
-    // The client reads nothing until all messages are relayed, which takes long on a busy machine.
-    const patient = { answerTimeoutMs: 600_000, pingIntervalMs: 600_000 };
-    const url = await startWith({ ...patient, messagesPerSecond: 10_000, messageBurst: 10_000 });
+    const url = await startWith({ answerTimeoutMs: 4000, messagesPerSecond: 10_000, messageBurst: 10_000 });
     const [first, second] = await pair(url);
     second.socket.pause();
     const big = { ...payload, data: 'x'.repeat(49_152) };
     // More than the operating system buffers for a socket.
     const said = 400;
     for (let count = 0; count < said; count += 1) first.say({ type: 'signal', to: bob, payload: big });
+    // A slow reader still answers, however long a busy machine takes to relay all this.
+    const answering = setInterval(() => second.socket.pong(), 10);
+    onTestFinished(() => clearInterval(answering));
     await vi.waitFor(async () => expect(await metric(url, 'tabring_relayed_total')).toBe(said));
     second.socket.resume();
     first.socket.close();
