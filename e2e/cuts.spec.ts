@@ -59,14 +59,14 @@ function hasPassed(from: number, ms: number): Promise<void> {
   return expect.poll(() => performance.now() - from, { timeout: ms + 10_000 }).toBeGreaterThan(ms);
 }
 
-for (const { seconds, breaks } of [
-  { seconds: 6, breaks: false },
-  { seconds: 40, breaks: true },
+for (const { seconds, breaks, tag } of [
+  { seconds: 6, breaks: false, tag: ['@short'] },
+  { seconds: 40, breaks: true, tag: [] },
 ]) {
   const what = breaks ? 'in which links break' : 'over living links';
-  test(`[MEM-5] [AE-1] [VER-2] carts edited on both sides of a cut of ${seconds} s, ${what}, lose nothing`, async ({
-    cluster,
-  }) => {
+  test(`[MEM-5] [AE-1] [VER-2] carts edited on both sides of a cut of ${seconds} s, ${what}, lose nothing`, {
+    tag,
+  }, async ({ cluster }) => {
     const tabs = await cluster.open(5, { scripts: [reconcilers, keepLinks] });
     await cluster.agreed();
     const sides = [tabs.slice(0, 2), tabs.slice(2)];

@@ -2,16 +2,16 @@
  * Real tabs in a real Chromium. Three tests run at a time, since those of the store mostly wait. At most two of them are
  * tests of the page, which keep a core busy, or short tests, which get no second try.
  *
- * Each test is in exactly one of three projects. `short` is part of `npm test`: the tests of network partitions, and those
- * with the tag `@short`. Of all others, `long-page` has those in page/, and `long-store` the rest.
+ * Each test is in exactly one of four projects. `short` is part of `npm test`: the tests with the tag `@short`.
+ * Of all others, `long-cuts` has the network partitions, `long-page` has those in page/, and `long-store` the rest.
  */
 import { defineConfig } from '@playwright/test';
 import { patienceMs } from './support/cluster.ts';
 import { launchOptions, lightLaunchOptions } from './support/launch.ts';
 
-/** Playwright matches this against the file name, the title and the tags of a test. */
-const short = /\bcuts\.spec\.ts|@short\b/;
+const short = /@short\b/;
 const ofThePage = '**/e2e/page/*.spec.ts';
+const ofCuts = '**/e2e/cuts.spec.ts';
 const long = { grepInvert: short, retries: 1, use: { launchOptions: lightLaunchOptions } };
 
 export default defineConfig({
@@ -19,11 +19,12 @@ export default defineConfig({
   testMatch: '**/*.spec.ts',
   projects: [
     { name: 'short', grep: short, retries: 0, workers: 2 },
+    { name: 'long-cuts', testMatch: ofCuts, grepInvert: short, retries: 0 },
     { ...long, name: 'long-page', testMatch: ofThePage, workers: 2 },
     {
       ...long,
       name: 'long-store',
-      testIgnore: ofThePage,
+      testIgnore: [ofThePage, ofCuts],
       // If one of these tests opens the shop, it needs neither its animations nor its offline copy.
       use: { ...long.use, serviceWorkers: 'block', contextOptions: { reducedMotion: 'reduce' } },
     },

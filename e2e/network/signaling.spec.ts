@@ -5,9 +5,10 @@ import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { keepLinks } from '../support/page-scripts.ts';
 
-test('[SIG-1] [MEM-5] without the signaling server, tabs go on and mend their links, and later unite with a newcomer', {
-  tag: '@short',
-}, async ({ cluster, server }) => {
+test('[SIG-1] [MEM-5] without the signaling server, tabs go on and mend their links, and later unite with a newcomer', async ({
+  cluster,
+  server,
+}) => {
   const tabs = await cluster.open(3, { scripts: [keepLinks] });
   await cluster.agreed();
   const context = await cluster.newContext();

@@ -7,10 +7,7 @@ import { openPanel } from '../support/ring.ts';
 
 const isLessons = (address: URL | string): boolean => /\/learn-[^/]*\.js$/.test(String(address));
 
-test('the first lesson by keyboard, forwards and back; its question can be failed', { tag: '@short' }, async ({
-  page,
-  server,
-}) => {
+test('the first lesson by keyboard, forwards and back; its question can be failed', async ({ page, server }) => {
   const complaints: string[] = [];
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) complaints.push(message.text());

@@ -55,9 +55,10 @@ const add = (page: Page, product: string) => page.getByRole('button', { name: `A
 const line = (page: Page, item: string) => page.getByTestId(`line-${item}`);
 const openShop = (page: Page) => page.getByRole('link', { name: 'Shop', exact: true }).click();
 
-test('no request leaves the origin, nothing violates the policy, and the clock runs in a worker', {
-  tag: '@short',
-}, async ({ cluster, server }) => {
+test('no request leaves the origin, nothing violates the policy, and the clock runs in a worker', async ({
+  cluster,
+  server,
+}) => {
   const context = await cluster.newContext({ scripts: [watchViolations] });
   let heard: ReturnType<typeof overhear> | undefined;
   const { page } = await cluster.openIn(context, {
@@ -297,7 +298,7 @@ test('the chosen theme applies to the page, whatever the system prefers', async 
   await expect(page.locator('body')).toHaveCSS('background-color', paper.dark);
 });
 
-test('the shop works by the keyboard alone', { tag: '@short' }, async ({ cluster }) => {
+test('the shop works by the keyboard alone', async ({ cluster }) => {
   const { page } = nth(await cluster.open(1), 0);
   const focused = () =>
     page.evaluate(() => {

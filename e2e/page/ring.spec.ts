@@ -9,9 +9,9 @@ import { nameOf, type Tab } from '../support/tab.ts';
 
 const addHoney = (page: Page) => page.getByRole('button', { name: 'Add Honey' }).click();
 
-test('the ring and its sentence fit one screen, and the address keeps the selection after a reload and Back', {
-  tag: '@short',
-}, async ({ cluster }) => {
+test('the ring and its sentence fit one screen, and the address keeps the selection after a reload and Back', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(4);
   await cluster.agreed();
   const { page, id } = nth(tabs, 0);

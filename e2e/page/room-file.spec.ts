@@ -5,7 +5,7 @@ import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 
-test('[FILE-1] the page saves a room to a file, and merges a file into a room', { tag: '@short' }, async ({
+test('[FILE-1] the page saves a room to a file, and merges a file into a room', async ({
   cluster,
   server,
   browser,

@@ -45,9 +45,9 @@ function startWriting(tab: Tab, absent: string): Promise<void> {
   }, absent);
 }
 
-test('[PUT-3] [MEM-3] [HINT-1] [ID-1] if a tab crashes, no put fails, and the next tab of its profile is the same node', {
-  tag: '@short',
-}, async ({ cluster }) => {
+test('[PUT-3] [MEM-3] [HINT-1] [ID-1] if a tab crashes, no put fails, and the next tab of its profile is the same node', async ({
+  cluster,
+}) => {
   const tabs = await cluster.open(5);
   await cluster.agreed();
   const victim = nth(tabs, 2);

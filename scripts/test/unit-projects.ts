@@ -22,6 +22,19 @@ const long = [
   // These need more than npm's packages: a Node.js with SQLite, and actionlint.
   'src/node/sqlite-',
   ...under('tests/repository', 'workflow'),
+  // Each of these takes five seconds or more.
+  ...under('sim/scenarios', 'churn', 'crowd', 'cuts', 'former-owners', 'full-disks', 'holds', 'interrupted'),
+  ...under('sim/scenarios', 'large-values', 'membership', 'out-voting', 'phone-transfers', 'prefix-watch', 'relays'),
+  ...under('sim/scenarios', 'room-time', 'transfer', 'unsynced', 'watch-claims', 'wrong-members'),
+  ...under('sim/world', 'longest'),
+  ...under('signaling-server', 'admission'),
+  ...under('src/browser', 'heirs', 'webrtc/crowd', 'without-server'),
+  ...under('src/collection/item', 'page-loads'),
+  ...under('src/files', 'visits'),
+  ...under('src/store', 'aborted-opening', 'large-reads', 'store-load', 'store-outages', 'store-visits'),
+  ...under('src/yjs', 'compaction.property'),
+  ...under('tests/repository', 'walls'),
+  ...under('web/state', 'room-model'),
 ];
 
 /** Tests that open sockets or replace the platform. */
