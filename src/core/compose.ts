@@ -26,6 +26,7 @@ import type { NodeId } from './ids.ts';
 import { Lines } from './line/lines.ts';
 import { Offers } from './line/offers.ts';
 import { Outgoing } from './line/outgoing.ts';
+import { Rest } from './line/rest.ts';
 import { Attendance } from './membership/attendance.ts';
 import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
@@ -263,10 +264,16 @@ function composePeers(env: Environment, uptime: Uptime) {
     nextHop: (node) => (detector.isLinked(node) ? node : gateways.routes.get(node)),
     knowsLines: (peer) => knowsDirectly(peer, 'lines'),
   });
+  const rest = new Rest({
+    env,
+    via: (peer) => detector.via(peer),
+    isInStep: (peer) => detector.usable(peer) && membership.agrees(peer),
+  });
   return {
     membership,
     knowsDirectly,
     lines,
+    rest,
     detector,
     attendance,
     outVoting,

@@ -41,6 +41,7 @@ export interface Sources {
     partitionsOutsideTrees(): Iterable<Partition>;
   };
   readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
+  readonly rest: { defers(peer: NodeId): boolean; readonly defersAll: boolean; extraLease(peer: NodeId): number };
   readonly holds: { prefixOf(key: string): string | undefined; readonly isHandedOver: boolean };
   readonly unsynced: {
     committed(node: NodeId, key: string, seen: Seen): void;
@@ -299,6 +300,10 @@ export class Environment {
   /** Whether the peer's answer would be here by now, however slow the link is ([NET-14]). */
   isOverdue(peer: NodeId, wait: Wait): boolean {
     return this.#sources.lines.isOverdue(peer, wait);
+  }
+
+  get rest(): Sources['rest'] {
+    return this.#sources.rest;
   }
 
   get carried(): Lines['carried'] {

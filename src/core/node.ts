@@ -55,7 +55,7 @@ export class RingNode {
     if (lateMs > LATE_MS) this.#reactions.late(Math.min(lateMs + LATE_MS, stalledMs - LATE_MS));
     if (stalledMs > env.times.stalledAfter) this.#reactions.stalled(stalledMs);
     // Other nodes may have gone on without this one.
-    if (stalledMs > env.times.suspectAfter) this.#reactions.compareAll();
+    if (stalledMs > env.times.suspectAfter) this.#reactions.mayBeBehind();
     if (input.type !== 'request' || !input.isBulk) this.#parts.bulk.flush();
     this.#input(input);
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
@@ -114,6 +114,7 @@ export class RingNode {
         return this.#parts.presence.setOwn(input.own);
       case 'hidden':
         membership.announce(input.hidden);
+        if (!input.hidden) this.#parts.rest.stir();
         return this.#reactions.mayEnd();
       case 'wake':
         if (input.isLast) this.#reactions.mayEnd();

@@ -112,7 +112,7 @@ export class Reactions {
     this.#parts.holds.reassign();
     membership.announce();
     for (const peer of env.linked()) membership.greet(peer);
-    this.compareAll();
+    this.mayBeBehind();
   }
 
   /** A write is on disk, or the disk has refused it. */
@@ -124,6 +124,7 @@ export class Reactions {
     this.#parts.inheritance.writeEnded(write, complete);
     const changes = complete ? replica.changesOf(write) : [];
     const undone = complete ? [] : replica.changesOf(write);
+    if (changes.length + undone.length > 0) this.#parts.rest.stir();
     replica.ended(write, complete, env.now);
     this.#parts.unsynced.writeEnded(write, undone);
     this.#parts.feeds.stored(changes);
@@ -134,7 +135,8 @@ export class Reactions {
 
   /** A link has come up, or carries answers again. The peer may have missed any `status` until now. */
   peerUsable(peer: NodeId): void {
-    const { env, membership, hints, sync, watches } = this.#parts;
+    const { env, membership, hints, sync, watches, rest } = this.#parts;
+    rest.stir();
     membership.greet(peer);
     env.out.notice({ kind: 'membership' });
     this.#parts.presence.check();
@@ -205,6 +207,7 @@ export class Reactions {
   #peerSuspected(peer: NodeId): void {
     const { env, watches } = this.#parts;
     const isGuest = env.crowd.isGuest(peer);
+    this.#parts.rest.stir();
     this.#parts.presence.check();
     if (!isGuest) this.#linksMayHaveChanged();
     this.#outOfReach(peer);
@@ -297,6 +300,7 @@ export class Reactions {
     const { env, membership, replica, handOff, hints, sync, watches } = this.#parts;
     if (membership.digest === this.#digest) return;
     this.#digest = membership.digest;
+    this.#parts.rest.stir();
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
     this.#parts.unsynced.witnessesMayHaveChanged();
@@ -332,6 +336,7 @@ export class Reactions {
   /** Twice a second: pings, verdicts, and work that waits for a better moment. */
   tick(): void {
     const { detector, membership, forgetting, handOff, sync, outVoting, links, relay, topics, watches } = this.#parts;
+    if (this.#parts.rest.tick()) this.#beat();
     for (const peer of detector.tick()) this.#peerSuspected(peer);
     this.#relaysMayHaveChanged();
     this.#parts.relayedLinks.request();
@@ -367,6 +372,16 @@ export class Reactions {
     this.#raiseAlarms();
   }
 
+  /** Sends the routine messages that have timers of their own. The others follow in the same tick ([NET-19]). */
+  #beat(): void {
+    const { env, rest, membership, watches } = this.#parts;
+    const resting = env.linked().filter((peer) => rest.isResting(peer));
+    if (resting.length === 0) return;
+    for (const peer of resting) membership.greet(peer);
+    watches.renew();
+    this.compareAll();
+  }
+
   #raiseAlarms(): void {
     const { env, replica, hints, uptime, alarms, membership } = this.#parts;
     const others = [...env.ring.members.keys()].filter((node) => node !== env.self);
@@ -391,10 +406,16 @@ export class Reactions {
   inherited(): void {
     this.#parts.handOff.mayLack(this.#parts.env.linked());
     this.historyMayHaveChanged();
+    this.mayBeBehind();
+  }
+
+  /** This node and its peers may differ by more than the writes under way. */
+  mayBeBehind(): void {
+    this.#parts.rest.stir();
     this.compareAll();
   }
 
-  /** Compares with all peers that share partitions with this node. */
+  /** Compares with all peers that share partitions with this node, unless their links rest. */
   compareAll(): void {
     const { env, replica, handOff, sync, answers } = this.#parts;
     answers.sweep();
@@ -404,7 +425,7 @@ export class Reactions {
       handOff.mayLack(env.linked());
     }
     const partners = handOff.partners();
-    for (const peer of env.reached()) if (partners.has(peer)) sync.due(peer);
+    for (const peer of env.reached()) if (partners.has(peer) && !env.rest.defers(peer)) sync.due(peer);
   }
 
   /** The page may be frozen or closed without another step. */

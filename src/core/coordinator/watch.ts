@@ -174,7 +174,7 @@ export class Watches {
     if (home) {
       home.seq = state ? (shared ?? 0) : 0;
       this.#askHome(key, home);
-    } else if (!state) this.#env.out.send(from, { type: 'watch', key, lease: this.#env.times.watchLease });
+    } else if (!state) this.#env.out.send(from, { type: 'watch', key, lease: this.#leaseAt(from) });
     if (state === undefined) return;
     watch.told.set(from, { ...state, settled, ...(lost && { lost }) });
     watch.isQuiet = false;
@@ -232,7 +232,7 @@ export class Watches {
   }
 
   #lease(key: string, watch: Watch): void {
-    const { out, times, self, home } = this.#env;
+    const { out, self, home, rest } = this.#env;
     const { primaries } = this.#env.preferenceOf(key);
     const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
     const direct = home === undefined ? readers : readers.filter((node) => node === self);
@@ -255,8 +255,13 @@ export class Watches {
       if (said.settled && !watch.leases.includes(node)) watch.told.set(node, { ...said, settled: false });
     for (const node of direct) {
       const said = watch.told.get(node);
+      if (said?.settled && rest.defers(node)) continue;
       const told = said && { of: nameOf(said), settled: said.settled };
-      out.send(node, { type: 'watch', key, ...(told && { told }), lease: times.watchLease });
+      out.send(node, { type: 'watch', key, ...(told && { told }), lease: this.#leaseAt(node) });
     }
+  }
+
+  #leaseAt(node: NodeId): number {
+    return this.#env.times.watchLease + this.#env.rest.extraLease(node);
   }
 }

@@ -270,6 +270,7 @@ export class Detector {
         return this.#pong(from, message.seq);
       case 'probe': {
         const { target } = message;
+        if (this.#env.rest.defers(target)) this.#check(target);
         return out.send(from, { type: 'probed', target, alive: target === self || this.usable(target) });
       }
       case 'probed':
@@ -310,6 +311,12 @@ export class Detector {
     return Math.min(TURN.most, ticks(this.#env.peers().length) * (isUnseen ? times.hiddenFactor : 1));
   }
 
+  /** The verdict on a peer at rest may be as old as the last beat. */
+  #check(node: NodeId): void {
+    const peer = this.#peer(node);
+    this.#ping(node, peer, this.#patience(node, peer));
+  }
+
   /** Another node has lost the peer: it is pinged at once, and has only one tick to answer. */
   doubt(node: NodeId): void {
     const { now, times } = this.#env;
@@ -332,7 +339,7 @@ export class Detector {
       const silentMs = now - (peer.owesSince ?? now);
       const patience = this.#patience(node, peer);
       const isAsked = silentMs >= times.ping;
-      if (now >= peer.turnAt || isAsked || aloneMs >= times.ping) this.#ping(node, peer, patience);
+      if (this.#hasTurn(node, peer) || isAsked || aloneMs >= times.ping) this.#ping(node, peer, patience);
       // If all peers fell silent together, this node is cut off: each owes its answer from that moment ([MEM-15]).
       if (isAsked && aloneMs > times.suspectAfter) peer.owesSince = Math.min(peer.owesSince ?? now, now - aloneMs);
       if (now - (peer.owesSince ?? now) <= patience) continue;
@@ -340,6 +347,10 @@ export class Detector {
       suspects.push(node);
     }
     return suspects;
+  }
+
+  #hasTurn(node: NodeId, { turnAt }: Peer): boolean {
+    return this.#env.now >= turnAt && !this.#env.rest.defers(node);
   }
 
   /** How many ms the peer may owe an answer. If its answers mostly take long, it gets more time, up to twice as much. */
@@ -363,9 +374,9 @@ export class Detector {
 
   /** A suspect is asked about again and again, an unreachable member ever less often: other nodes may reach it by now. */
   #isProbeDue(node: NodeId, { verdict, probedAt, probes }: Peer): boolean {
-    const { now, ring, times } = this.#env;
+    const { now, ring, times, rest } = this.#env;
     if (verdict === 'up' || (verdict === 'unreachable' && !ring.members.has(node))) return false;
-    return now - probedAt > backoff({ least: times.suspectAfter }, probes);
+    return now - probedAt > backoff({ least: times.suspectAfter }, probes) && !rest.defersAll;
   }
 
   #ping(node: NodeId, peer: Peer, patience: number): void {

@@ -318,9 +318,9 @@ export class Membership {
 
   /** The larger a crowd, the less its visitors gossip ([CROWD-7]): their gateways make sure that they hear of each change. */
   gossip(): void {
-    const { home, crowd, random } = this.#env;
+    const { home, crowd, random, rest } = this.#env;
     if (this.agreesWithAll && random.below(Math.max(ROUNDS_WHEN_AGREED, home ? crowd.linksOf(home) : 0)) > 0) return;
-    for (const peer of random.pick(this.#env.peers(), 1)) this.greet(peer);
+    for (const peer of random.pick(this.#env.peers(), 1)) if (!rest.defers(peer)) this.greet(peer);
   }
 
   receive(from: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {

@@ -60,6 +60,7 @@ export class Source {
   #renewedAt = Number.NEGATIVE_INFINITY;
   /** In ms, from that renewal to the next one. */
   #pause = 0;
+  #leaseMs = 0;
   /** The first renewal since the source was last heard. */
   #unansweredSince: number | undefined;
   #wasHeard = false;
@@ -153,11 +154,12 @@ export class Source {
 
   /** Renews the lease, and repeats a query that has no answer. */
   tick(): void {
-    const { now, times, out } = this.#env;
+    const { now, times, out, rest } = this.#env;
     const isEager = !this.#wasHeard && !this.isSilent;
     // This node has stood still for so long that the source has ended the subscription.
-    if (now - this.#renewedAt >= LEASE_IN_PAUSES * this.#pause) this.#resubscribed(undefined);
-    if (now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
+    if (now - this.#renewedAt >= this.#leaseMs) this.#resubscribed(undefined);
+    const mayWait = this.isSynced && this.isCurrent && rest.defers(this.node);
+    if (!mayWait && now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
     const call = this.#call;
     if (call === undefined || this.isSilent) return;
     const dueAt = call.sentAt + backoff({ least: times.requestTimeout }, call.repeats);
@@ -169,18 +171,18 @@ export class Source {
   }
 
   #renew(): void {
-    const { now, times, crowd, out } = this.#env;
+    const { now, times, crowd, out, rest } = this.#env;
     // The pause grows with the number of the home's visitors, so that a larger crowd sends no more messages ([CROWD-7]).
     const atHome = Math.max(times.watchLease, crowd.linksOf(this.node) * times.gossip);
     this.#pause = this.isHome ? atHome : times.watchLease / 2;
-    const lease = Math.ceil(LEASE_IN_PAUSES * this.#pause);
+    this.#leaseMs = Math.ceil(LEASE_IN_PAUSES * this.#pause + rest.extraLease(this.node));
     this.#renewedAt = now;
     this.#unansweredSince ??= now;
     this.needsCheck = true;
     out.send(this.node, {
       type: 'prefix-watch',
       id: this.id,
-      lease,
+      lease: this.#leaseMs,
       ...this.#subscription,
       ...(this.opening && { checksums: this.opening }),
     });

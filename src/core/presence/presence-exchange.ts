@@ -126,7 +126,7 @@ export class PresenceExchange {
       this.#isStale = true;
     }
     for (const peer of needed) {
-      if (!this.#subscriptions.has(peer)) this.#subscriptions.set(peer, new Subscription(this.#env));
+      if (!this.#subscriptions.has(peer)) this.#subscriptions.set(peer, new Subscription(this.#env, peer));
     }
   }
 

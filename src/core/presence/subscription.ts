@@ -16,14 +16,17 @@ const PATIENCE = { least: 0.5, most: RENEW_AFTER / 2 };
 export class Subscription {
   readonly entries = new Map<NodeId, PresenceEntry>();
   readonly #env: Environment;
+  readonly #peer: NodeId;
   /** The number of the last update that was taken; 0 before the first. */
   #has = 0;
+  /** 0 if the peer waits for an answer. */
   #dueAt = 0;
   /** How often a request was due. */
   #asks = 0;
 
-  constructor(env: Environment) {
+  constructor(env: Environment, peer: NodeId) {
     this.#env = env;
+    this.#peer = peer;
   }
 
   get hasBegun(): boolean {
@@ -32,7 +35,9 @@ export class Subscription {
 
   /** Whether the peer must hear from this node, even if there is no update for it. */
   get isDue(): boolean {
-    return this.#env.now >= this.#dueAt;
+    const { now, rest } = this.#env;
+    const isRenewal = this.hasBegun && this.#dueAt > 0;
+    return now >= this.#dueAt && !(isRenewal && rest.defers(this.#peer));
   }
 
   /** Returns the number that confirms the last update, and asks for the next one. */

@@ -133,7 +133,7 @@ export class RelayedLinks {
 
   /** Time has passed: tells the members which links this node lacks, if that has changed or has not helped. */
   request(): void {
-    const { now, times, ring, out } = this.#env;
+    const { now, times, ring, out, rest } = this.#env;
     const nodes = this.#missing();
     // A relay that carries a link beside a direct one may have missed that this node has taken its request back.
     const needless = [...this.#chosenAt.keys()].flatMap(
@@ -142,7 +142,7 @@ export class RelayedLinks {
     if (nodes.length + needless.length + this.#requested.size === 0) return;
     const text = nodes.join();
     const isHelped = needless.length === 0 && nodes.every((node) => this.#detector.usable(node));
-    const repeats = !isHelped && now >= this.#repeatsAt;
+    const repeats = !isHelped && now >= this.#repeatsAt && !rest.defersAll;
     const isRelay = (peer: NodeId): boolean => ring.members.has(peer) && this.#direct.knows(peer, 'relays');
     const members = this.#env.peers().filter((peer) => isRelay(peer) && this.#detector.usableDirectly(peer));
     let isNews = false;

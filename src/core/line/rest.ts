@@ -1,0 +1,84 @@
+/**
+ * Lets the links through a keeper rest, since each packet wakes a phone's radio ([NET-19]). *Routine* messages are those that only time
+ * causes: pings, probes, gossip, comparisons, and renewals of leases. On a link at rest, they wait for the next *beat*, and leave together.
+ *
+ * The invariant: no other message waits. A peer that owes an answer is pinged and judged as on any link.
+ * Scenarios: sim/scenarios/phone-at-rest.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import { keeperZone } from '../ring/kept.ts';
+
+/** In gossip intervals. A presence lasts longer, and so does a silent socket. */
+const BEAT = 20;
+
+interface Parts {
+  readonly env: Pick<Environment, 'now' | 'self' | 'times' | 'ring' | 'crowd' | 'linked'>;
+  /** The relay of the link to this peer, if any. */
+  via(peer: NodeId): NodeId | undefined;
+  /** Whether the peer answers, and has this node's history. */
+  isInStep(peer: NodeId): boolean;
+}
+
+export class Rest {
+  readonly #parts: Parts;
+  #stirredAt = 0;
+  #beatAt = 0;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Keys, links or the ring have changed, or the page has woken. */
+  stir(): void {
+    this.#stirredAt = this.#parts.env.now;
+  }
+
+  /** Returns whether this moment is a beat. */
+  tick(): boolean {
+    const { now, crowd } = this.#parts.env;
+    // Gateways judge their visitors by their silence.
+    if (crowd.isOn) this.stir();
+    if (now - Math.max(this.#beatAt, this.#restsFrom) < this.#beatMs) return false;
+    this.#beatAt = now;
+    return true;
+  }
+
+  isResting(peer: NodeId): boolean {
+    const { env, isInStep } = this.#parts;
+    return env.now > this.#restsFrom && this.#mayRest(peer) && isInStep(peer);
+  }
+
+  /** Whether routine messages to the peer have to wait. */
+  defers(peer: NodeId): boolean {
+    return this.#parts.env.now !== this.#beatAt && this.isResting(peer);
+  }
+
+  /** Whether that holds for all linked peers, so that no question about an absent member is repeated. */
+  get defersAll(): boolean {
+    const peers = this.#parts.env.linked();
+    return peers.length > 0 && peers.every((peer) => this.defers(peer));
+  }
+
+  /** The ms to add to a lease at this peer, so that it outlasts one lost beat. */
+  extraLease(peer: NodeId): number {
+    return this.#mayRest(peer) ? 2 * this.#beatMs : 0;
+  }
+
+  get #beatMs(): number {
+    return BEAT * this.#parts.env.times.gossip;
+  }
+
+  /** By then, each watch has renewed its lease once more, and so has checked the last change. */
+  get #restsFrom(): number {
+    const { watchLease, gossip } = this.#parts.env.times;
+    return this.#stirredAt + watchLease / 2 + gossip;
+  }
+
+  /** Between two tabs, WebRTC itself sends packets every few seconds. */
+  #mayRest(peer: NodeId): boolean {
+    const { env, via } = this.#parts;
+    const isKeeper = (node: NodeId): boolean => env.ring.members.get(node)?.zone === keeperZone;
+    return peer !== env.self && (isKeeper(env.self) || isKeeper(via(peer) ?? peer));
+  }
+}
