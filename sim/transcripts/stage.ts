@@ -17,6 +17,8 @@ export interface Staging {
   readonly detail?: Detail;
   /** The names of the nodes, in the order of the preference list. */
   readonly names?: readonly string[];
+  /** Runs before the transcript begins. */
+  prepare?(cluster: Cluster, words: Vocabulary): void;
 }
 
 export interface TranscriptStory extends Staging {
@@ -48,7 +50,7 @@ export class Stage {
   readonly #hosts: readonly Host[];
   readonly #recorder: Recorder;
 
-  constructor({ nodes = 5, key = 'cart', setup = {}, detail = {}, names = letters }: Staging) {
+  constructor({ nodes = 5, key = 'cart', setup = {}, detail = {}, names = letters, prepare }: Staging) {
     this.cluster = new Cluster(0, setup);
     withoutChance(this.cluster);
     for (let i = 0; i < nodes; i++) {
@@ -57,6 +59,7 @@ export class Stage {
     }
     this.#hosts = [...this.cluster.owners(key), ...this.cluster.others(key)];
     for (const [at, host] of this.#hosts.entries()) this.words.call(host.id, names[at] ?? '');
+    prepare?.(this.cluster, this.words);
     this.cluster.wait(quietAfter);
     this.#waitForBeat(nodes * apart);
     this.#recorder = new Recorder(this.cluster, this.words, detail);

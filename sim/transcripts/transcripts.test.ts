@@ -5,8 +5,9 @@ import { stories as repairs } from './repairs.ts';
 import { stories as requests } from './requests.ts';
 import { stories as ring } from './ring.ts';
 import { transcriptOf } from './stage.ts';
+import { stories as visits } from './visits.ts';
 
-const stories = [...requests, ...repairs, ...ring];
+const stories = [...requests, ...repairs, ...ring, ...visits];
 const golden = join(import.meta.dirname, 'golden');
 const files = readdirSync(golden);
 

@@ -1,0 +1,44 @@
+/** The story of a phone's visit. */
+import { keeperZone } from '../../src/core/ring/kept.ts';
+import { holder } from '../scenarios/prefix.fixture.ts';
+import { AccessLine, dataCenter } from '../world/access-line.ts';
+import type { TranscriptStory } from './stage.ts';
+
+export const stories: readonly TranscriptStory[] = [
+  {
+    name: 'visit',
+    title: 'A phone visits its keeper',
+    rules: '[PREFIX-14] [AE-14]',
+    about: `The phone a holds a list, and k is its keeper. Each has an item that the other lacks. A round trip takes 200 ms.
+One round trip after the link is up, the phone has the keeper's item, and the ack of its own.`,
+    nodes: 1,
+    setup: { syncedBy: 'keeper' },
+    prepare(cluster, words) {
+      const { world } = cluster;
+      const [phone, keeper] = [cluster.host(0), world.addKeptNode(keeperZone)];
+      words.call(keeper.id, 'k');
+      cluster.restart(keeper);
+      holder(cluster, phone).until('live');
+      world.network.lines.set(keeper.id, new AccessLine(dataCenter));
+      world.network.lines.set(phone.id, new AccessLine({ up: 2, down: 10, roundTripMs: 200, bufferMs: 250 }));
+    },
+    tell({ cluster, say }) {
+      const [phone, keeper] = [cluster.host(0), cluster.host(1)];
+      say('The phone is offline. Both sides get an item, and the phone closes.');
+      cluster.isolate(phone, 'wall');
+      cluster.until(() => cluster.status(keeper, phone) === 'unreachable', 'the verdict');
+      cluster.put(keeper, 'todo/milk', 'milk');
+      cluster.put(phone, 'todo/bread', 'bread');
+      cluster.world.stop(phone, 'close');
+      cluster.heal();
+      say('The phone opens its list. Its first messages have its item, and the checksums of the list.');
+      cluster.world.start(phone);
+      const list = holder(cluster, phone);
+      cluster.until(() => cluster.status(phone, keeper) === 'up', 'the link');
+      const linkedAt = cluster.world.now;
+      list.shows(['todo/bread=bread', 'todo/milk=milk']);
+      cluster.until(() => cluster.arrivals('stored', linkedAt).some(({ to }) => to === phone.id), 'the ack');
+      say(`Round trips since the link came up: ${Math.round((cluster.world.now - linkedAt) / 200)}.`);
+    },
+  },
+];
