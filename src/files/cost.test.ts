@@ -6,8 +6,9 @@ import { chunksOn, device, digestAt, digestOf, pass, photo } from './files.fixtu
 
 interface Wire {
   bytes: number;
-  /** Of the bulk lane. Other messages take 5 ms. */
+  /** Of the bulk lane. Other messages take only `delayMs`. */
   readonly bytesPerMs: number;
+  delayMs: number;
 }
 
 function metered(hub: MemoryHub, wire: Wire, join: 'now' | 'visit') {
@@ -17,7 +18,7 @@ function metered(hub: MemoryHub, wire: Wire, join: 'now' | 'visit') {
   transport.send = (peer, bytes, lane) => {
     wire.bytes += bytes.length;
     if (lane === 'bulk') freeAt = Math.max(freeAt, Date.now()) + bytes.length / wire.bytesPerMs;
-    setTimeout(() => send(peer, bytes, lane), 5 + (lane === 'bulk' ? freeAt - Date.now() : 0));
+    setTimeout(() => send(peer, bytes, lane), wire.delayMs + (lane === 'bulk' ? freeAt - Date.now() : 0));
   };
   const disk = newDisk();
   return device(hub, disk, { join, ports: { transport, storage: new MemoryStorage(disk) } });
@@ -25,7 +26,7 @@ function metered(hub: MemoryHub, wire: Wire, join: 'now' | 'visit') {
 
 async function pair(mbits: number, join: 'now' | 'visit') {
   const hub = new MemoryHub();
-  const wire = { bytes: 0, bytesPerMs: 125 * mbits };
+  const wire = { bytes: 0, bytesPerMs: 125 * mbits, delayMs: 5 };
   const [owner, uploader] = [await metered(hub, wire, 'now'), await metered(hub, wire, join)];
   await pass(5000);
   wire.bytes = 0;
@@ -45,6 +46,14 @@ test('[BLOB-6] on a slow link, each chunk gets its receipt in time', async () =>
   const puts = vi.spyOn(uploader.store.bytes, 'put');
   await within(uploader.files.put(photo(6)));
   expect(puts.mock.settledResults.filter(({ type }) => type !== 'fulfilled')).toEqual([]);
+});
+
+test('[BLOB-6] a slow link is not idle while a chunk awaits its receipt', async () => {
+  const { wire, uploader } = await pair(2, 'visit');
+  wire.delayMs = 200;
+  const began = Date.now();
+  const { size } = await within(uploader.files.put(photo(10)));
+  expect(Date.now() - began).toBeLessThan((1.25 * size) / wire.bytesPerMs);
 });
 
 test('[BLOB-1] an upload succeeds on a link that is too slow for any receipt', async () => {

@@ -59,20 +59,21 @@ export async function withTransfer<T>(
   }
 }
 
-/** In ms. On a slow link, many chunks at once would all exceed the time of a request, and the store would send them again. */
+/** In ms. */
 const quickMs = 1000;
 
-/** Yields the results of `work` in the order of the items. It works ahead of the reader on a few of them, as long as that is quick. */
+/** Yields the results of `work` in the order of the items. It works on `least` of them at once, and on more as long as that is quick. */
 export async function* inOrder<I, T>(
   items: readonly I[],
   work: (item: I, index: number) => Promise<T>,
+  least = chunksAtOnce,
 ): AsyncGenerator<T, undefined> {
   const underWay: Promise<T>[] = [];
-  let atOnce = 1;
+  let atOnce = least;
   for (const [index, item] of items.entries()) {
     const began = performance.now();
     const adapt = (): void => {
-      atOnce = performance.now() - began < quickMs ? Math.min(chunksAtOnce, 2 * atOnce) : Math.max(1, atOnce / 2);
+      atOnce = performance.now() - began < quickMs ? Math.min(chunksAtOnce, 2 * atOnce) : Math.max(least, atOnce / 2);
     };
     const result = work(item, index);
     // The reader may leave before it gets to this result.

@@ -17,6 +17,9 @@ import { inOrder, pause, type Transfer } from './transfer.ts';
 const attempts = 3;
 const comeBackSeconds = 20;
 
+/** One chunk is on the link while the one before awaits its receipt. On a slow link, more would only delay other long values. */
+const leastChunks = 2;
+
 /** The zones of kept nodes begin so. */
 const keptZone = 'tabring-kept:';
 
@@ -56,7 +59,7 @@ export async function upload(transfer: Transfer, file: FileReference, blob: Blob
     const [sha256, receipt] = await Promise.all([sha256Of(bytes), put(transfer, chunkKey(id, index), bytes)]);
     return { sha256, context: receipt?.context ?? '' };
   };
-  for await (const chunk of inOrder(starts, putChunk)) {
+  for await (const chunk of inOrder(starts, putChunk, leastChunks)) {
     checkSpace();
     transfer.progress(Math.min(size, chunks.push(chunk) * chunkBytes), size);
   }
