@@ -39,6 +39,17 @@ describe('a node that holds a prefix', () => {
     expect(holder(cluster, outsider).until('offline').items).toHaveLength(30);
   });
 
+  test('[NET-18] reads a long value from its own disk while it stands in for an owner', () => {
+    const { cluster, first, third, spare } = heldByOutsiders();
+    const long = 'x'.repeat(100_000);
+    replace(cluster, first, key, long);
+    cluster.world.stop(third, 'close');
+    cluster.wait(10_000);
+    const since = cluster.world.now;
+    expect(cluster.read(spare, key)).toEqual([long]);
+    expect(cluster.sends('load', since).filter(({ from, to }) => from !== to)).toEqual([]);
+  });
+
   test('[HOLD-1] follows the prefix after a restart, though no client watches', () => {
     const { cluster, first, outsider } = heldByOutsiders();
     meet(cluster, ...cluster.hosts);

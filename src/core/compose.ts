@@ -64,6 +64,7 @@ import { Confirmations } from './unsynced/confirmations.ts';
 import { Devices } from './unsynced/devices.ts';
 import { Unsynced } from './unsynced/unsynced.ts';
 import { Uptime } from './uptime.ts';
+import { versionAt } from './version/state.ts';
 
 export type Subsystems = ReturnType<typeof compose>;
 
@@ -135,6 +136,7 @@ export function compose(options: NodeOptions) {
   const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget, {
     stores: (key) => env.owns(env.partitionOf(key)) || env.holds(key),
+    has: (key, { dot }) => versionAt(replica.state(key).live, dot) !== undefined,
     store: (key, state, from) => loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from })),
   });
   const seenHere = (key: string) => replica.state(key).seen;

@@ -19,6 +19,7 @@ import type { HedgeBudget } from './hedging.ts';
 interface OwnCopies {
   /** Whether this node owns or holds the key. */
   stores(key: string): boolean;
+  has(key: string, version: VersionMetadata): boolean;
   store(key: string, state: KeyState<Version>, from: NodeId): void;
 }
 
@@ -79,7 +80,7 @@ export class Loads implements CallOwner {
     let isOver = false;
     const goOn = (isHedge = false): void => {
       if (isOver) return;
-      const asks = inTime > 0 ? [] : this.#toAsk(answers);
+      const asks = inTime > 0 ? [] : this.#toAsk(key, answers);
       isOver = answers.missing.length === 0 || underWay + asks.length === 0;
       if (isOver) return then();
       underWay += asks.length;
@@ -121,14 +122,15 @@ export class Loads implements CallOwner {
     return this.ask(peer, { ...question, stores: true, done: came });
   }
 
-  /** The nodes that have named the version. A kept node most likely has a better line than a tab. */
-  #holdersOf(answers: Answers, version: VersionMetadata): NodeId[] {
+  /** The nodes that have the version: this one too, even if the get has not asked it. A kept node most likely has a better line than a tab. */
+  #holdersOf(key: string, answers: Answers, version: VersionMetadata): NodeId[] {
     const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.isKept(node) ? 1 : 2);
-    return answers.holdersOf(version).sort((a, b) => rank(a) - rank(b));
+    const own = this.#own.has(key, version) ? [this.#env.self] : [];
+    return [...own, ...answers.holdersOf(version)].sort((a, b) => rank(a) - rank(b));
   }
 
   /** Chooses a node for each missing value, among those not asked for it yet. Values beyond `readBytes` are left out ([VER-18]). */
-  #toAsk(answers: Answers): (readonly [NodeId, VersionMetadata[]])[] {
+  #toAsk(key: string, answers: Answers): (readonly [NodeId, VersionMetadata[]])[] {
     const { readBytes, partBytes } = this.#env.limits;
     const asks = new Map<NodeId, VersionMetadata[]>();
     const { missing, shown, tried } = answers;
@@ -136,7 +138,7 @@ export class Loads implements CallOwner {
     for (const version of missing) {
       const name = dotName(version.dot);
       const before = tried.get(name) ?? [];
-      const holder = this.#holdersOf(answers, version).find(
+      const holder = this.#holdersOf(key, answers, version).find(
         (node) => !before.includes(node) && this.#env.isReadable(node),
       );
       bytes += version.size;
