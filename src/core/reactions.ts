@@ -300,7 +300,7 @@ export class Reactions {
     const { env, membership, replica, handOff, hints, sync, watches } = this.#parts;
     if (membership.digest === this.#digest) return;
     this.#digest = membership.digest;
-    this.#parts.rest.stir();
+    this.#parts.rest.letPass();
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
     this.#parts.unsynced.witnessesMayHaveChanged();

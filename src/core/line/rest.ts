@@ -24,14 +24,20 @@ export class Rest {
   readonly #parts: Parts;
   #stirredAt = 0;
   #beatAt = 0;
+  #passesAt = 0;
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  /** Keys, links or the ring have changed, or the page has woken. */
+  /** Keys or links have changed, or the page has woken. */
   stir(): void {
     this.#stirredAt = this.#parts.env.now;
+  }
+
+  /** Routine messages may leave in this step, as after a change of the ring. The links then rest again. */
+  letPass(): void {
+    this.#passesAt = this.#parts.env.now;
   }
 
   /** Returns whether this moment is a beat. */
@@ -41,6 +47,7 @@ export class Rest {
     if (crowd.isOn) this.stir();
     if (now - Math.max(this.#beatAt, this.#restsFrom) < this.#beatMs) return false;
     this.#beatAt = now;
+    this.letPass();
     return true;
   }
 
@@ -51,7 +58,7 @@ export class Rest {
 
   /** Whether routine messages to the peer have to wait. */
   defers(peer: NodeId): boolean {
-    return this.#parts.env.now !== this.#beatAt && this.isResting(peer);
+    return this.#parts.env.now !== this.#passesAt && this.isResting(peer);
   }
 
   /** Whether that holds for all linked peers, so that no question about an absent member is repeated. */

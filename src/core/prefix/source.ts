@@ -154,12 +154,11 @@ export class Source {
 
   /** Renews the lease, and repeats a query that has no answer. */
   tick(): void {
-    const { now, times, out, rest } = this.#env;
+    const { now, times, out } = this.#env;
     const isEager = !this.#wasHeard && !this.isSilent;
     // This node has stood still for so long that the source has ended the subscription.
     if (now - this.#renewedAt >= this.#leaseMs) this.#resubscribed(undefined);
-    const mayWait = this.isSynced && this.isCurrent && rest.defers(this.node);
-    if (!mayWait && now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
+    if (!this.#waitsForBeat && now - this.#renewedAt >= (isEager ? times.gossip : this.#pause)) this.#renew();
     const call = this.#call;
     if (call === undefined || this.isSilent) return;
     const dueAt = call.sentAt + backoff({ least: times.requestTimeout }, call.repeats);
@@ -168,6 +167,12 @@ export class Source {
     call.sentAt = now;
     call.isLate = true;
     out.send(this.node, call.message);
+  }
+
+  /** A lease from before the keeper joined the ring is too short for that ([NET-19]). */
+  get #waitsForBeat(): boolean {
+    const { rest } = this.#env;
+    return this.isSynced && this.isCurrent && rest.defers(this.node) && this.#leaseMs > rest.extraLease(this.node);
   }
 
   #renew(): void {
