@@ -127,3 +127,19 @@ test('[NET-14] a cut in mid-transfer is noticed, and the transfer goes on after 
   room.heal();
   expect(room.untilSynced()).toBeLessThan(10_000);
 });
+
+test('[VER-4] a copy whose value is replaced after its offer does not take the last version from the peer', () => {
+  const room = new PhoneRoom({ up: 1, roundTripMs: 400 });
+  let { context } = room.put(room.phone, 'note', 'first');
+  room.untilSynced();
+  room.offline(() => {
+    ({ context } = room.put(room.phone, 'note', chunk, { context }));
+  });
+  const offers = room.sends('offer').length;
+  room.restart(room.phone);
+  room.until(() => room.sends('offer').length > offers, 'the offer');
+  room.begin(room.phone, 'note', `${chunk}!`, { context });
+  const first = room.onDisk(room.keeper, 'note').join();
+  room.until(() => room.onDisk(room.keeper, 'note').join() !== first, 'a change at the keeper');
+  expect(room.onDisk(room.keeper, 'note')).toHaveLength(1);
+});

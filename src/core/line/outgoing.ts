@@ -16,7 +16,15 @@ import type { MessageOf } from '../message.ts';
 import { pagedBytes } from '../replica/paged-bytes.ts';
 import { partsOf } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
-import { type KeyState, merge, partOf, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
+import {
+  foundPartOf,
+  type KeyState,
+  merge,
+  partOf,
+  sizeOf,
+  type Version,
+  type VersionMetadata,
+} from '../version/state.ts';
 import { lengthOf } from './contents.ts';
 import { type Copy, type CopyOutcome, CopyQueue, type CopyReason, type CopyTerms, satisfies } from './copy-queue.ts';
 import { SHORT_BYTES } from './line.ts';
@@ -140,7 +148,7 @@ export class Outgoing implements CallOwner {
     if (found.some((version) => lines.carried.spare(to, key, version))) return this.#offer(part);
     if (this.#isBehindValues(part)) return this.#end(transfer, { kind: 'lost' });
     transfer.lacksValue ||= found.length < versions.length;
-    this.#send(part, { type: 'store', id, key, reason, strict, hintFor: [], ...partOf(state, found) });
+    this.#send(part, { type: 'store', id, key, reason, strict, hintFor: [], ...foundPartOf(state, versions, found) });
   }
 
   #isBehindValues({ transfer: { to, copy }, versions }: Part): boolean {

@@ -10,7 +10,7 @@ import { pagedBytes } from '../replica/paged-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { firstOf } from '../sorted.ts';
-import { partOf } from '../version/state.ts';
+import { foundPartOf } from '../version/state.ts';
 
 /** The keys of one page, and where the next page begins. */
 interface Selection extends Pick<MessageOf<'page'>, 'done' | 'after'> {
@@ -76,7 +76,7 @@ export class PullAnswers {
     for (const key of keys) {
       const state = this.#replica.state(key);
       this.#values.read(key, state.live, (versions) => {
-        states.push({ key, ...partOf(state, versions) });
+        states.push({ key, ...foundPartOf(state, state.live, versions) });
         if (states.length === keys.length) then(states);
       });
     }
