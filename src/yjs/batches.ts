@@ -1,16 +1,20 @@
 /** The updates of this tab on their way into the store. The invariant: an update waits here until it has a receipt ([YJS-7]). */
+import type { Doc } from 'yjs';
 import { ValueTooLargeError } from '../index.ts';
+import { excerptOf } from './excerpt.ts';
+import { extentOf, isEmpty, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
-import { bytesIn, type UpdateLog } from './update-log.ts';
+import type { Entry, UpdateLog } from './update-log.ts';
 
 interface Listener {
-  wrote(): void;
+  wrote(batch: Uint8Array, slot: Entry | undefined): void;
   failed(error: unknown): void;
 }
 
 export class Batches {
   readonly #log: UpdateLog;
+  readonly #doc: Doc;
   readonly #listener: Listener;
   #edits: Uint8Array[] = [];
   #offers: Uint8Array[] = [];
@@ -21,7 +25,8 @@ export class Batches {
   #retry: ReturnType<typeof setTimeout> | undefined;
   #retryMs: number = limits.retryMs;
 
-  constructor(log: UpdateLog, listener: Listener) {
+  constructor(log: UpdateLog, doc: Doc, listener: Listener) {
+    this.#doc = doc;
     this.#log = log;
     this.#listener = listener;
   }
@@ -59,7 +64,7 @@ export class Batches {
   }
 
   #send(): void {
-    const updates = [...this.#log.lacking(this.#offers), ...this.#edits];
+    const updates = [...this.#lacking(this.#offers), ...this.#edits];
     this.#offers = [];
     this.#edits = [];
     if (updates.length === 0) return;
@@ -78,16 +83,25 @@ export class Batches {
     sending.catch(() => undefined);
   }
 
+  /** Leaves out the changes that are stored, since no compaction removes a second copy from another slot. */
+  #lacking(offers: readonly Uint8Array[]): Uint8Array[] {
+    const stored = offers.length > 0 ? this.#log.extent() : {};
+    return offers.flatMap((update) => {
+      const rest = without(extentOf(update), stored);
+      return isEmpty(rest) ? [] : [excerptOf(this.#doc, rest) ?? update];
+    });
+  }
+
   async #write(batch: Uint8Array): Promise<void> {
-    const bytes = bytesIn([batch, ...this.#log.entries().flatMap(({ updates }) => updates)]);
+    const bytes = batch.length + this.#log.bytes();
     if (batch.length > limits.partBytes && bytes > limits.documentBytes)
       throw new ValueTooLargeError(
         `the document would have ${bytes} bytes, and the limit is ${limits.documentBytes}: this edit and later ones are not stored. ` +
           'Reload the page, and keep large data in files or in several documents',
       );
-    await this.#log.write(batch);
+    const slot = await this.#log.append(batch);
     this.#retryMs = limits.retryMs;
-    if (!this.#isEnded) this.#listener.wrote();
+    if (!this.#isEnded) this.#listener.wrote(batch, slot);
   }
 
   #failed(batch: Uint8Array, error: unknown): void {

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { applyUpdate, applyUpdateV2, Doc, encodeStateAsUpdate, equalSnapshots, snapshot } from 'yjs';
 import type { ByteStore } from '../index.ts';
 import { heal, isolate, nobody, open, ring, until, within } from '../store/store.fixture.ts';
-import { contains, extentOf, unionOf } from './extent.ts';
+import { contains, extentOf, unionOf, without } from './extent.ts';
 import { merged } from './merge.ts';
 import { type Editor, editorOf, longText, newDoc, textOn } from './provider.fixture.ts';
 
@@ -85,6 +85,54 @@ test('[YJS-3] [YJS-4] no stored edit is lost through partitions, long updates an
   expect(halfways).toBeGreaterThan(0);
 });
 
+test('[YJS-3] a node keeps the text that it had, whichever later writes reach it', async () => {
+  const edit = fc.record({
+    place,
+    erased: fc.constantFrom(0, 0, 0, 1, 3000),
+    added: fc.constantFrom(10, 10, 10, 2000),
+  });
+  const edits = fc.array(edit, { minLength: 30, maxLength: 40 });
+  let replacements = 0;
+  const law = fc.asyncProperty(edits, edits, fc.infiniteStream(fc.nat()), async (early, late, choices) => {
+    const { a } = await ring(1);
+    /** By key, its values after each write. The first ones are those that the node has. */
+    const states = new Map<string, Uint8Array[][]>();
+    void (async () => {
+      for await (const { changes } of a.bytes.watchPrefix('yjs/', { hold: true }))
+        for (const [key, { values }] of changes) states.set(key, [...(states.get(key) ?? [[]]), values]);
+    })();
+    const visit = async (edits: typeof early): Promise<Doc> => {
+      const { doc, text, provider } = await editorOf(a);
+      for (const { place, erased, added } of edits) {
+        const at = Math.floor((text.length * place) / 100);
+        text.delete(at, Math.min(erased, text.length - at));
+        text.insert(at, longText(added));
+        await vi.advanceTimersByTimeAsync(200);
+      }
+      await within(provider.destroy());
+      return doc;
+    };
+    const had = await visit(early);
+    for (const history of states.values()) history.splice(0, history.length - 1);
+    const last = await visit(late);
+    for (const history of states.values())
+      replacements += history.filter(({ length }, at) => length <= (history[at - 1]?.length ?? -1)).length;
+
+    for (let node = 0; node < 20; node++) {
+      const doc = new Doc();
+      for (const history of states.values())
+        for (const update of history[choices.next().value % history.length] ?? []) applyUpdateV2(doc, update);
+      const shown = doc.getText().toString();
+      applyUpdate(doc, encodeStateAsUpdate(had));
+      expect(doc.getText().toString() === shown, 'no earlier edit is missing').toBe(true);
+      applyUpdate(doc, encodeStateAsUpdate(last));
+      expect(doc.getText().toString() === last.getText().toString(), 'only deleted text is freed').toBe(true);
+    }
+  });
+  await fc.assert(law, { seed: 88, numRuns: 6, endOnFailure: true });
+  expect(replacements).toBeGreaterThan(10);
+});
+
 test('[YJS-3] an extent contains another exactly if its updates have all changes of the other', () => {
   const edits = fc.array(fc.tuple(fc.nat(20), fc.integer({ min: -3, max: 3 }), fc.boolean()), { maxLength: 40 });
   const law = fc.property(edits, (edits) => {
@@ -102,8 +150,10 @@ test('[YJS-3] an extent contains another exactly if its updates have all changes
     const whole = extentOf(merged(kept));
     expect(whole).toEqual(unionOf(kept.map(extentOf)));
     for (const update of updates) expect(contains(whole, extentOf(update))).toBe(kept.includes(update));
+    const others = updates.filter((update) => !kept.includes(update));
+    expect(without(extentOf(merged(updates)), whole)).toEqual(unionOf(others.map(extentOf)));
     const copy = new Doc();
-    applyUpdateV2(copy, merged([merged(kept), merged(updates.filter((update) => !kept.includes(update)))]));
+    applyUpdateV2(copy, merged([merged(kept), merged(others)]));
     expect(copy.getText().toString()).toBe(text.toString());
   });
   fc.assert(law, { seed: 78, numRuns: 200 });

@@ -30,7 +30,7 @@ test('[YJS-2] [YJS-3] keystrokes in a long document cost their own size, and few
   expect(await textOn(disk)).toBe(ada.read());
 });
 
-test('[YJS-3] a snapshot frees deleted text and replaced values', async () => {
+test('[YJS-5] a sweep frees deleted text and replaced values', async () => {
   const { a, disks } = await ring(2);
   const ada = await editorOf(a);
   ada.text.insert(0, longText(2_000_000));
@@ -45,18 +45,18 @@ test('[YJS-3] a snapshot frees deleted text and replaced values', async () => {
   for (const disk of disks) expect(valueBytesOn(disk)).toBeLessThan(410_000);
 });
 
-test('[YJS-3] the parts of a snapshot whose tab closed halfway are freed, and those of an unknown update stay', async () => {
+test('[YJS-5] the parts of a replacement whose tab closed halfway are freed, and those of an unknown update stay', async () => {
   const { a, disks } = await ring(1);
   const [disk = nobody()] = disks;
   const halfway = (count: number): Partial<ByteStore> => ({
     put: (key, ...rest) => (key.endsWith(`/2-of-${count}`) ? never() : a.bytes.put(key, ...rest)),
   });
   const ada = await editorOf(a, halfway(4));
-  for (const mark of 'ab') {
-    ada.text.insert(0, longText(500_000, mark));
-    await rest();
-  }
-  expect(valueBytesOn(disk)).toBeGreaterThan(1_700_000);
+  ada.text.insert(0, longText(1_600_000));
+  await rest();
+  ada.text.delete(0, 600_000);
+  await rest();
+  expect(valueBytesOn(disk)).toBeGreaterThan(2_300_000);
   (await editorOf(a, halfway(2))).text.insert(0, longText(300_000, 'c'));
   await rest();
 
@@ -87,7 +87,7 @@ test('[YJS-5] a device that is alone replaces no long update, until it meets ano
   expect(valueBytesOn(disk)).toBeLessThan(310_000);
 });
 
-test('[YJS-5] a snapshot that reaches no second device is taken back', async () => {
+test('[YJS-5] parts stay until their replacement has reached a second device', async () => {
   const { a, opened, disks } = await ring(2);
   const [disk = nobody()] = disks;
   const put: ByteStore['put'] = (key, ...rest) => {
@@ -101,9 +101,26 @@ test('[YJS-5] a snapshot that reaches no second device is taken back', async () 
   await rest();
   await rest();
   expect(ada.provider.connected).toBe(false);
-  expect(Math.round(valueBytesOn(disk) / 1000)).toBe(600);
+  expect(Math.round(valueBytesOn(disk) / 1000)).toBe(600 + 290);
+  heal(opened);
+  await rest();
+  expect(Math.round(valueBytesOn(disk) / 1000)).toBe(290);
   await within(a.close());
   expect((await textOn(disk)) === ada.read()).toBe(true);
+});
+
+test('[YJS-5] a device that is alone frees slots only when they waste much', async () => {
+  const { a, opened, disks } = await ring(2);
+  const ada = await editorOf(a);
+  isolate(opened, a);
+  await rest();
+  const pictures: number[] = [];
+  for (let at = 0; at < 7; at++) {
+    ada.doc.getMap('pictures').set('cover', new Uint8Array(200_000));
+    await rest();
+    pictures.push(Math.round(valueBytesOn(disks[0] ?? nobody()) / 200_000));
+  }
+  expect(pictures).toEqual([1, 2, 3, 4, 5, 6, 1]);
 });
 
 test('[YJS-6] a tab stores updates again whose deletion has come without a replacement', async () => {

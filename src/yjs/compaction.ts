@@ -1,109 +1,112 @@
 /**
- * Merges stored updates by their sizes, as a size-tiered log does: short ones often, the whole document seldom ([YJS-3]).
- * The invariant: a tab deletes an update only after it has itself stored one that contains it. So tabs need not agree on who compacts.
+ * Merges the versions of a slot, and frees deleted content. The invariant: a put replaces only versions whose changes it contains, and no
+ * slot is deleted ([YJS-3]). So tabs need not agree on who compacts, and any of their writes may fail to arrive.
  */
-import { type Doc, encodeStateAsUpdateV2 } from 'yjs';
-import type { NodeView, Receipt } from '../index.ts';
-import { contains, deletedIn, extentOf } from './extent.ts';
+import type { Doc } from 'yjs';
+import { excerptOf } from './excerpt.ts';
+import { contains, extentOf, rangesOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
-import { bytesIn, type Entry, type UpdateLog } from './update-log.ts';
+import { bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
 
 export class Compaction {
   readonly #log: UpdateLog;
   readonly #doc: Doc;
-  readonly #view: () => NodeView;
-  /** Since the last compaction. Tabs that only read leave compaction to the writers. */
-  #hasWritten = false;
-  #running: Promise<void> | undefined;
-  /** After a long update was taken back, this tab tries no further one. */
-  #hasGivenUp = false;
+  readonly #isSynced: () => boolean;
+  /** The writes under way, by the name of the entry that they replace. */
+  readonly #running = new Map<string, Promise<unknown>>();
+  /** Updates in parts whose replacement this tab has stored, by name. */
+  readonly #replaced = new Map<string, Entry>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isEnded = false;
+  /** Whether this tab has deleted something since its last sweep, or has not swept yet. */
+  #isSweepDue = true;
 
-  constructor(log: UpdateLog, doc: Doc, view: () => NodeView) {
+  /** `isSynced`: whether no write of this device to the document waits for another device. */
+  constructor(log: UpdateLog, doc: Doc, isSynced: () => boolean) {
     this.#log = log;
     this.#doc = doc;
-    this.#view = view;
+    this.#isSynced = isSynced;
   }
 
-  wrote(): void {
-    this.#hasWritten = true;
-    this.check();
-  }
-
-  /** Begins a compaction if one is due. One that fails loses nothing, and the next batch causes another. */
-  check(): void {
-    if (!this.#hasWritten || this.#running) return;
-    const readable = this.#log.entries().filter((entry) => entry.updates.length > 0 && entry.extent());
-    readable.sort((a, b) => longestIn(b) - longestIn(a));
-    let chosen = this.#due(readable, Number.POSITIVE_INFINITY);
-    if (bytesOf(chosen) > limits.partBytes && !this.#mayMergeLong()) chosen = this.#due(readable, limits.partBytes);
-    if (chosen.length === 0) return;
-    this.#hasWritten = false;
-    this.#running = this.#replace(chosen, chosen.length === readable.length)
-      .catch(() => undefined)
-      .then(() => {
-        this.#running = undefined;
-        this.check();
-      });
+  /** This tab has stored a batch. Tabs that only read leave compaction to the writers. */
+  wrote(batch: Uint8Array, slot: Entry | undefined): void {
+    if (slot && isMergeDue(slot)) this.#run(slot, () => this.#merge(slot));
+    this.#isSweepDue ||= rangesOf(extentOf(batch), '-').length > 0;
+    if (this.#isSweepDue) this.#sweepSoon();
   }
 
   /** Begins no further compaction, and resolves when none is under way. */
   async end(): Promise<void> {
-    this.#hasWritten = false;
-    await this.#running;
+    this.#isEnded = true;
+    clearTimeout(this.#timer);
+    await Promise.all(this.#running.values());
   }
 
-  /** The entries to merge now: the longest one that the shorter ones outweigh by half, with these. `entries` begin with the longest. */
-  #due(entries: readonly Entry[], mostBytes: number): Entry[] {
-    for (const [at, first] of entries.entries()) {
-      const chosen = entries.slice(at);
-      if (bytesOf(chosen) > mostBytes) continue;
-      // Only a snapshot drops deleted content.
-      const deleted = at > 0 ? 0 : chosen.slice(1).reduce((sum, entry) => sum + deletedIn(entry.extent() ?? {}), 0);
-      const weight = bytesOf(chosen) - longestIn(first) + deleted;
-      if (weight < longestIn(first) / 2) continue;
-      // Tabs that type at the same time have different thresholds, so one of them comes first.
-      const enough = limits.compactUpdates + (this.#doc.clientID % 8);
-      return weight >= limits.compactBytes || chosen.flatMap(({ updates }) => updates).length >= enough ? chosen : [];
+  /** A write that fails loses nothing, and a later batch causes another. */
+  #run({ name }: Entry, write: () => Promise<void>): void {
+    if (this.#running.has(name)) return;
+    const ended = (): boolean => this.#running.delete(name);
+    this.#running.set(name, write().then(ended, ended));
+  }
+
+  async #merge(slot: Entry): Promise<void> {
+    const extent = slot.extent();
+    if (extent === undefined) return;
+    const excerpt = excerptOf(this.#doc, extent);
+    // The deletions of other slots are left to the sweep.
+    await this.#log.replace(slot, excerpt && contains(extent, extentOf(excerpt)) ? excerpt : merged(slot.updates));
+  }
+
+  #sweepSoon(): void {
+    if (this.#isEnded || this.#timer !== undefined) return;
+    // A sweep encodes the whole document, so a long document is swept less often.
+    this.#timer = setTimeout(() => this.#sweep(), limits.sweepMs * Math.max(1, this.#log.bytes() / 1e6));
+  }
+
+  /** Frees deleted content. An edit that deletes text may also insert its replacement, so it should reach other nodes first ([YJS-5]). */
+  #sweep(): void {
+    this.#timer = undefined;
+    const isSynced = this.#isSynced();
+    if (!isSynced) this.#sweepSoon();
+    if (!isSynced && !this.#isSweepDue) return;
+    this.#isSweepDue = false;
+    const entries = this.#log.entries().filter(({ name }) => !this.#replaced.has(name));
+    if (isSynced) {
+      for (const entry of this.#replaced.values()) this.#run(entry, () => this.#log.remove(entry));
+      this.#replaced.clear();
     }
-    return [];
+    const wasteful = entries.flatMap((entry) => this.#wasteOf(entry) ?? []);
+    const slots = wasteful.filter(({ entry }) => entry.isSlot);
+    const isUrgent = slots.reduce((sum, { bytes }) => sum + bytes, 0) >= limits.wasteBytes;
+    const chosen = isSynced ? wasteful : isUrgent ? slots : [];
+    for (const { entry, rest } of chosen)
+      this.#run(entry, () => (entry.isSlot ? this.#log.replace(entry, rest) : this.#replaceParts(rest)));
   }
 
-  async #replace(chosen: readonly Entry[], isSnapshot: boolean): Promise<void> {
-    const update = isSnapshot ? encodeStateAsUpdateV2(this.#doc) : merged(chosen.flatMap(({ updates }) => updates));
-    const whole = extentOf(update);
-    const leftovers = this.#log.entries().filter(({ updates }) => updates.length === 0);
-    const covered = [...chosen, ...leftovers].filter((entry) => {
-      const extent = entry.extent();
+  /** Undefined unless the entry would shrink by a third. */
+  #wasteOf(entry: Entry): { entry: Entry; rest: Uint8Array; bytes: number } | undefined {
+    const stored = bytesIn(entry.updates);
+    const extent = stored >= limits.sweptBytes ? entry.extent() : undefined;
+    const rest = extent && excerptOf(this.#doc, extent);
+    return rest && rest.length <= (2 / 3) * stored ? { entry, rest, bytes: stored - rest.length } : undefined;
+  }
+
+  /** Also replaces the parts of earlier attempts. It lists them before it writes, so two tabs never delete each other's replacement. */
+  async #replaceParts(rest: Uint8Array): Promise<void> {
+    const whole = extentOf(rest);
+    const covered = this.#log.entries().filter((other) => {
+      const extent = other.isSlot ? undefined : other.extent();
       return extent !== undefined && contains(whole, extent);
     });
-    const written = await this.#log.write(update, covered[0]);
-    if (written.length > 1 && !written.every(([, receipt]) => this.#outlastsDevice(receipt))) {
-      this.#hasGivenUp = true;
-      return this.#log.takeBack(written);
-    }
-    await this.#log.remove(covered.flatMap(({ keys }) => keys).filter(([key]) => key !== written[0]?.[0]));
-  }
-
-  #mayMergeLong(): boolean {
-    const others = this.#otherDevices();
-    return !this.#hasGivenUp && (others.length === 0 || others.some(({ status }) => ['up', 'hidden'].includes(status)));
-  }
-
-  /**
-   * Whether a second device has the write, or the room has none. Deletions travel faster than a long snapshot. If only this device
-   * had the snapshot, a short meeting could take the document from another one, and this device may never return ([YJS-5]).
-   */
-  #outlastsDevice({ kept, acks }: Receipt): boolean {
-    const others = this.#otherDevices();
-    return kept || others.length === 0 || others.some(({ id }) => acks.includes(id));
-  }
-
-  #otherDevices(): NodeView['members'] {
-    const { self, members } = this.#view();
-    return members.filter(({ id, zone, status }) => id !== self.id && zone !== self.zone && status !== 'left');
+    await this.#log.append(rest);
+    for (const each of covered) this.#replaced.set(each.name, each);
+    this.#sweepSoon();
   }
 }
 
-const longestIn = ({ updates }: Entry): number => Math.max(...updates.map(({ length }) => length));
-const bytesOf = (entries: readonly Entry[]): number => bytesIn(entries.flatMap(({ updates }) => updates));
+/** A full slot gets no further batch, so it is merged a last time, unless that would send a long batch again. */
+function isMergeDue({ updates }: Entry): boolean {
+  const isLast = updates.length > 1 && isFull(updates) && bytesIn(updates) <= 4 * limits.slotBytes;
+  return isLast || updates.length >= limits.compactUpdates;
+}

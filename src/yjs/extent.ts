@@ -4,7 +4,7 @@
  */
 import { decodeUpdateV2, Skip } from 'yjs';
 
-type Range = readonly [from: number, to: number];
+export type Range = readonly [from: number, to: number];
 
 /** By `+client` for insertions, and `-client` for deletions. The ranges are in order, and do not touch. It is plain JSON. */
 export type Extent = Readonly<Record<string, readonly Range[]>>;
@@ -30,22 +30,33 @@ export function unionOf(extents: readonly Extent[]): Extent {
   return ranges.joined();
 }
 
-export function contains(whole: Extent, part: Extent): boolean {
-  return Object.entries(part).every(([name, ranges]) => {
-    const around = whole[name] ?? [];
+/** The changes of `extent` that `other` lacks. */
+export function without(extent: Extent, other: Extent): Extent {
+  const rest = new Ranges();
+  for (const [name, ranges] of Object.entries(extent)) {
+    const taken = other[name] ?? [];
     let at = 0;
-    return ranges.every(([from, to]) => {
-      while ((around[at]?.[1] ?? to) < to) at++;
-      return (around[at]?.[0] ?? to) <= from;
-    });
-  });
+    for (let [from, to] of ranges) {
+      while (from < to) {
+        const [start, end] = taken[at] ?? [to, to];
+        if (from < start) rest.add(name, [from, Math.min(start, to)]);
+        from = Math.max(from, end);
+        if (end <= to) at++;
+      }
+    }
+  }
+  return rest.joined();
 }
 
-/** The number of deleted characters and elements. */
-export const deletedIn = (extent: Extent): number =>
+export const isEmpty = (extent: Extent): boolean => Object.keys(extent).length === 0;
+
+export const contains = (whole: Extent, part: Extent): boolean => isEmpty(without(part, whole));
+
+/** The insertions or the deletions, by client. Higher clients come first, as an update has them. */
+export const rangesOf = (extent: Extent, sign: '+' | '-'): (readonly [client: number, ranges: readonly Range[]])[] =>
   Object.entries(extent)
-    .flatMap(([name, ranges]) => (name.startsWith('-') ? ranges : []))
-    .reduce((sum, [from, to]) => sum + to - from, 0);
+    .flatMap(([name, ranges]) => (name.startsWith(sign) ? [[Number(name.slice(1)), ranges] as const] : []))
+    .sort(([a], [b]) => b - a);
 
 class Ranges {
   readonly #byName: Record<string, Range[]> = {};

@@ -4,13 +4,21 @@ export const limits = {
   nameLength: 256,
   /** [YJS-4] A longer update is stored in parts of this length. */
   partBytes: 262_144,
-  /** [YJS-4] No long update is stored above this size of a document. With a new snapshot beside it, it still fits a prefix watch. */
+  /** [YJS-4] No long update is stored above this size of a document. With a replacement beside it, it still fits a prefix watch. */
   documentBytes: 50_000_000,
-  /** [YJS-2] The keys that short updates take in turns. */
-  slots: 32,
-  /** [YJS-3] A compaction is due when it would merge this many updates, or free this many bytes. */
+  /** [YJS-2] A slot with an update of this length, or twice as much in all, takes no further batch. */
+  slotBytes: 4096,
+  /** [YJS-2] The series of slots. Each node writes to one of them. */
+  series: 1024,
+  /** [YJS-3] The versions of a slot are merged when there are this many. */
   compactUpdates: 16,
-  compactBytes: 65_536,
+  /** [YJS-2] While a slot has this many versions, batches go to the next one. It is below the store's alarm for siblings. */
+  slotUpdates: 24,
+  /** [YJS-5] The time from a deletion to the sweep, for each MB of the document, and the least size of an entry that a sweep rewrites. */
+  sweepMs: 2000,
+  sweptBytes: 1024,
+  /** [YJS-5] With so much deleted content in slots, a sweep does not wait until the edits are synced. */
+  wasteBytes: 1_048_576,
   /** Batches that wait for their receipts. Further edits share the next batch. */
   batchesAtOnce: 4,
   /** [YJS-7] The first and the longest wait after a write has failed. */

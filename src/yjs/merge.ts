@@ -1,4 +1,4 @@
-import { mergeUpdatesV2 } from 'yjs';
+import { applyUpdateV2, type Doc, mergeUpdatesV2 } from 'yjs';
 
 /** Yjs sorts its inputs again for each change, so merging many at once takes quadratic time. */
 const atOnce = 16;
@@ -11,4 +11,12 @@ export function merged(updates: readonly Uint8Array[]): Uint8Array {
     updates.slice(at * size, (at + 1) * size),
   );
   return mergeUpdatesV2(groups.map(merged));
+}
+
+/** Applies updates that may come in any order. Yjs encodes all waiting changes anew for each early update, so it gets them as one. */
+export function applyAll(doc: Doc, updates: readonly Uint8Array[]): void {
+  applyUpdateV2(doc, merged(updates));
+  // If the waiting changes of two clients build on each other, Yjs may not notice that they have become complete.
+  const waiting = doc.store.pendingStructs;
+  if (waiting) applyUpdateV2(doc, waiting.update);
 }

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import { Doc } from 'yjs';
 import type { ByteStore, Store } from '../index.ts';
+import { attachments, attachmentsOf } from '../store/attachments.ts';
 import { type CartItems, open, within } from '../store/store.fixture.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
@@ -30,7 +31,12 @@ export function newDoc(): Doc {
 export async function editorOf(store: Store<CartItems>, bytes: Partial<ByteStore> = {}, doc = newDoc()) {
   const { view, closed } = store;
   const { get, put, watchPrefix, delete: remove } = store.bytes;
-  const changed = { view, closed, addEventListener: store.addEventListener.bind(store) };
+  const changed = {
+    [attachments]: attachmentsOf(store),
+    view,
+    closed,
+    addEventListener: store.addEventListener.bind(store),
+  };
   const given =
     Object.keys(bytes).length === 0
       ? store

@@ -1,12 +1,14 @@
 /** The provider as an application sees it: it ties a document to its log, and tells its state ([YJS-1]). */
 import { Awareness } from 'y-protocols/awareness';
-import { applyUpdateV2, type Doc, encodeStateAsUpdateV2, type Transaction, transact } from 'yjs';
+import { type Doc, encodeStateAsUpdateV2, type Transaction, transact } from 'yjs';
 import type { KeyChange, PrefixChanges, Store } from '../index.ts';
 import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';
 import { limits } from './limits.ts';
-import { bytesIn, type Entry, UpdateLog } from './update-log.ts';
+import { applyAll } from './merge.ts';
+import { UnsyncedEdits } from './unsynced-edits.ts';
+import { type News, UpdateLog } from './update-log.ts';
 
 /**
  * 'connecting': the tab still compares the document with other nodes. 'connected': edits travel to and from the nodes within reach.
@@ -74,10 +76,10 @@ export class TabringProvider {
     // No prefix may begin with that of another document.
     this.prefix = `yjs/${name.replace(/[%/]/g, encodeURIComponent)}/`;
     const results = store.bytes.watchPrefix(this.prefix, { hold: true, signal });
-    this.#log = new UpdateLog(store.bytes, this.prefix, doc.clientID);
-    this.#compaction = new Compaction(this.#log, doc, () => store.view());
-    this.#batches = new Batches(this.#log, {
-      wrote: () => this.#compaction.wrote(),
+    this.#log = new UpdateLog(store.bytes, this.prefix, store.view().self.id);
+    this.#compaction = new Compaction(this.#log, doc, new UnsyncedEdits(store, this.prefix).areNone);
+    this.#batches = new Batches(this.#log, doc, {
+      wrote: (batch, slot) => this.#compaction.wrote(batch, slot),
       failed: this.#report,
     });
     this.#ownsAwareness = awareness === undefined;
@@ -171,7 +173,6 @@ export class TabringProvider {
         loaded();
         this.#watchStatus = status;
         this.#showStatus();
-        this.#compaction.check();
       }
       void this.#end(this.#store.closed.reason);
     } catch (error) {
@@ -183,34 +184,35 @@ export class TabringProvider {
 
   #take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): void {
     for (const { error } of changes.values()) if (error) this.#report(error);
-    const { now, before } = this.#log.take(changes);
-    // Longer entries are older, and later updates build on them.
-    const whole = now.filter(({ updates }) => updates.length > 0);
-    whole.sort((a, b) => bytesIn(b.updates) - bytesIn(a.updates));
+    const { added, removed, hasParts } = this.#log.take(changes);
     try {
-      if (whole.length > 0) transact(this.doc, () => whole.map((entry) => this.#apply(entry)), this, false);
+      if (added.length > 0) transact(this.doc, () => this.#apply(added), this, false);
     } catch (error) {
       // An observer of the application has thrown. The document has the updates.
       this.#report(error);
     }
-    this.#removed.push(...before.flatMap((entry) => (entry.extent() ? entry.updates : [])));
+    this.#removed.push(...removed);
     // While parts arrive, a replacement may be on its way.
-    if (now.some(({ isSlot }) => !isSlot)) this.#stopRemovedTimer();
+    if (hasParts) this.#stopRemovedTimer();
     if (this.#removed.length > 0) this.#removedTimer ??= setTimeout(() => this.#offerRemoved(), limits.replacementMs);
   }
 
-  #apply({ name, updates }: Entry): void {
-    for (const update of updates) {
-      try {
-        applyUpdateV2(this.doc, update, this);
-      } catch (cause) {
-        const key = JSON.stringify(this.prefix + name);
+  #apply(added: News['added']): void {
+    try {
+      applyAll(
+        this.doc,
+        added.map(({ update }) => update),
+      );
+    } catch (cause) {
+      if (added.length > 1) for (const one of added) this.#apply([one]);
+      else {
+        const key = JSON.stringify(added[0]?.key);
         this.#report(new Error(`the document leaves out ${key}, which is no Yjs update: delete it`, { cause }));
       }
     }
   }
 
-  /** A deletion can arrive without the snapshot that allowed it, if the other tab closes in between ([YJS-6]). */
+  /** The deletion of parts, or one by a tab of protocol 9, can arrive without the update that replaces them ([YJS-6]). */
   #offerRemoved(): void {
     this.#stopRemovedTimer();
     for (const update of this.#removed.splice(0)) this.#batches.offer(update);

@@ -1,13 +1,13 @@
 /**
  * The stored updates of one document, in version 2 of Yjs's encoding. Below the document's prefix, the keys are:
  *
- *   7                   a slot: each version is a short update. A slot is used again after a compaction has emptied it ([YJS-2]).
+ *   7                   a slot: each version is a short update. Its changes never move to another key ([YJS-3]).
  *   5f0c…/2-of-20       a part of a long update, which counts only when all its parts are there ([YJS-4])
  *   5f0c…/extent        the extent of that update as JSON, by which a compaction knows that a leftover part is of no use
  *
  * Other keys are left alone.
  */
-import type { ByteStore, Context, KeyChange, Receipt } from '../index.ts';
+import type { ByteStore, Context, KeyChange } from '../index.ts';
 import { contains, type Extent, extentOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
 
@@ -18,13 +18,21 @@ export interface Entry {
   readonly keys: readonly (readonly [key: string, context: Context])[];
   /** Empty if parts are missing. */
   readonly updates: readonly Uint8Array[];
+  /** For each update, a name that is unique in the entry. */
+  readonly ids: readonly string[];
   readonly isSlot: boolean;
   /** What the entry has, or would have with all its parts. Undefined if that is unknown, or a value is damaged. */
   extent(): Extent | undefined;
 }
 
-/** The keys that one write has made. */
-export type Written = readonly (readonly [key: string, receipt: Receipt])[];
+/** What a result of the watch has changed. */
+export interface News {
+  readonly added: { readonly key: string; readonly update: Uint8Array }[];
+  /** Updates that have left their entry, other than by a merge. */
+  readonly removed: Uint8Array[];
+  /** Whether a long update has gained or lost parts. */
+  hasParts: boolean;
+}
 
 const keyPattern = /^(?:(\d+)|([\da-f]{24})\/(?:extent|\d+-of-\d+))$/;
 
@@ -34,21 +42,27 @@ export class UpdateLog {
   /** The keys that have a value, by the name of their entry. */
   readonly #keys = new Map<string, Map<string, KeyChange<Uint8Array>>>();
   readonly #entries = new Map<string, Entry>();
-  #lastSlot: number;
+  readonly #series: number;
+  /** The updates on their way into slots. */
+  readonly #underWay = new Set<{ readonly slot: string; readonly update: Uint8Array }>();
 
-  /** Tabs with different `firstSlot` seldom write one key at the same time. */
-  constructor(store: ByteStore, prefix: string, firstSlot: number) {
+  /** Tabs with different `node` seldom write the same slots. */
+  constructor(store: ByteStore, prefix: string, node: string) {
     this.#store = store;
     this.#prefix = prefix;
-    this.#lastSlot = firstSlot;
+    this.#series = [...node].reduce((hash, character) => (37 * hash + character.charCodeAt(0)) % limits.series, 0);
   }
 
   entries(): Entry[] {
     return [...this.#entries.values()];
   }
 
-  /** Takes a result of the prefix's watch. Returns the entries that have changed, as they are now and as they were. */
-  take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): { now: Entry[]; before: Entry[] } {
+  bytes(): number {
+    return bytesIn(this.entries().flatMap(({ updates }) => updates));
+  }
+
+  /** Takes a result of the prefix's watch. */
+  take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): News {
     const names = new Set<string>();
     for (const [key, change] of changes) {
       const [, slot, name = slot] = keyPattern.exec(key.slice(this.#prefix.length)) ?? [];
@@ -59,33 +73,41 @@ export class UpdateLog {
       this.#keys.set(name, keys);
       names.add(name);
     }
-    const before = [...names].flatMap((name) => this.#entries.get(name) ?? []);
-    return { before, now: [...names].flatMap((name) => this.#renew(name) ?? []) };
+    const news: News = { added: [], removed: [], hasParts: false };
+    for (const name of names) {
+      const [before, now] = [this.#entries.get(name), this.#renew(name)];
+      news.added.push(...onlyIn(now, before).map((update) => ({ key: this.#prefix + name, update })));
+      const gone = onlyIn(before, now);
+      const had = gone.length > 0 ? before?.extent() : undefined;
+      if (had && !(now?.isSlot && contains(now.extent() ?? {}, had))) news.removed.push(...gone);
+      news.hasParts ||= now?.isSlot === false;
+    }
+    return news;
   }
 
-  /** Those of the updates that add something to the stored ones. */
-  lacking(updates: readonly Uint8Array[]): Uint8Array[] {
-    if (updates.length === 0) return [];
+  /** The changes that are stored. */
+  extent(): Extent {
     const whole = this.entries().filter((entry) => entry.updates.length > 0);
-    const stored = unionOf(whole.map((entry) => entry.extent() ?? {}));
-    return updates.filter((update) => !contains(stored, extentOf(update)));
+    return unionOf(whole.map((entry) => entry.extent() ?? {}));
   }
 
-  /** Stores an update. A short one takes the place of the entry `replacing` in one write, if that is a slot. */
-  async write(update: Uint8Array, replacing?: Entry): Promise<Written> {
-    if (update.length > limits.partBytes) return this.#writeParts(update);
-    const [key = this.#freeSlot(), context] = (replacing?.isSlot && replacing.keys[0]) || [];
-    return [[key, await this.#store.put(key, update, context === undefined ? {} : { context })]];
+  /** Stores an update beside all others. Resolves with its slot, if it has one and the watch has shown it. */
+  async append(update: Uint8Array): Promise<Entry | undefined> {
+    if (update.length > limits.partBytes) return void (await this.#writeParts(update));
+    const write = { slot: this.#openSlot(), update };
+    this.#underWay.add(write);
+    await this.#store.put(this.#prefix + write.slot, update).finally(() => this.#underWay.delete(write));
+    return this.#entries.get(write.slot);
   }
 
-  /** Deletes only the versions that the contexts name, so a concurrent write to a slot stays. */
-  async remove(keys: Entry['keys']): Promise<void> {
+  /** Replaces the versions that a slot had, in one write. `update` must contain them. Concurrent versions stay. */
+  async replace(slot: Entry, update: Uint8Array): Promise<void> {
+    for (const [key, context] of slot.keys) await this.#store.put(key, update, { context });
+  }
+
+  /** Deletes the keys of a long update. */
+  async remove({ keys }: Pick<Entry, 'keys'>): Promise<void> {
     await Promise.all(keys.map(([key, context]) => this.#store.delete(key, { context })));
-  }
-
-  /** Deletes what a write has made. */
-  takeBack(written: Written): Promise<void> {
-    return this.remove(written.map(([key, { context }]) => [key, context] as const).reverse());
   }
 
   #renew(name: string): Entry | undefined {
@@ -101,15 +123,18 @@ export class UpdateLog {
     return entry;
   }
 
-  #freeSlot(): string {
-    // While all slots are full, further ones follow them.
-    const count = Math.max(limits.slots, this.#entries.size + limits.batchesAtOnce);
-    do this.#lastSlot = (this.#lastSlot + 1) % count;
-    while (this.#entries.has(`${this.#lastSlot}`));
-    return this.#prefix + this.#lastSlot;
+  /** The first slot of this node's series that has room. An unused one has, so the search ends. */
+  #openSlot(): string {
+    for (let number = this.#series; ; number += limits.series) {
+      const name = `${number}`;
+      const entry = this.#entries.get(name);
+      const coming = [...this.#underWay].filter(({ slot }) => slot === name).map(({ update }) => update);
+      // A slot with a damaged value cannot be merged.
+      if (!isFull([...(entry?.updates ?? []), ...coming]) && (entry === undefined || entry.extent())) return name;
+    }
   }
 
-  async #writeParts(update: Uint8Array): Promise<Written> {
+  async #writeParts(update: Uint8Array): Promise<void> {
     const base = this.#prefix + randomName();
     const count = Math.ceil(update.length / limits.partBytes);
     const values = Array.from({ length: count }, (_, at): [string, Uint8Array] => [
@@ -119,27 +144,34 @@ export class UpdateLog {
     const extent = new TextEncoder().encode(JSON.stringify(extentOf(update)));
     if (extent.length <= 4 * limits.partBytes) values.unshift([`${base}/extent`, extent]);
     const outcomes = await Promise.allSettled(
-      values.map(async ([key, value]) => [key, await this.#store.put(key, value)] as const),
+      values.map(async ([key, value]) => [key, (await this.#store.put(key, value)).context] as const),
     );
     const written = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
     const failed = outcomes.find((outcome) => outcome.status === 'rejected');
-    if (failed === undefined) return written;
-    // If this fails too, a later snapshot frees the parts.
-    await this.takeBack(written).catch(() => undefined);
+    if (failed === undefined) return;
+    await this.remove({ keys: written.reverse() }).catch(() => undefined);
     throw failed.reason;
   }
 }
 
 export const bytesIn = (updates: readonly Uint8Array[]): number => updates.reduce((sum, { length }) => sum + length, 0);
 
+export const isFull = (updates: readonly Uint8Array[]): boolean =>
+  updates.length >= limits.slotUpdates ||
+  bytesIn(updates) >= 2 * limits.slotBytes ||
+  updates.some(({ length }) => length >= limits.slotBytes);
+
+const onlyIn = (entry: Entry | undefined, other: Entry | undefined): Uint8Array[] =>
+  entry?.updates.filter((_, at) => !other?.ids.includes(entry.ids[at] ?? '')) ?? [];
+
 const partKey = (base: string, at: number, count: number): string => `${base}/${at + 1}-of-${count}`;
 
 const randomName = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-function slotEntry(name: string, key: string, { values, context, error }: KeyChange<Uint8Array>): Entry {
+function slotEntry(name: string, key: string, { values, dots, context, error }: KeyChange<Uint8Array>): Entry {
   const extent = onDemand(() => (error ? undefined : unionOf(values.map(extentOf))));
-  return { name, keys: [[key, context]], updates: values, isSlot: true, extent };
+  return { name, keys: [[key, context]], updates: values, ids: dots, isSlot: true, extent };
 }
 
 function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyChange<Uint8Array>>): Entry {
@@ -154,7 +186,7 @@ function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyC
   const extent = onDemand(() =>
     update ? extentOf(update) : noted && unionOf([JSON.parse(new TextDecoder().decode(noted))]),
   );
-  return { name, keys, updates: update ? [update] : [], isSlot: false, extent };
+  return { name, keys, updates: update ? [update] : [], ids: update ? [name] : [], isSlot: false, extent };
 }
 
 function concatenated(parts: readonly Uint8Array[]): Uint8Array {

@@ -285,9 +285,9 @@ export const walls = {
     tests: ['src/store/store.fixture.ts'],
   },
   'src/yjs': {
-    is: 'the entry `tabring/yjs`: a provider for Yjs, on the public API alone',
-    imports: ['src/index.ts', 'yjs', 'y-protocols'],
-    tests: ['src/store/store.fixture.ts', 'src/testing', 'esbuild', 'node:fs'],
+    is: 'the entry `tabring/yjs`: a provider for Yjs',
+    imports: ['src/index.ts', 'src/store/attachments.ts', 'yjs', 'y-protocols'],
+    tests: ['src/store/store.fixture.ts', 'src/testing', 'esbuild', 'node:fs', 'node:zlib'],
   },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
   'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },

@@ -1,0 +1,21 @@
+/** A document's part in the sync state of its store. A test double of a store has no such state. */
+import type { Store } from '../index.ts';
+import { attachmentsOf } from '../store/attachments.ts';
+
+export class UnsyncedEdits {
+  readonly #store: Pick<Store<unknown>, 'view'>;
+  readonly #prefix: string;
+
+  constructor(store: Pick<Store<unknown>, 'view'>, prefix: string) {
+    this.#store = store;
+    this.#prefix = prefix;
+  }
+
+  /** Whether no write of this device to the document waits for another device or the keeper. */
+  readonly areNone = (): boolean => {
+    const { self, members } = this.#store.view();
+    if (!members.some(({ id, zone, status }) => id !== self.id && zone !== self.zone && status !== 'left')) return true;
+    const keys = attachmentsOf(this.#store)?.unsynced().keys();
+    return keys !== undefined && ![...keys].some((key) => key.startsWith(this.#prefix));
+  };
+}
