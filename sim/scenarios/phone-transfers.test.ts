@@ -143,3 +143,13 @@ test('[VER-4] a copy whose value is replaced after its offer does not take the l
   room.until(() => room.onDisk(room.keeper, 'note').join() !== first, 'a change at the keeper');
   expect(room.onDisk(room.keeper, 'note')).toHaveLength(1);
 });
+
+test('[PREFIX-4] a watch that lacks owners is loading until it has the keys of the nodes within reach', () => {
+  const room = new PhoneRoom({ down: 1 }, { replication: { n: 3, r: 3, w: 1 } });
+  room.atLaptop(() => {
+    for (const key of keys) room.put(room.laptop, key, chunk);
+  });
+  room.close(room.keeper);
+  for (const host of [room.laptop, room.phone]) room.restart(host);
+  expect(holder(room, room.phone).until('offline', 60_000).items.length).toBe(keys.length);
+});

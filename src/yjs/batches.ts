@@ -2,12 +2,16 @@
 import type { Doc } from 'yjs';
 import { ValueTooLargeError } from '../index.ts';
 import { excerptOf } from './excerpt.ts';
-import { extentOf, isEmpty, without } from './extent.ts';
+import { extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
 import type { Entry, UpdateLog } from './update-log.ts';
 
 interface Listener {
+  /** An update has begun to wait. */
+  busy(): void;
+  /** All updates have receipts. */
+  idle(): void;
   wrote(batch: Uint8Array, slot: Entry | undefined): void;
   failed(error: unknown): void;
 }
@@ -18,9 +22,13 @@ export class Batches {
   readonly #listener: Listener;
   #edits: Uint8Array[] = [];
   #offers: Uint8Array[] = [];
-  readonly #underWay = new Set<Promise<void>>();
+  readonly #underWay = new Map<Promise<void>, Uint8Array>();
   /** Offers wait until the log has what is on disk. */
   #isLoaded = false;
+  #endLoading = (): void => undefined;
+  readonly #loading = new Promise<void>((resolve) => {
+    this.#endLoading = resolve;
+  });
   #isEnded = false;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #retryMs: number = limits.retryMs;
@@ -34,22 +42,41 @@ export class Batches {
   /** Stores an edit of this tab. The edits of one task share a batch. */
   add(update: Uint8Array): void {
     if (this.#edits.push(update) === 1) queueMicrotask(() => this.#sendIfFree());
+    this.#listener.busy();
   }
 
-  /** Stores an update unless the log contains it, as it may if the update comes from another provider. */
+  /** Stores those changes of an update that the log lacks. It may have them if the update comes from another provider. */
   offer(update: Uint8Array): void {
+    if (isEmpty(extentOf(update))) return;
     if (this.#offers.push(update) === 1) queueMicrotask(() => this.#sendIfFree());
+    this.#listener.busy();
   }
 
+  /** Offers the changes that the document keeps until earlier ones come. Yjs has no event for them. */
+  offerPending(): void {
+    const { pendingStructs, pendingDs } = this.#doc.store;
+    // Most of them have come from the log, and must not count as unsynced even for a moment.
+    for (const rest of this.#lacking([pendingStructs?.update ?? [], pendingDs ?? []].flat())) this.offer(rest);
+  }
+
+  /** Whether offers wait for the log. */
+  get needsLog(): boolean {
+    return !this.#isLoaded && this.#offers.length > 0;
+  }
+
+  /** The log has what is on disk, or will get no more. */
   loaded(): void {
+    if (this.#isLoaded) return;
     this.#isLoaded = true;
+    this.#endLoading();
     this.#sendIfFree();
   }
 
   /** Sends all that waits, and resolves when it and all earlier batches have receipts. */
   async flush(): Promise<void> {
     this.#send();
-    await Promise.all(this.#underWay);
+    if (this.needsLog) await this.#loading.then(() => this.#send());
+    await Promise.all(this.#underWay.keys());
   }
 
   /** A batch that fails from now on is not sent again. */
@@ -61,12 +88,11 @@ export class Batches {
   #sendIfFree(): void {
     const isFree = this.#retry === undefined && this.#underWay.size < limits.batchesAtOnce;
     if (isFree && this.#isLoaded && !this.#isEnded) this.#send();
+    if (this.#edits.length + this.#offers.length + this.#underWay.size === 0) this.#listener.idle();
   }
 
   #send(): void {
-    const updates = [...this.#lacking(this.#offers), ...this.#edits];
-    this.#offers = [];
-    this.#edits = [];
+    const updates = [...this.#lacking(this.#isLoaded ? this.#offers.splice(0) : []), ...this.#edits.splice(0)];
     if (updates.length === 0) return;
     const batch = merged(updates);
     const sending = this.#write(batch)
@@ -78,14 +104,15 @@ export class Batches {
         this.#underWay.delete(sending);
         this.#sendIfFree();
       });
-    this.#underWay.add(sending);
+    this.#underWay.set(sending, batch);
     // The listener has the error, also if no flush waits.
     sending.catch(() => undefined);
   }
 
-  /** Leaves out the changes that are stored, since no compaction removes a second copy from another slot. */
+  /** Leaves out the changes that are stored or on their way, since no compaction removes a second copy from another slot. */
   #lacking(offers: readonly Uint8Array[]): Uint8Array[] {
-    const stored = offers.length > 0 ? this.#log.extent() : {};
+    if (offers.length === 0) return [];
+    const stored = unionOf([this.#log.extent(), ...[...this.#edits, ...this.#underWay.values()].map(extentOf)]);
     return offers.flatMap((update) => {
       const rest = without(extentOf(update), stored);
       return isEmpty(rest) ? [] : [excerptOf(this.#doc, rest) ?? update];

@@ -6,13 +6,14 @@ import {
   createSealedSecret,
   exportRoom,
   importRoom,
+  OverloadedError,
   openSync,
   StorageError,
   ValueTooLargeError,
 } from '../index.ts';
 import { heal, isolate, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import { editorOf, longText, newDoc, textOn } from './provider.fixture.ts';
+import { editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
 import { TabringProvider } from './provider.ts';
 
 test('[YJS-1] edits from both sides of a partition merge, and each disk has them', async () => {
@@ -188,6 +189,62 @@ test('[YJS-7] edits that a full disk refuses are stored when it has room', async
   await vi.advanceTimersByTimeAsync(30_000);
   await within(store.close());
   expect((await textOn(disk)) === ada.read()).toBe(true);
+});
+
+test('[YJS-7] an edit that the store refuses is unsynced until it is stored', async () => {
+  const { a } = await ring(2);
+  const put = vi.fn(a.bytes.put).mockRejectedValueOnce(new OverloadedError('busy'));
+  const ada = await editorOf(a, { put });
+  ada.text.insert(0, 'tea');
+  const writes = openSync(a)
+    .whenSynced()
+    .then(() => put.mock.calls.length);
+  await until(() => ada.errors.length > 0);
+  expect([...openSync(a).keys()]).toEqual(['yjs/notes/']);
+  expect(await within(writes)).toBe(2);
+});
+
+test('[YJS-7] after its watch was refused, a provider calls no edit stored or synced', async () => {
+  const { a } = await ring(1);
+  for (let at = 0; at < 64; at++) new TabringProvider(a, `${at}`, newDoc());
+  const provider = new TabringProvider(a, 'one too many', newDoc());
+  provider.on('error', () => undefined);
+  await expect(within(provider.whenSynced)).rejects.toThrow(OverloadedError);
+  provider.doc.getText().insert(0, 'tea');
+  await expect(provider.flush()).rejects.toThrow(OverloadedError);
+  expect(openSync(a).snapshot().unsynced).toBe(1);
+  await within(provider.destroy());
+  expect(openSync(a).snapshot().unsynced).toBe(0);
+});
+
+test('[YJS-7] a store that closes first stores the edits that wait', async () => {
+  const disk = newDisk();
+  const ada = await editorOf(await open(new MemoryHub(), disk));
+  ada.text.insert(0, 'tea');
+  await within(ada.store.close());
+  expect(await textOn(disk)).toBe('tea');
+});
+
+test('[YJS-1] an update of another provider is stored though it waited for one from the room', async () => {
+  const { a, b } = await ring(2);
+  const [ada, ben, source] = [await editorOf(a), await editorOf(b), newDoc()];
+  const updates: Uint8Array[] = [];
+  source.on('update', (update) => updates.push(update));
+  source.getText().insert(0, 'tea');
+  source.getText().insert(3, ' pot');
+  for (const { doc } of [ada, ben]) applyUpdate(doc, updates.pop() ?? nobody(), 'another provider');
+  await until(() => ada.read() === 'tea pot' && ben.read() === 'tea pot');
+});
+
+test('[YJS-1] a provider that ends at once stores only the new part of its document', async () => {
+  const { a, disks } = await ring(1);
+  const { doc, text, provider } = await editorOf(a);
+  text.insert(0, longText(10_000));
+  await within(provider.destroy());
+  text.insert(0, 'tea');
+  await within(new TabringProvider(a, 'notes', doc).destroy());
+  expect(valueBytesOn(disks[0] ?? nobody())).toBeLessThan(10_200);
+  expect((await editorOf(a)).read()).toBe(text.toString());
 });
 
 test('[YJS-7] a value that is no update is reported, and neither stops the document nor is deleted', async () => {

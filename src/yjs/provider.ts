@@ -52,7 +52,12 @@ export class TabringProvider {
   readonly #ownsAwareness: boolean;
   readonly #listeners: Listeners = { synced: new Map(), status: new Map(), error: new Map() };
   readonly #ending = new AbortController();
-  readonly #loaded: Promise<void>;
+  readonly #unsynced: UnsyncedEdits;
+  readonly #watch = new AbortController();
+  /** Whether the document was edited after the provider's end. */
+  #hasMissedEdit = false;
+  /** Whether the application has called `destroy`. Until then, it expects edits to be stored. */
+  #isGivenUp = false;
   #destroyed: Promise<void> | undefined;
   #watchStatus: PrefixChanges<unknown>['status'] = 'loading';
   #status: ProviderStatus = 'connecting';
@@ -75,10 +80,13 @@ export class TabringProvider {
     this.doc = doc;
     // No prefix may begin with that of another document.
     this.prefix = `yjs/${name.replace(/[%/]/g, encodeURIComponent)}/`;
-    const results = store.bytes.watchPrefix(this.prefix, { hold: true, signal });
+    const results = store.bytes.watchPrefix(this.prefix, { hold: true, signal: this.#watch.signal });
     this.#log = new UpdateLog(store.bytes, this.prefix, store.view().self.id);
-    this.#compaction = new Compaction(this.#log, doc, new UnsyncedEdits(store, this.prefix).areNone);
+    this.#unsynced = new UnsyncedEdits(store, this.prefix);
+    this.#compaction = new Compaction(this.#log, doc, this.#unsynced.areNone);
     this.#batches = new Batches(this.#log, doc, {
+      busy: () => this.#unsynced.begin(this.#flushQuietly),
+      idle: () => this.#hasMissedEdit || this.#unsynced.end(),
       wrote: (batch, slot) => this.#compaction.wrote(batch, slot),
       failed: this.#report,
     });
@@ -98,7 +106,7 @@ export class TabringProvider {
     // A hidden page may be ended without a further event.
     globalThis.document?.addEventListener('visibilitychange', this.#flushQuietly, { signal });
     globalThis.addEventListener?.('pagehide', this.#flushQuietly, { signal });
-    this.#loaded = new Promise((loaded) => void this.#follow(results, loaded));
+    void this.#follow(results);
   }
 
   /** Whether the document has all that is on this device and on the nodes within reach. */
@@ -127,9 +135,15 @@ export class TabringProvider {
     this.#listenersOf(name).delete(listener);
   }
 
-  /** Resolves when all edits so far are stored, at least on this device. Rejects like `put`; the provider then tries again by itself. */
+  /**
+   * Resolves when all edits so far are stored, at least on this device. Rejects like `put`; the provider then tries again by itself. If
+   * the document was edited after the provider's end, it rejects with the reason of that end.
+   */
   readonly flush = async (): Promise<void> => {
-    await this.#loaded;
+    // Within a transaction, the update is yet to come.
+    await Promise.resolve();
+    if (this.#hasMissedEdit) throw this.#ending.signal.reason;
+    if (!this.#destroyed) this.#batches.offerPending();
     await this.#batches.flush();
   };
 
@@ -137,14 +151,18 @@ export class TabringProvider {
    * Ends the provider, and resolves when its last edits are stored or have caused an `error` event. Await it before you close the store.
    * The document stays in the room, and on this device.
    */
-  readonly destroy = (): Promise<void> => this.#end(new DOMException('the provider was destroyed', 'AbortError'));
+  readonly destroy = async (): Promise<void> => {
+    this.#isGivenUp = true;
+    this.doc.off('destroy', this.destroy);
+    await this.#end(new DOMException('the provider was destroyed', 'AbortError'));
+    this.#unsynced.end();
+  };
 
   #end(reason: unknown): Promise<void> {
     if (this.#destroyed) return this.#destroyed;
-    this.doc.off('updateV2', this.#updated);
-    this.doc.off('destroy', this.destroy);
     this.#batches.end();
     this.#destroyed = Promise.all([this.#flushQuietly(), this.#compaction.end()]).then(() => undefined);
+    if (!this.#batches.needsLog) this.#watch.abort();
     this.#ending.abort(reason);
     this.#shared.close();
     if (this.#ownsAwareness) this.awareness.destroy();
@@ -154,23 +172,30 @@ export class TabringProvider {
 
   readonly #updated = (update: Uint8Array, origin: unknown, _doc: Doc, { local }: Transaction): void => {
     if (origin === this) return;
-    if (local) this.#batches.add(update);
+    if (this.#destroyed) this.#missed();
+    else if (local) this.#batches.add(update);
     else this.#batches.offer(update);
   };
+
+  #missed(): void {
+    this.doc.off('updateV2', this.#updated);
+    this.#hasMissedEdit = true;
+    if (!this.#isGivenUp) this.#unsynced.begin(this.#flushQuietly);
+  }
 
   /** The listeners of `error` hear of a failure. */
   readonly #flushQuietly = (): Promise<void> => {
     this.#offerRemoved();
+    this.#batches.offerPending();
     return this.#batches.flush().catch(() => undefined);
   };
 
-  async #follow(results: AsyncIterable<PrefixChanges<Uint8Array>>, loaded: () => void): Promise<void> {
+  async #follow(results: AsyncIterable<PrefixChanges<Uint8Array>>): Promise<void> {
     try {
       for await (const { changes, status } of results) {
-        if (this.#destroyed) break;
         this.#take(changes);
         this.#batches.loaded();
-        loaded();
+        if (this.#destroyed) break;
         this.#watchStatus = status;
         this.#showStatus();
       }
@@ -179,12 +204,15 @@ export class TabringProvider {
       if (!this.#destroyed) this.#report(error);
       void this.#end(error);
     }
-    loaded();
+    this.#batches.loaded();
   }
 
   #take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): void {
     for (const { error } of changes.values()) if (error) this.#report(error);
     const { added, removed, hasParts } = this.#log.take(changes);
+    if (this.#destroyed) return;
+    // These updates may complete changes of another provider, which then look like changes from the store.
+    this.#batches.offerPending();
     try {
       if (added.length > 0) transact(this.doc, () => this.#apply(added), this, false);
     } catch (error) {

@@ -5,10 +5,26 @@ import { attachmentsOf } from '../store/attachments.ts';
 export class UnsyncedEdits {
   readonly #store: Pick<Store<unknown>, 'view'>;
   readonly #prefix: string;
+  #stopFlushing: (() => void) | undefined;
 
   constructor(store: Pick<Store<unknown>, 'view'>, prefix: string) {
     this.#store = store;
     this.#prefix = prefix;
+  }
+
+  /** The tab has edits without a receipt. They count as one unsynced key, the prefix, and the store calls `flush` before it closes ([YJS-7]). */
+  begin(flush: () => Promise<void>): void {
+    if (this.#stopFlushing) return;
+    const attachments = attachmentsOf(this.#store);
+    this.#stopFlushing = attachments?.beforeClose(flush);
+    attachments?.unsynced().count(this.#prefix, 1);
+  }
+
+  end(): void {
+    if (!this.#stopFlushing) return;
+    this.#stopFlushing();
+    this.#stopFlushing = undefined;
+    attachmentsOf(this.#store)?.unsynced().count(this.#prefix, -1);
   }
 
   /** Whether no write of this device to the document waits for another device or the keeper. */

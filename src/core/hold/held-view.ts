@@ -1,6 +1,6 @@
 /**
  * What one client sees of a held prefix: the keys on this node's disk, and the client's own writes ([HOLD-2]).
- * The invariant: the view becomes live only when it has shown all that the hold has stored by then.
+ * The invariant: the view ends its loading only when it has shown all that the hold has stored by then.
  */
 import type { Environment } from '../environment.ts';
 import type { Told } from '../message.ts';
@@ -138,7 +138,7 @@ export class HeldView implements PrefixView {
     this.#written = lastWritten;
     const status = this.#hold.status();
     const isBehind = !this.#hasListed || this.#toRead.size + this.#reading > 0;
-    const waits = isBehind && (this.#status === 'reading' || status === 'live');
+    const waits = isBehind && (this.#status === 'reading' || this.#status === 'loading' || status === 'live');
     if (!waits) this.#status = status;
     this.listener.worked();
   }

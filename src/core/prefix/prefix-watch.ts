@@ -45,7 +45,7 @@ export interface WatchOptions {
 export class PrefixWatch {
   readonly prefix: string;
   status: PrefixStatus = 'loading';
-  /** Whether the watch has compared with all its sources once, or has found that it is offline. */
+  /** Whether the watch has compared with all its sources once, or has found that it lacks owners. */
   hasLoaded = false;
   readonly #env: Environment;
   readonly #sink: Sink;
@@ -331,7 +331,11 @@ export class PrefixWatch {
 
   /** Whether the watch has compared with all sources that answer, and has nothing left to ask. */
   get hasCompared(): boolean {
-    return this.#isIdle && [...this.#sources.values()].every(({ isSynced, isSilent }) => isSynced || isSilent);
+    return this.#isIdle && this.#hasSyncedSources;
+  }
+
+  get #hasSyncedSources(): boolean {
+    return [...this.#sources.values()].every(({ isSynced, isSilent }) => isSynced || isSilent);
   }
 
   #judge(): void {
@@ -352,8 +356,9 @@ export class PrefixWatch {
     // A tab that has just opened gets a moment to make its links. A watch that loses owners is offline at once.
     const hasWaited = env.now - (this.#shortSince ?? env.now) >= env.times.suspectAfter;
     if (isLive && this.#isIdle && this.#sink.kind === 'memory') this.#sink.completed();
-    if (hasWaited || (isCut && this.status !== 'loading')) this.status = 'offline';
+    const isCatchingUp = this.status === 'loading' && !this.#hasSyncedSources;
+    if ((hasWaited && !isCatchingUp) || (isCut && this.status !== 'loading')) this.status = 'offline';
     else this.status = isLive || staysLive ? 'live' : 'loading';
-    this.hasLoaded ||= this.status !== 'loading' || (hasCompared && !isShort);
+    this.hasLoaded ||= hasWaited || this.status !== 'loading' || (hasCompared && !isShort);
   }
 }
