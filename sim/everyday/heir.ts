@@ -28,7 +28,7 @@ function requestsFor({ id, disk }: Host): ClientRequest[] {
   disk.crash();
   const states = entries.map(([key, entry]) => {
     const { seen, live, heldOnly = false } = entry;
-    const syncedBy = isUnsynced(entry, alive?.synced) ? undefined : alive?.synced?.by;
+    const syncedBy = isUnsynced(entry, alive?.synced) ? undefined : alive?.synced;
     const versions = live.map((version) => ({ ...version, value: disk.value(key, version.dot) ?? new Uint8Array() }));
     return { key, seen, live: versions, heldOnly, syncedBy };
   });

@@ -64,7 +64,10 @@ export class Room {
     for (let ms = pace.look; ms < lastsMs; ms += pace.look) world.after(ms, () => this.#look());
     world.pass(lastsMs + pace.keeperIdle);
     if (world.broken) return;
-    for (const host of world.live()) world.stop(host, 'close');
+    for (const host of world.live()) {
+      if (host.zone === keeperZone) world.closeStore(host);
+      else world.stop(host, 'close');
+    }
     this.#lists.emptied();
   }
 

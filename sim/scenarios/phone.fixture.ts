@@ -35,7 +35,8 @@ export class PhoneRoom extends Cluster {
   }
 
   close(host: Host): void {
-    this.world.stop(host, 'close');
+    if (host === this.keeper) this.world.closeStore(host);
+    else this.world.stop(host, 'close');
     this.wait(500);
   }
 

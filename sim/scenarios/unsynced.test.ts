@@ -318,3 +318,29 @@ test("[SYNC-1] another device's write is not unsynced if a view gives it to a di
   cluster.until(() => tab.core?.state('todo/tea').live.length === 1, 'the view to give the key back', 120_000);
   expect(unsynced(tab)).toEqual([]);
 });
+
+test.each([
+  { end: 'has ended', counted: [] },
+  { end: 'has lost', counted: ['cart'] },
+])(
+  '[SYNC-12] an heir counts $counted as unsynced if the keeper $end the run that has confirmed it',
+  ({ end, counted }) => {
+    const { cluster, world, unsynced, untilSynced, start } = room(2, { zones: 1, syncedBy: 'keeper' });
+    const [heir, closed] = [cluster.host(0), cluster.host(1)];
+    const keeper = start(world.addKeptNode(keeperZone));
+    for (const host of [heir, keeper]) world.closeStore(host);
+    start(keeper);
+    cluster.put(closed, 'cart', undefined, cluster.put(closed, 'cart', 'tea'));
+    untilSynced(closed);
+    world.closeStore(closed);
+    if (end === 'has ended') world.closeStore(keeper);
+    else cluster.crash(keeper);
+    for (const host of [keeper, heir]) start(host);
+    const { seen } = must(closed.disk.entry('cart'), 'the entry');
+    const state = { key: 'cart', seen, live: [], heldOnly: false, syncedBy: closed.disk.open().alive?.synced };
+    world.ask(heir, { kind: 'inherit', states: [state], reaped: [] }, () => undefined);
+    cluster.wait(20);
+    expect(unsynced(heir)).toEqual(counted);
+    untilSynced(heir);
+  },
+);

@@ -172,10 +172,18 @@ export class Disk {
 
   /** Ends the process. Incomplete batches are lost, except for a random first part. */
   crash(): void {
-    const survive = this.#pending.length === 0 ? 0 : this.#random.int(0, this.#pending.length);
+    this.#closeAfter(this.#pending.length === 0 ? 0 : this.#random.int(0, this.#pending.length));
+  }
+
+  /** Closes the database after all batches under way. */
+  drain(): void {
+    this.#closeAfter(this.#pending.length);
+  }
+
+  #closeAfter(batches: number): void {
     const pending = this.#pending;
     this.#close();
-    if (!this.full) for (const batch of pending.slice(0, survive)) this.#complete(batch);
+    if (!this.full) for (const batch of pending.slice(0, batches)) this.#complete(batch);
   }
 
   /** Ends the machine: a crash that also loses the last batches that are not synced. Returns whether any were lost. */

@@ -296,6 +296,14 @@ export class World {
     this.tell((observer) => observer.stopped?.(host));
   }
 
+  /** Closes a node as `store.close()` does, which waits for the writes of the last step. */
+  closeStore(host: Host): void {
+    host.feed({ type: 'wake', isLast: true });
+    host.flush();
+    host.disk.drain();
+    this.stop(host, 'close');
+  }
+
   /** Deletes all data of the node, which never comes back. */
   destroy(host: Host, loss: 'removed' | 'handed-over'): void {
     this.note(`${loss} ${shortName(host.id)}`);

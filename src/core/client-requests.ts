@@ -5,7 +5,7 @@ import type { Dot, NodeId } from './ids.ts';
 import type { MessageOf, PagedState, PutOutcome, SeenKey } from './message.ts';
 import type { PrefixStatus } from './prefix-messages.ts';
 import type { MembershipHistory } from './ring/history.ts';
-import type { SyncedBy } from './sync-note.ts';
+import type { SyncGrounds } from './sync-note.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
@@ -77,7 +77,7 @@ export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }
 /** `heldOnly`: the closed node owed the key to no owner. `syncedBy`: set if the key was synced there. */
 export type InheritedState = PagedState & {
   readonly heldOnly: boolean;
-  readonly syncedBy?: SyncedBy | undefined;
+  readonly syncedBy?: SyncGrounds | undefined;
   readonly isOwn?: boolean;
 };
 

@@ -62,6 +62,7 @@ import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { ValueReader } from './replica/value-reader.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
 import { Devices } from './unsynced/devices.ts';
+import { OwnRuns } from './unsynced/keeper-runs.ts';
 import { Unsynced } from './unsynced/unsynced.ts';
 import { Uptime } from './uptime.ts';
 import { versionAt } from './version/state.ts';
@@ -128,7 +129,13 @@ export function compose(options: NodeOptions) {
   const noteAlive = (): number | undefined => {
     const alive = uptime.note(env.now);
     if (!alive || !replica.isOpen) return undefined;
-    const notes = { ...handOff.toStore(), ...holds.toStore(), ...peers.attendance.toStore(), ...unsynced.toStore() };
+    const notes = {
+      ...handOff.toStore(),
+      ...holds.toStore(),
+      ...peers.attendance.toStore(),
+      ...peers.runs.toStore(),
+      ...unsynced.toStore(),
+    };
     return env.out.write({ kind: 'alive', alive: { ...alive, ...notes } }, false);
   };
   const prefixClients = new PrefixClients(env, replica.reaped, prefixWatches, (...asked) => holds.view(...asked));
@@ -243,7 +250,8 @@ export function compose(options: NodeOptions) {
 
 /** The parts that know the other nodes, and the links to them. */
 function composePeers(env: Environment, uptime: Uptime) {
-  const membership: Membership = new Membership(env, (peer) => links.saysTo(peer));
+  const runs = new OwnRuns(env);
+  const membership: Membership = new Membership(env, (peer) => ({ ...links.saysTo(peer), ...runs.saysTo(peer) }));
   const detector: Detector = new Detector(env, {
     isHidden: (node) => membership.isHidden(node),
     isBusy: (node) => lines.isBusy(node),
@@ -273,6 +281,7 @@ function composePeers(env: Environment, uptime: Uptime) {
   });
   return {
     membership,
+    runs,
     knowsDirectly,
     lines,
     rest,

@@ -287,6 +287,8 @@ export type Relayed =
       readonly hasManyKeys?: true;
       /** The sender's zone, which the ring does not know of a visitor. Only a node that names it gets `unsynced`. */
       readonly zone?: string;
+      /** From a keeper: its present run, and then those that it has ended ([SYNC-12]). */
+      readonly runs?: readonly string[];
       readonly census?: GatewayStatus;
       readonly visit?: VisitorStatus;
     }
@@ -417,6 +419,8 @@ export type Relayed =
       readonly states: readonly SeenKey[];
       readonly by: SyncedBy;
       readonly at?: number;
+      /** For a tab of the same device: as in the note. */
+      readonly runs?: readonly string[];
       /** The keys of the question that the sender owns and lacks, as in `want`. */
       readonly wants?: readonly WantedKey[];
     }

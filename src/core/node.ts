@@ -117,7 +117,7 @@ export class RingNode {
         if (!input.hidden) this.#parts.rest.stir();
         return this.#reactions.mayEnd();
       case 'wake':
-        if (input.isLast) this.#reactions.mayEnd();
+        if (input.isLast) this.#reactions.closing();
         return this.#reactions.wallIs(input.wall);
       default:
         input satisfies never;
@@ -366,6 +366,11 @@ export class RingNode {
   /** Whether the disk knows of all keys that have become synced ([SYNC-2]). */
   get hasNotedSynced(): boolean {
     return this.#parts.unsynced.isNoted;
+  }
+
+  /** Whether the node has something to note before it closes. */
+  get needsLastStep(): boolean {
+    return !this.hasNotedSynced || this.#parts.runs.isRunning;
   }
 
   view(): CoreView {

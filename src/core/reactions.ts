@@ -71,6 +71,7 @@ export class Reactions {
     replica.open(opened.epoch, env.ring.partitions);
     replica.reaped.open(opened.reaped ?? []);
     writer.open(opened);
+    this.#parts.runs.opened(opened.alive);
     this.#parts.unsynced.opened(opened.alive);
     loader.begin(opened, more);
     for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
@@ -137,6 +138,7 @@ export class Reactions {
   peerUsable(peer: NodeId): void {
     const { env, membership, hints, sync, watches, rest } = this.#parts;
     rest.stir();
+    this.#parts.runs.lost(peer);
     membership.greet(peer);
     env.out.notice({ kind: 'membership' });
     this.#parts.presence.check();
@@ -191,12 +193,12 @@ export class Reactions {
   }
 
   #peerDown(peer: NodeId, saidGoodbye: boolean): void {
-    const { detector, membership, crowd, topics, devices, uptime, outVoting } = this.#parts;
+    const { detector, membership, crowd, topics, devices, runs, uptime, outVoting } = this.#parts;
     detector.down(peer);
     this.#parts.lines.lost(peer);
     this.#parts.reapedSync.peerDown(peer);
     this.#parts.forgetting.peerDown(peer);
-    for (const part of [membership, crowd, topics, devices, uptime]) part.lost(peer);
+    for (const part of [membership, crowd, topics, devices, runs, uptime]) part.lost(peer);
     this.#parts.confirmations.peerChanged(peer);
     this.#parts.subscriptions.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);
@@ -232,16 +234,17 @@ export class Reactions {
   /** A peer's `status` says whether the room is a crowd, and which role the peer has in it. */
   status(from: NodeId, status: MessageOf<'status'>): void {
     const { env, links } = this.#parts;
-    if (this.#parts.unsynced.isOn || status.zone !== undefined) this.#zoneSaid(from, status.zone);
+    if (this.#parts.unsynced.isOn || status.zone !== undefined) this.#deviceSaid(from, status);
     links.receive(from, status);
     if (!env.crowd.isGuest(from)) this.#linksMayHaveChanged();
     links.confirm(from, status);
   }
 
-  #zoneSaid(peer: NodeId, zone: string | undefined): void {
+  #deviceSaid(peer: NodeId, status: MessageOf<'status'>): void {
     const { env, devices, unsynced, confirmations } = this.#parts;
-    if (!devices.said(peer, zone)) return;
-    unsynced.witnessesMayHaveChanged();
+    const isNews = devices.said(peer, status);
+    if (isNews || peer === devices.keeper) unsynced.witnessesMayHaveChanged();
+    if (!isNews) return;
     confirmations.peerChanged(peer);
     env.out.notice({ kind: 'membership' });
   }
@@ -432,6 +435,12 @@ export class Reactions {
   mayEnd(): void {
     this.#parts.unsynced.mayEnd();
     this.#parts.subscriptions.flush();
+  }
+
+  /** The node closes after this step. */
+  closing(): void {
+    this.mayEnd();
+    if (this.#parts.runs.end()) this.noteAlive();
   }
 
   noteAlive(): void {

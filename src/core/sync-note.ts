@@ -8,8 +8,13 @@ import { placeIn } from './sorted.ts';
 /** What makes a write synced: any other device, a keeper that the node has yet to meet, or the keeper with this id. */
 export type SyncedBy = 'devices' | 'keeper' | NodeId;
 
+/** The most runs that a keeper names, and that a device relies on. */
+export const RUNS_MAX = 128;
+
 export interface SyncNote {
   readonly by: SyncedBy;
+  /** The keeper's runs that have confirmed the synced keys ([SYNC-12]). Earlier builds leave it out. */
+  readonly runs?: readonly string[];
   /** The serials up to this one are synced, apart from those in `except`. An entry without a serial has 0. */
   readonly upTo: number;
   /** The first and the last serial of each span, ascending. */
@@ -17,6 +22,9 @@ export interface SyncNote {
   /** Wall time in ms at which the node last was in step with another device; left out if it never was. */
   readonly at?: number;
 }
+
+/** The grounds on which a node calls its keys synced. */
+export type SyncGrounds = Pick<SyncNote, 'by' | 'runs'>;
 
 /** Without a note, as in a database of an earlier build, any entry may have a write that no other device has. */
 export function isUnsynced({ serial = 0 }: { readonly serial?: number }, note: SyncNote | undefined): boolean {

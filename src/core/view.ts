@@ -177,7 +177,8 @@ export function syncViewOf({ env, devices, unsynced, attendance, detector, membe
     .map((id) => ({
       id,
       zone: devices.zoneOf(id),
-      isReached: env.isUsable(id),
+      // Only the keeper's `status` says whether it still has the synced keys ([SYNC-12]).
+      isReached: env.isUsable(id) && !(id === devices.keeper && devices.awaitsStatus(id)),
       unseenMs: Math.min(attendance.unmetFor(id), env.now - (detector.heardAt(id) ?? Number.NEGATIVE_INFINITY)),
     }));
   return { by: devices.by, isWaiting: membership.isWaiting, syncedAt: unsynced.syncedAt, others };

@@ -120,7 +120,7 @@ async function withValues(data: NodeData, key: string, entry: Entry): Promise<In
     const value = values[at] ?? new Uint8Array();
     return value.length === version.size ? [{ ...version, value }] : [];
   });
-  const syncedBy = isUnsynced(entry, note) ? undefined : note?.by;
+  const syncedBy = isUnsynced(entry, note) ? undefined : note;
   return {
     key,
     ...partOf(entry, versions),

@@ -471,7 +471,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
 
   close(): Promise<void> {
     return this[attachments].flushThen(() => {
-      if (this.#node?.hasNotedSynced === false) this.#driver.lastStep();
+      if (this.#node?.needsLastStep) this.#driver.lastStep();
       return this.#shutdown.close();
     });
   }

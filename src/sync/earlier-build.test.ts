@@ -1,21 +1,23 @@
-/** The recorded build of 1.0.0 beside this one. It names no zone, and does not answer questions about unsynced keys. */
+/** Recorded builds beside this one. 1.0.0 names no zone, and does not answer questions about unsynced keys. */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { keeperZone } from '../core/ring/kept.ts';
 import * as tabring from '../index.ts';
-import { newDisk, open, optionsOn, within } from '../store/store.fixture.ts';
+import { newDisk, open, optionsOn, until, within } from '../store/store.fixture.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 
 const { openSync } = tabring;
-const code = gunzipSync(readFileSync(new URL('../../e2e/builds/tabring-1.0.0.js.gz', import.meta.url)));
-const earlier: typeof tabring = await import(
-  /* @vite-ignore */ `data:text/javascript;base64,${code.toString('base64')}`
-);
 
-async function openEarlier(hub: MemoryHub, disk: MemoryDisk, zone: string) {
-  const store = await within(earlier.openStore({ ...optionsOn(hub, disk), zone, join: 'now' }));
+function recorded(name: string): Promise<typeof tabring> {
+  const code = gunzipSync(readFileSync(new URL(`../../e2e/builds/tabring-${name}.js.gz`, import.meta.url)));
+  return import(/* @vite-ignore */ `data:text/javascript;base64,${code.toString('base64')}`);
+}
+const [earlier, ofProtocol9] = await Promise.all([recorded('1.0.0'), recorded('336c95d3')]);
+
+async function openEarlier(hub: MemoryHub, disk: MemoryDisk, zone: string, build = earlier) {
+  const store = await within(build.openStore({ ...optionsOn(hub, disk), zone, join: 'now' }));
   onTestFinished(() => void store.close());
   return store;
 }
@@ -69,4 +71,23 @@ test('[SYNC-2] [SYNC-5] offline writes of 1.0.0 stay unsynced after a reload, th
   await within(Promise.all(tabs.map((tab) => tab.close())));
   const sync = openSync(await open(hub, one, { zone: 'phone' }));
   expect([...sync.keys()].sort()).toEqual(['cart/0', 'cart/1']);
+});
+
+test('[SYNC-12] the synced keys of protocol 9 stay synced, until an updated keeper is asked about them once', async () => {
+  const hub = new MemoryHub();
+  const [disk, kept] = [newDisk(), newDisk()];
+  const keeper = await openEarlier(hub, kept, keeperZone, ofProtocol9);
+  const old = await openEarlier(hub, disk, 'phone', ofProtocol9);
+  await within(old.put('cart', ['tea']));
+  await within(ofProtocol9.openSync(old).whenSynced());
+  await within(old.close());
+  const sync = openSync(await open(hub, disk, { zone: 'phone' }));
+  const said: string[] = [];
+  sync.subscribe(({ saved }) => said.at(-1) === saved || said.push(saved));
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(said).toEqual(['server']);
+  await within(keeper.close());
+  await open(hub, kept, { zone: keeperZone, join: 'now' });
+  await until(() => said.length > 2);
+  expect(said).toEqual(['server', 'device', 'server']);
 });

@@ -1,27 +1,12 @@
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Store, StoreOptions } from '../api/api.ts';
-import type { KeeperAnswer, KeeperState } from '../api/ports.ts';
-import { keeperZone } from '../core/ring/kept.ts';
+import { describe, expect, test, vi } from 'vitest';
+import type { Store } from '../api/api.ts';
 import type { Alive } from '../core/storage.ts';
-import { ClosedError, openCollection, openStore, openSync } from '../index.ts';
-import {
-  type CartItems,
-  heal,
-  isolate,
-  newDisk,
-  open,
-  optionsOn,
-  ring,
-  until,
-  within,
-} from '../store/store.fixture.ts';
+import { ClosedError, openCollection, openSync } from '../index.ts';
+import { type CartItems, heal, isolate, newDisk, open, ring, until, within } from '../store/store.fixture.ts';
 import { type MemoryDisk, MemoryStorage } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
+import { keysOf, pass, Server, stateOf, synced } from './sync.fixture.ts';
 
-const stateOf = (store: Store<CartItems>) => openSync(store).snapshot();
-const keysOf = (store: Store<CartItems>) => [...openSync(store).keys()].sort();
-const synced = (store: Store<CartItems>) => within(openSync(store).whenSynced(), 10_000);
-const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 const codesOf = (store: Store<CartItems>) => store.view().alarms.map(({ code }) => code);
 
 async function writeNote(disk: MemoryDisk, alive: Alive): Promise<void> {
@@ -181,48 +166,6 @@ describe('among devices', () => {
     expect(codesOf(a)).toEqual([]);
   });
 });
-
-/** A signaling server with a keeper, whose node runs in the hub once the room is kept. */
-class Server {
-  readonly hub = new MemoryHub();
-  readonly tokens: (string | undefined)[] = [];
-  isUp = true;
-  hasKeeper = true;
-  answer: (token: string | undefined) => KeeperAnswer = () => ({});
-  disk = newDisk();
-  node: Promise<Store<CartItems>> | undefined;
-
-  constructor() {
-    onTestFinished(() => void this.node?.then((node) => node.close()));
-  }
-
-  start(): Promise<Store<CartItems>> {
-    this.node ??= openStore({ ...optionsOn(this.hub, this.disk), zone: keeperZone, join: 'now' });
-    return this.node;
-  }
-
-  async stop(): Promise<void> {
-    this.isUp = false;
-    await within(Promise.resolve(this.node).then((node) => node?.close()));
-    this.node = undefined;
-  }
-
-  tab(more: Partial<StoreOptions<CartItems>>, disk: MemoryDisk = newDisk()): Promise<Store<CartItems>> {
-    const { ports } = optionsOn(this.hub, disk);
-    const state = (): KeeperState => (this.node ? 'kept' : this.hasKeeper ? 'offered' : 'none');
-    const ask = async (token: string | undefined): Promise<KeeperAnswer> => {
-      this.tokens.push(token);
-      const answer = this.answer(token);
-      if (answer.refusal === undefined) void this.start();
-      return answer;
-    };
-    Object.assign(ports?.transport ?? {}, {
-      signaling: () => (this.isUp ? 'open' : 'closed'),
-      keeper: () => ({ state: this.isUp ? state() : 'unknown', ask }),
-    });
-    return open(this.hub, disk, { ...more, ...(ports && { ports }) });
-  }
-}
 
 describe('with a keeper', () => {
   test('[SYNC-3] [SYNC-8] a room that began without the server is kept when that returns, and only the keeper counts', async () => {

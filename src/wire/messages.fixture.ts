@@ -314,6 +314,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       uptime: ms,
       hasManyKeys: fc.constant(true as const),
       zone,
+      runs: fc.array(fc.stringMatching(/^[0-9a-v]{6}$/), { maxLength: 3 }),
       census: fc.record(
         {
           members: fc.array(fc.tuple(name, partition, partition)),

@@ -8,6 +8,7 @@ import { limits } from '../core/limits.ts';
 import { DEPARTURES_REMEMBERED } from '../core/ring/dropped-events.ts';
 import { compareStamps } from '../core/ring/history.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
+import { RUNS_MAX } from '../core/sync-note.ts';
 import { utf8Of } from '../core/utf8.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';
@@ -38,6 +39,7 @@ export const hash = v.pipe(v.string(), v.regex(/^[0-9a-f]{0,32}$/));
 export const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{0,64}$/));
 
 export const syncedBy = v.union([v.picklist(['devices', 'keeper']), nodeId]);
+export const runs = v.pipe(v.array(v.pipe(v.string(), v.regex(/^[0-9a-v]{0,6}$/))), v.maxLength(RUNS_MAX));
 export const zone = v.pipe(v.string(), v.maxLength(limits.zoneLength), v.check(isWellFormed));
 
 /** [KEY-1] 1–1024 bytes of well-formed UTF-8. Most keys need not be encoded to know that. */

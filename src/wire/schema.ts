@@ -28,6 +28,7 @@ import {
   partitions,
   reapedRanges,
   reapedRecords,
+  runs,
   seen,
   shard,
   siblings,
@@ -194,6 +195,7 @@ const direct = {
     uptime,
     hasManyKeys: v.exactOptional(v.literal(true)),
     zone: v.exactOptional(zone),
+    runs: v.exactOptional(runs),
     census: v.exactOptional(
       v.object({
         members: listOf(hosted, limits.partitionsMax),
@@ -291,6 +293,7 @@ const direct = {
   confirmed: message('confirmed', {
     states: seenKeys,
     by: syncedBy,
+    runs: v.exactOptional(runs),
     at: v.exactOptional(wallTime),
     wants: v.exactOptional(listOf(wantedKey, limits.pageKeys)),
   }),

@@ -18,6 +18,7 @@ import {
   nodeIds,
   partition,
   reapedRecords,
+  runs,
   seen,
   shard,
   syncedBy,
@@ -46,8 +47,15 @@ export const storedSchemas = {
           nodes: v.array(v.object({ node: nodeId, metAt: v.exactOptional(wallTime), missed: counter, ms: uptime })),
         }),
       ),
+      runs: v.exactOptional(runs),
       synced: v.exactOptional(
-        v.object({ by: syncedBy, upTo: counter, except: v.array(counter), at: v.exactOptional(wallTime) }),
+        v.object({
+          by: syncedBy,
+          runs: v.exactOptional(runs),
+          upTo: counter,
+          except: v.array(counter),
+          at: v.exactOptional(wallTime),
+        }),
       ),
     }),
     reaped: v.pipe(

@@ -22,7 +22,8 @@
  *   9   a comparison begins with one digest of its roots. An earlier node or relay drops it, and the roots follow
  *  10   pings mark and announce the messages of the bulk lane. An earlier node only answers them.
  *       Offers, and answers that leave out values which have just crossed the link. An earlier node gets the values.
- *       A holder subscribes with its checksums, and a witness asks for the keys that it lacks. Earlier nodes find both by comparison
+ *       A holder subscribes with its checksums, and a witness asks for the keys that it lacks. Earlier nodes find both by comparison.
+ *       A keeper names its runs. An earlier device, or one beside an earlier keeper, does not notice a restored backup
  */
 import type { Protocols } from '../core/protocol.ts';
 
@@ -39,5 +40,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   7: '84b77df1576d8224',
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
-  10: 'e5a177c4a5f33e5c',
+  10: 'a7f7d9ab6f257213',
 };

@@ -1,7 +1,7 @@
 /** The keeper of `tabring serve --keep`. Nodes in this process stand for tabs. */
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -330,6 +330,38 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await expect.poll(() => server.log, patience).toContain('has refused a room (too-large)');
     await tab.delete('film');
     await expect.poll(sync.snapshot, patience).toMatchObject({ saved: 'server', keeper: 'connected' });
+  });
+
+  test('[SYNC-6] [SYNC-12] an open tab notices a restored folder and a forgotten room, and ignores a restart', async () => {
+    const [rooms, backup] = [join(data, 'rooms'), join(data, 'backup')];
+    await using first = await serve();
+    const samePort = { PORT: new URL(first.url).port };
+    await using tab = await openNode({ page: new URL(first.url), room: 'kitchen' }, { codec: json(), keep: true });
+    const sync = openSync(tab);
+    const unsynced = new Set<string>();
+    sync.subscribe(() => sync.keys().forEach((key) => void unsynced.add(key)));
+    /** Waits until these keys, and no others, have been unsynced and are saved again. */
+    const expectSaved = async (...keys: string[]) => {
+      await expect.poll(() => [[...unsynced].sort(), sync.snapshot().saved], patience).toEqual([keys, 'server']);
+      unsynced.clear();
+    };
+    await tab.put('early', 'tea');
+    await expectSaved('early');
+    await first.stop('SIGTERM');
+    await cp(rooms, backup, { recursive: true });
+
+    await using second = await serve(samePort);
+    await tab.put('name', 'kitchen');
+    await expectSaved('name');
+    await second.stop('SIGTERM');
+    await cp(backup, rooms, { recursive: true });
+
+    await using third = await serve(samePort);
+    await expectSaved('early', 'name');
+    await tabring.run('forget', 'kitchen', '--data', data);
+    await expectSaved('early', 'name');
+    await tab.close();
+    expect(await nameIn(third, { room: 'kitchen' })).toEqual(['kitchen']);
   });
 
   test('[KEEP-11] forgets a room by a command, while it runs or not, and when it is unused', async () => {

@@ -53,7 +53,7 @@ const emptyDigest = digestWith(foldHistory([]), []);
 export class Membership {
   readonly partitionHolders = new PartitionHolders();
   readonly #env: Environment;
-  readonly #ofCrowd: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit'>;
+  readonly #ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs'>;
   #history: MembershipHistory = [];
   #digest = emptyDigest;
   #disk: Disk = { kind: 'stored' };
@@ -73,10 +73,10 @@ export class Membership {
   /** Wall time of the request to join: a ring that this node founds begins with it. */
   joinTime = 0;
 
-  /** `ofCrowd`: the part of a `status` that concerns a crowd. */
-  constructor(env: Environment, ofCrowd: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit'>) {
+  /** `ofOthers`: the fields of a `status` that other parts of the node give. */
+  constructor(env: Environment, ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs'>) {
     this.#env = env;
-    this.#ofCrowd = ofCrowd;
+    this.#ofOthers = ofOthers;
   }
 
   get ring(): Ring {
@@ -270,7 +270,7 @@ export class Membership {
       uptime: Math.round(env.uptime),
       ...(env.hasManyKeys && { hasManyKeys: true }),
       ...(env.options.syncedBy && { zone: env.zone }),
-      ...this.#ofCrowd(peer),
+      ...this.#ofOthers(peer),
     });
   }
 

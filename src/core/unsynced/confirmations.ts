@@ -80,9 +80,9 @@ export class Confirmations {
     const { env, devices, replica, unsynced } = this.#parts;
     if (unsynced.keys.size > FEW_KEYS || !env.isUsable(peer) || !devices.isWitness(peer)) return;
     let room = env.limits.answerBytes;
-    for (const key of unsynced.keys.keys()) {
+    for (const [key, { isDoubted }] of unsynced.keys) {
       const bytes = sizeOf(replica.state(key).live);
-      if (bytes > Math.min(room, env.limits.frameBytes)) continue;
+      if (isDoubted || bytes > Math.min(room, env.limits.frameBytes)) continue;
       room -= bytes;
       this.#send(peer, key);
     }
@@ -237,13 +237,15 @@ export class Confirmations {
 
   #answer(peer: NodeId, states: readonly SeenKey[], wants: readonly WantedKey[] = []): void {
     const { env, devices, unsynced } = this.#parts;
-    const at = devices.isHere(peer) && unsynced.syncedAt !== undefined && { at: unsynced.syncedAt };
-    env.out.send(peer, { type: 'confirmed', states, by: devices.by, ...at, ...(wants.length > 0 && { wants }) });
+    const isTab = devices.isHere(peer);
+    const grounds = isTab ? devices.grounds : { by: devices.by };
+    const at = isTab && unsynced.syncedAt !== undefined && { at: unsynced.syncedAt };
+    env.out.send(peer, { type: 'confirmed', states, ...grounds, ...at, ...(wants.length > 0 && { wants }) });
   }
 
-  #confirmed(from: NodeId, { states, by, at, wants = [] }: MessageOf<'confirmed'>): void {
+  #confirmed(from: NodeId, { states, at, wants = [], ...grounds }: MessageOf<'confirmed'>): void {
     const { devices, unsynced } = this.#parts;
-    const counts = devices.isHere(from) ? devices.accepts(by) : devices.isWitness(from);
+    const counts = devices.isHere(from) ? devices.accept(grounds) : devices.isWitness(from);
     for (const { key, seen } of counts ? states : []) {
       const known = unsynced.keys.get(key);
       // If the key has stopped being a copy since this node asked, the tab's answer proves nothing.

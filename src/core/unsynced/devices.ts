@@ -4,8 +4,10 @@
  */
 import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
 import { keeperZone, keptNodesOf } from '../ring/kept.ts';
-import type { SyncedBy } from '../sync-note.ts';
+import type { SyncedBy, SyncGrounds } from '../sync-note.ts';
+import { TrustedRuns } from './keeper-runs.ts';
 
 export class Devices {
   readonly #env: Environment;
@@ -15,27 +17,44 @@ export class Devices {
   #lostKeeper: NodeId | undefined;
   #wantsKeeper: boolean;
   by: SyncedBy = 'devices';
+  readonly runs = new TrustedRuns();
 
   constructor(env: Environment) {
     this.#env = env;
     this.#wantsKeeper = env.options.syncedBy === 'keeper';
   }
 
-  /** Returns whether that is news. */
-  said(peer: NodeId, zone: string | undefined): boolean {
+  /** Returns whether the zone is news. */
+  said(peer: NodeId, { zone, runs }: MessageOf<'status'>): boolean {
     const isNews = !this.#said.has(peer) || this.#said.get(peer) !== zone;
     this.#said.set(peer, zone);
+    if (this.zoneOf(peer) === keeperZone) this.runs.said(peer, runs);
     if (peer === this.#lostKeeper) this.#lostKeeper = undefined;
     return isNews;
   }
 
   lost(peer: NodeId): void {
     this.#said.delete(peer);
+    this.runs.lost(peer);
+  }
+
+  /** The keeper that is the witness, if this node has met one. */
+  get keeper(): NodeId | undefined {
+    return this.by === 'devices' || this.by === 'keeper' ? undefined : this.by;
+  }
+
+  get grounds(): SyncGrounds {
+    return { by: this.by, ...(this.keeper !== undefined && { runs: this.runs.names }) };
+  }
+
+  /** Whether a linked peer has yet to send its first `status`. */
+  awaitsStatus(peer: NodeId): boolean {
+    return !this.#said.has(peer) && this.#env.linked().includes(peer);
   }
 
   keeperLost(isWanted: boolean): void {
     this.#wantsKeeper ||= isWanted;
-    if (this.by !== 'devices' && this.by !== 'keeper') this.#lostKeeper = this.by;
+    this.#lostKeeper = this.keeper ?? this.#lostKeeper;
   }
 
   zoneOf(node: NodeId): string | undefined {
@@ -69,9 +88,10 @@ export class Devices {
     return this.zoneOf(node) !== undefined && !this.isHere(node);
   }
 
-  /** Whether a write that is synced by the rule of another node of this device is synced by this node's rule as well. */
-  accepts(by: SyncedBy): boolean {
-    return by === this.by || this.by === 'devices';
+  /** Another node of this device calls writes synced. Returns whether they are synced here as well, and then relies on its grounds. */
+  accept({ by, runs }: SyncGrounds): boolean {
+    if (by !== this.by) return this.by === 'devices';
+    return this.keeper === undefined || this.runs.adopt(this.keeper, runs);
   }
 
   /** The rule that holds now. A keeper that has lost its folder returns as another node, so the one within reach comes first. */

@@ -15,7 +15,7 @@ import type { Origin } from '../replica/origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
-import { isUnsynced, type SyncedBy, type SyncNote, spansOver } from '../sync-note.ts';
+import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../sync-note.ts';
 import { includes, joinSeen, type Seen } from '../version/seen.ts';
 import { type KeyState, merge } from '../version/state.ts';
 import type { Devices } from './devices.ts';
@@ -38,6 +38,8 @@ export interface UnsyncedKey {
   isShared: boolean;
   /** Set if another tab has named all of these writes. It names them to the further tabs as well. */
   isHeard?: boolean;
+  /** Set if the key was synced before. The witness may well have it, and so gets no value unasked. */
+  isDoubted?: boolean;
 }
 
 interface Parts {
@@ -98,6 +100,7 @@ export class Unsynced implements Serials {
     this.#lastSerial = this.#opened?.upTo ?? 0;
     this.syncedAt = this.#opened?.at;
     this.#parts.devices.by = this.#opened?.by ?? 'devices';
+    this.#parts.devices.runs.reset(this.#opened?.runs);
     this.witnessesMayHaveChanged();
   }
 
@@ -111,7 +114,7 @@ export class Unsynced implements Serials {
     if (!this.isOn) return {};
     this.#spans ??= spansOver(Array.from(this.#keys.values(), ({ serial }) => serial));
     const at = this.syncedAt !== undefined && { at: this.syncedAt };
-    return { synced: { by: this.#parts.devices.by, upTo: this.#lastSerial, except: this.#spans, ...at } };
+    return { synced: { ...this.#parts.devices.grounds, upTo: this.#lastSerial, except: this.#spans, ...at } };
   }
 
   /** Writes the note if keys were confirmed. Returns when to call again. */
@@ -195,10 +198,10 @@ export class Unsynced implements Serials {
   }
 
   /** `syncedBy`: set if the state was synced in the database of the closed tab. */
-  #inherited(key: string, seen: Seen, syncedBy: SyncedBy | undefined): void {
+  #inherited(key: string, seen: Seen, syncedBy: SyncGrounds | undefined): void {
     const { devices, replica } = this.#parts;
     const isSyncedHere = devices.by === 'devices' && !this.#keys.has(key) && includes(replica.state(key).seen, seen);
-    const wasSynced = syncedBy !== undefined && devices.accepts(syncedBy);
+    const wasSynced = syncedBy !== undefined && devices.accept(syncedBy);
     if (!isSyncedHere && !wasSynced) this.#count(key, seen);
   }
 
@@ -237,9 +240,10 @@ export class Unsynced implements Serials {
     return unsynced.serial;
   }
 
-  #addEntry(key: string, { serial = 0, seen }: Entry): void {
+  #addEntry(key: string, { serial = 0, seen }: Entry, isDoubted = false): void {
     const known = this.#keys.get(key);
-    if (known === undefined) this.#begin(key, { serial, seen, copyOf: undefined, isStored: true, isShared: false });
+    if (known === undefined)
+      this.#begin(key, { serial, seen, copyOf: undefined, isStored: true, isShared: false, isDoubted });
     else Object.assign(known, { serial, seen: joinSeen(known.seen, seen), copyOf: undefined });
     this.#spans = undefined;
   }
@@ -283,18 +287,23 @@ export class Unsynced implements Serials {
     this.#spans = undefined;
   }
 
-  /** If the room gets a keeper, another one, or none, earlier confirmations say nothing: all stored keys are unsynced ([SYNC-6]). */
+  /**
+   * If the room gets a keeper, another one, or none, earlier confirmations say nothing: all stored keys are unsynced ([SYNC-6]).
+   * The same holds if the keeper may have lost what it has confirmed ([SYNC-12]).
+   */
   witnessesMayHaveChanged(): void {
     if (!this.isOn) return;
     const { env, devices, replica, note } = this.#parts;
     const before = devices.by;
     devices.by = devices.choose();
-    if (devices.by === before) return;
+    if (devices.by !== before) devices.runs.reset([]);
+    const mayBeRestored = !devices.runs.follow(devices.by);
+    if (devices.by === before && !mayBeRestored) return;
     env.out.notice({ kind: 'membership' });
     if (before !== 'keeper') {
       this.#opened = undefined;
       this.news.confirmed.length = 0;
-      for (const [key, { entry }] of replica.keys()) this.#addEntry(key, entry);
+      for (const [key, { entry }] of replica.keys()) this.#addEntry(key, entry, mayBeRestored);
     }
     note();
   }

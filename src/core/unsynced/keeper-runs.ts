@@ -1,0 +1,109 @@
+/**
+ * Tells a keeper that was restored from one that was only restarted ([SYNC-12]). A *run* lasts from the opening of the keeper's disk to
+ * its closing, and has a random name. The keeper notes that name as its last write. A device notes the run that has confirmed its keys.
+ *
+ * The invariant: if a disk names a run, it has all that the keeper has confirmed in that run. A backup from before or during the run does not.
+ * Tests: src/sync/restored-keeper.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { MessageOf } from '../message.ts';
+import { keeperZone } from '../ring/kept.ts';
+import type { Alive } from '../storage.ts';
+import { RUNS_MAX } from '../sync-note.ts';
+
+/** Stands for any run of a keeper of an earlier build, and for the runs that an earlier build has not noted. */
+const UNNAMED = [''];
+
+/** The keeper's side. In any other node, it does nothing. */
+export class OwnRuns {
+  readonly #env: Pick<Environment, 'zone' | 'random' | 'options'>;
+  /** The latest first. */
+  #ended: readonly string[] = [];
+  #present: string | undefined;
+  /** The peers that have got the ended runs. */
+  readonly #told = new Set<NodeId>();
+
+  constructor(env: Pick<Environment, 'zone' | 'random' | 'options'>) {
+    this.#env = env;
+  }
+
+  get isRunning(): boolean {
+    return this.#present !== undefined;
+  }
+
+  opened(alive: Alive | undefined): void {
+    const { zone, options, random } = this.#env;
+    if (zone !== keeperZone || options.syncedBy === undefined) return;
+    this.#ended = alive?.runs?.slice(0, RUNS_MAX - 1) ?? [];
+    this.#present = random.name();
+    this.#told.clear();
+  }
+
+  /** The node takes no further step. Returns whether it has to write its note. */
+  end(): boolean {
+    if (this.#present === undefined) return false;
+    this.#ended = [this.#present, ...this.#ended];
+    this.#present = undefined;
+    return true;
+  }
+
+  toStore(): Pick<Alive, 'runs'> {
+    return this.#ended.length > 0 ? { runs: this.#ended } : {};
+  }
+
+  /** Only the first `status` has the ended runs. If it is lost, the device asks about all its keys. */
+  saysTo(peer: NodeId): Pick<MessageOf<'status'>, 'runs'> {
+    if (this.#present === undefined) return {};
+    const ended = this.#told.has(peer) ? [] : this.#ended;
+    this.#told.add(peer);
+    return { runs: [this.#present, ...ended] };
+  }
+
+  /** The peer has gone, or may have missed any `status`. */
+  lost(peer: NodeId): void {
+    this.#told.delete(peer);
+  }
+}
+
+/** A device's side: the runs in which the keeper has confirmed its synced keys. Other tabs of the device may have met other runs. */
+export class TrustedRuns {
+  #names: readonly string[] = [];
+  /** By linked keeper, the runs that it has named, the present one first. */
+  readonly #said = new Map<NodeId, readonly string[]>();
+
+  get names(): readonly string[] {
+    return this.#names;
+  }
+
+  reset(names: readonly string[] = UNNAMED): void {
+    this.#names = names;
+  }
+
+  said(keeper: NodeId, runs: readonly string[] = UNNAMED): void {
+    if (runs.length > 1 || this.#said.get(keeper)?.[0] !== runs[0]) this.#said.set(keeper, runs);
+  }
+
+  lost(peer: NodeId): void {
+    this.#said.delete(peer);
+  }
+
+  /** Moves on to the keeper's present run, if it is linked. Returns false if the keeper may lack a write that it has confirmed. */
+  follow(keeper: NodeId): boolean {
+    const said = this.#said.get(keeper);
+    if (said === undefined) return true;
+    const hasAll = this.#names.every((run) => said.includes(run));
+    this.#names = said.slice(0, 1);
+    return hasAll;
+  }
+
+  /** Returns whether the confirmations of these runs count. While the keeper is away they do, and the next contact checks them. */
+  adopt(keeper: NodeId, runs: readonly string[] = UNNAMED): boolean {
+    const said = this.#said.get(keeper);
+    if (said !== undefined) return runs.every((run) => said.includes(run));
+    const names = [...new Set([...this.#names, ...runs])];
+    if (names.length > RUNS_MAX) return false;
+    this.#names = names;
+    return true;
+  }
+}
