@@ -117,9 +117,13 @@ export class Uptime {
     return this.away >= BREAK_MS;
   }
 
-  /** The ms until the next note. A tab is closed without warning, so notes are frequent while the visit is short ([DEL-10]). */
+  /**
+   * The period of the notes, in ms. A tab is closed without warning, so notes are frequent while the visit is short ([DEL-10]).
+   * The period grows by doubling: the next multiple of one that grew steadily would always be only a moment away.
+   */
   notePause(now: number, most: number): number {
-    return Math.min(most, Math.max(NOTE.leastMs, Math.round(this.visitMs(now) * NOTE.share)));
+    const doublings = Math.floor(Math.log2(Math.max(1, (this.visitMs(now) * NOTE.share) / NOTE.leastMs)));
+    return Math.min(most, NOTE.leastMs * 2 ** doublings);
   }
 
   /** The wall time, once it is known. */
