@@ -6,6 +6,7 @@ import { crowd } from './crowd.ts';
 import { everyday } from './everyday.ts';
 import { forgetting } from './forgetting.ts';
 import { kept } from './kept.ts';
+import { lines } from './lines.ts';
 import type { Mutant } from './mutant.ts';
 import { pages } from './pages.ts';
 import { peers } from './peers.ts';
@@ -44,4 +45,5 @@ export const mutants: readonly Mutant[] = [
   ...collections,
   ...everyday,
   ...unsynced,
+  ...lines,
 ];
