@@ -1,6 +1,6 @@
 /**
  * `sent-once`: the bytes of long values that a node sends a peer are hardly more than those that were new to the peer ([NET-18]).
- * A value is new once, unless the peer's disk has had it for a while, or the peer has sent it. A get may fetch it once more.
+ * A value is new once, unless the peer's disk has had it for a while, or the peer has sent it and keeps a copy. A get may fetch it once more.
  */
 import { dotName, type NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
@@ -23,8 +23,10 @@ const NEWS_MS = 2000;
 interface Count {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The values that the sender has sent on the link, or has got by it. */
+  /** The values that the sender has sent on the link. */
   readonly names: Set<string>;
+  /** Those that it has got by the link. A tab that only coordinates a put keeps no copy, and may become an owner later. */
+  readonly got: Set<string>;
   sentBytes: number;
   newBytes: number;
   lastOld: string;
@@ -47,7 +49,7 @@ export class SentOnceChecker implements Observer {
   stepped({ id }: Host, input: Input, { sends }: Ready): void {
     if (input.type === 'message')
       for (const { key, dot } of longValuesIn(input.message))
-        this.#count(id, input.from).names.add(`${key} ${dotName(dot)}`);
+        this.#count(id, input.from).got.add(`${key} ${dotName(dot)}`);
     for (const { to, message } of sends) {
       if (!this.#world.network.met(to, id) || message.type === 'relay') continue;
       for (const value of longValuesIn(message)) this.#sent(this.#count(id, to), value, message);
@@ -59,6 +61,7 @@ export class SentOnceChecker implements Observer {
       from,
       to,
       names: new Set<string>(),
+      got: new Set<string>(),
       sentBytes: 0,
       newBytes: 0,
       lastOld: '',
@@ -72,8 +75,10 @@ export class SentOnceChecker implements Observer {
     const world = this.#world;
     const name = `${key} ${dotName(dot)}`;
     const isRecent = world.now - (this.#committedAt.get(`${count.to} ${key}`) ?? 0) < NEWS_MS;
-    const isStored = !isRecent && world.host(count.to)?.disk.knows(key, dot);
-    if (isStored || count.names.has(name)) count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
+    const peer = world.host(count.to);
+    const isStored = peer?.disk.knows(key, dot);
+    const comesBack = count.got.has(name) && (isStored || peer?.core?.env.holds(key));
+    if ((isStored && !isRecent) || comesBack || count.names.has(name)) count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
     else count.newBytes += size;
     count.names.add(name);
     count.sentBytes += size;
