@@ -78,7 +78,8 @@ export class SentOnceChecker implements Observer {
     const peer = world.host(count.to);
     const isStored = peer?.disk.knows(key, dot);
     const comesBack = count.got.has(name) && (isStored || peer?.core?.env.holds(key));
-    if ((isStored && !isRecent) || comesBack || count.names.has(name)) count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
+    if ((isStored && !isRecent) || comesBack || count.names.has(name))
+      count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
     else count.newBytes += size;
     count.names.add(name);
     count.sentBytes += size;

@@ -50,6 +50,16 @@ describe('a node that holds a prefix', () => {
     expect(cluster.sends('load', since).filter(({ from, to }) => from !== to)).toEqual([]);
   });
 
+  test('[NET-18] [HINT-1] stands in for a put without getting its long value again', () => {
+    const { cluster, first, second, third, spare } = heldByOutsiders();
+    for (const host of [second, third]) cluster.freeze(host);
+    const since = cluster.world.now;
+    const { hinted } = cluster.put(first, key, 'x'.repeat(200_000));
+    expect(hinted.map(({ by }) => by)).toContain(spare.id);
+    expect(spare.disk.entry(key)?.hintFor).toEqual([second.id]);
+    expect(cluster.sends('store', since).filter(({ to }) => to === spare.id)).toEqual([]);
+  });
+
   test('[HOLD-1] follows the prefix after a restart, though no client watches', () => {
     const { cluster, first, outsider } = heldByOutsiders();
     meet(cluster, ...cluster.hosts);

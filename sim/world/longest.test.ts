@@ -73,6 +73,7 @@ const longestOf: { readonly [T in MessageType]: MessageOf<T> } = {
     key,
     seen,
     live: part.map(({ dot, size, time }) => ({ dot, size, time })),
+    hintFor: nodes,
     reason: 'repair',
     strict: false,
   },

@@ -164,13 +164,14 @@ export type Relayed =
       /** Set by a busy coordinator: the receiver may gather this request with others ([BATCH-2]). */
       readonly mayWait?: true;
     }
-  /** As a `store` of a plain copy, but it only names the values. A receiver that lacks one answers `lacking` ([NET-18]). */
+  /** As a `store` of a copy, but it only names the values. A receiver that lacks one answers `lacking` ([NET-18]). */
   | {
       readonly type: 'offer';
       readonly id: number;
       readonly key: string;
       readonly seen: Seen;
       readonly live: readonly VersionMetadata[];
+      readonly hintFor?: readonly NodeId[];
       readonly reason: Exclude<StoreReason, 'put'>;
       readonly strict: boolean;
     }

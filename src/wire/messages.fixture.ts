@@ -190,13 +190,17 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   ),
   offer: both(
     state.map(({ seen, live }) => ({ seen, live: live.map(({ dot, size, time }) => ({ dot, size, time })) })),
-    fc.record({
-      type: type('offer'),
-      id: counter,
-      key: keyArbitrary,
-      reason: fc.constantFrom('repair', 'hint', 'sync'),
-      strict: fc.boolean(),
-    }),
+    fc.record(
+      {
+        type: type('offer'),
+        id: counter,
+        key: keyArbitrary,
+        hintFor: names,
+        reason: fc.constantFrom('repair', 'hint', 'sync'),
+        strict: fc.boolean(),
+      },
+      { requiredKeys: ['type', 'id', 'key', 'reason', 'strict'] },
+    ),
   ),
   lacking: fc.record({ type: type('lacking'), id: counter }),
   stored: fc.record({ type: type('stored'), id: counter, strict: fc.boolean() }),

@@ -93,6 +93,7 @@ const direct = {
       key,
       seen,
       live: versions,
+      hintFor: v.exactOptional(nodeIds),
       strict: v.boolean(),
       reason: v.picklist(['repair', 'hint', 'sync']),
     }),

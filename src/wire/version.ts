@@ -40,5 +40,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   7: '84b77df1576d8224',
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
-  10: 'a7f7d9ab6f257213',
+  10: '11ce388e42b51177',
 };

@@ -213,6 +213,22 @@ export class Puts implements CallOwner {
     }
   }
 
+  /** A stand-in that holds the key may have fetched a long value since the put began. It then gets an offer ([NET-18]). */
+  #shipToStandIn(put: Put, standIn: Target): void {
+    const { calls, carried, limits, options, out } = this.#env;
+    const { id, key, write } = put;
+    const { node, hintFor } = standIn;
+    const isCarried = write.live.some(
+      (version) => version.size > limits.frameBytes && carried.spare(node, key, version),
+    );
+    if (!isCarried) return this.#ship(put, [standIn]);
+    const live = write.live.map(({ dot, size, time }) => ({ dot, size, time }));
+    const strict = mustBeStrict(options);
+    put.toldNews.add(node);
+    calls.asked(id, node);
+    out.sendBehind(node, { type: 'offer', id, key, seen: write.seen, live, hintFor, reason: 'repair', strict });
+  }
+
   /** Whether a put of the key has no reply yet. */
   isWriting(key: string): boolean {
     for (const put of this.#puts.values()) if (put.key === key && !put.isReplied) return true;
@@ -222,8 +238,9 @@ export class Puts implements CallOwner {
   answered(from: NodeId, answer: Answer): void {
     const put = this.#puts.get(answer.id);
     if (put === undefined) return;
-    if (answer.type === 'refused' && answer.why === 'seen' && put.toldNews.delete(from))
-      return this.#ship(put, put.fanout.again(from), true);
+    const asksForAll = answer.type === 'lacking' || (answer.type === 'refused' && answer.why === 'seen');
+    if (asksForAll && put.toldNews.delete(from)) return this.#ship(put, put.fanout.again(from), true);
+    if (answer.type === 'lacking') return;
     if (answer.type === 'refused' && answer.why !== 'siblings') return this.#failed(put, from);
     const target = put.fanout.answered(from);
     if (answer.type === 'stored' && target) this.#env.committed(from, put.key, put.write.seen);
@@ -242,7 +259,7 @@ export class Puts implements CallOwner {
 
   #failed(put: Put, node: NodeId): void {
     const standIn = put.fanout.failed(node);
-    if (standIn) this.#ship(put, [standIn]);
+    if (standIn) this.#shipToStandIn(put, standIn);
     this.#settle(put);
   }
 
@@ -259,7 +276,7 @@ export class Puts implements CallOwner {
       if (standIn === undefined) continue;
       this.#budget.spend(id, standIn.node);
       this.#env.out.mark('put-hedged');
-      this.#ship(put, [standIn]);
+      this.#shipToStandIn(put, standIn);
       missing -= 1;
     }
     this.#hedgeLater(put);

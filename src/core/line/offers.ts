@@ -33,7 +33,7 @@ export class Offers {
     values.read(key, shared, (live) => {
       if (live.length < shared.length || stateOf(key).live !== own.live) return askForValues();
       out.mark('offer-accepted');
-      accept({ ...offer, type: 'store', live, hintFor: [] });
+      accept({ hintFor: [], ...offer, type: 'store', live });
     });
   }
 }
