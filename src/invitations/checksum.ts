@@ -7,7 +7,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { listBytes } from '../secret/derive.ts';
-import { decodeAll } from './room-names.ts';
+import { decodeAll, withoutInvisible } from './room-names.ts';
 
 const checksumLength = 8;
 
@@ -23,7 +23,7 @@ const parameter = new RegExp(`^check=(?:3D)?([\\da-f]{${checksumLength}})(?![\\d
 
 /** Undefined if the query has no whole checksum. */
 export const checksumIn = (query: string): string | undefined =>
-  parameter.exec(decodeAll(query).replace(/\s/g, ''))?.[1]?.toLowerCase();
+  parameter.exec(withoutInvisible(decodeAll(query)).replace(/\s/g, ''))?.[1]?.toLowerCase();
 
 export function isChanged(room: string, secret: string, query: string): boolean {
   const checksum = checksumIn(query);

@@ -103,3 +103,10 @@ test('[INV-1] no link is written that could not be read', () => {
     expect(() => formatInvitation(wrong)).toThrow(TypeError);
   expect(() => createInvitation('')).toThrow(TypeError);
 });
+
+test('[INV-1] an invisible line break in the query hides neither the secret nor the checksum', () => {
+  const made = createInvitation('list');
+  const broken = formatInvitation(made).replace(/[?&=]/g, '$&\u200B');
+  expect(readInvitation(broken).secret).toBe(made.secret);
+  expect(() => readInvitation(broken.replace('~list', '~lost'))).toThrow('was changed');
+});

@@ -32,7 +32,7 @@ const splitAt = (text: string, at: number): readonly [string, string] =>
 
 /** The secret, or how many of its characters are there; undefined if there is none. */
 export function secretIn(query: string): string | number | undefined {
-  const found = [query, decodeAll(query)].flatMap((text) =>
+  const found = [query, withoutInvisible(decodeAll(query))].flatMap((text) =>
     [...text.matchAll(/(?:^|[?&;])\s?s\s?=([^?&;#]*)/g)].map(([, value = '']) =>
       wholeSecret(withoutInvisible(decode(value))),
     ),
