@@ -326,8 +326,8 @@ function hideOtherDatabases(prefix: string): void {
   let own: string | undefined;
   indexedDB.open = (name, version) => {
     if (name.startsWith(prefix) && version !== undefined) own ??= name;
-    if (name.startsWith(prefix) && own !== undefined && name !== own) throw new Error('the database of another node');
-    return open(name, version);
+    const isOther = name.startsWith(prefix) && own !== undefined && name !== own;
+    return open(isOther && version === undefined ? 'missing' : name, version);
   };
 }
 
