@@ -50,13 +50,19 @@ export function mergeLine(line: KeyLine, present: Present): Change {
   return { effect, copy: copyOf(line.key, state) };
 }
 
-/** The values of the line replace all that the room and the line have seen ([FILE-5]). */
+/** The keys of `tabring/yjs` that gather updates. Later edits build on each of their values. */
+const documentSlot = /^yjs\/[^/]+\/\d+$/;
+
+/** The values of the line replace all that the room and the line have seen. In a Yjs document, they replace nothing ([FILE-5]). */
 export function restoreLine(line: KeyLine, present: Present): Change {
   if (haveSameValues(line, present) && present.context.seen.length > 0) return unchanged(line, present);
+  const onlyAdds = documentSlot.test(line.key) && present.context.live.length > 0;
+  if (onlyAdds && present.values && isAmong(line.values, present.values))
+    return { ...unchanged(line, present), effect: 'newer' };
   // A node that is away may remember any name that could be derived, so the name is random.
   const writer = nameOf(randomId());
   const versions = line.values.map((value, at): Version => ({ dot: [writer, at + 1], value }));
-  const replaced = joinSeen(present.context.seen, line.history.seen);
+  const replaced = onlyAdds ? [] : joinSeen(present.context.seen, line.history.seen);
   // A deletion has a name too, so that there is something to store for a key that nobody has seen.
   const state = writeOf(joinSeen(replaced, seenOf([[writer, 1]], 0)), versions);
   return { effect: effectOf(present.context, state.context) ?? 'same', copy: copyOf(line.key, state) };
@@ -73,6 +79,11 @@ function effectOf(present: KeyContext, arriving: KeyContext): LineEffect | undef
 
 function unchanged({ key, values }: KeyLine, present: Present): Change {
   return { effect: 'same', copy: copyOf(key, { context: present.context, values: present.values ?? values }) };
+}
+
+function isAmong(values: readonly Uint8Array[], others: readonly Uint8Array[]): boolean {
+  const checksums = new Set(others.map((value) => checksumOf([value])));
+  return values.every((value) => checksums.has(checksumOf([value])));
 }
 
 /** In any order of siblings, and of the members of objects. */

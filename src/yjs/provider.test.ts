@@ -151,6 +151,48 @@ test('[YJS-4] an update of 3 MB reaches the other tabs of a sealed room, and out
   expect((await editorOf(other)).read() === ada.read()).toBe(true);
 });
 
+test('[FILE-5] a restore keeps later text, and brings a deleted document back', async () => {
+  const { a } = await ring(1);
+  const visit = async (typed = ''): Promise<string> => {
+    const { type, read, provider } = await editorOf(a);
+    await type(typed);
+    await within(provider.destroy());
+    return read();
+  };
+  const all = async <T>(items: AsyncIterable<T>): Promise<T[]> => {
+    const list: T[] = [];
+    for await (const item of items) list.push(item);
+    return list;
+  };
+  await visit('tea');
+  const file = (await within(all(exportRoom(a)))).join('');
+  const text = await visit(' with milk and honey');
+  for (const effect of ['sibling', 'newer']) {
+    expect(await within(all(importRoom(a, file, { restore: true })))).toMatchObject([{ effect }]);
+    expect(await visit()).toBe(text);
+  }
+  for (const key of await within(all(a.keys()))) await within(a.delete(key));
+  expect(await within(all(importRoom(a, file, { restore: true })))).toMatchObject([{ effect: 'added' }]);
+  expect(await visit()).toBe('tea');
+});
+
+test('[YJS-1] initial content with a fixed client id is there once, though two devices give it apart', async () => {
+  const { a, b, opened } = await ring(2);
+  const fromTemplate = () => {
+    const [doc, template] = [newDoc(), Object.assign(newDoc(), { clientID: 0 })];
+    template.getText().insert(0, 'Welcome.');
+    applyUpdate(doc, encodeStateAsUpdate(template));
+    return doc;
+  };
+  isolate(opened, a);
+  const [ada, ben] = [await editorOf(a, {}, fromTemplate()), await editorOf(b, {}, fromTemplate())];
+  ada.text.delete(7, 1);
+  await ben.type('!');
+  heal(opened);
+  await until(() => ada.read() === 'Welcome!' && ben.read() === 'Welcome!');
+  expect((await editorOf(a, {}, fromTemplate())).read()).toBe('Welcome!');
+});
+
 test('[YJS-4] an update above the limit of a document is refused, and the stored text stays', async () => {
   const { a } = await ring(1);
   const ada = await editorOf(a);
