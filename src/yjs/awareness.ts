@@ -96,8 +96,12 @@ export class SharedAwareness {
     // A tab that returns after a partition has its old clock, which the awareness would ignore.
     for (const client of gone) this.#awareness.meta.delete(client);
     for (const state of states) {
+      if (before.has(state)) continue;
+      // Presence keeps the order of states. A new awareness of the same document begins its clock anew.
+      const meta = this.#awareness.meta.get(state.client);
+      if (meta) meta.clock = -1;
       try {
-        if (!before.has(state)) applyAwarenessUpdate(this.#awareness, bytesOf(state.update), this.#origin);
+        applyAwarenessUpdate(this.#awareness, bytesOf(state.update), this.#origin);
       } catch (error) {
         this.#report(error);
       }

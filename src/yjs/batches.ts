@@ -140,6 +140,7 @@ export class Batches {
       this.#retryMs = Math.min(2 * this.#retryMs, limits.longestRetryMs);
     }
     this.#edits.unshift(batch);
+    if (!this.#isEnded) this.#listener.busy();
     this.#listener.failed(error);
   }
 }

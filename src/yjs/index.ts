@@ -5,4 +5,10 @@
  * @module
  */
 // biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
-export { type ProviderEvents, type ProviderOptions, type ProviderStatus, TabringProvider } from './provider.ts';
+export {
+  type EditorEvents,
+  type ProviderEvents,
+  type ProviderOptions,
+  type ProviderStatus,
+  TabringProvider,
+} from './provider.ts';

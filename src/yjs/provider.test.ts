@@ -126,8 +126,6 @@ test('[YJS-1] wrong arguments are refused with the right ones named', async () =
   make(Promise.resolve(a), 'notes', newDoc()).toThrow('the first argument is no store');
   for (const name of [newDoc(), '', 'x'.repeat(257)]) make(a, name, newDoc()).toThrow('the second argument is no name');
   make(a, 'notes', newDoc().getText()).toThrow('the third argument is no Y.Doc');
-  const { provider } = await editorOf(a);
-  expect(() => provider.on('peers' as never, () => undefined)).toThrow('its events are synced, status and error');
 });
 
 test('[YJS-4] an update of 3 MB reaches the other tabs of a sealed room, and outlasts export and import', async () => {

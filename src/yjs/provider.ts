@@ -1,18 +1,19 @@
 /** The provider as an application sees it: it ties a document to its log, and tells its state ([YJS-1]). */
 import { Awareness } from 'y-protocols/awareness';
-import { type Doc, encodeStateAsUpdateV2, type Transaction, transact } from 'yjs';
-import type { KeyChange, PrefixChanges, Store } from '../index.ts';
+import { type Doc, encodeStateAsUpdateV2, type Transaction } from 'yjs';
+import type { PrefixChanges, Store } from '../index.ts';
 import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';
+import { Incoming } from './incoming.ts';
 import { limits } from './limits.ts';
-import { applyAll } from './merge.ts';
+import { Listeners } from './listeners.ts';
 import { UnsyncedEdits } from './unsynced-edits.ts';
-import { type News, UpdateLog } from './update-log.ts';
+import { UpdateLog } from './update-log.ts';
 
 /**
  * 'connecting': the tab still compares the document with other nodes. 'connected': edits travel to and from the nodes within reach.
- * 'disconnected': the other members are away, or the provider has ended.
+ * 'disconnected': the other members are away, or the provider was disconnected or has ended.
  */
 export type ProviderStatus = 'connecting' | 'connected' | 'disconnected';
 
@@ -26,14 +27,25 @@ export interface ProviderEvents {
   error: Error;
 }
 
+/** The events of a provider, and those that editors know from other providers. */
+export interface EditorEvents extends ProviderEvents {
+  /** The value of `synced`, when it has changed and after `connect()`. */
+  sync: boolean;
+  /** Lexical listens to it. It never comes. */
+  reload: Doc;
+  /** Lexical's type of a provider has it. It never comes. */
+  update: unknown;
+}
+
 /** The options of `TabringProvider`. */
 export interface ProviderOptions {
   /** Default: a new one, which ends with the provider. */
   readonly awareness?: Awareness | undefined;
+  /** With false, the provider begins as after `disconnect()`. Default: true. */
+  readonly connect?: boolean | undefined;
 }
 
 type ProviderStore = Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'addEventListener'>;
-type Listeners = { readonly [E in keyof ProviderEvents]: Map<(event: ProviderEvents[E]) => void, 'on' | 'once'> };
 
 /** Stores a Yjs document on this device and in the room, and shares its awareness. It replaces y-webrtc and y-indexeddb together. */
 export class TabringProvider {
@@ -48,23 +60,23 @@ export class TabringProvider {
   readonly #log: UpdateLog;
   readonly #batches: Batches;
   readonly #compaction: Compaction;
-  readonly #shared: SharedAwareness;
+  readonly #incoming: Incoming;
   readonly #ownsAwareness: boolean;
-  readonly #listeners: Listeners = { synced: new Map(), status: new Map(), error: new Map() };
+  readonly #listeners = new Listeners<EditorEvents>();
   readonly #ending = new AbortController();
   readonly #unsynced: UnsyncedEdits;
-  readonly #watch = new AbortController();
+  /** The watch that feeds the log. A disconnected provider has one only for its own edits. */
+  #watch: AbortController | undefined;
+  /** Set from `connect` to `disconnect`. */
+  #shared: SharedAwareness | undefined;
   /** Whether the document was edited after the provider's end. */
   #hasMissedEdit = false;
   /** Whether the application has called `destroy`. Until then, it expects edits to be stored. */
   #isGivenUp = false;
   #destroyed: Promise<void> | undefined;
   #watchStatus: PrefixChanges<unknown>['status'] = 'loading';
-  #status: ProviderStatus = 'connecting';
+  #status: ProviderStatus = 'disconnected';
   #synced = false;
-  /** Updates that have left the store, until the tab has looked for their replacements. */
-  #removed: Uint8Array[] = [];
-  #removedTimer: ReturnType<typeof setTimeout> | undefined;
 
   /**
    * Tabs of a room share the document of one `name`, which has 1 to 256 characters. Content that `doc` has already is stored too. The
@@ -72,7 +84,7 @@ export class TabringProvider {
    *
    * Throws a TypeError for wrong arguments, and a ClosedError if the store is closed.
    */
-  constructor(store: ProviderStore, name: string, doc: Doc, { awareness }: ProviderOptions = {}) {
+  constructor(store: ProviderStore, name: string, doc: Doc, { awareness, connect = true }: ProviderOptions = {}) {
     checkArguments(store, name, doc);
     store.closed.throwIfAborted();
     const { signal } = this.#ending;
@@ -80,19 +92,22 @@ export class TabringProvider {
     this.doc = doc;
     // No prefix may begin with that of another document.
     this.prefix = `yjs/${name.replace(/[%/]/g, encodeURIComponent)}/`;
-    const results = store.bytes.watchPrefix(this.prefix, { hold: true, signal: this.#watch.signal });
     this.#log = new UpdateLog(store.bytes, this.prefix, store.view().self.id);
     this.#unsynced = new UnsyncedEdits(store, this.prefix);
     this.#compaction = new Compaction(this.#log, doc, this.#unsynced.areNone);
     this.#batches = new Batches(this.#log, doc, {
-      busy: () => this.#unsynced.begin(this.#flushQuietly),
+      busy: () => {
+        this.#unsynced.begin(this.#flushQuietly);
+        if (!this.#watch && !this.#destroyed) this.#beginWatch();
+      },
       idle: () => this.#hasMissedEdit || this.#unsynced.end(),
       wrote: (batch, slot) => this.#compaction.wrote(batch, slot),
       failed: this.#report,
     });
+    this.#incoming = new Incoming(doc, this.#batches, this, this.#report);
     this.#ownsAwareness = awareness === undefined;
     this.awareness = awareness ?? new Awareness(doc);
-    this.#shared = new SharedAwareness(store, this.prefix, this.awareness, this, this.#report);
+    if (connect) this.connect();
 
     this.whenSynced = new Promise((resolve, reject) => {
       this.once('synced', () => resolve());
@@ -106,7 +121,7 @@ export class TabringProvider {
     // A hidden page may be ended without a further event.
     globalThis.document?.addEventListener('visibilitychange', this.#flushQuietly, { signal });
     globalThis.addEventListener?.('pagehide', this.#flushQuietly, { signal });
-    void this.#follow(results);
+    store.closed.addEventListener('abort', () => void this.#end(store.closed.reason), { signal });
   }
 
   /** Whether the document has all that is on this device and on the nodes within reach. */
@@ -123,17 +138,39 @@ export class TabringProvider {
     return this.#status === 'connected';
   }
 
-  on<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void {
-    this.#listenersOf(name).set(listener, 'on');
+  on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
+    this.#listeners.of(name).set(listener, 'on');
   }
 
-  once<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void {
-    this.#listenersOf(name).set(listener, 'once');
+  once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
+    this.#listeners.of(name).set(listener, 'once');
   }
 
-  off<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void {
-    this.#listenersOf(name).delete(listener);
+  off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
+    this.#listeners.of(name).delete(listener);
   }
+
+  /** Brings the edits and cursors of other tabs again, after `disconnect()`. It does nothing after the provider's end. */
+  readonly connect = (): void => {
+    if (this.#destroyed) return;
+    if (this.#shared) {
+      // An editor calls this when it has begun to listen, and then waits for the event.
+      if (this.#synced) queueMicrotask(() => this.#synced && this.#listeners.emit('sync', true));
+      return;
+    }
+    this.#beginWatch();
+    this.#shared = new SharedAwareness(this.#store, this.prefix, this.awareness, this, this.#report);
+    this.#showStatus();
+  };
+
+  /** Stops bringing the edits of other tabs, and sharing cursors. The edits of this tab are still stored, and reach the room ([YJS-10]). */
+  readonly disconnect = (): void => {
+    if (!this.#destroyed) void this.#flushQuietly();
+    if (!this.#batches.needsLog) this.#endWatch();
+    this.#shared?.close();
+    this.#shared = undefined;
+    this.#showStatus();
+  };
 
   /**
    * Resolves when all edits so far are stored, at least on this device. Rejects like `put`; the provider then tries again by itself. If
@@ -162,11 +199,9 @@ export class TabringProvider {
     if (this.#destroyed) return this.#destroyed;
     this.#batches.end();
     this.#destroyed = Promise.all([this.#flushQuietly(), this.#compaction.end()]).then(() => undefined);
-    if (!this.#batches.needsLog) this.#watch.abort();
     this.#ending.abort(reason);
-    this.#shared.close();
+    this.disconnect();
     if (this.#ownsAwareness) this.awareness.destroy();
-    this.#showStatus();
     return this.#destroyed;
   }
 
@@ -185,84 +220,80 @@ export class TabringProvider {
 
   /** The listeners of `error` hear of a failure. */
   readonly #flushQuietly = (): Promise<void> => {
-    this.#offerRemoved();
+    this.#incoming.offerRemoved();
     this.#batches.offerPending();
     return this.#batches.flush().catch(() => undefined);
   };
 
-  async #follow(results: AsyncIterable<PrefixChanges<Uint8Array>>): Promise<void> {
+  #beginWatch(): void {
+    this.#endWatch();
+    this.#watch = new AbortController();
+    const { signal } = this.#watch;
+    void this.#follow(this.#store.bytes.watchPrefix(this.prefix, { hold: true, signal }), signal);
+  }
+
+  #endWatch(): void {
+    this.#watch?.abort();
+    this.#watch = undefined;
+    this.#watchStatus = 'loading';
+  }
+
+  async #follow(results: AsyncIterable<PrefixChanges<Uint8Array>>, signal: AbortSignal): Promise<void> {
+    let isFirst = true;
     try {
-      for await (const { changes, status } of results) {
-        this.#take(changes);
-        this.#batches.loaded();
-        if (this.#destroyed) break;
-        this.#watchStatus = status;
-        this.#showStatus();
+      for await (const result of results) {
+        if (signal.aborted) return;
+        // The first result has all keys, and the document may lack any of them.
+        if (isFirst) this.#log.clear();
+        isFirst = false;
+        this.#take(result);
       }
-      void this.#end(this.#store.closed.reason);
     } catch (error) {
+      if (signal.aborted) return;
       if (!this.#destroyed) this.#report(error);
       void this.#end(error);
     }
-    this.#batches.loaded();
+    // Offers wait no longer for a watch that has failed, or whose store has closed.
+    if (!signal.aborted) this.#batches.loaded();
   }
 
-  #take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): void {
+  #take({ changes, status }: PrefixChanges<Uint8Array>): void {
+    const wasOnlyForOffers = !this.#shared && this.#batches.needsLog;
+    this.#watchStatus = status;
+    const news = this.#log.take(changes);
     for (const { error } of changes.values()) if (error) this.#report(error);
-    const { added, removed, hasParts } = this.#log.take(changes);
-    if (this.#destroyed) return;
-    // These updates may complete changes of another provider, which then look like changes from the store.
-    this.#batches.offerPending();
+    if (this.#shared) this.#incoming.take(news);
+    this.#batches.loaded();
+    if (wasOnlyForOffers || this.#destroyed) this.#endWatch();
+    if (this.#shared && !this.doc.isLoaded) this.#guarded(() => this.doc.emit('load', [this.doc]));
+    this.#showStatus();
+  }
+
+  /** Runs listeners of the application. */
+  #guarded(emit: () => void): void {
     try {
-      if (added.length > 0) transact(this.doc, () => this.#apply(added), this, false);
+      emit();
     } catch (error) {
-      // An observer of the application has thrown. The document has the updates.
       this.#report(error);
     }
-    this.#removed.push(...removed);
-    // While parts arrive, a replacement may be on its way.
-    if (hasParts) this.#stopRemovedTimer();
-    if (this.#removed.length > 0) this.#removedTimer ??= setTimeout(() => this.#offerRemoved(), limits.replacementMs);
-  }
-
-  #apply(added: News['added']): void {
-    try {
-      applyAll(
-        this.doc,
-        added.map(({ update }) => update),
-      );
-    } catch (cause) {
-      if (added.length > 1) for (const one of added) this.#apply([one]);
-      else {
-        const key = JSON.stringify(added[0]?.key);
-        this.#report(new Error(`the document leaves out ${key}, which is no Yjs update: delete it`, { cause }));
-      }
-    }
-  }
-
-  /** The deletion of parts, or one by a tab of protocol 9, can arrive without the update that replaces them ([YJS-6]). */
-  #offerRemoved(): void {
-    this.#stopRemovedTimer();
-    for (const update of this.#removed.splice(0)) this.#batches.offer(update);
-  }
-
-  #stopRemovedTimer(): void {
-    clearTimeout(this.#removedTimer);
-    this.#removedTimer = undefined;
   }
 
   #showStatus(): void {
     const status = this.#findStatus();
-    const synced = !this.#ending.signal.aborted && status !== 'connecting';
+    const synced = this.#shared !== undefined && status !== 'connecting';
     const [hasNewStatus, hasNewSynced] = [status !== this.#status, synced !== this.#synced];
     this.#status = status;
     this.#synced = synced;
-    if (hasNewStatus) this.#emit('status', { status, connected: this.connected });
-    if (hasNewSynced && synced === this.#synced) this.#emit('synced', { synced });
+    if (hasNewStatus) this.#listeners.emit('status', { status, connected: this.connected });
+    // A listener may disconnect the provider.
+    const isNews = (): boolean => hasNewSynced && synced === this.#synced;
+    if (isNews()) this.#listeners.emit('synced', { synced });
+    if (isNews()) this.#listeners.emit('sync', synced);
+    if (isNews()) this.#guarded(() => this.doc.emit('sync', [synced, this.doc]));
   }
 
   #findStatus(): ProviderStatus {
-    if (this.#ending.signal.aborted) return 'disconnected';
+    if (!this.#shared) return 'disconnected';
     if (this.#watchStatus !== 'offline') return this.#watchStatus === 'live' ? 'connected' : 'connecting';
     // A watch is offline also while it follows some members, and others are away.
     const { self, members, visitors } = this.#store.view();
@@ -271,28 +302,9 @@ export class TabringProvider {
   }
 
   readonly #report = (error: unknown): void => {
-    if (this.#listeners.error.size === 0) console.error(error);
-    else this.#emit('error', error instanceof Error ? error : new Error(String(error)));
+    if (this.#listeners.of('error').size === 0) console.error(error);
+    else this.#listeners.emit('error', error instanceof Error ? error : new Error(String(error)));
   };
-
-  #emit<E extends keyof ProviderEvents>(name: E, event: ProviderEvents[E]): void {
-    const listeners = this.#listenersOf(name);
-    for (const [listener, kind] of [...listeners]) {
-      if (kind === 'once') listeners.delete(listener);
-      try {
-        listener(event);
-      } catch (error) {
-        console.error(error);
-      }
-    }
-  }
-
-  #listenersOf<E extends keyof ProviderEvents>(name: E): Listeners[E] {
-    if (Object.hasOwn(this.#listeners, name)) return this.#listeners[name];
-    throw new TypeError(
-      `TabringProvider has no event ${JSON.stringify(name)}: its events are synced, status and error`,
-    );
-  }
 }
 
 function checkArguments(store: Partial<ProviderStore> | undefined, name: unknown, doc: Partial<Doc> | undefined): void {

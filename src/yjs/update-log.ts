@@ -61,6 +61,11 @@ export class UpdateLog {
     return bytesIn(this.entries().flatMap(({ updates }) => updates));
   }
 
+  clear(): void {
+    this.#keys.clear();
+    this.#entries.clear();
+  }
+
   /** Takes a result of the prefix's watch. */
   take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): News {
     const names = new Set<string>();

@@ -287,7 +287,20 @@ export const walls = {
   'src/yjs': {
     is: 'the entry `tabring/yjs`: a provider for Yjs',
     imports: ['src/index.ts', 'src/store/attachments.ts', 'yjs', 'y-protocols'],
-    tests: ['src/store/store.fixture.ts', 'src/testing', 'esbuild', 'node:fs', 'node:zlib'],
+    tests: [
+      'src/store/store.fixture.ts',
+      'src/testing',
+      'esbuild',
+      'node:fs',
+      'node:zlib',
+      'src/yjs/react.ts',
+      'src/bindings/react.fixture.ts',
+      'react',
+    ],
+  },
+  'src/yjs/react.ts': {
+    is: 'the entry that opens a document in React',
+    imports: ['src/index.ts', 'src/yjs', 'react', 'yjs'],
   },
   'src/reconcile': { is: 'union, add-wins map, last write wins', imports: [] },
   'src/schema': { is: 'valibot, for pages whose scripts have added methods to all objects', imports: ['valibot'] },

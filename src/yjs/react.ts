@@ -1,0 +1,61 @@
+/**
+ * A hook for React 18 and later that opens a Yjs document.
+ *
+ * @module
+ */
+'use client';
+import { useEffect, useState } from 'react';
+import { Doc } from 'yjs';
+import type { Store } from '../index.ts';
+import { type ProviderStatus, TabringProvider } from './provider.ts';
+
+/** The result of `useDocument`. */
+export interface UsedDocument {
+  /** It has `doc` and `awareness`. Undefined until the store is open and the component is mounted. */
+  readonly provider: TabringProvider | undefined;
+  readonly synced: boolean;
+  readonly status: ProviderStatus;
+  /** The provider's last error, or the reason why there is no provider. */
+  readonly error: Error | undefined;
+}
+
+const opening: UsedDocument = { provider: undefined, synced: false, status: 'connecting', error: undefined };
+
+/**
+ * Opens the document of this name while the component is mounted, and stores its last edits afterwards. `store` is undefined while the
+ * store opens. Another store or name gives a new provider with a new `Doc`.
+ */
+export function useDocument(store: Store<unknown> | undefined, name: string): UsedDocument {
+  const [shown, setShown] = useState<{ store: unknown; name: string; state: UsedDocument }>();
+  useEffect(() => {
+    if (!store) return;
+    const stop = follow(store, name, (state) => setShown({ store, name, state }));
+    return () => {
+      stop?.();
+      setShown(undefined);
+    };
+  }, [store, name]);
+  return shown && shown.store === store && shown.name === name ? shown.state : opening;
+}
+
+function follow(store: Store<unknown>, name: string, show: (state: UsedDocument) => void): (() => void) | undefined {
+  if (store.closed.aborted) return void show({ ...opening, status: 'disconnected', error: store.closed.reason });
+  const provider = new TabringProvider(store, name, new Doc());
+  let error: Error | undefined;
+  const changed = (): void => show({ provider, synced: provider.synced, status: provider.status, error });
+  const failed = (reason: Error): void => {
+    error = reason;
+    changed();
+  };
+  provider.on('status', changed);
+  provider.on('synced', changed);
+  provider.on('error', failed);
+  changed();
+  return () => {
+    provider.off('status', changed);
+    provider.off('synced', changed);
+    provider.off('error', failed);
+    // React cleans up children after their parent, and an editor may make a last edit then.
+    queueMicrotask(() => provider.doc.destroy());
+  };
+}
