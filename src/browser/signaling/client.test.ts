@@ -601,3 +601,19 @@ test('[LINK-7] a socket that fails with an offer is made again at once without i
   last().says(welcome);
   expect([signaling.state, offer.mock.calls.length, events.changed.mock.calls.length]).toEqual(['open', 1, 1]);
 });
+
+test.each([
+  ['refuses sockets', true],
+  ['is away', false],
+])('[KEEP-21] if the server %s, later tries repeat the offer: %s', async (_, answers) => {
+  const { signaling: unused, events } = client(answers);
+  unused.stop();
+  const offer = vi.fn(() => ({ protocols: ['tabring'], takes: () => false }));
+  const signaling = new SignalingClient(new URL('ws://127.0.0.1/'), { ...events, offer });
+  for (let tries = 0; tries < 3; tries++) {
+    last().ends();
+    await vi.advanceTimersByTimeAsync(1000);
+  }
+  signaling.stop();
+  expect(offer).toHaveBeenCalledTimes(answers ? 2 : 1);
+});

@@ -28,7 +28,7 @@ export interface SocketOffer {
 }
 
 export interface SignalingEvents {
-  /** Asked for the first socket, and for the first after each `redial`. */
+  /** Asked for the first socket, for the first after each `redial`, and for each try while the server refuses sockets. */
   offer?(): SocketOffer | undefined;
   /** `iceServers`: whatever the server has sent. `isSample`: the room has more peers than the server names ([SIG-13]). */
   welcome(peers: readonly PeerName[], iceServers: unknown, isSample: boolean): void;
@@ -334,11 +334,17 @@ export class SignalingClient {
     this.#closeSockets();
     const delay = withJitter(Math.min(this.#hurriedDelayMs, backoff(retryMs, this.#failures)));
     this.#failures = Math.min(this.#failures + 1, 10);
-    this.#timer = setTimeout(() => this.#connect(), delay);
+    this.#timer = setTimeout(() => this.#retry(), delay);
     if (!isFirst) this.#setState('connecting');
     // A tab that has not named its node yet was not refused.
     const isOfJoining = failure.kind === 'closed' || failure.kind === 'silent';
     if (!welcomed && (this.#joining || !isOfJoining)) void this.#diagnose(failure);
+  }
+
+  /** A server without a place for signaling may still make one for the link of a kept room ([KEEP-21]). */
+  #retry(): void {
+    const mayBeFull = this.#trouble?.reason === 'refused' && !(this.#trouble instanceof NoSignalingServer);
+    this.#connect(mayBeFull && !this.#isForbidden ? this.#events.offer?.() : undefined);
   }
 
   async #diagnose(failure: Failure): Promise<void> {
