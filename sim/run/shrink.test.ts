@@ -23,6 +23,7 @@ const forgetful: CreateCore = (options) => {
   return {
     env: node.env,
     view: () => node.view(),
+    syncView: () => node.syncView(),
     explain: (key) => node.explain(key),
     held: () => node.held(),
     state: (key) => node.state(key),

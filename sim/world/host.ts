@@ -23,7 +23,7 @@ import type { Plan } from './plan.ts';
 import type { SeededRandom } from './random.ts';
 
 /** The part of a core that the simulator uses. */
-export type Core = Pick<RingNode, 'step' | 'env' | 'view' | 'explain' | 'held' | 'state' | 'root'>;
+export type Core = Pick<RingNode, 'step' | 'env' | 'view' | 'syncView' | 'explain' | 'held' | 'state' | 'root'>;
 export type CreateCore = (options: NodeOptions) => Core;
 
 export interface HostEvents {

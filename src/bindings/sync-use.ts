@@ -12,6 +12,8 @@ export const checking: SyncState = {
   waiting: false,
   replaced: false,
   syncedAt: undefined,
+  freshness: 'stale',
+  heardAt: undefined,
 };
 
 export interface SyncUse {

@@ -62,6 +62,7 @@ import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { ValueReader } from './replica/value-reader.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
 import { Devices } from './unsynced/devices.ts';
+import { Freshness } from './unsynced/freshness.ts';
 import { OwnRuns } from './unsynced/keeper-runs.ts';
 import { Unsynced } from './unsynced/unsynced.ts';
 import { Uptime } from './uptime.ts';
@@ -95,7 +96,7 @@ export function compose(options: NodeOptions) {
   });
   const loader = new EntryLoader(env, replica, entrance);
   const refusing = new RefusingPeers(env);
-  const handOff = new HandOff(env, replica, refusing);
+  const handOff = new HandOff(env, replica, refusing, (peer, partition) => freshness.compared(peer, partition));
   const values = new ValueReader(env, replica, loader);
   const { lines, knowsDirectly } = peers;
   const outgoing = new Outgoing({
@@ -135,6 +136,7 @@ export function compose(options: NodeOptions) {
       ...peers.attendance.toStore(),
       ...peers.runs.toStore(),
       ...unsynced.toStore(),
+      ...freshness.toStore(),
     };
     return env.out.write({ kind: 'alive', alive: { ...alive, ...notes } }, false);
   };
@@ -174,6 +176,20 @@ export function compose(options: NodeOptions) {
   });
   const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, prefixWatches);
   const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, prefixWatches);
+  const freshness: Freshness = new Freshness({
+    env,
+    isOn: unsynced.isOn,
+    devices,
+    membership: peers.membership,
+    watches: prefixWatches,
+    lastMessageAt: (peer) => peers.detector.heardAt(peers.gateways.routes.get(peer) ?? peer) ?? 0,
+    wall: (now) => uptime.wall(now),
+    compare: (peer) => {
+      handOff.mayLack([peer]);
+      sync.due(peer);
+    },
+    note: noteAlive,
+  });
   const watches = new Watches(env, loads, replica);
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     put: puts,
@@ -217,6 +233,7 @@ export function compose(options: NodeOptions) {
     noteAlive,
     devices,
     unsynced,
+    freshness,
     confirmations: new Confirmations({
       env,
       replica,

@@ -390,8 +390,8 @@ export type Relayed =
       readonly id: number;
       readonly keys: readonly WantedKey[];
     }
-  /** The sender has found that the receiver lacks nothing of these partitions. */
-  | { readonly type: 'synced'; readonly partitions: readonly Partition[] }
+  /** The sender has found that the receiver lacks nothing of these partitions. `equal`: further ones, which needed no exchange. */
+  | { readonly type: 'synced'; readonly partitions: readonly Partition[]; readonly equal?: readonly Partition[] }
   // A new owner copies partitions [AE-7]. Both messages go by direct links only, since an older relay would refuse them.
   /** Asks for the next keys of these partitions. Of the first partition, the keys up to `after` have come; '' if none has. */
   | {

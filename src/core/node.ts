@@ -62,6 +62,7 @@ export class RingNode {
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
     this.#parts.confirmations.stepped();
+    this.#parts.freshness.stepped();
     this.#parts.outgoing.stepped();
     const taken = out.take(timers.next);
     return { ...taken, sends: lines.dispatch(taken.sends, mayWait(input)).map((send) => this.#routed(send)) };
@@ -138,6 +139,7 @@ export class RingNode {
       case 'watch':
         return watches.watch(id, request.key);
       case 'watch-prefix':
+        this.#parts.freshness.mayHaveChanged();
         return this.#parts.prefixClients.watch(id, request);
       case 'hold':
         return this.#parts.holds.hold(id, request);
@@ -370,7 +372,7 @@ export class RingNode {
 
   /** Whether the node has something to note before it closes. */
   get needsLastStep(): boolean {
-    return !this.hasNotedSynced || this.#parts.runs.isRunning;
+    return !this.hasNotedSynced || !this.#parts.freshness.isNoted || this.#parts.runs.isRunning;
   }
 
   view(): CoreView {

@@ -59,6 +59,7 @@ export class Reactions {
     detector.stalled();
     outVoting.stalled();
     lifecycle.stalled();
+    this.#parts.freshness.interrupted();
   }
 
   /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
@@ -73,6 +74,7 @@ export class Reactions {
     writer.open(opened);
     this.#parts.runs.opened(opened.alive);
     this.#parts.unsynced.opened(opened.alive);
+    this.#parts.freshness.opened(opened.alive);
     loader.begin(opened, more);
     for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
     this.#parts.inheritance.clear();
@@ -138,6 +140,7 @@ export class Reactions {
   peerUsable(peer: NodeId): void {
     const { env, membership, hints, sync, watches, rest } = this.#parts;
     rest.stir();
+    this.#parts.freshness.met(peer);
     this.#parts.runs.lost(peer);
     membership.greet(peer);
     env.out.notice({ kind: 'membership' });
@@ -201,6 +204,7 @@ export class Reactions {
     for (const part of [membership, crowd, topics, devices, runs, uptime]) part.lost(peer);
     this.#parts.confirmations.peerChanged(peer);
     this.#parts.subscriptions.lost(peer);
+    this.#parts.freshness.lost(peer);
     if (saidGoodbye) outVoting.saidGoodbye(peer);
     this.#peerSuspected(peer);
   }
@@ -222,6 +226,7 @@ export class Reactions {
     env.out.notice({ kind: 'membership' });
     for (const { id, purpose } of env.calls.to(peer)) callers[purpose].suspected?.(peer, id);
     refusing.clear(peer);
+    this.#parts.freshness.mayHaveChanged();
     for (const part of [sync, outgoing, handOff, gets, pulls]) part.forget(peer);
   }
 
@@ -245,6 +250,7 @@ export class Reactions {
     const isNews = devices.said(peer, status);
     if (isNews || peer === devices.keeper) unsynced.witnessesMayHaveChanged();
     if (!isNews) return;
+    this.#parts.freshness.mayHaveChanged();
     confirmations.peerChanged(peer);
     env.out.notice({ kind: 'membership' });
   }
@@ -307,6 +313,7 @@ export class Reactions {
     replica.repartition(env.ring.partitions);
     this.#ringsMayHaveUnited();
     this.#parts.unsynced.witnessesMayHaveChanged();
+    this.#parts.freshness.mayHaveChanged();
     handOff.ringChanged();
     sync.ringChanged();
     this.#parts.pulls.ringChanged(membership.withManyKeys());
@@ -353,6 +360,7 @@ export class Reactions {
     this.#parts.outgoing.tick();
     this.#parts.unsynced.witnessesMayHaveChanged();
     this.#parts.confirmations.tick();
+    this.#parts.freshness.mayHaveChanged();
     if (!this.#parts.holds.isCatchingUp) this.#parts.unsynced.mayBeInStep();
     this.#parts.subscriptions.tick();
     this.#parts.feeds.update();
@@ -434,6 +442,7 @@ export class Reactions {
   /** The page may be frozen or closed without another step. */
   mayEnd(): void {
     this.#parts.unsynced.mayEnd();
+    if (!this.#parts.freshness.isNoted) this.noteAlive();
     this.#parts.subscriptions.flush();
   }
 

@@ -77,6 +77,8 @@ export type Notice =
   | { readonly kind: 'membership' }
   /** The key has become unsynced, or synced ([SYNC-1]). */
   | { readonly kind: 'unsynced'; readonly key: string; readonly isUnsynced: boolean }
+  /** The node has become current or stale, or has begun to receive ([SYNC-13]). */
+  | { readonly kind: 'freshness' }
   /** The node reaches all members that are present, some of them only through a relay. It says so once ([MEM-27]). */
   | { readonly kind: 'members-reached' }
   /** The states of all other nodes, while the client's presence is open. */

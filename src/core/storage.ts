@@ -93,6 +93,8 @@ export interface Alive {
   readonly roll?: { readonly at: number; readonly nodes: readonly Absence[] };
   /** Which entries are synced ([SYNC-2]). Earlier builds leave it out. */
   readonly synced?: SyncNote;
+  /** Wall time in ms at which the node last had all writes of the other devices ([SYNC-14]); left out if it never had. */
+  readonly heardAt?: number;
   /** At a keeper: the runs of which this disk has all writes, the latest first ([SYNC-12]). */
   readonly runs?: readonly string[];
 }

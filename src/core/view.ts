@@ -161,6 +161,9 @@ export interface SyncView {
   readonly isWaiting: boolean;
   /** Wall time in ms. */
   readonly syncedAt: number | undefined;
+  readonly freshness: Subsystems['freshness']['state'];
+  /** Wall time in ms. */
+  readonly heardAt: number | undefined;
   /** The nodes that are not known to be on this device, and have not left. `unseenMs` is Infinity if this node has never met one. */
   readonly others: readonly {
     readonly id: NodeId;
@@ -170,7 +173,15 @@ export interface SyncView {
   }[];
 }
 
-export function syncViewOf({ env, devices, unsynced, attendance, detector, membership }: Subsystems): SyncView {
+export function syncViewOf({
+  env,
+  devices,
+  unsynced,
+  freshness,
+  attendance,
+  detector,
+  membership,
+}: Subsystems): SyncView {
   const nodes = new Set([...env.ring.members.keys(), ...env.ring.out, ...env.reached()]);
   const others = [...nodes]
     .filter((id) => !devices.mayBeHere(id))
@@ -181,7 +192,14 @@ export function syncViewOf({ env, devices, unsynced, attendance, detector, membe
       isReached: env.isUsable(id) && !(id === devices.keeper && devices.awaitsStatus(id)),
       unseenMs: Math.min(attendance.unmetFor(id), env.now - (detector.heardAt(id) ?? Number.NEGATIVE_INFINITY)),
     }));
-  return { by: devices.by, isWaiting: membership.isWaiting, syncedAt: unsynced.syncedAt, others };
+  return {
+    by: devices.by,
+    isWaiting: membership.isWaiting,
+    syncedAt: unsynced.syncedAt,
+    freshness: freshness.state,
+    heardAt: freshness.heardAt,
+    others,
+  };
 }
 
 export function explanationOf({ env, replica }: Pick<Subsystems, 'env' | 'replica'>, key: string): Explanation {

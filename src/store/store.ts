@@ -517,6 +517,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     if (notice.kind === 'changed') this.emit('change', { key: notice.key });
     else if (notice.kind === 'presence') this[presencePort].receive(notice.states);
     else if (notice.kind === 'unsynced') this[attachments].unsynced().count(notice.key, notice.isUnsynced ? 1 : -1);
+    else if (notice.kind === 'freshness') this.#sync.changed();
     else if (notice.kind === 'membership') this.#changeEvents.membership();
   }
 }

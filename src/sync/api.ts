@@ -1,7 +1,7 @@
 /** The public types of the sync state. Ids such as [SYNC-1] are rules of docs/SPEC.md. */
 import type { NodeId } from '../api/api.ts';
 
-/** Where the writes of this device are, at one moment. A device is a browser profile with all its tabs, or a `zone`. */
+/** Where the writes of this device are, and whether it is up to date. A device is a browser profile with all its tabs, or a `zone`. */
 export interface SyncState {
   /**
    * 'device': some writes are unsynced, or this device has never been in step with another one. 'devices': other devices have all
@@ -29,6 +29,16 @@ export interface SyncState {
    * While that lasts, it advances once a minute. Undefined if it never has.
    */
   readonly syncedAt: number | undefined;
+  /**
+   * Whether this tab has the writes of the other devices ([SYNC-13]). 'current': it has compared with the keeper, or in a room without one,
+   * with all devices within reach. 'receiving': it still compares or fetches. 'stale': it reaches none of them. `openSync` always sets it.
+   */
+  readonly freshness?: 'receiving' | 'current' | 'stale';
+  /**
+   * The wall time in ms at which this tab last heard from them and was current. It survives a reload ([SYNC-14]). While the tab is
+   * current, it advances once a minute. Undefined if the tab never was.
+   */
+  readonly heardAt?: number | undefined;
 }
 
 /** Another device of the room, or the keeper. */

@@ -43,6 +43,23 @@ test.each(['laptop', keeperZone])(
   },
 );
 
+test.each([
+  { name: '1.0.0', build: earlier, zone: 'laptop' },
+  { name: 'protocol 9', build: ofProtocol9, zone: 'laptop' },
+  { name: 'protocol 9', build: ofProtocol9, zone: keeperZone },
+])('[SYNC-13] a device becomes current beside a node of $name in the zone $zone', async ({ build, zone }) => {
+  const hub = new MemoryHub();
+  const disk = newDisk();
+  const other = await openEarlier(hub, newDisk(), zone, build);
+  const first = await open(hub, disk);
+  await within(tabring.openCollection(first, 'todo/'));
+  await within(first.close());
+  await within(other.put('cart', ['tea']));
+  const sync = openSync(await open(hub, disk));
+  await until(() => sync.snapshot().freshness === 'current', 12_000);
+  expect(disk.keys.has('cart')).toBe(true);
+});
+
 test('[SYNC-2] 1.0.0 opens a database with serials, and its offline writes are unsynced after the update', async () => {
   const hub = new MemoryHub();
   const disk = newDisk();

@@ -15,8 +15,8 @@ const wait = {
   server: 2000,
   /** For the link to the keeper. */
   keeper: 10_000,
-  /** Between two snapshots that differ only in `syncedAt`. */
-  syncedAt: 60_000,
+  /** Between two snapshots that differ only in their times. */
+  times: 60_000,
 };
 
 export interface SyncHost {
@@ -106,14 +106,12 @@ export class StoreSync {
       keeper: this.#keeper(view, reach),
       waiting: view.isWaiting,
       replaced: isReplaced(this.#host.transport),
+      freshness: this.#host.closed.aborted ? 'stale' : view.freshness,
     };
     const last = this.#state;
     const isSame = last && Object.entries(now).every(([name, value]) => Reflect.get(last, name) === value);
-    if (isSame && Math.abs((view.syncedAt ?? 0) - (last.syncedAt ?? 0)) < wait.syncedAt) return last;
-    this.#state = Object.freeze({
-      ...now,
-      syncedAt: view.syncedAt === undefined ? undefined : Math.round(view.syncedAt),
-    });
+    if (isSame && isNear(view.syncedAt, last.syncedAt) && isNear(view.heardAt, last.heardAt)) return last;
+    this.#state = Object.freeze({ ...now, syncedAt: rounded(view.syncedAt), heardAt: rounded(view.heardAt) });
     return this.#state;
   }
 
@@ -146,6 +144,9 @@ export class StoreSync {
     return mayHaveOne && isOnline && now() < this.#keeperDueAt ? 'connecting' : 'absent';
   }
 }
+
+const isNear = (time = 0, other = 0): boolean => Math.abs(time - other) < wait.times;
+const rounded = (time: number | undefined): number | undefined => (time === undefined ? undefined : Math.round(time));
 
 function devicesOf({ others }: SyncView): SyncDevice[] {
   const ids = new Set(others.map(({ id, zone = id }) => zone));

@@ -422,7 +422,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     },
     { requiredKeys: ['type'] },
   ),
-  synced: fc.record({ type: type('synced'), partitions }),
+  synced: fc.record({ type: type('synced'), partitions, equal: partitions }),
   pull: fc.record(
     {
       type: type('pull'),

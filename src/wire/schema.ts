@@ -271,7 +271,7 @@ const direct = {
   }),
   // Of 64 keys at most, see WINDOW in comparison.ts.
   want: message('want', { id, keys: listOf(wantedKey) }),
-  synced: message('synced', { partitions }),
+  synced: message('synced', { partitions, equal: v.exactOptional(partitions) }),
   pull: message('pull', {
     id,
     partitions,

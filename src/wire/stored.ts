@@ -48,6 +48,7 @@ export const storedSchemas = {
         }),
       ),
       runs: v.exactOptional(runs),
+      heardAt: v.exactOptional(wallTime),
       synced: v.exactOptional(
         v.object({
           by: syncedBy,

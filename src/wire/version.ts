@@ -23,7 +23,8 @@
  *  10   pings mark and announce the messages of the bulk lane. An earlier node only answers them.
  *       Offers, and answers that leave out values which have just crossed the link. An earlier node gets the values.
  *       A holder subscribes with its checksums, and a witness asks for the keys that it lacks. Earlier nodes find both by comparison.
- *       A keeper names its runs. An earlier device, or one beside an earlier keeper, does not notice a restored backup
+ *       A keeper names its runs. An earlier device, or one beside an earlier keeper, does not notice a restored backup.
+ *       `synced` names the partitions that have become equal meanwhile. Beside an earlier node, the next comparison finds them
  */
 import type { Protocols } from '../core/protocol.ts';
 
@@ -40,5 +41,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   7: '84b77df1576d8224',
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
-  10: '11ce388e42b51177',
+  10: '5b7568cdf975dc30',
 };

@@ -48,7 +48,10 @@ const titlesIn = (list: Element): string[] =>
     return card.querySelector('.unsynced') ? `${title}*` : `${title}`;
   });
 
-async function expectBoard({ page }: RingTab, badge: string, titles: readonly string[]): Promise<void> {
+/** The badge of a device that was up to date, and now hears of no other one ([SYNC-14]). */
+const stale = (badge: string): RegExp => new RegExp(`^${badge} · last update \\d`);
+
+async function expectBoard({ page }: RingTab, badge: string | RegExp, titles: readonly string[]): Promise<void> {
   await expect.poll(() => cardsOf(page).evaluate(titlesIn), { timeout: 60_000 }).toEqual(titles);
   await expect(cardsOf(page)).toHaveAttribute('aria-busy', 'false');
   await expect(page.getByRole('status')).toHaveText(badge);
@@ -72,13 +75,13 @@ test('an offline edit and an offline delete are on this device only, also after 
 
   ann = await visit(server.url, deviceOf(ann));
   await expect(noticeOf(ann)).toContainText('No connection');
-  await expectBoard(ann, 'Saved on the server', ['rum']);
+  await expectBoard(ann, stale('Saved on the server'), ['rum']);
   await ann.page.getByRole('button', { name: 'Delete' }).click();
-  await expectBoard(ann, 'Saved on this device', []);
+  await expectBoard(ann, stale('Saved on this device'), []);
   await add(ann, 'tea');
-  await expectBoard(ann, 'Saved on this device', ['tea*']);
+  await expectBoard(ann, stale('Saved on this device'), ['tea*']);
   await ann.page.reload();
-  await expectBoard(ann, 'Saved on this device', ['tea*']);
+  await expectBoard(ann, stale('Saved on this device'), ['tea*']);
 
   await using _back = await startKeeper();
   await expectBoard(ann, 'Saved on the server', ['tea']);
@@ -110,7 +113,7 @@ test('without a keeper, an invited tab waits for the owner, and to be alone is n
 
   const alone = await visit(link, deviceOf(ben));
   await expect(cardsOf(alone.page)).toHaveClass('offline');
-  await expect(alone.page.getByRole('status')).toHaveText('Saved on other devices');
+  await expect(alone.page.getByRole('status')).toHaveText(stale('Saved on other devices'));
   await expect(noticeOf(alone)).toBeEmpty();
   expect(await alarmsOf(alone)).toEqual([]);
 });
@@ -160,7 +163,7 @@ test('after "Shut out a lost device", the old link says so, and its edits come a
   ben = await visit(bookmark, deviceOf(ben));
   await expect(noticeOf(ben)).toContainText('This link was replaced');
   await add(ben, 'taxi');
-  await expectBoard(ben, 'Saved on this device', ['hotel', 'taxi*']);
+  await expectBoard(ben, stale('Saved on this device'), ['hotel', 'taxi*']);
   expect(ben.page.url()).toBe(bookmark);
   await ring.closeTab(ben);
 
@@ -207,7 +210,7 @@ test('"Remove from this device" warns of unsynced edits, and leaves nothing in t
   await whenCached(ann.page);
   await server.stop('SIGTERM');
   await add(second, 'taxi');
-  await expectBoard(ann, 'Saved on this device', ['hotel', 'taxi*']);
+  await expectBoard(ann, stale('Saved on this device'), ['hotel', 'taxi*']);
   const traces = new RegExp(`\\+secret|~board|${link.slice(-20)}`);
   expect(await ann.page.evaluate(storedTexts)).toMatch(traces);
 
@@ -220,7 +223,7 @@ test('"Remove from this device" warns of unsynced edits, and leaves nothing in t
   const remove = ann.page.getByRole('button', { name: 'Remove from this device' });
   await remove.click();
   await expect.poll(() => questions[1]).toContain('only on this device');
-  await expectBoard(second, 'Saved on this device', ['hotel', 'taxi*']);
+  await expectBoard(second, stale('Saved on this device'), ['hotel', 'taxi*']);
 
   await remove.click();
   for (const { page } of [ann, second]) {

@@ -5,7 +5,7 @@ import { useCollection, usePresence, useStore, useSync } from 'tabring/react';
 import * as v from 'valibot';
 import { Photo, photoSchema } from './photo.tsx';
 import { byPosition, migrate, positionAt } from './positions.ts';
-import { badgeOf, noticeOf } from './saved.js';
+import { badgeOf, classOf, noticeOf } from './saved.js';
 
 const schema = v.object({
   title: v.string(),
@@ -57,7 +57,7 @@ export function Board({ options, onOpen }: Props) {
           maxLength={24}
           onInput={(e) => setName(e.currentTarget.value)}
         />
-        <output className={sync.saved}>{badgeOf(sync)}</output>
+        <output className={classOf(sync)}>{badgeOf(sync)}</output>
       </header>
       <p id="notice" aria-live="polite">
         {noticeOf(sync)}

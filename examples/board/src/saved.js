@@ -6,7 +6,23 @@ const badges = {
   devices: 'Saved on other devices',
   server: 'Saved on the server',
 };
-export const badgeOf = ({ saved }) => badges[saved];
+
+/** Where this device's edits are. The badge says more unless this device has the edits of the others. */
+export function badgeOf({ saved, freshness, heardAt }) {
+  const badge = badges[saved];
+  if (saved === 'checking' || freshness === 'current') return badge;
+  if (freshness === 'receiving') return `${badge} · receiving …`;
+  if (heardAt !== undefined) return `${badge} · last update ${timeOrDay(new Date(heardAt))}`;
+  return saved === 'device' ? badge : `${badge} · may be out of date`;
+}
+
+/** The badge is green only if all is saved elsewhere, and this device is up to date. */
+export const classOf = ({ saved, freshness }) => `${saved} ${freshness}`;
+
+function timeOrDay(date) {
+  const isToday = date.toDateString() === new Date().toDateString();
+  return date.toLocaleString(undefined, isToday ? { timeStyle: 'short' } : { dateStyle: 'short' });
+}
 
 /** A sentence if the user should know more than the badge says. To be alone in the room is normal. */
 export function noticeOf({ replaced, waiting, reach, keeper }) {

@@ -1,7 +1,7 @@
 import './errors.js';
 import { openCollection, openPresence, openStore, openSync } from 'tabring';
 import { followRoom, roomOptions } from './room.js';
-import { badgeOf, noticeOf } from './saved.js';
+import { badgeOf, classOf, noticeOf } from './saved.js';
 
 const store = await openStore(roomOptions('dice'));
 const rolls = await openCollection(store, 'roll/');
@@ -27,7 +27,7 @@ rolls.subscribe(({ items, unsynced }) => {
 });
 
 openSync(store).subscribe((state) => {
-  Object.assign(document.querySelector('output'), { value: badgeOf(state), className: state.saved });
+  Object.assign(document.querySelector('output'), { value: badgeOf(state), className: classOf(state) });
   document.querySelector('#notice').textContent = noticeOf(state);
 });
 

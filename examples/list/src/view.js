@@ -1,4 +1,4 @@
-import { badgeOf, noticeOf } from './saved.js';
+import { badgeOf, classOf, noticeOf } from './saved.js';
 
 const form = document.querySelector('form');
 const badge = document.querySelector('output');
@@ -11,7 +11,7 @@ const lines = new Map();
 
 export function showSync(state) {
   badge.value = badgeOf(state);
-  badge.className = state.saved;
+  badge.className = classOf(state);
   notice.textContent = noticeOf(state);
 }
 

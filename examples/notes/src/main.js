@@ -4,7 +4,7 @@ import { TabringProvider } from 'tabring/yjs';
 import * as Y from 'yjs';
 import { showEditor } from './editor.js';
 import { followRoom, roomOptions } from './room.js';
-import { badgeOf, noticeOf } from './saved.js';
+import { badgeOf, classOf, noticeOf } from './saved.js';
 
 const store = await openStore(roomOptions('notes'));
 
@@ -17,7 +17,7 @@ const badge = document.querySelector('output');
 const notice = document.querySelector('#notice');
 openSync(store).subscribe((state) => {
   badge.value = badgeOf(state);
-  badge.className = state.saved;
+  badge.className = classOf(state);
   notice.textContent = noticeOf(state);
 });
 

@@ -28,7 +28,7 @@ test('edits from both sides of a network partition merge', async ({ ring }) => {
   await ring.cut([ada], [ben]);
   await write(ada, 'Home', 'green ');
   await write(ben, 'End', ' with milk');
-  await expect(badgeOf(ben)).toHaveText('Saved on this device');
+  await expect(badgeOf(ben)).toContainText('Saved on this device');
 
   await ring.heal();
   for (const tab of [ada, ben]) await expect.poll(() => textOf(tab)).toBe('green tea with milk');

@@ -1,7 +1,7 @@
 <script>
 import Ask from './Ask.svelte';
 import Invitation from './Invitation.svelte';
-import { badgeOf, noticeOf } from './saved.js';
+import { badgeOf, classOf, noticeOf } from './saved.js';
 
 // Collections, presences and the sync state are Svelte stores: $votes follows the changes of all tabs.
 const { questions, votes, people, sync } = $props();
@@ -21,7 +21,7 @@ const ask = (question) => questions.set(questions.newId(), question);
 
 <header>
   <h1>Poll</h1>
-  <output class={$sync.saved}>{badgeOf($sync)}</output>
+  <output class={classOf($sync)}>{badgeOf($sync)}</output>
 </header>
 <p id="notice" aria-live="polite">{noticeOf($sync)}</p>
 

@@ -9,5 +9,5 @@ export const databaseVersion = 3;
 /** By version, a hash of all stored shapes. `tests/repository/formats.test.ts` checks the last one against the code. */
 export const databaseHashes: Readonly<Record<number, string>> = {
   2: 'f80082e618280f22',
-  3: '2b9be9f8514d5a3d',
+  3: 'c91f6f183cea3bdc',
 };

@@ -30,6 +30,10 @@ export class KeyQuestions {
     return this.#toLookUp.size + this.#incomplete.size === 0;
   }
 
+  get lacksValues(): boolean {
+    return this.#incomplete.size > 0;
+  }
+
   isFetching(key: string): boolean {
     return this.#fetching.has(key);
   }

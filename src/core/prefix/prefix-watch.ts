@@ -329,6 +329,18 @@ export class PrefixWatch {
 
   // The status
 
+  /** Whether the peer may have keys that this watch has yet to get. A crowd's visitor gets them by way of its home. */
+  awaits(peer: NodeId): boolean {
+    if (!this.#sink.isReady) return true;
+    const source = this.#sources.get(this.#env.home ?? peer);
+    if (source === undefined) return false;
+    return !source.isSynced || source.questions.lacksValues || (source.isHome && this.status !== 'live');
+  }
+
+  isHolder(peer: NodeId): boolean {
+    return this.#sources.get(peer)?.isHolder === true;
+  }
+
   /** Whether the watch has compared with all sources that answer, and has nothing left to ask. */
   get hasCompared(): boolean {
     return this.#isIdle && this.#hasSyncedSources;

@@ -46,6 +46,16 @@ export class PrefixWatches {
     return [...this.#owners.keys()].some(({ isFillingReplica }) => isFillingReplica);
   }
 
+  /** Whether the peer may have keys that a watch has yet to get ([SYNC-13]). */
+  awaits(peer: NodeId): boolean {
+    return [...this.#owners.keys()].some((watch) => watch.awaits(peer));
+  }
+
+  /** Whether the peer holds a prefix that this node watches. */
+  isHolder(peer: NodeId): boolean {
+    return [...this.#owners.keys()].some((watch) => watch.isHolder(peer));
+  }
+
   /** Runs the work in a later step, which keeps this one short ([OVR-5]). */
   later(work: () => void): void {
     const { timers, now, times } = this.#env;

@@ -60,6 +60,8 @@ export interface Comparison {
   readonly wanted: Map<string, number>;
   /** Partitions that differed, and of which the peer lacks nothing by now. */
   readonly done: Partition[];
+  /** Partitions that differed only at first: their keys have come by another way. */
+  readonly equal: Partition[];
   /** Whether there was any key to send or to ask for. */
   moved: boolean;
   /** When the peer last answered. */
@@ -76,6 +78,7 @@ export const newComparison = (beginning: Beginning): Comparison => ({
   stages: new Map(),
   wanted: new Map(),
   done: [],
+  equal: [],
   moved: false,
 });
 

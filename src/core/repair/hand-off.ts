@@ -21,6 +21,7 @@ import type { Alive } from '../storage.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
+type OnLearnt = (from: NodeId, partition: Partition) => void;
 
 /** This node keeps one record for each partition. If its storage loses something there, it begins a new one. */
 interface Learnt {
@@ -35,6 +36,7 @@ export class HandOff {
   readonly #env: Environment;
   readonly #replica: Replica;
   readonly #refusing: RefusingPeers;
+  readonly #onLearnt: OnLearnt | undefined;
   readonly #covered = new Map<NodeId, Map<Partition, number>>();
   readonly #learnt = new Map<Partition, Learnt>();
   /** Partitions of which this node had all when no holder was missing, or has learnt all from a node that had. */
@@ -62,10 +64,11 @@ export class HandOff {
   /** The partition whose keys are being dropped, since it is handed over. */
   #dropping: Partition | undefined;
 
-  constructor(env: Environment, replica: Replica, refusing: RefusingPeers) {
+  constructor(env: Environment, replica: Replica, refusing: RefusingPeers, onLearnt?: OnLearnt) {
     this.#env = env;
     this.#replica = replica;
     this.#refusing = refusing;
+    this.#onLearnt = onLearnt;
   }
 
   /** Storage was opened, or this node's ring has become part of a larger one: this node may have missed anything. */
@@ -132,6 +135,7 @@ export class HandOff {
   /** This node lacks nothing that the peer had of the partition. `isWhole`: the peer has said that it had all. */
   learnt(partition: Partition, from: NodeId, isWhole: boolean): void {
     if (!this.#env.owns(partition)) return;
+    this.#onLearnt?.(from, partition);
     const losses = this.#replica.losses.of(partition);
     if (isWhole) this.#whole.add(partition);
     const learnt = this.#learnt.get(partition);
@@ -154,6 +158,11 @@ export class HandOff {
       const isWhole = whole?.get(partition);
       if (isWhole !== undefined) this.learnt(partition, peer, isWhole);
     }
+  }
+
+  /** These partitions have become equal during a comparison. Only the sync state counts that ([SYNC-13]). */
+  becameEqual(peer: NodeId, partitions: readonly Partition[]): void {
+    for (const partition of partitions) this.#onLearnt?.(peer, partition);
   }
 
   /** Another owner may lack something of these. So may this node, which may know of fewer former holders. */

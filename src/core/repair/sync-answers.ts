@@ -59,6 +59,7 @@ export class SyncAnswers {
       case 'want':
         return this.#want(from, message);
       case 'synced':
+        this.#handOff.becameEqual(from, message.equal ?? []);
         return this.#handOff.synced(from, message.partitions);
       default:
         message satisfies never;

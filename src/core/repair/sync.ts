@@ -234,7 +234,10 @@ export class Sync {
       const { partition, branches } = next;
       const mine = this.#replica.forest.branches(partition);
       const differing = mine.flatMap((hash, at) => (hash === branches[at] ? [] : [at]));
-      if (differing.length === 0) continue;
+      if (differing.length === 0) {
+        session.equal.push(partition);
+        continue;
+      }
       stages.set(partition, { kind: 'descending', branches: differing });
       this.#env.out.send(peer, { type: 'descend', id, partition, branches: differing });
     }
@@ -252,6 +255,7 @@ export class Sync {
     if (differing.length > 0)
       return this.#list(session, partition, { kind: 'listing', leaves: differing, after: '', result: 'committed' });
     session.stages.delete(partition);
+    session.equal.push(partition);
     this.#next(session);
   }
 
@@ -394,11 +398,13 @@ export class Sync {
   }
 
   #end(session: Comparison): void {
-    const { now, out, times } = this.#env;
-    const { peer, done, moved, lacked } = session;
+    const { now, out, times, options } = this.#env;
+    const { peer, done, equal, moved, lacked } = session;
     this.#sessions.delete(peer);
     if (lacked.size > 0) this.#handOff.mayLack([peer]);
-    if (done.length > 0) out.send(peer, { type: 'synced', partitions: done });
+    this.#handOff.becameEqual(peer, equal);
+    const forSyncState = options.syncedBy !== undefined && equal.length > 0 && { equal };
+    if (done.length > 0 || forSyncState) out.send(peer, { type: 'synced', partitions: done, ...forSyncState });
     this.#handOff.dropHandedOver();
     // After an exchange the roots are compared once more, until they are equal.
     const rounds = this.#busyRounds.get(peer) ?? 0;

@@ -1,0 +1,137 @@
+/**
+ * Whether this node has the writes of the other devices ([SYNC-13]). It follows the comparisons that holds, prefix watches and
+ * anti-entropy make in any case. Its *sources* are the keeper, or without one, the other devices within reach.
+ *
+ *   stale ─ a source comes within reach ─► receiving ─ all is compared and fetched ─► current
+ *
+ * The invariant: a node is current only by comparisons that have ended since its contact with each source was last broken.
+ * Tests: src/sync/freshness.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId, Partition } from '../ids.ts';
+import { partitionsOf } from '../ring/preference.ts';
+import type { Alive } from '../storage.ts';
+import type { Devices } from './devices.ts';
+
+interface Parts {
+  readonly env: Pick<
+    Environment,
+    'now' | 'self' | 'ring' | 'times' | 'out' | 'owns' | 'reached' | 'isUsable' | 'isReading'
+  >;
+  readonly isOn: boolean;
+  readonly devices: Pick<Devices, 'keeper' | 'mayBeHere' | 'awaitsStatus'>;
+  readonly membership: { readonly isWaiting: boolean; isHidden(node: NodeId): boolean };
+  readonly watches: { awaits(peer: NodeId): boolean; isHolder(peer: NodeId): boolean };
+  /** The node time of the last message from the peer, or from the gateway to it. */
+  lastMessageAt(peer: NodeId): number;
+  wall(now: number): number | undefined;
+  /** Begins a comparison, also if it is the peer's turn. */
+  compare(peer: NodeId): void;
+  /** Writes the node's note, with `toStore`. */
+  note(): void;
+}
+
+/** An unbroken contact with a peer. */
+interface Contact {
+  readonly since: number;
+  /** The partitions of which this node has got all that the peer had. */
+  readonly compared: Set<Partition>;
+  /** Set if the link has outlasted a break, which the peer may not have noticed. The peer then begins no comparison. */
+  isResumed: boolean;
+}
+
+export class Freshness {
+  readonly #parts: Parts;
+  readonly #contacts = new Map<NodeId, Contact>();
+  #isDue = false;
+  /** The `heardAt` of the last note. */
+  #noted: number | undefined;
+  state: 'receiving' | 'current' | 'stale' = 'stale';
+  /** Wall time in ms of the last message from a source while this node was current. */
+  heardAt: number | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  opened(alive: Alive | undefined): void {
+    this.heardAt = alive?.heardAt;
+    this.#noted = this.heardAt;
+    this.interrupted();
+  }
+
+  get isNoted(): boolean {
+    return this.#noted === this.heardAt;
+  }
+
+  toStore(): Pick<Alive, 'heardAt'> {
+    this.#noted = this.heardAt;
+    return this.heardAt === undefined ? {} : { heardAt: this.heardAt };
+  }
+
+  /** A link has come up, or carries answers again. */
+  met(peer: NodeId): void {
+    const { env, isOn } = this.#parts;
+    if (isOn) this.#contacts.set(peer, { since: env.now, compared: new Set(), isResumed: this.#contacts.has(peer) });
+    this.mayHaveChanged();
+  }
+
+  lost(peer: NodeId): void {
+    this.#contacts.delete(peer);
+  }
+
+  /** This node may have missed writes, though its links are up. */
+  interrupted(): void {
+    for (const peer of this.#contacts.keys()) this.met(peer);
+  }
+
+  compared(peer: NodeId, partition: Partition): void {
+    this.#contacts.get(peer)?.compared.add(partition);
+  }
+
+  /** Time has passed, or peers, watches or the ring have changed. */
+  mayHaveChanged(): void {
+    this.#isDue = this.#parts.isOn;
+  }
+
+  /** Runs at the end of each step. */
+  stepped(): void {
+    if (!this.#isDue) return;
+    const { env, wall, lastMessageAt, note } = this.#parts;
+    const before = this.state;
+    const sources = env.reached().filter((peer) => this.#isSource(peer));
+    if (sources.length === 0) this.state = 'stale';
+    else this.state = !env.isReading && sources.every((peer) => this.#hasAllOf(peer)) ? 'current' : 'receiving';
+    this.#isDue = this.state === 'receiving';
+    if (this.state === 'receiving') for (const peer of sources) this.#compareIfResumed(peer);
+    if (this.state === 'current') this.heardAt = wall(Math.max(...sources.map(lastMessageAt))) ?? this.heardAt;
+    if (this.state === before) return;
+    env.out.notice({ kind: 'freshness' });
+    // A visit may end before the next regular note.
+    if (this.state === 'current') note();
+  }
+
+  /** A visitor that stores nothing cannot say what is new. Nor can a device that waits for the room as this one does. */
+  #isSource(peer: NodeId): boolean {
+    const { env, devices, membership, watches } = this.#parts;
+    if (!env.isUsable(peer) || membership.isWaiting) return false;
+    if (devices.keeper !== undefined) return peer === devices.keeper;
+    return !devices.mayBeHere(peer) && (env.ring.members.has(peer) || watches.isHolder(peer));
+  }
+
+  #hasAllOf(peer: NodeId): boolean {
+    const { env, devices, watches, lastMessageAt } = this.#parts;
+    const { since = 0, compared } = this.#contacts.get(peer) ?? {};
+    if (devices.awaitsStatus(peer) || lastMessageAt(peer) < since || watches.awaits(peer)) return false;
+    return partitionsOf(env.ring, peer).every((partition) => compared?.has(partition) || !env.owns(partition));
+  }
+
+  /** A hidden page stalls all the time, and waits for the next regular comparison. */
+  #compareIfResumed(peer: NodeId): void {
+    const { env, membership, compare } = this.#parts;
+    const contact = this.#contacts.get(peer);
+    if (!contact?.isResumed || env.now < contact.since + env.times.syncAgain || membership.isHidden(env.self)) return;
+    contact.isResumed = false;
+    if (contact.compared.size === 0) compare(peer);
+  }
+}
