@@ -212,6 +212,8 @@ export class Subscriptions {
   #confirmed(subscriber: Subscriber, seq: number): void {
     if (subscriber.unconfirmed === 'reading' || subscriber.unconfirmed?.message.seq !== seq) return;
     subscriber.unconfirmed = undefined;
+    // The first summary lacks the edits that a holder has brought along. The holder would compare twice if the next one waited.
+    subscriber.isDue ||= subscriber.holds === true && seq === subscriber.since && subscriber.changed.size > 0;
     this.#push(subscriber);
   }
 
