@@ -138,14 +138,20 @@ export class TabringProvider {
     return this.#status === 'connected';
   }
 
+  on<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
+  on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
   on<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
     this.#listeners.of(name).set(listener, 'on');
   }
 
+  once<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
+  once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
   once<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
     this.#listeners.of(name).set(listener, 'once');
   }
 
+  off<E extends keyof ProviderEvents>(name: E, listener: (event: ProviderEvents[E]) => void): void;
+  off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void;
   off<E extends keyof EditorEvents>(name: E, listener: (event: EditorEvents[E]) => void): void {
     this.#listeners.of(name).delete(listener);
   }
