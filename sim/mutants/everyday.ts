@@ -1,21 +1,23 @@
 /** Bugs that show in months of short visits. */
 import type { Mutant } from './mutant.ts';
 
-const inSeeds: readonly Mutant[] = [
+/** In whole runs, the first messages of a visit mostly make up for these. */
+const inScenarios: readonly Mutant[] = [
   {
     name: 'everyday: a holder offers only the partitions that it owns',
     file: 'prefix/source.ts',
     find: 'this.isHome || this.isHolder ? ring.owners.keys()',
     replace: 'this.isHome ? ring.owners.keys()',
-    seed: 5,
   },
   {
     name: 'everyday: a holder does not refill the keeper',
     file: 'prefix/prefix-watch.ts',
     find: 'if (isLacking)',
     replace: 'if (isLacking && !this.#env.isKept(source.node))',
-    seed: 20,
   },
+];
+
+const inSeeds: readonly Mutant[] = [
   {
     name: 'everyday: a list opens only when it is live',
     file: 'hold/held-view.ts',
@@ -61,5 +63,6 @@ const inTest: readonly Mutant[] = [
 
 export const everyday: readonly Mutant[] = [
   ...inSeeds.map((mutant) => ({ ...mutant, isEveryday: true })),
+  ...inScenarios.map((mutant) => ({ ...mutant, test: 'sim/scenarios/holds.test.ts' })),
   ...inTest.map((mutant) => ({ ...mutant, test: 'sim/run/everyday.test.ts' })),
 ];
