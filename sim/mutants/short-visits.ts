@@ -83,8 +83,8 @@ const changes: readonly Change[] = [
   {
     name: 'a short visit adds nothing to the time of the room',
     file: 'uptime.ts',
-    find: 'Math.max(NOTE.leastMs, ',
-    replace: 'Math.max(most, ',
+    find: 'NOTE.leastMs * 2 ** doublings',
+    replace: 'most',
   },
 ];
 
