@@ -28,10 +28,11 @@ const inTest: readonly Mutant[] = [
     file: 'unsynced/confirmations.ts',
     find: 'of counts ? states : []',
     replace: 'of states.slice(0, 0)',
+    test: 'sim/scenarios/unsynced.test.ts',
   },
 ];
 
 export const unsynced: readonly Mutant[] = [
   ...inSeeds.map((mutant) => ({ ...mutant, isEveryday: true })),
-  ...inTest.map((mutant) => ({ ...mutant, test: 'sim/run/everyday-sync.test.ts' })),
+  ...inTest.map((mutant) => ({ test: 'sim/run/everyday-sync.test.ts', ...mutant })),
 ];
