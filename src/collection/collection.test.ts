@@ -10,8 +10,11 @@ import { MissingItemError } from './errors.ts';
 import { readItem } from './item/item-format.ts';
 import { openCollection } from './open-collection.ts';
 
-/** A watch that never yields. */
-const silent = { [Symbol.asyncIterator]: () => ({ next: () => new Promise<never>(() => undefined) }) };
+/** A watch that finds the disk empty, and never hears from other nodes. */
+async function* silent() {
+  yield { changes: new Map(), status: 'loading' as const };
+  await new Promise(() => undefined);
+}
 
 test('[COLL-1] all tabs list the same items in the order of their ids, and `get` reads them', async () => {
   const { a, b, c } = await ring(3);
@@ -256,7 +259,7 @@ test('[COLL-6] a set of an item that has not loaded keeps its fields, and its va
   const first = await todosOf(a);
   await within(first.set('1', { ...tea, tags: [] }));
   await vi.advanceTimersByTimeAsync(10);
-  vi.spyOn(b.bytes, 'watchPrefix').mockReturnValue(silent);
+  vi.spyOn(b.bytes, 'watchPrefix').mockImplementation(silent);
   const script = async (): Promise<void> => {
     await using todos = await openCollection<Todo>(b, 'todo/');
     void todos.set('1', { ...tea, title: 'rum' });

@@ -32,7 +32,7 @@ import { CollectionDriver, type Ticket } from './requests/driver.ts';
 import { MarkerWriter } from './requests/marker-writer.ts';
 import { ItemLens } from './schema/item-lens.ts';
 import { andThen, type Eventually } from './schema/schema.ts';
-import { beforeUnload, type CollectionStore, followSurroundings, newEditorOf } from './surroundings.ts';
+import { beforeUnload, type CollectionStore, followSurroundings, isDiskFailing, newEditorOf } from './surroundings.ts';
 
 type Conflicts = Readonly<Record<string, readonly unknown[]>>;
 
@@ -81,7 +81,7 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
   static async open<T>(store: CollectionStore, prefix: string, options: CollectionOptions<T>) {
     const collection = new LiveCollection(store, prefix, options);
     try {
-      await collection.#driver.start();
+      await collection.#driver.start(() => isDiskFailing(store));
       await Promise.all(collection.#list.checks);
       return collection;
     } catch (error) {

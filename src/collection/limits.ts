@@ -14,7 +14,7 @@ export const collectionLimits = {
   pendingEdits: 50_000,
   /** [COLL-3] The time between two puts of one item. Edits that are made meanwhile share the next put. */
   paceMs: 150,
-  /** [COLL-2] If the disk has not answered by then, a collection opens without its items, and an edit stops waiting for one. */
+  /** [COLL-2] How long an opening waits for a failing disk, and an edit for an item that is on its way. */
   diskMs: 5000,
   /** [COLL-16] The steps that undo can take back. */
   undoSteps: 200,

@@ -24,6 +24,9 @@ export function newEditorOf(store: CollectionStore): string {
   return editorName(device.slice(0, 8), randomId().slice(0, 8));
 }
 
+/** A stand-in for a store cannot say how its disk is, so a collection does not wait long for it. */
+export const isDiskFailing = (store: CollectionStore): boolean => attachmentsOf(store)?.isDiskFailing() ?? true;
+
 const hasPage = (): boolean => typeof document !== 'undefined' && typeof addEventListener === 'function';
 
 /** Calls the events until `signal` aborts. */

@@ -1,5 +1,6 @@
 /** What a store offers to the collections that are built on it, beside its public methods. */
 import { abortable } from '../async/abortable.ts';
+import type { Driver } from '../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 
 /** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
@@ -14,6 +15,8 @@ type Flush = () => Promise<unknown> | undefined;
 export interface Attachments {
   /** The id of the storage, as it was when the store opened. */
   storeId(): string;
+  /** Whether the database is closed or refuses work. One that is only slow is not failing. */
+  isDiskFailing(): boolean;
   unsynced(): UnsyncedKeys;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush): () => void;
@@ -25,11 +28,15 @@ export interface Attachments {
 
 export const attachmentsOf = (store: object): Attachments | undefined => Reflect.get(store, attachments);
 
-export function createAttachments(storeId: () => string, closed: AbortSignal): Attachments {
+export function createAttachments(
+  storeId: () => string,
+  { closed, alarms }: Pick<Driver, 'closed' | 'alarms'>,
+): Attachments {
   const flushes = new Set<Flush>();
   const unsynced = new UnsyncedKeys();
   return {
     storeId,
+    isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
     beforeClose(flush) {
       flushes.add(flush);

@@ -137,7 +137,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
-    this[attachments] = createAttachments(() => this.#storeId, closed);
+    this[attachments] = createAttachments(() => this.#storeId, this.#driver);
     const keys = this[attachments].unsynced();
     this.#requests = new KeyRequests({
       driver: this.#driver,

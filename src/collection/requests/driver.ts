@@ -54,13 +54,16 @@ export class CollectionDriver {
     return this.#status;
   }
 
-  /** Holds and watches the prefix. Resolves when the model has the items that are on this node's disk. */
-  async start(): Promise<void> {
+  /**
+   * Holds and watches the prefix. Resolves when the model has the items that are on this node's disk, however slow that is.
+   * It does not wait for a failing disk, since other nodes may still take edits.
+   */
+  async start(isDiskFailing: () => boolean): Promise<void> {
     const { signal } = this.#stopper;
     signal.throwIfAborted();
-    const firstResult = this.#news();
+    const firstResult = this.#news().then(() => true);
     void this.#follow(signal);
-    await withTimeout(limits.diskMs, firstResult, () => undefined);
+    for (let isOver = false; !isOver; ) isOver = await withTimeout(limits.diskMs, firstResult, isDiskFailing);
     signal.throwIfAborted();
   }
 
