@@ -357,7 +357,7 @@ test('the examples of invitations in the guide run, and a guest waits', async ()
   vi.stubGlobal('history', { replaceState: () => undefined });
 
   // example begins
-  const options = pageInvitation('list'); // the room of the address, else this browser's last room, else a new one
+  const options = pageInvitation('list', { sealed: true }); // the room of the address, else this browser's last room, else a new one
   const store = await openStore(options);
   if (store.view().waiting) console.log('Waiting for somebody who has this room');
   // example ends
