@@ -104,7 +104,7 @@ export function compose(options: NodeOptions) {
     lines,
     values,
     refusing,
-    stateOf: (key) => unsynced.state(key),
+    stateOf: (key) => unsynced.stateOf(key),
     isAwaited: (key) => unsynced.keys.has(key),
     takesOffers: (peer) => knowsDirectly(peer, 'lines'),
   });

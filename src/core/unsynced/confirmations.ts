@@ -91,7 +91,7 @@ export class Confirmations {
   /** A put that is under way brings the key by itself. */
   #send(witness: NodeId, key: string, known: readonly Dot[] = []): void {
     const { env, unsynced, refill, isRefusing, isWriting } = this.#parts;
-    const isOwed = unsynced.state(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(witness);
+    const isOwed = unsynced.stateOf(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(witness);
     if (isOwed && !isRefusing(witness) && !isWriting(key)) refill(witness, key, known);
   }
 

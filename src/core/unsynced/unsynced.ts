@@ -258,7 +258,7 @@ export class Unsynced implements Serials {
   // Witnesses
 
   /** The key's state with the unsynced writes that its entry has forgotten. An ack of less would not confirm the key. */
-  state(key: string): KeyState {
+  stateOf(key: string): KeyState {
     const { replica } = this.#parts;
     const forgotten = replica.reaped.storedOf(key, this.#keys.get(key)?.seen ?? []);
     return merge(replica.state(key), { seen: forgotten, live: [] });
