@@ -146,14 +146,14 @@ export class MemoryStorage implements StoragePort {
   }
 
   async write(batch: WriteBatch): Promise<void> {
-    await this.#turnEnd();
+    this.#expectOpen(await this.#turnEnd());
     if (this.#disk.isFull) throw new StorageFailure('full', 'the disk is full');
     for (const write of batch.writes) this.#disk.apply(write);
     for (const shard of batch.reaped ?? []) this.#disk.apply({ kind: 'reaped', shard });
   }
 
   async read(read: Read): Promise<Found> {
-    await this.#turnEnd();
+    this.#expectOpen(await this.#turnEnd());
     const stored = this.#disk.keys.get(read.key);
     const entry = read.withEntry ? structuredClone(stored?.entry) : undefined;
     return { entry, values: read.dots.map((dot) => stored?.values.get(dotName(dot))?.slice()) };
@@ -172,10 +172,15 @@ export class MemoryStorage implements StoragePort {
     this.#disk.wipe();
   }
 
-  /** A write is never on the disk within the turn that asks for it. */
-  async #turnEnd(): Promise<void> {
+  /** A write is never on the disk within the turn that asks for it. Resolves with the connection of that turn. */
+  async #turnEnd(): Promise<symbol | undefined> {
     const connection = this.#connection;
     await Promise.resolve();
+    return connection;
+  }
+
+  /** No `await` may lie between this check and the disk, or a write could land behind the next opening. */
+  #expectOpen(connection: symbol | undefined): void {
     if (connection === undefined || connection !== this.#connection) {
       throw new StorageFailure('lost', 'the database is not open');
     }
