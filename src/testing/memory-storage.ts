@@ -163,7 +163,8 @@ export class MemoryStorage implements StoragePort {
   mark(_: NonNullable<Stored['mark']>): void {}
 
   async close(): Promise<void> {
-    await Promise.resolve();
+    // It waits as long as a write does, so earlier writes come first.
+    await this.#turnEnd();
     if (this.#connection !== undefined) this.#disk.detach();
     this.#connection = undefined;
   }
