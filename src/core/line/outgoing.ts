@@ -141,14 +141,15 @@ export class Outgoing implements CallOwner {
 
   /** Another message may have taken the values along since the copy was queued, or even since it was offered. */
   #store(part: Part, found: readonly Version[]): void {
-    const { lines } = this.#parts;
+    const { lines, stateOf } = this.#parts;
     const { id, transfer, versions } = part;
     const { to, state } = transfer;
     const { key, reason, strict } = transfer.copy;
     if (found.some((version) => lines.carried.spare(to, key, version))) return this.#offer(part);
     if (this.#isBehindValues(part)) return this.#end(transfer, { kind: 'lost' });
     transfer.lacksValue ||= found.length < versions.length;
-    this.#send(part, { type: 'store', id, key, reason, strict, hintFor: [], ...foundPartOf(state, versions, found) });
+    const { seen, live } = foundPartOf(state, versions, found, stateOf(key));
+    this.#send(part, { type: 'store', id, key, reason, strict, hintFor: [], seen, live });
   }
 
   #isBehindValues({ transfer: { to, copy }, versions }: Part): boolean {

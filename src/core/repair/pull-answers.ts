@@ -76,7 +76,7 @@ export class PullAnswers {
     for (const key of keys) {
       const state = this.#replica.state(key);
       this.#values.read(key, state.live, (versions) => {
-        states.push({ key, ...foundPartOf(state, state.live, versions) });
+        states.push({ key, ...foundPartOf(state, state.live, versions, this.#replica.state(key)) });
         if (states.length === keys.length) then(states);
       });
     }

@@ -4,6 +4,7 @@ import { type Dot, dotName } from '../ids.ts';
 import { covers } from './seen.ts';
 import {
   contextOf,
+  foundPartOf,
   type KeyState,
   lacks,
   merge,
@@ -125,5 +126,21 @@ describe('states of a key', () => {
     const states = [one, other].map((each) => writeOf(nothing, each.dot, each, 0));
     const [a = nothing, b = nothing] = states;
     expect([merge(a, b), merge(b, a)].map(({ live }) => versionAt(live, ['a', 1]))).toEqual([other, other]);
+  });
+});
+
+describe('[VER-4] a copy that lacks one of its values', () => {
+  const write = (context: KeyState, writer: string) => writeOf(context, [writer, 1], version([writer, 1]), 0);
+  const old = write(nothing, 'a');
+  const [edit, sibling] = [write(old, 'b'), write(nothing, 'c')];
+  const both = merge(edit, sibling);
+
+  test('replaces what its other version replaces, if the disk has lost the value', () => {
+    expect(names(merge(old, foundPartOf(both, both.live, edit.live, edit)))).toEqual(['b:1']);
+  });
+
+  test('takes no version from its receiver, if a write has replaced the value', () => {
+    const now = merge(both, write(edit, 'd'));
+    expect(merge(old, foundPartOf(both, both.live, sibling.live, now))).toBe(old);
   });
 });

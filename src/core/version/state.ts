@@ -7,7 +7,7 @@
  */
 import { compareDots, type Dot, dotName } from '../ids.ts';
 import { placeIn } from '../sorted.ts';
-import { covers, dateOf, digestOf, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
+import { covers, digestOf, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
 
 /** The least that is known of a version. */
 export interface Dotted {
@@ -113,17 +113,18 @@ export function partOf<T extends Dotted>({ seen, live }: KeyContext, versions: r
 }
 
 /**
- * The part with those of the `wanted` versions whose values were `found`. If one is missing, the part makes no write obsolete: its receiver
- * would drop a version without getting the one that replaces it ([VER-4]).
+ * The part with those of the `wanted` versions whose values were `found`. `now`: the key's state after that read. If a missing version
+ * was replaced meanwhile, the part is empty: its receiver would drop a version without getting one that replaces it ([VER-4]).
  */
 export function foundPartOf<T extends Dotted>(
   state: KeyContext,
   wanted: readonly Dotted[],
   found: readonly T[],
+  now: KeyContext,
 ): KeyState<T> {
   if (found.length === wanted.length) return partOf(state, found);
-  const writes = found.map(({ dot }) => seenOf([dot], dateOf(state.seen, dot[0]) ?? 0));
-  return { seen: writes.reduce(joinSeen, []), live: found };
+  const isOutdated = wanted.some(({ dot }) => !versionAt(found, dot) && covers(now.seen, dot));
+  return isOutdated || found.length === 0 ? nothing : partOf(state, found);
 }
 
 /**
