@@ -453,19 +453,21 @@ test('[MON-2] a write is shown step by step as its nodes have traced it, and the
 test('[AE-1] the ring shows how two tabs found the keys that one of them lacked, and then equal copies', async ({
   cluster,
 }) => {
-  const tabs = await cluster.open(2);
+  const tabs = await cluster.open(3);
   await cluster.agreed();
   const { page } = nth(tabs, 0);
   const other = nth(tabs, 1);
   await openRing(page, 'Links');
   await expect(page.getByTestId('compared')).toContainText('All copies were equal');
-  await cluster.cut([nth(tabs, 0)], [other]);
-  // A short unsynced value would be sent before a comparison finds it ([AE-14]).
-  expect((await other.put('tea', 'green'.repeat(20_000))).quorum).toBe('under');
+  // With a second tab on its side, the write is synced. An unsynced one would be sent before a comparison finds it ([SYNC-4]).
+  const otherSide = tabs.slice(1);
+  await cluster.cut([nth(tabs, 0)], otherSide);
+  expect((await other.put('tea', 'green')).quorum).toBe('met');
   await cluster.heal();
   const trees = page.getByTestId('trees');
   await expect(trees.getByRole('listitem')).toHaveText('tea⟵');
-  await expect(trees).toContainText(await nameOf(other.page));
+  const senders = await Promise.all(otherSide.map((tab) => nameOf(tab.page)));
+  await expect(trees).toContainText(new RegExp(senders.join('|')));
   await expect(page.getByTestId('compared')).toContainText('All copies were equal');
   await expect(trees).toBeVisible();
   // The last difference is older than the last comparison.

@@ -50,7 +50,9 @@ export class RepairPanel extends LitElement {
     const { session } = this;
     if (!session) return nothing;
     const { comparisons } = session.eventLog;
-    const found = comparisons.findLast(({ differing }) => differing.length > 0);
+    const withDifference = comparisons.filter(({ differing }) => differing.length > 0);
+    // Several comparisons may find one difference, and only one of them sends the copy.
+    const found = withDifference.findLast(({ copies }) => copies > 0) ?? withDifference.at(-1);
     const last = comparisons.at(-1);
     return html`<h2>${msg('How tabs find missing copies')}</h2>
       <p class="soft small" data-testid="compared">${

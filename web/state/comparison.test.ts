@@ -50,3 +50,8 @@ test('two nodes that compare with each other at once have two comparisons', () =
     ['b', 0],
   ]);
 });
+
+test('a copy that leaves after the next comparison has begun belongs to the one that found it', () => {
+  const all = told([...found.slice(0, -1), ...equal.slice(0, 1), ...found.slice(-1)]);
+  expect(all.map(({ copies }) => copies)).toEqual([2, 0]);
+});

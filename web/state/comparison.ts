@@ -34,6 +34,8 @@ const most = 100;
 /** A tab that joins gets thousands of copies at once. */
 const sentMost = 100;
 
+const hasLeaves = ({ leaves }: DifferingPartition): boolean => leaves.length > 0;
+
 /** For each pair of nodes, only the last comparison that found no difference is kept. */
 export function withEvent(all: readonly SeenComparison[], event: TraceEvent): readonly SeenComparison[] {
   const { name, from, to, at, tree, reason } = event;
@@ -53,10 +55,12 @@ export function withEvent(all: readonly SeenComparison[], event: TraceEvent): re
   }
   const isOfSync = (name === 'store' || name === 'page') && reason === 'sync';
   if (!tree && !isOfSync) return all;
-  const place = all.findLastIndex(({ begunBy, peer }) => {
+  const place = all.findLastIndex(({ begunBy, peer, differing }) => {
     const isAsked = begunBy === from && peer === to;
     const isAnswered = begunBy === to && peer === from;
-    return isOfSync ? isAsked || isAnswered : name === 'compared' ? isAnswered : isAsked;
+    // The next comparison may begin while a copy is still in its queue.
+    if (isOfSync) return (isAsked || isAnswered) && (name === 'page' || differing.some(hasLeaves));
+    return name === 'compared' ? isAnswered : isAsked;
   });
   const found = all[place];
   return found ? all.with(place, { ...found, ...newsOf(found, event) }) : all;
