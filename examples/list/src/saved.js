@@ -7,7 +7,10 @@ const badges = {
   server: 'Saved on the server',
 };
 
-/** Where this device's edits are. The badge says more unless this device has the edits of the others. */
+/**
+ * Where this device's edits are. The badge says more unless this device has the edits of the others.
+ * @param {import('tabring').SyncState} state
+ */
 export function badgeOf({ saved, freshness, heardAt }) {
   const badge = badges[saved];
   if (saved === 'checking' || freshness === 'current') return badge;
@@ -16,7 +19,10 @@ export function badgeOf({ saved, freshness, heardAt }) {
   return saved === 'device' ? badge : `${badge} · may be out of date`;
 }
 
-/** The badge is green only if all is saved elsewhere, and this device is up to date. */
+/**
+ * The badge is green only if all is saved elsewhere, and this device is up to date.
+ * @param {import('tabring').SyncState} state
+ */
 export const classOf = ({ saved, freshness }) => `${saved} ${freshness}`;
 
 function timeOrDay(date) {
