@@ -1,6 +1,7 @@
 /**
  * A plugin for Vite that introduces tabs to each other on Vite's own port, in development and in preview. `openStore` finds it there without
  * an address. If Vite is middleware, it uses the port of the application's server. It leaves all other WebSockets alone, such as Vite's own.
+ * A second plugin, `precache`, lets the built page open offline.
  *
  * @module
  */
@@ -15,6 +16,9 @@ import { Signaling } from '../signaling-server/signaling.ts';
 import { stunFromEnvironment } from '../signaling-server/stun/settings.ts';
 import { turnFromEnvironment } from '../signaling-server/turn.ts';
 import { answerWithoutUpgrade } from '../signaling-server/upgrades.ts';
+import { type PrecachePlugin, precache, writeServiceWorker } from './precache.ts';
+
+export { type PrecachePlugin, precache, writeServiceWorker };
 
 /** The parts of Vite's servers that this plugin uses. Vite's own types differ from version to version. */
 interface ViteServer {

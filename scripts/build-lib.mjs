@@ -10,8 +10,8 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import { buildCli } from './build-cli.mjs';
 import { buildOneFile } from './build-one-file.mjs';
-import { buildInspector } from './inspector/build.mjs';
 import { buildSimplePeer, simplePeer } from './simple-peer/build.mjs';
+import { buildWebEntries } from './web-entries/build.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 rmSync('lib', { recursive: true, force: true });
@@ -54,9 +54,9 @@ for (const name of readdirSync('lib/signaling-server', { recursive: true, encodi
   const isUsed = module in metafile.inputs || path.startsWith('lib/signaling-server/cloudflare/');
   if (module.endsWith('.js') && !isUsed) rmSync(path);
 }
-rmSync('lib/cli/vite.js.map');
+for (const name of ['vite.js.map', 'precache.js', 'precache.js.map']) rmSync(`lib/cli/${name}`);
 buildCli('lib/cli');
-await buildInspector();
+await buildWebEntries();
 
 /**
  * Makes a compiled module import a file of the package in place of a library.

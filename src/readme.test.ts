@@ -253,7 +253,7 @@ const blocksIn = (page: string): string[] =>
 
 test('a block of the guide counts as an excerpt only while its example has the same lines', () => {
   const pageWith = (code: string) => `See [it](../../examples/list/vite.config.js):\n\n\`\`\`js\n${code}\`\`\`\n`;
-  expect(blocksIn(pageWith('export default { plugins: [tabring()] };\n'))).toEqual([]);
+  expect(blocksIn(pageWith('export default { plugins: [tabring(), precache()] };\n'))).toEqual([]);
   expect(blocksIn(pageWith('export default { plugins: [] };\n'))).toHaveLength(1);
 });
 
@@ -425,6 +425,7 @@ test('the README and the guide show exactly the examples that tests run', () => 
   const here = [...marked].map(([, code = '']) => code.replaceAll(/^ {2}/gm, ''));
   const consumers = [
     'in-react.tsx',
+    'elements-in-react.tsx',
     'in-lit.ts',
     'todos-in-lit.ts',
     'in-vue.js',

@@ -2,14 +2,14 @@
  * Stores the page in the browser, which then opens it without the server ([HOST-2]). Invariant: all tabs use the files of one
  * build; a newer build waits until a tab asks for it.
  */
-import { precacheAndRoute } from 'workbox-precaching';
+import { addPlugins, precacheAndRoute } from 'workbox-precaching';
 
 interface FetchEvent {
   readonly request: Request;
   respondWith(response: Response): void;
 }
 
-/** vite.config.ts fills it in. `revision`: null if the file's name contains it. */
+/** The page's build fills it in. `revision`: null if the file's name contains it. */
 declare const builtFiles: { readonly url: string; readonly revision: string | null }[];
 declare const registration: { readonly scope: string };
 declare function skipWaiting(): Promise<void>;
@@ -23,9 +23,18 @@ addEventListener('fetch', (event) => {
   if (mode === 'navigate' && own !== undefined) event.respondWith(Response.redirect(`${registration.scope}#${own}`));
 });
 
+// Workbox would download each file that the page has just loaded a second time. The server only has to confirm the browser's copy.
+addPlugins([
+  {
+    requestWillFetch: async ({ request }) =>
+      request.cache === 'reload' ? new Request(request, { cache: 'no-cache' }) : request,
+  },
+]);
+
 // No file depends on parameters, and programs that pass on a link add some.
 precacheAndRoute(builtFiles, { ignoreURLParametersMatching: [/^/] });
 
 addEventListener('message', ({ data }) => {
-  if (data === 'replace') void skipWaiting();
+  // The demo of 1.1.0 says 'replace'.
+  if (data?.type === 'SKIP_WAITING' || data === 'replace') void skipWaiting();
 });

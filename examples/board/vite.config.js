@@ -1,8 +1,8 @@
-import { tabring } from 'tabring/vite';
+import { precache, tabring } from 'tabring/vite';
 
 export default {
   base: './',
-  plugins: [tabring()],
+  plugins: [tabring(), precache()],
   build: {
     // The store is one chunk on purpose, so that an open page needs no further file.
     chunkSizeWarningLimit: 1000,

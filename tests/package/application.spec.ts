@@ -1,5 +1,6 @@
 /** An application from scratch, as the README starts one: an empty folder, the packed package, and `tabring init`. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -33,7 +34,7 @@ const develop = (application: string) =>
   serving(application, 'npm', 'run', 'dev', '--', '--host', '127.0.0.1', '--port', '0');
 
 async function buildAndStart(application: string) {
-  await run(application, 'npm', 'run', 'build');
+  if (!existsSync(join(application, 'dist'))) await run(application, 'npm', 'run', 'build');
   return serving(application, 'npx', 'tabring', 'serve', '--static', 'dist', '--port', '0');
 }
 
@@ -83,6 +84,7 @@ test('npx tabring serve --static serves the build, with its signaling', async ({
 });
 
 async function installWebRtc(application: string): Promise<void> {
+  if (existsSync(join(application, 'node_modules/node-datachannel'))) return;
   const { version } = JSON.parse(await readFile(join(root, 'node_modules/node-datachannel/package.json'), 'utf8'));
   await run(application, 'npm', 'install', '--prefer-offline', `node-datachannel@${version}`);
 }

@@ -7,8 +7,10 @@ import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
-import { add, buildBoard, cardsOf, commandIn } from './board.ts';
+import { add, cardsOf, packedCommand } from './board.ts';
+import { buildBoard } from './builds.ts';
 import { project } from './pack.ts';
+import { badgeOf, press } from './phone.ts';
 
 const [width, height] = [800, 600];
 const slow = { timeout: 60_000 };
@@ -47,7 +49,7 @@ test('[BLOB-8] a photo on a card reaches another device in a sealed room, and su
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(project(), 'photo-'));
-  const command = await commandIn(folder, node);
+  const command = packedCommand(node);
   await using served = await command.serve(['--static', await buildBoard(), '--keep', join(folder, 'rooms')]);
   const newRoom = (): string => `${served.url}/#/r/~board?s=${createSealedSecret()}`;
   const visit = async (url: string) => ring.openIn(await ring.newContext(), { url });
@@ -80,6 +82,9 @@ test('[BLOB-8] a photo on a card reaches another device in a sealed room, and su
   expect(await chunksIn(heir)).toBe(6);
   await heir.page.getByRole('button', { name: 'Remove photo' }).click();
   await expect(heir.page.getByLabel('Attach photo')).toBeAttached();
-  await expect.poll(() => chunksIn(heir), slow).toBe(0);
-  await expect(heir.page.locator('#error')).toBeEmpty();
+  await press(heir.page, 'Undo');
+  await expectPhoto(heir, photo);
+  for (const name of ['Delete', 'Undo']) await press(heir.page, name);
+  await expectPhoto(heir, photo);
+  await expect(badgeOf(heir.page).getByRole('alert')).toBeEmpty();
 });

@@ -6,8 +6,10 @@ import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
-import { add, buildBoard, cardsOf, commandIn } from './board.ts';
+import { add, cardsOf, packedCommand } from './board.ts';
+import { buildBoard } from './builds.ts';
 import { project } from './pack.ts';
+import { whenCached } from './phone.ts';
 import { serveFolder } from './serve.ts';
 
 let board: string;
@@ -22,7 +24,7 @@ const press = (tab: RingTab, at: number, name: string) => cardAt(tab, at).getByR
 /** Each card as a line: its check mark, its title, and its likes. Runs in the page. */
 const linesIn = (list: Element): string[] =>
   [...list.children].map((card) => {
-    const [done, title] = card.querySelectorAll('input');
+    const [done, title] = card.querySelectorAll<HTMLInputElement>('input, textarea');
     return `[${done?.checked ? 'x' : ' '}] ${title?.value} ${card.querySelector('button')?.textContent}`;
   });
 
@@ -99,7 +101,7 @@ test('six tabs of the board end equal after typing, a cut, an offline reload of 
       await page.reload();
       await expect(cardsOf(page)).toHaveClass('offline');
     };
-    await expect.poll(() => page.evaluate(async () => (await caches.match(location.href))?.ok)).toBe(true);
+    await whenCached(page);
     await page.context().setOffline(true);
     await reload();
     await expectCards([visitor], ['[x] dark rum ♥ 2', '[ ] buy fine green tea ♥ 5']);
@@ -168,7 +170,7 @@ for (const fate of ['deleted', 'restored from a backup'])
     if (node === undefined) return skip(withoutNewerNode);
     const folder = await mkdtemp(join(project(), 'keeper-'));
     const [rooms, backup] = [join(folder, 'rooms'), join(folder, 'backup')];
-    const command = await commandIn(folder, node);
+    const command = packedCommand(node);
     const options = ['--static', board, '--keep', rooms];
     await using first = await command.serve(options);
     // A browser finds its databases only at the same port.

@@ -6,7 +6,7 @@ import { fileInManual } from '../../e2e/support/documented-configs.ts';
 import { Workerd, wranglerSetting } from '../../e2e/support/workerd.ts';
 import { createSealedSecret } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
-import { buildBoard } from './board.ts';
+import { buildBoard } from './builds.ts';
 import { emptyFolder, run } from './empty.ts';
 import { tarball } from './pack.ts';
 

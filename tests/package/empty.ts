@@ -10,8 +10,14 @@ const execute = promisify(execFile);
 /** The environment without the options that `npm test` passes on. */
 export const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('npm_')));
 
-/** The same without colours, which Playwright turns on. */
-export const plainEnvironment = { ...environment, FORCE_COLOR: undefined, NO_COLOR: '1' };
+/** The same without colours, which Playwright turns on, and without npm's requests that install nothing. */
+export const plainEnvironment = {
+  ...environment,
+  FORCE_COLOR: undefined,
+  NO_COLOR: '1',
+  npm_config_audit: 'false',
+  npm_config_update_notifier: 'false',
+};
 
 /** Runs a program with further variables. Returns what it prints, and rejects with that if it fails. */
 export function runWith(variables: NodeJS.ProcessEnv, cwd: string, file: string, ...parameters: readonly string[]) {

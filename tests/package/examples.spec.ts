@@ -1,4 +1,5 @@
 /** Each template as `tabring init` of the packed package makes it: its own test, its development server, and its build. */
+import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
@@ -8,6 +9,7 @@ import { launchOptions } from '../../e2e/support/launch.ts';
 import { test as base } from '../../src/testing/playwright.ts';
 import { emptyFolder, run, runWith } from './empty.ts';
 import { root, tarball } from './pack.ts';
+import { asPhone, badgeOf, choose, misfitsOf, press, whenCached } from './phone.ts';
 import { serving } from './serving.ts';
 
 /** The packages that the templates name, each in the oldest version that they allow, so that no release changes a run. */
@@ -34,9 +36,11 @@ const test = base.extend<{ init: (template: string) => Promise<string> }, { inst
       }),
     { scope: 'worker', timeout: 300_000 },
   ],
-  init: ({ installed }, use, { testId }) =>
+  /** The tests of one template share its project. */
+  init: ({ installed }, use) =>
     use(async (template) => {
-      const name = `Übung ${template} ${testId.slice(-6)}`;
+      const name = `Übung ${template}`;
+      if (existsSync(join(installed, name))) return join(installed, name);
       await run(installed, 'node_modules/.bin/tabring', 'init', name, '--template', template);
       // For Vite's cache.
       await mkdir(join(installed, name, 'node_modules'));
@@ -44,10 +48,11 @@ const test = base.extend<{ init: (template: string) => Promise<string> }, { inst
     }),
 });
 
-/** `prepare` makes a page add its warnings and errors to `complaints`. */
+/** `prepare` gives a page the size of a phone, and makes it add its warnings and errors to `complaints`. */
 function listen() {
   const complaints: string[] = [];
   const prepare = async (page: Page): Promise<void> => {
+    await asPhone(page);
     page.on('pageerror', (error) => complaints.push(String(error)));
     page.on('console', (message) => {
       if (['warning', 'error'].includes(message.type())) complaints.push(message.text());
@@ -61,8 +66,50 @@ const withoutTimings = (warnings: string): string => warnings.replace(/^.*\[\w+_
 
 const invitation = /#\/r\/~\w+\?check=\w+&s=sealed\.[\w-]+$/;
 
+async function start(folder: string) {
+  if (!existsSync(join(folder, 'dist'))) await run(folder, 'npm', 'run', 'build');
+  return serving(folder, 'npm', 'start', '--', '--port', '0');
+}
+
+/** Runs in the page. */
+async function iconWidths({ href }: HTMLLinkElement): Promise<number[]> {
+  const { icons }: { icons: { src: string }[] } = await (await fetch(href)).json();
+  const images = icons.map(async ({ src }) => createImageBitmap(await (await fetch(new URL(src, href))).blob()));
+  return (await Promise.all(images)).map(({ width }) => width);
+}
+
+const long = 'Two bags of that smoky tea from the Donaudampfschifffahrtsgesellschaftskapitän';
+
+async function addDeleteAndUndo(page: Page): Promise<void> {
+  await page.getByLabel(/^New (item|card)$/).fill(long);
+  for (const name of ['Add', 'Delete']) await press(page, name);
+  await expect(page.getByRole('checkbox')).toHaveCount(0);
+  expect(await misfitsOf(page)).toEqual([]);
+  await press(page, 'Undo');
+}
+
+/** For each template: what its user does, and a selector of the result. */
+const uses: Record<string, readonly [use: (page: Page) => Promise<void>, result: string]> = {
+  list: [addDeleteAndUndo, `li:has-text("${long}")`],
+  board: [addDeleteAndUndo, `[data-text="${long}"]`],
+  poll: [(page) => page.getByRole('radio').first().check(), 'text=1 voted'],
+  bot: [(page) => press(page, 'Roll'), 'li:has-text("2d6")'],
+  notes: [
+    async (page) => {
+      await page.getByRole('textbox').fill(long);
+      await press(page, 'Undo');
+      await expect(page.getByText(long)).toHaveCount(0);
+      await press(page, 'Redo');
+    },
+    `text=${long}`,
+  ],
+};
+
 for (const template of Object.keys(templates))
-  test(`[INIT-3] ${template}: its test passes, and only development has the inspector`, async ({ init, ring }) => {
+  test(`[INIT-3] [APP-6] ${template}: its test passes, it fits a phone, and only development has the inspector`, async ({
+    init,
+    ring,
+  }) => {
     const folder = await init(template);
     const { complaints, prepare } = listen();
 
@@ -84,11 +131,22 @@ for (const template of Object.keys(templates))
       using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
       const [{ page }] = await ring.open(1, { url: server.url, prepare });
       await expect(page).toHaveURL(invitation);
-      await expect(page.locator('main output')).toHaveText('Saved on this device');
+      await expect(page.getByRole('status')).toHaveText('Saved on this device');
       await expect.poll(() => page.workers().length).toBe(1);
       expect(await page.evaluate(() => customElements.get('tabring-inspector') !== undefined)).toBe(false);
-      await ring.close();
+
+      const [use, result = ''] = uses[template] ?? [];
+      await use?.(page);
+      await expect(page.locator(result)).toBeVisible();
+      expect(await misfitsOf(page)).toEqual([]);
+      await whenCached(page);
       expect(complaints).toEqual([]);
+
+      await page.evaluate('tabring.close()');
+      await page.context().setOffline(true);
+      await page.goto(server.url);
+      await expect(page.locator(result)).toBeVisible();
+      expect(await page.locator('link[rel=manifest]').evaluate(iconWidths)).toEqual([192, 512, 512]);
     });
   });
 
@@ -97,8 +155,7 @@ test('[SEC-3] the address of the list invites to its room, even after the secret
   ring,
 }) => {
   const folder = await init('list');
-  await run(folder, 'npm', 'run', 'build');
-  using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
+  using server = await start(folder);
   const [one] = await ring.open(1, { url: server.url });
   const first = one.page.url();
   const [two] = await ring.open(1, { url: first });
@@ -119,7 +176,7 @@ test('[SEC-3] the address of the list invites to its room, even after the secret
   await test.step('a cut invitation opens only a room that the browser has, and the bare address the last room', async () => {
     const [stranger, page] = [await (await ring.newContext()).newPage(), await two.page.context().newPage()];
     for (const each of [stranger, page]) await each.goto(two.page.url().slice(0, -1));
-    await expect(stranger.getByRole('alert')).toContainText('ask for the whole link');
+    await expect(badgeOf(stranger)).toContainText('ask for the whole link');
     await expect(page).toHaveURL(two.page.url());
     await page.goto(server.url);
     await expect(page).toHaveURL(two.page.url());
@@ -141,8 +198,7 @@ test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and
   ring,
 }) => {
   const folder = await init('notes');
-  await run(folder, 'npm', 'run', 'build');
-  using server = await serving(folder, 'npm', 'start', '--', '--port', '0');
+  using server = await start(folder);
   const { complaints, prepare } = listen();
   const [{ page, store }] = await ring.open(1, { url: `${server.url}/`, prepare });
   const notes = page.getByRole('textbox', { name: 'Notes' });
@@ -153,10 +209,9 @@ test('[YJS-1] the notes take over a text of 1.0.0, keep it through a reload, and
   await store.evaluate((store) => store.delete('notes'));
   await page.reload();
   await expect(notes).toHaveText('<b>tea</b>');
-  await expect(page.locator('main output')).toHaveText('Saved on this device');
+  await expect(page.getByRole('status')).toHaveText('Saved on this device');
 
-  page.on('dialog', (dialog) => dialog.accept());
-  await page.getByRole('button', { name: 'Remove from this device' }).click();
+  await choose(page, 'Remove from this device', 'Log out', 'Lose the changes');
   await expect(page.locator('body')).toContainText('The room is removed from this device');
   expect(complaints).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import sirv from 'sirv';
 import { createSealedSecret } from '../../src/index.ts';
 import { test } from '../../src/testing/playwright.ts';
-import { buildBoard } from './board.ts';
+import { buildBoard } from './builds.ts';
 
 const cardsOf = (page: Page) => page.getByRole('list', { name: 'Cards' });
 

@@ -1,4 +1,5 @@
 /** The package as npm installs it in an empty project: from a repository, and from the packed file. */
+import { existsSync } from 'node:fs';
 import { mkdir, readFile, realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { test as base, expect } from '@playwright/test';
@@ -26,10 +27,12 @@ async function committed(): Promise<string> {
 /** The npm of this major version; undefined if it is not available. */
 async function npmOf(version: string): Promise<string | undefined> {
   const folder = join(project(), 'npm', version);
+  const npm = join(folder, 'node_modules/npm/bin/npm-cli.js');
+  if (existsSync(npm)) return npm;
   await mkdir(folder, { recursive: true });
-  const installed = run(folder, 'npm', 'install', '--prefix', folder, `npm@${version}`);
+  const installed = run(folder, 'npm', 'install', '--prefer-offline', '--prefix', folder, `npm@${version}`);
   return installed.then(
-    () => join(folder, 'node_modules/npm/bin/npm-cli.js'),
+    () => npm,
     () => undefined,
   );
 }

@@ -11,7 +11,7 @@ import { expect, test } from '@playwright/test';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { launchOptions } from '../../e2e/support/launch.ts';
-import { copyBoard } from './board.ts';
+import { copyTemplate } from './builds.ts';
 import { project, root, tarball } from './pack.ts';
 import { serveByVite } from './serve.ts';
 
@@ -68,13 +68,14 @@ test('TypeScript 5.9, strict, without skipLibCheck, in both ways of finding modu
   const compiler = join(root, 'tests/package/node_modules/typescript/bin/tsc');
   const compile = (module: string, resolution: string, ...rest: readonly string[]) =>
     node([compiler, ...strict, '--module', module, '--moduleResolution', resolution, ...rest]);
-  const board = join(await copyBoard(), 'src/board.tsx');
+  const board = join(await copyTemplate('board'), 'src/board.tsx');
   const components = [
     'in-lit.ts',
     'in-react.tsx',
     'todos-in-lit.ts',
     'todos-in-react.tsx',
     'inspector-in-react.tsx',
+    'elements-in-react.tsx',
     board,
   ];
   // As in the board's tsconfig.json.

@@ -1,13 +1,15 @@
 /** "Is it saved?": what the packed board tells its users in everyday situations, in real tabs. */
 import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { type BrowserContext, expect } from '@playwright/test';
 import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { test as base, type RingTab } from '../../src/testing/playwright.ts';
 import type { Served } from '../servers/keeper.fixture.ts';
-import { add, buildBoard, cardsOf, commandIn } from './board.ts';
+import { add, cardsOf, packedCommand } from './board.ts';
+import { buildBoard } from './builds.ts';
 import { project } from './pack.ts';
+import { badgeOf, choose, press, whenCached } from './phone.ts';
 import { serveFolder } from './serve.ts';
 
 let board: string;
@@ -27,7 +29,7 @@ const test = base.extend<{
     const node = findNewerNode();
     if (node === undefined) return skip(withoutNewerNode);
     const folder = await mkdtemp(join(project(), 'keeper-'));
-    const command = await commandIn(folder, node);
+    const command = packedCommand(node);
     let port = '0';
     await use(async () => {
       const served = await command.serve(['--static', board, '--keep', join(folder, 'rooms')], { PORT: port });
@@ -38,7 +40,7 @@ const test = base.extend<{
 });
 
 const deviceOf = ({ page }: RingTab): BrowserContext => page.context();
-const noticeOf = ({ page }: RingTab) => page.locator('#notice');
+const noticeOf = ({ page }: RingTab) => badgeOf(page).locator('[aria-live=polite]');
 const alarmsOf = ({ store }: RingTab) => store.evaluate((store) => store.view().alarms.map(({ code }) => code));
 
 /** Runs in the page. An unsynced card has a star. */
@@ -56,9 +58,6 @@ async function expectBoard({ page }: RingTab, badge: string | RegExp, titles: re
   await expect(cardsOf(page)).toHaveAttribute('aria-busy', 'false');
   await expect(page.getByRole('status')).toHaveText(badge);
 }
-
-const whenCached = (page: Page) =>
-  expect.poll(() => page.evaluate(async () => (await caches.match(location.pathname))?.ok)).toBe(true);
 
 test('an offline edit and an offline delete are on this device only, also after a reload', async ({
   ring,
@@ -153,10 +152,11 @@ test('after "Shut out a lost device", the old link says so, and its edits come a
   let ben = await visit(bookmark);
   await expectBoard(ben, 'Saved on the server', ['hotel']);
   await ring.closeTab(ben);
-  const offered: string[] = [];
-  ann.page.on('dialog', (dialog) => void dialog.accept().then(() => offered.push(dialog.defaultValue())));
-  await ann.page.getByRole('button', { name: 'Shut out a lost device' }).click();
-  await expect.poll(() => offered[1] === ann.page.url()).toBe(true);
+  await choose(ann.page, 'Shut out a lost device', 'Shut them out');
+  await expect(ann.page.getByRole('dialog')).toContainText('The old invitation is void');
+  await expect(ann.page.getByRole('textbox', { name: 'Invitation' })).toHaveValue(
+    await ann.page.evaluate(() => location.href),
+  );
   await expect(ann.page).not.toHaveURL(bookmark);
   await ring.closeTab(ann);
 
@@ -180,20 +180,20 @@ test('[INV-4] [INV-5] a user returns to an earlier room, and cannot write into a
   await add(ann, 'hotel');
   await expectBoard(ann, 'Saved on this device', ['hotel*']);
   const lured = await visit(`${server.url}/#/r/board`, deviceOf(ann));
-  await expect(lured.page.locator('#error')).toContainText('you can only read it');
+  await expect(noticeOf(lured)).toContainText('you can only read it');
   await add(lured, 'door code');
   await expect(lured.page.getByText('open only for reading').first()).toBeVisible();
   expect(await lured.store.evaluate((store) => store.view().keys)).toBe(0);
 
-  await lured.page.getByText('Rooms', { exact: true }).click();
-  await lured.page.getByRole('link', { name: 'The room that you opened' }).click();
+  await choose(lured.page, 'Switch rooms', /The room that you opened/);
   await expect(lured.page.getByLabel('Title')).toHaveValue('hotel');
 });
 
 /** Runs in the page. The names of all databases and cached pages, and all stored texts. */
 async function storedTexts(): Promise<string> {
   const databases = (await indexedDB.databases()).map(({ name }) => name);
-  const cached = (await (await caches.open('board')).keys()).map(({ url }) => url);
+  const requests = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+  const cached = requests.flat().map(({ url }) => url);
   return JSON.stringify([databases, cached, { ...localStorage }, { ...sessionStorage }, location.href]);
 }
 
@@ -214,18 +214,12 @@ test('"Remove from this device" warns of unsynced edits, and leaves nothing in t
   const traces = new RegExp(`\\+secret|~board|${link.slice(-20)}`);
   expect(await ann.page.evaluate(storedTexts)).toMatch(traces);
 
-  const questions: string[] = [];
-  const answers = [true, false, true, true];
-  ann.page.on('dialog', (dialog) => {
-    questions.push(dialog.message());
-    void (answers.shift() ? dialog.accept() : dialog.dismiss());
-  });
-  const remove = ann.page.getByRole('button', { name: 'Remove from this device' });
-  await remove.click();
-  await expect.poll(() => questions[1]).toContain('only on this device');
+  await choose(ann.page, 'Remove from this device', 'Log out');
+  await expect(ann.page.getByRole('dialog')).toContainText('only on this device');
+  await press(ann.page, 'Close');
   await expectBoard(second, stale('Saved on this device'), ['hotel', 'taxi*']);
 
-  await remove.click();
+  await choose(ann.page, 'Remove from this device', 'Log out', 'Lose the changes');
   for (const { page } of [ann, second]) {
     await expect(page.locator('body')).toContainText('The room is removed from this device');
     await expect.poll(() => page.evaluate(storedTexts)).not.toMatch(traces);

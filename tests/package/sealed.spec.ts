@@ -7,17 +7,13 @@ import { skip } from '../../e2e/support/fixtures.ts';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createSealedSecret, createSecret, keeperSecretOf } from '../../src/index.ts';
 import { type RingTab, type TabRing, test } from '../../src/testing/playwright.ts';
-import { add, buildBoardForAnyRoom, cardsOf, commandIn } from './board.ts';
+import { add, cardsOf, packedCommand } from './board.ts';
+import { buildBoard, buildEarlier } from './builds.ts';
 import { project } from './pack.ts';
 
 const node = findNewerNode();
 const titles = ['a surprise party', 'the key is under the mat', 'a ring for Alex'] as const;
 const name = 'Ada Lovelace';
-
-let board: string;
-test.beforeAll(async () => {
-  board = await buildBoardForAnyRoom();
-});
 
 /** Runs in each page. Passes on all that the page sends to the server or to a peer, with one character for each byte. */
 function recordSends(): void {
@@ -53,10 +49,10 @@ async function expectTitles({ page }: RingTab, expected: readonly string[]): Pro
  * Two devices use a kept board through a rotation and a restart of the server. Then a third one finds all cards at the keeper alone.
  * Returns both secrets, and all that the server's machine has got or written.
  */
-async function workOnBoard(ring: TabRing, node: string, secret: string) {
+async function workOnBoard(ring: TabRing, node: string, board: string, secret: string) {
   const seen = { WebSocket: '', links: '', requests: '', files: '', log: '' };
   const folder = await mkdtemp(join(project(), 'sealed-'));
-  const command = await commandIn(folder, node);
+  const command = packedCommand(node);
   const options = ['--static', board, '--keep', join(folder, 'rooms')];
   const recording = {
     NODE_OPTIONS: `--import ${new URL('record-links.mjs', import.meta.url)}`,
@@ -134,7 +130,7 @@ test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data ke
 }) => {
   if (node === undefined) return skip(withoutNewerNode);
   const secret = createSealedSecret();
-  const { next, seen } = await workOnBoard(ring, node, secret);
+  const { next, seen } = await workOnBoard(ring, node, await buildBoard(), secret);
   for (const text of [...titles, name, ...dataKeysOf(secret), ...dataKeysOf(next)])
     expect(placesOf(seen, text), text).toEqual([]);
   expect(placesOf(seen, keeperSecretOf(next))).toEqual(['WebSocket', 'links', 'files']);
@@ -142,7 +138,7 @@ test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data ke
 
 test('[SEAL-2] the keeper of an ordinary board gets all text, and the secret', async ({ ring }) => {
   if (node === undefined) return skip(withoutNewerNode);
-  const { next, seen } = await workOnBoard(ring, node, createSecret());
+  const { next, seen } = await workOnBoard(ring, node, await buildEarlier('board'), createSecret());
   for (const title of titles) expect(placesOf(seen, title), title).toEqual(['links', 'files']);
   expect(placesOf(seen, name)).toContain('links');
   expect(placesOf(seen, next)).toEqual(['WebSocket', 'links', 'files']);

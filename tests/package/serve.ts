@@ -19,7 +19,10 @@ export async function serveByVite(root: string, cacheDir: string): Promise<Serve
   return serve(vite.middlewares, () => vite.close());
 }
 
-async function serve(handler: RequestListener, end: () => Promise<void> = async () => undefined): Promise<Served> {
+export async function serve(
+  handler: RequestListener,
+  end: () => Promise<void> = async () => undefined,
+): Promise<Served> {
   const signaling = new Signaling(limitsWith({}), { origins: [], hosts: [], allowNoOrigin: false }, new Proxies([]));
   const server = createServer(handler);
   server.on('upgrade', (request, socket, head) => signaling.upgrade(request, socket, head));

@@ -55,6 +55,7 @@ const notMissed = {
   'Symbol.asyncDispose': '`await using` is for those that have it',
   'AbortSignal.reason': 'a reason is made up',
   'Intl.Segmenter': 'texts are shortened by code points',
+  'Navigator.share': 'the menu offers to copy the link',
   reportError: 'the console is told',
   'Navigator.permissions': 'such a browser has no Local Network Access either',
   'Permissions.query': 'as above',

@@ -10,11 +10,13 @@ import { read, root } from './declarations.ts';
 function build(files: Record<string, string>) {
   const cwd = mkdtempSync(join(tmpdir(), 'tabring-list-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  for (const name of ['build.js', 'index.html', 'src'])
+  for (const name of ['build.js', 'index.html', 'public', 'src'])
     cpSync(join(root, 'examples/list', name), join(cwd, name), { recursive: true });
   const installed = {
     'package.json': '{ "type": "module" }',
-    'node_modules/tabring/package.json': '{ "exports": "./lib/src/index.js" }',
+    'node_modules/tabring/package.json': '{ "exports": { ".": "./lib/src/index.js", "./*": "./lib/*.mjs" } }',
+    'node_modules/tabring/lib/elements.mjs': '',
+    'node_modules/tabring/lib/vite.mjs': 'export function writeServiceWorker() {}',
     'node_modules/tabring/lib/src/index.js': '',
     'node_modules/tabring/lib/tabring.min.js': '',
   };

@@ -516,7 +516,10 @@ export const walls = {
       '@lit/localize',
     ],
   },
-  'web/service-worker.ts': { is: 'serves the page while its server is away', imports: ['workbox-precaching'] },
+  'web/{service,application}-worker.ts': {
+    is: 'serves a page while its server is away',
+    imports: ['workbox-precaching'],
+  },
   'web/theme': { is: 'styles and icons', imports: ['web', 'lit'], tests: ['culori'] },
   'web/picture': {
     is: 'the ring as a picture, from plain data alone',
@@ -529,7 +532,16 @@ export const walls = {
   },
   'web/shell': {
     is: 'the frame of the page: status line, alarms, invitation, theme',
-    imports: ['src/index.ts', 'src/invitations', 'web', 'web/theme', 'web/state', 'lit', '@lit/localize', 'uqr'],
+    imports: [
+      'src/index.ts',
+      'src/invitations',
+      'web',
+      'web/theme',
+      'web/state',
+      'web/room-parts',
+      'lit',
+      '@lit/localize',
+    ],
     tests: ['web/fixtures'],
   },
   'web/shop': {
@@ -564,6 +576,7 @@ export const walls = {
       'web/shop',
       'web/picture',
       'web/ring/announce-failure.ts',
+      'web/room-parts',
       'lit',
       '@lit/localize',
     ],
@@ -584,6 +597,14 @@ export const walls = {
       '@lit/localize',
     ],
     tests: ['src/testing', 'web/fixtures'],
+  },
+  'web/room-parts': {
+    is: 'shared by the demo and the elements: QR code, backup, and the newer build of a page',
+    imports: ['src/index.ts', 'src/invitations', 'web/graphemes.ts', 'lit', 'uqr'],
+  },
+  'web/elements': {
+    is: 'the entry `tabring/elements`: the badge and the menu of a room, for any page',
+    imports: ['src/index.ts', 'web/room-parts', 'lit'],
   },
   'web/inspector': {
     is: 'the entry `tabring/inspector`: the ring view as an element for any page',
@@ -613,6 +634,7 @@ export const walls = {
       'web/shell',
       'web/picture',
       'web/ring/ring-after.ts',
+      'web/room-parts',
       'lit',
       '@lit/localize',
       'uplot',

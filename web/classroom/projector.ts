@@ -6,7 +6,7 @@ import { KeyController } from '../../src/bindings/lit.ts';
 import { addWinsMap } from '../../src/index.ts';
 import '../picture/picture.ts';
 import { announceFailure } from '../ring/announce-failure.ts';
-import { isLoopback, qrCode, qrStyles } from '../shell/qr-code.ts';
+import { isLoopback, qrCode, qrStyles } from '../room-parts/qr-code.ts';
 import { picture, pictureStyles } from '../shop/pictures.ts';
 import { productOf } from '../shop/products.ts';
 import { health } from '../state/health.ts';
@@ -65,7 +65,7 @@ export class Projector extends LitElement {
       <section class="card" aria-labelledby="cart">
         <h2 id="cart">${isInTwo(model) ? msg('The cart on the left side') : msg('The shared cart')}</h2>
         ${this.#cart()}
-        ${guard([link, msg('Scan to join')], () => (isLoopback(link) ? nothing : html`<div class="join">${qrCode(link)}<p>${msg('Scan to join')}</p></div>`))}
+        ${guard([link, msg('Scan to join')], () => (isLoopback(link) ? nothing : html`<div class="join">${qrCode(link, msg('QR code of the link'))}<p>${msg('Scan to join')}</p></div>`))}
       </section>`;
   }
 

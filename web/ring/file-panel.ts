@@ -3,10 +3,10 @@ import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
 import { exportRoom, type ImportOptions } from '../../src/index.ts';
 import { explained } from '../errors.ts';
+import { saveRoom } from '../room-parts/save-room.ts';
 import { announce } from '../shell/announce.ts';
 import { base, controls } from '../theme/shared.ts';
 import { count, listed, share } from '../words.ts';
-import { fileNameOf } from './file-name.ts';
 import { doneInWords, readFile } from './file-reading.ts';
 import type { Inspected } from './inspected.ts';
 import './restore-question.ts';
@@ -70,22 +70,11 @@ export class FilePanel extends LitElement {
   readonly #save = () =>
     this.#do(async ({ store, room, names }, job) => {
       const lines = exportRoom(store, { signal: job.stop.signal });
-      const parts: Blob[] = [];
-      const texts: string[] = [];
-      for await (const line of lines) {
-        texts.push(line);
+      await saveRoom(room, lines, (done) => {
         job.keys = lines.keys;
-        job.done = lines.keys / Math.max(1, lines.total);
-        // A browser may keep blobs on disk.
-        if (texts.length === 1000) parts.push(new Blob(texts.splice(0)));
+        job.done = done;
         job.changed();
-      }
-      const link = document.createElement('a');
-      link.href = URL.createObjectURL(new Blob([...parts, ...texts], { type: 'application/jsonl' }));
-      link.download = fileNameOf(room, new Date());
-      link.click();
-      // The browser begins to save it when this task has ended.
-      setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+      });
       const { keys, failed, unreached, coverage } = lines;
       return () =>
         [

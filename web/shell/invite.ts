@@ -1,10 +1,10 @@
 /** Invites more tabs: a link to open, to copy, and to scan. */
 import { msg, updateWhenLocaleChanges } from '@lit/localize';
 import { css, html, LitElement, nothing } from 'lit';
+import { isLoopback, qrCode, qrStyles } from '../room-parts/qr-code.ts';
 import { icon } from '../theme/icons.ts';
 import { base, controls } from '../theme/shared.ts';
 import { announce } from './announce.ts';
-import { isLoopback, qrCode, qrStyles } from './qr-code.ts';
 
 const copiedMs = 2000;
 
@@ -106,7 +106,7 @@ export class Invite extends LitElement {
           isShown
             ? html`<div class="content">
                 <h2 id="invite-heading">${isHereOnly ? msg('The link to this room') : msg('Join from another device')}</h2>
-                ${isHereOnly ? nothing : qrCode(link)}
+                ${isHereOnly ? nothing : qrCode(link, msg('QR code of the link'))}
                 <p class="mono link" data-testid="invite-link">${link}</p>
                 <div class="row narrow">${ways}</div>
                 ${isHereOnly ? html`<p class="notice warn small">${msg(html`Only this computer can open the link. To let other devices join, start the server with <span class="mono">HOST=0.0.0.0 npm start -- --https</span>.`)}</p>` : nothing}

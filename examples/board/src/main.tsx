@@ -1,16 +1,23 @@
-import './errors.js';
+import 'tabring/elements';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { Store } from 'tabring';
+import { pageInvitation, type Store } from 'tabring';
 import { openFiles } from 'tabring/files';
 import { Board } from './board.tsx';
-import { followRoom, roomOptions } from './room.js';
+
+if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
 
 const signaling: string = import.meta.env.VITE_SIGNALING || location.origin.replace('http', 'ws');
-const options = roomOptions('board', { signaling: signaling !== 'false' && signaling });
+const options = {
+  ...pageInvitation('board', { sealed: true }),
+  keep: 'auto',
+  signaling: signaling !== 'false' && signaling,
+};
 
 async function onOpen(store: Store<Uint8Array>) {
-  followRoom(store);
+  // They are in index.html, so they also work if a damaged link keeps React from starting.
+  Object.assign(document.querySelector('tabring-badge') ?? {}, { store, options });
+  Object.assign(document.querySelector('tabring-room-menu') ?? {}, { store, options });
   openFiles(store).holdAll().catch(console.warn); // each device stores each photo, and passes it on
   Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests
   if (import.meta.env.DEV) {
@@ -24,11 +31,3 @@ createRoot(document.querySelector('main') ?? document.body).render(
     <Board options={options} onOpen={onOpen} />
   </StrictMode>,
 );
-
-if (import.meta.env.PROD) {
-  // Without the invitation, which would stay in the cache.
-  const page = location.pathname + location.search;
-  const files = [page, ...[...document.styleSheets].flatMap(({ href }) => href ?? []), import.meta.url];
-  navigator.serviceWorker?.register('offline.js').catch(console.warn);
-  void navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage(files));
-}

@@ -10,11 +10,13 @@ interface Props {
   store: Store<unknown>;
   photo: FileReference | null | undefined;
   /** Stores the reference in the card. */
-  onChange(photo: FileReference | null): Promise<unknown>;
+  onAdd(photo: FileReference): Promise<unknown>;
+  /** Removes only the reference. The file stays for an undo, or for a device that edits the card offline. */
+  onRemove(): void;
 }
 
 /** The photo of a card, or a button that adds one. */
-export function Photo({ store, photo, onChange }: Props) {
+export function Photo({ store, photo, onAdd, onRemove }: Props) {
   const { url, progress, error } = useFileUrl(store, photo);
   const [upload, setUpload] = useState<FileProgress>();
 
@@ -22,7 +24,7 @@ export function Photo({ store, photo, onChange }: Props) {
     if (!file) return;
     const files = openFiles(store);
     const added = await files.put(file, { onProgress: setUpload }).finally(() => setUpload(undefined));
-    await onChange(added).catch((error) => {
+    await onAdd(added).catch((error) => {
       // The card was deleted during the upload.
       if (error?.name === 'MissingItemError') return files.delete(added);
       throw error;
@@ -55,7 +57,7 @@ export function Photo({ store, photo, onChange }: Props) {
       {transfer && <progress aria-label="Photo" value={transfer.loaded} max={transfer.total} />}
       {!transfer && error instanceof Error && <figcaption>{error.message}</figcaption>}
       {photo && (
-        <button type="button" onClick={() => onChange(null).then(() => openFiles(store).delete(photo))}>
+        <button type="button" onClick={onRemove}>
           Remove photo
         </button>
       )}

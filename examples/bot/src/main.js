@@ -1,9 +1,13 @@
-import './errors.js';
-import { openCollection, openPresence, openStore, openSync } from 'tabring';
-import { followRoom, roomOptions } from './room.js';
-import { badgeOf, classOf, noticeOf } from './saved.js';
+import 'tabring/elements';
+import { openCollection, openPresence, openStore, pageInvitation } from 'tabring';
 
-const store = await openStore(roomOptions('dice'));
+if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
+
+const options = { ...pageInvitation('dice', { sealed: true }), keep: 'auto' };
+const store = await openStore(options);
+Object.assign(document.querySelector('tabring-badge'), { store, options });
+Object.assign(document.querySelector('tabring-room-menu'), { store, options });
+
 const rolls = await openCollection(store, 'roll/');
 
 const form = document.querySelector('form');
@@ -26,18 +30,12 @@ rolls.subscribe(({ items, unsynced }) => {
   document.querySelector('ol').replaceChildren(...lines.reverse());
 });
 
-openSync(store).subscribe((state) => {
-  Object.assign(document.querySelector('output'), { value: badgeOf(state), className: classOf(state) });
-  document.querySelector('#notice').textContent = noticeOf(state);
-});
-
 openPresence(store).subscribe((states) => {
   const hasBot = [...states.values()].some(({ isBot }) => isBot);
   document.querySelector('section').hidden = hasBot;
   document.querySelector('pre').textContent = `npm run bot -- "${location.href}"`;
 });
 
-followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

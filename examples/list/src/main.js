@@ -1,20 +1,24 @@
-import './errors.js';
-import { openCollection, openStore, openSync } from 'tabring';
-import { followRoom, roomOptions } from './room.js';
-import { showList, showSync } from './view.js';
+import 'tabring/elements';
+import { openCollection, openStore, pageInvitation } from 'tabring';
+import { showList } from './view.js';
 
-const store = await openStore(roomOptions('list'));
+if (!import.meta.env?.DEV) navigator.serviceWorker?.register('offline.js').catch(console.warn);
+
+const options = { ...pageInvitation('list', { sealed: true }), keep: 'auto' };
+const store = await openStore(options);
+Object.assign(document.querySelector('tabring-badge'), { store, options });
+Object.assign(document.querySelector('tabring-room-menu'), { store, options });
+
 const list = await openCollection(store, 'list/');
 
 const actions = {
   add: (title) => list.set(list.newId(), { title, done: false }),
   check: (id, done) => list.patch(id, { done }),
   remove: (id) => list.delete(id),
+  undo: () => list.undo(),
 };
 list.subscribe((snapshot) => showList(snapshot, actions)); // now, and after each change in any tab
-openSync(store).subscribe(showSync);
 
-followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env?.DEV) {
   const { mountInspector } = await import('tabring/inspector');

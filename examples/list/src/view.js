@@ -1,18 +1,18 @@
-import { badgeOf, classOf, noticeOf } from './saved.js';
-
 const form = document.querySelector('form');
-const badge = document.querySelector('output');
-const notice = document.querySelector('#notice');
+const undo = document.querySelector('#undo p');
 const ul = document.querySelector('ul');
 const template = document.querySelector('template');
 
 /** The element of each item, by id. An element stays while its item changes, and so keeps the focus. */
 const lines = new Map();
 
-export function showSync(state) {
-  badge.value = badgeOf(state);
-  badge.className = classOf(state);
-  notice.textContent = noticeOf(state);
+/** The titles that the user has deleted since any other edit. "Undo" brings them back one by one. */
+let deleted = [];
+
+function offerUndo(titles) {
+  deleted = titles;
+  undo.hidden = titles.length === 0;
+  undo.querySelector('span').textContent = undo.hidden ? '' : `Deleted “${titles.at(-1)}”`;
 }
 
 export function showList(snapshot, actions) {
@@ -22,6 +22,11 @@ export function showList(snapshot, actions) {
     event.preventDefault();
     actions.add(new FormData(form).get('title'));
     form.reset();
+    offerUndo([]);
+  };
+  undo.querySelector('button').onclick = () => {
+    actions.undo();
+    offerUndo(deleted.slice(0, -1));
   };
 
   for (const [id, line] of lines) {
@@ -39,7 +44,14 @@ export function showList(snapshot, actions) {
 
 function newLine(id, actions) {
   const line = template.content.firstElementChild.cloneNode(true);
-  line.querySelector('input').onchange = ({ target }) => actions.check(id, target.checked);
-  line.querySelector('button').onclick = () => actions.remove(id);
+  line.querySelector('input').onchange = ({ target }) => {
+    actions.check(id, target.checked);
+    offerUndo([]);
+  };
+  line.querySelector('button').onclick = () => {
+    actions.remove(id);
+    offerUndo([...deleted, line.querySelector('span').textContent]);
+    undo.querySelector('button').focus();
+  };
   return line;
 }

@@ -1,6 +1,7 @@
 import { defaultKeymap } from '@codemirror/commands';
 import { EditorView, keymap, placeholder } from '@codemirror/view';
 import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next';
+import { UndoManager } from 'yjs';
 
 const colours = ['#2757c9', '#17753b', '#b3361c', '#7b3fb5', '#8a5a00', '#0b7285'];
 
@@ -8,15 +9,29 @@ const colours = ['#2757c9', '#17753b', '#b3361c', '#7b3fb5', '#8a5a00', '#0b7285
 export function showEditor(parent, text, awareness) {
   const color = colours[awareness.clientID % colours.length];
   awareness.setLocalStateField('user', { name: `Guest ${awareness.clientID % 100}`, color, colorLight: `${color}33` });
+  const undoManager = new UndoManager(text, { trackedOrigins: new Set() }); // the binding adds itself
+  offerUndo(undoManager);
   return new EditorView({
     parent,
     doc: text.toString(),
     extensions: [
-      yCollab(text, awareness),
+      yCollab(text, awareness, { undoManager }),
       keymap.of([...yUndoManagerKeymap, ...defaultKeymap]),
       placeholder('Write here, and open this page in another tab.'),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': 'Notes', spellcheck: 'true', autocapitalize: 'sentences' }),
     ],
   });
+}
+
+/** A phone has no Ctrl+Z. */
+function offerUndo(manager) {
+  const [undo, redo] = document.querySelectorAll('.tools button');
+  undo.onclick = () => manager.undo();
+  redo.onclick = () => manager.redo();
+  for (const event of ['stack-item-added', 'stack-item-popped', 'stack-cleared'])
+    manager.on(event, () => {
+      undo.disabled = !manager.canUndo();
+      redo.disabled = !manager.canRedo();
+    });
 }

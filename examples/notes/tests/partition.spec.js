@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { test } from 'tabring/testing/playwright';
 
 const notesOf = ({ page }) => page.getByRole('textbox', { name: 'Notes' });
-const badgeOf = ({ page }) => page.locator('main output');
+const badgeOf = ({ page }) => page.locator('tabring-badge output');
 
 /** The text without the cursors of other tabs. */
 const textOf = (tab) =>

@@ -1,10 +1,8 @@
 <script>
 import Ask from './Ask.svelte';
-import Invitation from './Invitation.svelte';
-import { badgeOf, classOf, noticeOf } from './saved.js';
 
-// Collections, presences and the sync state are Svelte stores: $votes follows the changes of all tabs.
-const { questions, votes, people, sync } = $props();
+// Collections and presences are Svelte stores: $votes follows the changes of all tabs.
+const { questions, votes, people } = $props();
 const first = { text: 'How is the pace today?', choices: ['Too slow', 'Just right', 'Too fast'] };
 
 // Ids sort by time, so the last question is the present one.
@@ -18,12 +16,6 @@ const isMine = (choice) => mine?.questionId === questionId && mine.choice === ch
 const choose = (choice) => votes.set(people.self, { questionId, choice });
 const ask = (question) => questions.set(questions.newId(), question);
 </script>
-
-<header>
-  <h1>Poll</h1>
-  <output class={classOf($sync)}>{badgeOf($sync)}</output>
-</header>
-<p id="notice" aria-live="polite">{noticeOf($sync)}</p>
 
 <h2 id="question">{question.text}</h2>
 <fieldset aria-labelledby="question">
@@ -40,5 +32,4 @@ const ask = (question) => questions.set(questions.newId(), question);
 </fieldset>
 <p>{cast.length} voted, {$people.size} here</p>
 
-<Invitation />
 <Ask {ask} />

@@ -1,22 +1,26 @@
-import './errors.js';
+import 'tabring/elements';
 import { mount } from 'svelte';
-import { openCollection, openPresence, openStore, openSync } from 'tabring';
+import { openCollection, openPresence, openStore, pageInvitation } from 'tabring';
 import * as v from 'valibot';
 import Poll from './Poll.svelte';
-import { followRoom, roomOptions } from './room.js';
 
 const question = v.object({ text: v.string(), choices: v.array(v.string()) });
 const vote = v.object({ questionId: v.string(), choice: v.number() });
 
-const store = await openStore(roomOptions('poll'));
+if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
+
+const options = { ...pageInvitation('poll', { sealed: true }), keep: 'auto' };
+const store = await openStore(options);
+Object.assign(document.querySelector('tabring-badge'), { store, options });
+Object.assign(document.querySelector('tabring-room-menu'), { store, options });
+
 const questions = await openCollection(store, 'question/', { schema: question });
 const votes = await openCollection(store, 'vote/', { schema: vote });
 const people = openPresence(store);
 people.set({});
 
-mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people, sync: openSync(store) } });
+mount(Poll, { target: document.querySelector('main'), props: { questions, votes, people } });
 
-followRoom(store);
 globalThis.tabring = store; // for the browser's console, and for the tests
 if (import.meta.env.DEV) {
   const { mountInspector } = await import('tabring/inspector');

@@ -1,0 +1,37 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { filesOfPage, writeServiceWorker } from './precache.ts';
+
+function folderWith(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'tabring-precache-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return folder;
+}
+
+test('[APP-1] the worker stores the files that a host serves, and the build names one that is too large', () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const names = ['index.html', 'a/100% #1@2x.png', 'a/main.js.map', '.vite/manifest.json', '_headers', 'offline.js'];
+  const folder = folderWith({
+    ...Object.fromEntries(names.map((name) => [name, ''])),
+    'film.mp4': 'x'.repeat(1e7 + 1),
+  });
+  expect(filesOfPage(folder).map(({ url }) => url)).toEqual(['./a/100%25 %231@2x.png', './index.html']);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('film.mp4')]]);
+});
+
+test('[APP-1] only other content makes a new version', () => {
+  const [one, same, other] = ['tea', 'tea', 'rum'].map((text) => filesOfPage(folderWith({ 'index.html': text })));
+  expect(same).toEqual(one);
+  expect(other).not.toEqual(one);
+});
+
+test('a folder without a page is refused', () => {
+  expect(() => writeServiceWorker(folderWith({}))).toThrow('has no index.html');
+});

@@ -1,0 +1,167 @@
+/** The views of the room's menu, and what their buttons do ([APP-4]). */
+import { html, nothing } from 'lit';
+import {
+  exportRoom,
+  formatInvitation,
+  openSync,
+  type PageRoom,
+  pageInvitation,
+  pageRooms,
+  readInvitation,
+  revokeInvitation,
+  type Store,
+} from '../../src/index.ts';
+import { isLoopback, qrCode } from '../room-parts/qr-code.ts';
+import { saveRoom } from '../room-parts/save-room.ts';
+import type { RoomProperties } from './api.ts';
+import type { TextName } from './english.ts';
+import { promptToInstall, wayToInstall } from './installation.ts';
+import type { Words } from './words.ts';
+
+export interface View {
+  readonly title: TextName;
+  content(menu: Menu): unknown;
+}
+
+/** What a view needs of the element. */
+export interface Menu {
+  readonly name: string;
+  /** Undefined unless it is open. */
+  readonly store: Store<unknown> | undefined;
+  readonly options: RoomProperties['options'];
+  /** The room's invitation; undefined if the address names no room. */
+  readonly link: string | undefined;
+  readonly words: Words;
+  /** The menu shows the failure of `press`, and takes no other press meanwhile. The signal aborts when the menu closes. */
+  button(text: string, press: (signal: AbortSignal) => unknown, kind?: 'primary' | 'danger'): unknown;
+  field(): HTMLTextAreaElement | null;
+  show(view: View): void;
+  tell(...texts: TextName[]): void;
+  progress(done: number): void;
+  reload(prepare: () => void): Promise<void>;
+  erase(force: boolean): Promise<void>;
+}
+
+/** Without a store, as after a damaged link, it still leads to other rooms. */
+export const firstView: View = {
+  title: 'menu',
+  content(menu) {
+    const { store, options, link, button, show } = menu;
+    const { say } = menu.words;
+    const opens = (view: View, kind?: 'primary' | 'danger') => button(say(view.title), () => show(view), kind);
+    const install = wayToInstall();
+    return [
+      link && opens(invitation('invite', 'inviteNote'), 'primary'),
+      opens(paste),
+      button(say('rooms'), async () => show(rooms(await pageRooms(menu.name)))),
+      install === 'prompt' && button(say('install'), promptToInstall),
+      install === 'by-hand' && opens(invitation('install', 'installOnIos')),
+      store && button(say('persist'), () => persist(menu, store)),
+      store && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
+      store && options?.secret && opens(shutOut(store), 'danger'),
+      options && opens(remove, 'danger'),
+    ].map((item) => item || nothing);
+  },
+};
+
+/** The menu does not wait, since Firefox's question may stay unanswered. */
+function persist({ tell }: Menu, store: Store<unknown>): void {
+  store.persist().then(
+    (isGranted) => tell(isGranted ? 'persisted' : 'notPersisted'),
+    () => tell('notPersisted'),
+  );
+}
+
+async function saveBackup({ name, progress, tell }: Menu, store: Store<unknown>, signal: AbortSignal): Promise<void> {
+  const lines = exportRoom(store, { signal });
+  await saveRoom(name, lines, progress);
+  const { reach, waiting } = openSync(store).snapshot();
+  // Beside a keeper, closed devices are the normal case.
+  const hasAskedAll = lines.unreached.length === 0 || (reach === 'keeper' && lines.coverage === 1);
+  if (hasAskedAll && lines.failed === 0 && !waiting) tell('backupSaved');
+  else tell('backupSaved', 'backupPartial');
+}
+
+const invitation = (title: TextName, note: TextName): View => ({
+  title,
+  content({ link = '', words: { say }, button, field, tell }) {
+    const copy = async (): Promise<void> => {
+      try {
+        await navigator.clipboard.writeText(link);
+        tell('copied');
+      } catch {
+        // Pages have a clipboard only on https and on localhost.
+        field()?.focus();
+        field()?.select();
+        tell('copyYourself');
+      }
+    };
+    const share = () => navigator.share({ title: document.title, url: link });
+    return html`<p>${say(note)} ${isLoopback(link) ? say('localLink') : nothing}</p>
+      ${'share' in navigator ? button(say('share'), share, 'primary') : nothing}
+      ${button(say('copy'), copy)}
+      ${qrCode(link, say('qrCode'))}
+      <textarea readonly rows="5" dir="ltr" aria-label=${say('invitation')} .value=${link}></textarea>`;
+  },
+});
+
+/** The address is replaced, so that "Back" does not change the room. */
+const enter = (menu: Menu, link: string) => menu.reload(() => history.replaceState(history.state, '', link));
+
+const paste: View = {
+  title: 'paste',
+  content(menu) {
+    const { say } = menu.words;
+    const join = async (): Promise<void> => {
+      const text = menu.field()?.value ?? '';
+      // Only the room is taken from the text, so no link leads away from this page.
+      const link = formatInvitation(readInvitation(text), location.href);
+      const hosts = Array.from(text.toLowerCase().matchAll(/https?:\/\/([^/?#\s]{1,260})/g), ([, host = '']) => host);
+      if (hosts[0] === undefined || hosts.includes(location.host)) await enter(menu, link);
+      else menu.show(otherSite(hosts[0], link));
+    };
+    return html`<p>${say('pasteNote')}</p>
+      <textarea rows="5" autocomplete="off" autocapitalize="off" spellcheck="false" aria-label=${say('invitation')}></textarea>
+      ${menu.button(say('join'), join, 'primary')}`;
+  },
+};
+
+const otherSite = (host: string, link: string): View => ({
+  title: 'paste',
+  content: (menu) =>
+    html`<p>${menu.words.say('otherSite', { host })}</p>${menu.button(menu.words.say('join'), () => enter(menu, link))}`,
+});
+
+const rooms = (all: readonly PageRoom[]): View => ({
+  title: 'rooms',
+  content(menu) {
+    const { words, button } = menu;
+    const others = all.filter(({ link }) => link !== menu.link);
+    const nameOf = ({ openedAt }: PageRoom): string =>
+      openedAt > 0 ? words.say('roomOpenedAt', { time: words.dayAndTime(openedAt) }) : words.say('earlierRoom');
+    return html`${others.length === 0 ? html`<p>${words.say('noOtherRoom')}</p>` : nothing}
+      ${others.map((room) => button(nameOf(room), () => enter(menu, room.link)))}
+      ${button(words.say('newRoom'), () => menu.reload(() => pageInvitation(menu.name, { newRoom: true })), 'primary')}`;
+  },
+});
+
+const question = (title: TextName, text: TextName, yes: TextName, act: (menu: Menu) => Promise<void>): View => ({
+  title,
+  content(menu) {
+    const { say } = menu.words;
+    return html`<p>${say(text)}</p>${menu.button(say(yes), () => act(menu), 'danger')}`;
+  },
+});
+
+const shutOut = (store: Store<unknown>): View =>
+  question('shutOut', 'shutOutQuestion', 'shutOutYes', async ({ show }) => {
+    await revokeInvitation(store);
+    show(invitation('invite', 'shutOutDone'));
+  });
+
+const remove = question('remove', 'removeQuestion', 'removeYes', ({ erase, show }) =>
+  erase(false).catch((error: unknown) => {
+    if (Object(error).code !== 'unsynced') throw error;
+    show(question('remove', 'unsyncedQuestion', 'unsyncedYes', () => erase(true)));
+  }),
+);

@@ -1,0 +1,56 @@
+/** What the badge and the menu share. Invariant: an element listens only while it is on a page, and only to its present properties. */
+import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
+import type { RoomProperties } from './api.ts';
+import { languageOf, Words } from './words.ts';
+
+export abstract class RoomElement extends LitElement implements RoomProperties {
+  static override properties: PropertyDeclarations = {
+    store: { attribute: false },
+    options: { attribute: false },
+    texts: { attribute: false },
+  };
+  declare store: RoomProperties['store'];
+  declare options: RoomProperties['options'];
+  declare texts: RoomProperties['texts'];
+  protected words = new Words('');
+  protected readonly refresh = (): void => this.requestUpdate();
+  readonly #languages = new MutationObserver(this.refresh);
+  #listening: AbortController | undefined;
+
+  /** Adds all listeners, until the signal aborts. */
+  protected abstract listen(signal: AbortSignal): void;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    for (const root of [document, this.getRootNode()])
+      this.#languages.observe(root, { subtree: true, attributeFilter: ['lang'] });
+    this.listenAgain();
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#languages.disconnect();
+    this.#listening?.abort();
+  }
+
+  protected override willUpdate(changed: PropertyValues): void {
+    this.words = new Words(languageOf(this), this.texts);
+    if (changed.has('store')) this.listenAgain();
+  }
+
+  protected listenAgain(): void {
+    const { store } = this;
+    if (store && typeof store.view !== 'function')
+      throw new TypeError(`<${this.localName}>: "store" is no store: set it to the result of \`await openStore(…)\``);
+    this.#listening?.abort();
+    this.#listening = new AbortController();
+    if (this.isConnected) this.listen(this.#listening.signal);
+  }
+
+  /** Closes the store first, which stores the edits that are under way ([APP-2]). `prepare` may then change the address. */
+  protected async reloadPage(prepare?: () => void): Promise<void> {
+    await this.store?.close().catch(console.warn);
+    prepare?.();
+    location.reload();
+  }
+}

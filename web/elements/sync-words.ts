@@ -1,0 +1,33 @@
+/** What the badge says of a store's state ([APP-3]). */
+import type { AlarmCode, SyncState } from '../../src/index.ts';
+import type { TextName } from './english.ts';
+import type { Words } from './words.ts';
+
+const places = { device: 'savedOnDevice', devices: 'savedOnDevices', server: 'savedOnServer' } as const;
+
+/** Where this device's edits are. It says more unless this device has the edits of the others. */
+export function statusOf({ saved, freshness, heardAt }: SyncState, words: Words): string {
+  if (saved === 'checking') return words.say('checking');
+  const place = words.say(places[saved]);
+  if (freshness === 'current') return place;
+  if (freshness === 'receiving') return `${place} · ${words.say('receiving')}`;
+  if (heardAt !== undefined) return `${place} · ${words.say('lastUpdate', { time: words.timeOrDay(heardAt) })}`;
+  return saved === 'device' ? place : `${place} · ${words.say('maybeStale')}`;
+}
+
+/** Whether all is saved elsewhere, and this device is up to date. */
+export const isAllWell = ({ saved, freshness }: SyncState): boolean =>
+  freshness === 'current' && (saved === 'devices' || saved === 'server');
+
+/** The most urgent thing that the user should know. To be alone in the room is normal. */
+export function problemOf(state: SyncState, alarms: readonly AlarmCode[]): TextName | undefined {
+  const has = (...codes: AlarmCode[]): boolean => codes.some((code) => alarms.includes(code));
+  if (has('storage-failed', 'storage-lost', 'taken', 'crashed', 'erased')) return 'stopped';
+  if (has('storage-full')) return 'deviceFull';
+  if (state.replaced) return 'linkReplaced';
+  if (state.reach === 'offline') return 'offline';
+  if (state.waiting) return 'waiting';
+  if (state.keeper === 'full') return 'serverFull';
+  if (state.keeper === 'refused') return 'serverRefuses';
+  return has('storage-nearfull') ? 'deviceFull' : undefined;
+}

@@ -1,0 +1,45 @@
+/** The texts of an element in its language. */
+import type { ElementTexts } from './api.ts';
+import { english, type TextName } from './english.ts';
+import { german } from './german.ts';
+
+export class Words {
+  readonly #own: ElementTexts | undefined;
+  readonly #builtIn: Record<TextName, string>;
+  readonly #locale: string | undefined;
+
+  /** `language`: the value of a `lang` attribute. */
+  constructor(language: string, own?: ElementTexts) {
+    const [main] = /^[a-z]{2,3}(?![a-z])/.exec(language.toLowerCase()) ?? [];
+    this.#own = own;
+    this.#builtIn = main === 'de' ? german : english;
+    // The user's region decides the order of day and month.
+    this.#locale = globalThis.navigator?.languages?.find((tag) => tag.split('-')[0] === main) ?? main;
+  }
+
+  readonly say = (name: TextName, values: Readonly<Record<string, string>> = {}): string =>
+    (this.#own?.[name] ?? this.#builtIn[name]).replace(/\{(\w+)\}/g, (whole, value: string) => values[value] ?? whole);
+
+  dayAndTime(moment: number): string {
+    return new Date(moment).toLocaleString(this.#locale, { dateStyle: 'medium', timeStyle: 'short' });
+  }
+
+  timeOrDay(moment: number): string {
+    const isToday = new Date(moment).toDateString() === new Date().toDateString();
+    return new Date(moment).toLocaleString(this.#locale, isToday ? { timeStyle: 'short' } : { dateStyle: 'short' });
+  }
+
+  /** The errors that users meet in ordinary use have a text. Any other one has its own message. */
+  explain(error: unknown): string {
+    const { code, reason, message } = Object(error);
+    if (code === 'invitation') return this.say(reason === 'no-link' ? 'noInvitation' : 'damagedInvitation');
+    if (code === 'keep' && reason === 'unreachable') return this.say('needsServer');
+    return String(message ?? error);
+  }
+}
+
+/** The nearest `lang`, also beyond shadow roots. */
+export function languageOf(element: Element): string {
+  const root = element.getRootNode();
+  return element.closest('[lang]')?.getAttribute('lang') ?? (root instanceof ShadowRoot ? languageOf(root.host) : '');
+}
