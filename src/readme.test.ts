@@ -7,7 +7,7 @@ import 'fake-indexeddb/auto';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { afterEach, expect, test, vi } from 'vitest';
-import { type FileReference, openFiles } from './files/index.ts';
+import { type FileReference, freeUnusedFiles, openFiles } from './files/index.ts';
 import * as tabring from './index.ts';
 import { MemoryHub, MemoryStorage } from './testing/index.ts';
 
@@ -108,7 +108,6 @@ test('the example of files in the guide runs, and prints what it says', async ()
 
   // example begins
   const files = openFiles(store);
-  await files.holdAll(); // for a household: each device stores each file
   const bills = await openCollection<{ receipt: FileReference }>(store, 'bill/');
 
   const picked = new File(['2 × tea'], 'receipt.txt', { type: 'text/plain' }); // or input.files[0]
@@ -119,7 +118,7 @@ test('the example of files in the guide runs, and prints what it says', async ()
   const file = await files.get(receipt); // in any tab; options: onProgress, signal
   console.log(file.name, await file.text()); // 'receipt.txt' '2 × tea'
   await bills.delete(id);
-  await files.delete(receipt); // deleting an item does not delete its file
+  await freeUnusedFiles(store, ['bill/']); // at each start: frees files that no bill has named for 30 days
   // example ends
 
   expect(log.mock.calls).toEqual([['receipt.txt', '2 × tea']]);

@@ -30,7 +30,7 @@ const long = [
   ...under('signaling-server', 'admission'),
   ...under('src/browser', 'heirs', 'webrtc/crowd', 'without-server'),
   ...under('src/collection/item', 'page-loads'),
-  ...under('src/files', 'visits'),
+  ...under('src/files', 'earlier-build', 'everyday', 'slow-lines', 'visits'),
   ...under('src/store', 'aborted-opening', 'large-reads', 'store-load', 'store-outages', 'store-visits'),
   ...under('src/yjs', 'compaction.property'),
   ...under('tests/repository', 'walls'),

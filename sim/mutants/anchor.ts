@@ -12,11 +12,13 @@ export const corePath = fileURLToPath(new URL('../../src/core/', import.meta.url
 /** The texts of source files, by their paths from src/core. */
 type Sources = ReadonlyMap<string, string>;
 
-/** Those of the core, and those of collections, which the simulator runs as well. */
+/** Those of the core, of collections and of the Yjs provider. */
 export function coreSources(): Sources {
   const filesIn = (folder: string) => readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const ofCollections = filesIn(`${corePath}../collection`).map((file) => `../collection/${file}`);
-  const all = [...filesIn(corePath), ...ofCollections];
+  const above = ['../collection', '../yjs'].flatMap((folder) =>
+    filesIn(corePath + folder).map((file) => `${folder}/${file}`),
+  );
+  const all = [...filesIn(corePath), ...above];
   const files = all.filter((file) => file.endsWith('.ts') && !/\.(test|fixture)\.ts$/.test(file));
   return new Map(files.map((file) => [file.replaceAll(sep, '/'), readFileSync(corePath + file, 'utf8')]));
 }

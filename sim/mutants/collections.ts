@@ -98,7 +98,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'hold: a held key counts for R',
     file: 'replica/replica-answers.ts',
-    find: 'isIncomplete || heldOnly',
+    find: 'isIncomplete || isNoOwner',
     replace: 'isIncomplete',
   },
   {
@@ -121,7 +121,7 @@ const ofHolds: readonly Change[] = [
   },
   {
     name: 'hold: a restart ends it',
-    file: 'hold/holds.ts',
+    file: 'hold/lasting-prefixes.ts',
     find: 'note?.holds ?? []',
     replace: '[]',
   },

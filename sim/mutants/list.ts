@@ -4,6 +4,7 @@ import { claims } from './claims.ts';
 import { collections } from './collections.ts';
 import { crowd } from './crowd.ts';
 import { everyday } from './everyday.ts';
+import { files } from './files.ts';
 import { forgetting } from './forgetting.ts';
 import { kept } from './kept.ts';
 import { lines } from './lines.ts';
@@ -46,4 +47,5 @@ export const mutants: readonly Mutant[] = [
   ...everyday,
   ...unsynced,
   ...lines,
+  ...files,
 ];

@@ -242,12 +242,17 @@ describe('a node that holds a prefix', () => {
     expect(cluster.put(outsider, key, 'jam').quorum).toBe('met');
   });
 
-  test('[HOLD-7] releases the prefix that was not used for longest, above the limit', () => {
-    const cluster = new Cluster(1, { limits: { heldPrefixes: 2 } });
+  test('[HOLD-7] releases the watched prefix that was not used for longest, and none that it was asked to hold', () => {
+    const cluster = new Cluster(1, { limits: { heldPrefixes: 2, askedPrefixes: 1 } });
     const host = cluster.host(0);
-    for (const each of ['a/', 'b/', 'a/', 'c/']) cluster.answer(host, { kind: 'hold', prefix: each });
+    const watch = (each: string) => cluster.answer(host, { kind: 'hold', prefix: each, was: 'watched' });
+    cluster.answer(host, { kind: 'hold', prefix: 'asked/' });
+    for (const each of ['asked/', 'a/', 'b/', 'a/']) watch(each);
     meet(cluster, host);
-    expect(['a/', 'b/', 'c/'].filter((each) => host.core?.env.holds(each))).toEqual(['a/', 'c/']);
+    watch('c/');
+    expect(cluster.answer(host, { kind: 'hold', prefix: 'd/' })).toEqual({ kind: 'failed', error: 'holds' });
+    const held = ['asked/', 'a/', 'b/', 'c/', 'd/'].filter((each) => host.core?.env.holds(each));
+    expect(held).toEqual(['asked/', 'a/', 'c/']);
   });
 
   test('[HOLD-8] hears of a write from its owners, and not from the other holders', () => {

@@ -14,6 +14,11 @@ export interface WatchPrefixOptions extends RequestOptions {
    * disk, without waiting for other tabs ([HOLD-2]). It takes the place of `known`.
    */
   hold?: boolean;
+  /**
+   * With `hold`: a shorter prefix that the node holds in place of the watched one. All watches within it share its messages, so
+   * hundreds of them cost as much as one ([HOLD-11]).
+   */
+  within?: string;
 }
 
 /** The latest state of one key. A key without `values` and without an `error` is deleted. */

@@ -13,11 +13,20 @@ import type { KeyContext, KeyState, Version, VersionMetadata } from './version/s
 export type KnownKey = readonly [key: string, context: KeyContext];
 
 /** The limit at which a prefix watch has ended: the number of this node's watches, their size, or a limit of a source. */
-export type PrefixRefusal = 'watches' | 'size' | 'peer';
+export type PrefixRefusal = 'watches' | 'inner' | 'size' | 'peer';
+
+/** A get without regard to owners ([GET-17]). It asks only this node, all nodes within reach until one has a value, or waits for all. */
+export type Search = 'here' | 'nearest' | 'everywhere';
 
 /** A request of a client to its own node. */
 export type ClientRequest =
-  | { readonly kind: 'get'; readonly key: string; readonly r: number; readonly session: KeyContext }
+  | {
+      readonly kind: 'get';
+      readonly key: string;
+      readonly r: number;
+      readonly session: KeyContext;
+      readonly search?: Search;
+    }
   | {
       readonly kind: 'put';
       readonly key: string;
@@ -32,6 +41,8 @@ export type ClientRequest =
       readonly dot?: Dot;
       /** Set if this repeats an earlier write, which the owners may have reaped ([REAP-5]). */
       readonly isCopy?: true;
+      /** Set if the receipt waits only for this node's disk ([PUT-17]). */
+      readonly isLocal?: true;
     }
   | {
       readonly kind: 'inspect';
@@ -49,9 +60,16 @@ export type ClientRequest =
       readonly prefix: string;
       readonly known: readonly KnownKey[];
       readonly hold?: boolean;
+      /** A shorter prefix that the node holds in its place ([HOLD-11]). */
+      readonly within?: string | undefined;
     }
-  /** Holds a prefix ([HOLD-1]). `states`: keys of it from another storage of this device. */
-  | { readonly kind: 'hold'; readonly prefix: string; readonly states?: readonly PagedState[] }
+  /** Holds a prefix ([HOLD-1]). `states`: keys of it from another storage of this device. `was`: the reason of the hold there. */
+  | {
+      readonly kind: 'hold';
+      readonly prefix: string;
+      readonly was?: 'asked' | 'watched';
+      readonly states?: readonly PagedState[];
+    }
   | { readonly kind: 'release'; readonly prefix: string }
   | { readonly kind: 'unwatch'; readonly watch: number }
   /** Enters the ring: founds it if no history is known, else joins or resumes. */
@@ -127,7 +145,7 @@ export type ClientReply =
   /** The last reply of a prefix watch ([PREFIX-9]). */
   | { readonly kind: 'prefix-refused'; readonly why: PrefixRefusal }
   | { readonly kind: 'done' }
-  | { readonly kind: 'failed'; readonly error: 'storage' | 'closed' | 'history' };
+  | { readonly kind: 'failed'; readonly error: 'storage' | 'closed' | 'history' | 'holds' };
 
 /** The state of an inspected key at one replica. */
 export interface ReplicaVersions {

@@ -12,6 +12,7 @@ import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { PutPages } from './coordinator/put-pages.ts';
+import { Searches } from './coordinator/searches.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Writer } from './coordinator/writer.ts';
 import { Crowd } from './crowd/crowd.ts';
@@ -20,6 +21,7 @@ import { Gateways } from './crowd/gateways.ts';
 import { Links } from './crowd/links.ts';
 import { Topics } from './crowd/topics.ts';
 import { Environment, type Sources } from './environment.ts';
+import { isChunk } from './file-keys.ts';
 import { Holds } from './hold/holds.ts';
 import { Refills } from './hold/refills.ts';
 import type { NodeId } from './ids.ts';
@@ -43,6 +45,7 @@ import { DirectLinks } from './relay/direct-links.ts';
 import { Relay } from './relay/relay.ts';
 import { RelayRole } from './relay/relay-role.ts';
 import { RelayedLinks } from './relay/relayed-links.ts';
+import { ChunkHandOff } from './repair/chunk-hand-off.ts';
 import { Forgetting } from './repair/forgetting.ts';
 import { HandOff } from './repair/hand-off.ts';
 import { Hints } from './repair/hints.ts';
@@ -116,6 +119,14 @@ export function compose(options: NodeOptions) {
   const subscriptions = new Subscriptions(env, replica, { own: feeds, shared });
 
   const refills = new Refills(env, outgoing);
+  const chunks = new ChunkHandOff({
+    env,
+    replica,
+    outgoing,
+    awaitsKeeper: () => devices.by !== 'devices',
+    isUnsynced: (key) => unsynced.keys.has(key),
+    isRefusing: (peer) => refusing.isPaused(peer),
+  });
   const holds: Holds = new Holds({
     env,
     replica,
@@ -125,6 +136,9 @@ export function compose(options: NodeOptions) {
     refills,
     entrance,
     note: () => noteAlive(),
+    // The keeper needs no watch: the sync state of each device brings it the files.
+    collectsFiles: () => replica.index.hasFiles && unsynced.isOn && chunks.storesAllFiles(env.self),
+    released: (prefix) => chunks.release(prefix),
   });
   Object.assign(sources, { ...peers, uptime, replica, unsynced, holds } satisfies Sources);
   const noteAlive = (): number | undefined => {
@@ -144,7 +158,8 @@ export function compose(options: NodeOptions) {
 
   const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget, {
-    stores: (key) => env.owns(env.partitionOf(key)) || env.holds(key),
+    stores: (key) =>
+      (isChunk(key) ? options.join !== 'visit' && !env.leaves : env.owns(env.partitionOf(key))) || env.holds(key),
     has: (key, { dot }) => versionAt(replica.state(key).live, dot) !== undefined,
     store: (key, state, from) => loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from })),
   });
@@ -163,6 +178,7 @@ export function compose(options: NodeOptions) {
   const putPages = new PutPages(env, puts, isReady);
   const getPages = new GetPages(env, gets, writer, replica, isReady);
   const inspections = new Inspections(env, loads);
+  const searches = new Searches({ env, loads, replica });
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
   const hints = new Hints(env, replica, outgoing, refusing);
@@ -172,10 +188,19 @@ export function compose(options: NodeOptions) {
     entrance,
     ended: () => sync.pullEnded(),
     isWatchLoading: () => prefixWatches.isLoading,
-    heldPrefixes: () => holds.toStore().holds ?? [],
+    heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
   });
   const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, prefixWatches);
-  const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, prefixWatches);
+  const syncAnswers = new SyncAnswers(
+    env,
+    replica,
+    outgoing,
+    handOff,
+    forgetting,
+    pulls,
+    prefixWatches,
+    (peer) => !knowsDirectly(peer, 'wholeFiles'),
+  );
   const freshness: Freshness = new Freshness({
     env,
     isOn: unsynced.isOn,
@@ -198,6 +223,7 @@ export function compose(options: NodeOptions) {
     'get-page': getPages,
     load: loads,
     inspect: inspections,
+    search: searches,
     list: listings,
     copy: outgoing,
   };
@@ -224,6 +250,8 @@ export function compose(options: NodeOptions) {
     bulk: new Bulk(env.limits, { pages: putPages, singles: puts }, { pages: getPages, singles: gets }),
     pageAnswers: new PageAnswers(env, replica, answers, entrance, takesPages),
     inspections,
+    searches,
+    chunks,
     listings,
     watches,
     prefixWatches,
@@ -244,6 +272,8 @@ export function compose(options: NodeOptions) {
       refill: (owner, key, known) => refills.add(owner, key, known),
       isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
       isRefusing: (owner) => refusing.isPaused(owner),
+      // A visitor in a crowd has links only to its gateways.
+      takesFiles: (witness) => chunks.storesAllFiles(witness) || env.crowd.isVisitor,
       isPulling: (key) => pulls.isUnderWay(env.partitionOf(key)),
     }),
     feeds,

@@ -2,12 +2,15 @@
  * The node: one pure state machine. This file is the switch: each input, request, message, answer and timer goes to the one
  * part that takes it. Events that concern several parts go to reactions.ts. The invariant: no input is offered to two parts.
  */
+
 import { mayWait } from './batching/batcher.ts';
 import { type Answer, isAnswer } from './calls.ts';
 import type { ClientRequest } from './client-requests.ts';
 import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
+import { putLocally } from './coordinator/local-puts.ts';
 import type { Environment } from './environment.ts';
+import { isChunk } from './file-keys.ts';
 import type { NodeId, Partition } from './ids.ts';
 import { holdBack } from './line/late-calls.ts';
 import type { Message, MessageOf, Relayed } from './message.ts';
@@ -129,8 +132,10 @@ export class RingNode {
     const { gets, puts, inspections, listings, watches, membership } = this.#parts;
     switch (request.kind) {
       case 'get':
+        if (request.search || isChunk(request.key)) return this.#parts.searches.request(id, request);
         return gets.request(id, request, mayWait);
       case 'put':
+        if (request.isLocal) return putLocally(this.#parts, id, request);
         return puts.request(id, request, mayWait);
       case 'inspect':
         return inspections.request(id, request);
@@ -302,8 +307,18 @@ export class RingNode {
     if ('id' in timer && holdBack(this.#parts, timer)) return;
     const { env, detector, membership, watches, hints, scrub, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, listings: list, loads: load } = this.#parts;
-    const { putPages, getPages } = this.#parts;
-    const waiting = { put, get, 'put-page': putPages, 'get-page': getPages, inspect, list, load, event: membership };
+    const { putPages, getPages, searches: search } = this.#parts;
+    const waiting = {
+      put,
+      get,
+      'put-page': putPages,
+      'get-page': getPages,
+      inspect,
+      search,
+      list,
+      load,
+      event: membership,
+    };
     const again = (ms: number): void => env.timers.repeat(env.now, ms, timer);
     switch (timer.kind) {
       case 'ping':
@@ -351,7 +366,7 @@ export class RingNode {
   // For observers
 
   /** The ring and its times, as this node knows them. */
-  get env(): Pick<Environment, 'self' | 'ring' | 'times' | 'holds' | 'isUsable'> {
+  get env(): Pick<Environment, 'self' | 'options' | 'ring' | 'times' | 'holds' | 'isUsable'> {
     return this.#parts.env;
   }
 
@@ -373,6 +388,21 @@ export class RingNode {
   /** Whether the node has something to note before it closes. */
   get needsLastStep(): boolean {
     return !this.hasNotedSynced || !this.#parts.freshness.isNoted || this.#parts.runs.isRunning;
+  }
+
+  /** Whether the client has asked to hold exactly this prefix. */
+  isAskedToHold(prefix: string): boolean {
+    return this.#parts.holds.isAsked(prefix);
+  }
+
+  /** The chunks whose bytes this node has. */
+  chunks(): string[] {
+    return [...this.#parts.replica.index.chunks].filter((key) => this.state(key).live.length > 0);
+  }
+
+  /** The unsynced keys of a file that the witness with most of it still lacks. */
+  unsentOf(file: string): string[] {
+    return this.#parts.unsynced.files.unsent(file);
   }
 
   view(): CoreView {

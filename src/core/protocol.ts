@@ -18,6 +18,8 @@ const firstWith = {
   fewWriters: 8,
   /** [NET-14], [NET-18] */
   lines: 10,
+  /** [BLOB-10] */
+  wholeFiles: 10,
 } as const;
 
 export type Feature = keyof typeof firstWith;

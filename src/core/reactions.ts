@@ -356,6 +356,7 @@ export class Reactions {
     this.#linksMayHaveChanged();
     watches.remind();
     this.#parts.holds.tick();
+    this.#parts.chunks.tick();
     this.#parts.lines.tick();
     this.#parts.outgoing.tick();
     this.#parts.unsynced.witnessesMayHaveChanged();
@@ -483,6 +484,7 @@ export class Reactions {
   leave(request: number): void {
     this.#leaving.push(request);
     this.#parts.lifecycle.leave();
+    this.#parts.loader.whenAllKnown(() => this.#parts.chunks.leaves());
     this.#parts.prefixWatches.update();
     this.#parts.holds.reassign();
     this.ringMayHaveChanged();

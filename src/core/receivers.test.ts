@@ -9,6 +9,7 @@ import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { PutPages } from './coordinator/put-pages.ts';
+import { Searches } from './coordinator/searches.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Outgoing } from './line/outgoing.ts';
 import { Detector } from './membership/detector.ts';
@@ -100,6 +101,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   'get-page': GetPages,
   load: Loads,
   inspect: Inspections,
+  search: Searches,
   list: Listings,
   copy: Outgoing,
 };

@@ -89,6 +89,8 @@ export interface Alive {
   readonly ring?: string;
   /** The prefixes that the node holds, in the order of their last use ([HOLD-1]); left out if there are none. */
   readonly holds?: readonly string[];
+  /** Those of `holds` that only a watch has begun ([HOLD-7]). Earlier builds leave it out. */
+  readonly watched?: readonly string[];
   /** The last roll call, with its wall time in ms ([MEM-34]). Earlier builds leave it out. */
   readonly roll?: { readonly at: number; readonly nodes: readonly Absence[] };
   /** Which entries are synced ([SYNC-2]). Earlier builds leave it out. */

@@ -15,7 +15,7 @@ export type CallTimer = {
   /** `event`: a client's change of the ring. */
   | {
       readonly kind: 'end';
-      readonly of: 'put' | 'get' | 'put-page' | 'get-page' | 'inspect' | 'list' | 'load' | 'event';
+      readonly of: 'put' | 'get' | 'put-page' | 'get-page' | 'inspect' | 'search' | 'list' | 'load' | 'event';
     }
 );
 

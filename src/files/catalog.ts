@@ -1,7 +1,8 @@
 /** The records of all files, as this node holds them. */
+import { allRecords } from '../core/file-keys.ts';
 import type { PrefixChanges, Store } from '../index.ts';
 import type { ListedFile } from './api.ts';
-import { allRecords, isId } from './keys.ts';
+import { isId } from './keys.ts';
 import { recordIn } from './record.ts';
 import type { Transfer } from './transfer.ts';
 
@@ -9,13 +10,13 @@ import type { Transfer } from './transfer.ts';
 export type Entry = ListedFile | { state: 'deleted'; hasSiblings: boolean };
 
 /**
- * Yields one map, by id, after each change. The first one comes when the node has compared with the nodes within reach. `mayFree`: a
+ * Yields one map, by id, after each change. `isLoading`: the node has yet to compare with the nodes within reach. `mayFree`: a
  * file was deleted, or the status of the watch has changed, so that other nodes may be within reach.
  */
 export async function* catalogOf(
   store: Store<unknown>,
   signal: AbortSignal,
-): AsyncGenerator<{ entries: ReadonlyMap<string, Entry>; mayFree: boolean }, undefined> {
+): AsyncGenerator<{ entries: ReadonlyMap<string, Entry>; mayFree: boolean; isLoading: boolean }, undefined> {
   const entries = new Map<string, Entry>();
   let lastStatus: PrefixChanges<unknown>['status'] = 'loading';
   for await (const { changes, status } of store.bytes.watchPrefix(allRecords, { hold: true, signal })) {
@@ -28,7 +29,7 @@ export async function* catalogOf(
       else entries.set(id, entry);
       mayFree ||= entry?.state === 'deleted';
     }
-    if (status !== 'loading') yield { entries, mayFree };
+    yield { entries, mayFree, isLoading: status === 'loading' };
   }
 }
 
@@ -41,7 +42,8 @@ function entryOf(id: string, values: readonly Uint8Array[]): Entry | undefined {
 }
 
 export async function listFiles({ store, signal }: Transfer): Promise<ListedFile[]> {
-  for await (const { entries } of catalogOf(store, signal)) {
+  for await (const { entries, isLoading } of catalogOf(store, signal)) {
+    if (isLoading) continue;
     const files = [...entries.values()].filter((entry) => entry.state !== 'deleted');
     return files.sort((one, other) => one.time - other.time);
   }

@@ -2,23 +2,29 @@
  * Deletes a file: first its record becomes `deleted`, then its chunks go ([BLOB-4]). That record stays. It tells readers why the file
  * is gone, and lets any tab free the chunks that the deleting tab did not reach.
  */
+
+import { chunkKey } from '../core/file-keys.ts';
 import { isError } from './errors.ts';
-import { chunkKey, recordKey } from './keys.ts';
-import { read } from './reach.ts';
-import { encodeRecord, recordIn } from './record.ts';
-import { inOrder, type Transfer } from './transfer.ts';
+import { chunksOf, recordKey } from './keys.ts';
+import { encodeRecord, type Manifest, recordIn } from './record.ts';
+import { inOrder, read, type Transfer } from './transfer.ts';
 
 export async function deleteFile(transfer: Transfer, id: string): Promise<void> {
-  const { store, signal } = transfer;
-  const { values, context } = await read(transfer, recordKey(id));
-  const record = recordIn(values);
-  if (record?.state === 'deleted' && values.length === 1) return;
-  await store.bytes.put(recordKey(id), encodeRecord({ state: 'deleted' }), { context, signal });
-  if (record?.state !== 'whole') return;
-  const { size, chunks } = record;
+  const { port, signal } = transfer;
+  const { values, context } = await read(transfer, recordKey(id), 'nearest');
+  if (recordIn(values)?.state === 'deleted' && values.length === 1) return;
+  await port.putLocally(recordKey(id), encodeRecord({ state: 'deleted' }), context, signal);
+  const manifest = values.map((value) => recordIn([value])).find((record) => record?.state === 'whole');
+  if (manifest) await freeByManifest(transfer, id, manifest);
+  // An unfinished upload has no manifest, and the chunks of a restored file are other writes than it names.
+  const left: string[] = [];
+  for await (const key of transfer.store.keys({ prefix: chunksOf(id), signal })) left.push(key);
+  await freeChunks(transfer, left, 'nearest');
+}
+
+async function freeByManifest(transfer: Transfer, id: string, { size, chunks }: Manifest): Promise<void> {
   const deletions = inOrder(chunks, ({ context }, index) =>
-    store.delete(chunkKey(id, index), { context, signal }).catch((error: unknown) => {
-      // The manifest has no valid context. The sweeper frees this chunk.
+    transfer.port.putLocally(chunkKey(id, index), undefined, context, transfer.signal).catch((error: unknown) => {
       if (!isError(error, 'ContextError')) throw error;
     }),
   );
@@ -28,11 +34,14 @@ export async function deleteFile(transfer: Transfer, id: string): Promise<void> 
 }
 
 /** Deletes chunks that no manifest describes. That takes a get of each. */
-export async function freeChunks(transfer: Transfer, keys: readonly string[]): Promise<void> {
-  const { store, signal } = transfer;
+export async function freeChunks(
+  transfer: Transfer,
+  keys: readonly string[],
+  search: 'here' | 'nearest',
+): Promise<void> {
   const deletions = inOrder(keys, async (key) => {
-    const { found, context } = await read(transfer, key);
-    if (found === 'value') await store.delete(key, { context, signal });
+    const { found, context } = await read(transfer, key, search);
+    if (found === 'value') await transfer.port.putLocally(key, undefined, context, transfer.signal);
   });
   for await (const _ of deletions);
 }

@@ -1,25 +1,85 @@
-/** Reads a file. The invariant: a chunk is passed on only if it has the hash that the manifest names ([BLOB-2]). */
+/**
+ * Reads a file from this node's disk, and what that lacks from the nodes within reach. The node stores each chunk that it fetches, so a
+ * download goes on where the last visit has ended. The invariant: a chunk is passed on only if it has the manifest's hash ([BLOB-2]).
+ */
+
+import { chunkKey } from '../core/file-keys.ts';
+import { openSync, type Store } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { type FileError, problemOf } from './errors.ts';
-import { chunkKey, recordKey, uploaderOf } from './keys.ts';
-import { listed, read, readWithinReach } from './reach.ts';
+import { recordKey, uploaderOf } from './keys.ts';
+import { chunksAtOnce } from './limits.ts';
 import { type Chunk, type Manifest, recordIn } from './record.ts';
 import { sha256Of } from './sha256.ts';
-import { inOrder, type Transfer } from './transfer.ts';
+import { type Copy, inOrder, read, type Transfer, until, withTransfer } from './transfer.ts';
 
-export async function manifestOf(transfer: Transfer, file: FileReference): Promise<Manifest> {
-  const { values, found, isUnreadable } = await readWithinReach(transfer, recordKey(file.id));
-  const record = recordIn(values);
-  if (record?.state === 'whole') return record;
-  if (record?.state === 'deleted' || found === 'deleted') throw problemOf(file, 'deleted');
-  throw problemOf(file, record === undefined && (values.length > 0 || isUnreadable) ? 'damaged' : 'unreachable');
+/** In ms. */
+const keeperLinkMs = 10_000;
+
+/** By store, the ends of the queues in which fetches wait. A page full of photos must leave room for other requests. */
+const queues = new WeakMap<AbortSignal, Promise<unknown>[]>();
+
+function inTurn<T>(store: Store<unknown>, work: () => Promise<T>): Promise<T> {
+  const ends = queues.get(store.closed) ?? Array.from({ length: chunksAtOnce }, () => Promise.resolve());
+  const result = Promise.resolve(ends.shift()).then(work);
+  queues.set(store.closed, [...ends, result.then(nothing, nothing)]);
+  return result;
 }
 
-export async function* download(transfer: Transfer, file: FileReference): AsyncGenerator<Uint8Array, undefined> {
+const nothing = (): undefined => undefined;
+
+/** Waits for the links that are being made. */
+export async function linksMade({ store, port, signal }: Transfer): Promise<void> {
+  await port.waitForFirstLinks(signal);
+  await until(() => openSync(store).snapshot().keeper !== 'connecting', keeperLinkMs, signal);
+}
+
+/** The key as this node has it, then as the nearest node has it, then as all nodes have it. */
+async function* copiesOf(transfer: Transfer, key: string): AsyncGenerator<Copy> {
+  yield read(transfer, key, 'here');
+  yield inTurn(transfer.store, () => read(transfer, key, 'nearest'));
+  // The link to the keeper may come long before those to other devices.
+  const hasKeeper = (): boolean => openSync(transfer.store).snapshot().reach === 'keeper';
+  if (!hasKeeper()) {
+    await withTransfer(transfer.store, { signal: transfer.signal }, (wait) =>
+      Promise.race([linksMade(wait), until(hasKeeper, keeperLinkMs, wait.signal)]),
+    );
+    yield inTurn(transfer.store, () => read(transfer, key, 'nearest'));
+  }
+  await linksMade(transfer);
+  yield inTurn(transfer.store, () => read(transfer, key, 'everywhere'));
+}
+
+export async function manifestOf(transfer: Transfer, file: FileReference): Promise<Manifest> {
+  let isDamaged = false;
+  for await (const { values, found } of copiesOf(transfer, recordKey(file.id))) {
+    const record = recordIn(values);
+    if (record?.state === 'whole') return record;
+    if (record?.state === 'deleted' || found === 'deleted') throw problemOf(file, 'deleted');
+    isDamaged = record === undefined && found === 'value';
+  }
+  throw problemOf(file, isDamaged ? 'damaged' : 'unreachable');
+}
+
+/** `fetches` is called when a chunk has to come from another node. */
+export async function* download(
+  transfer: Transfer,
+  file: FileReference,
+  fetches: () => void,
+): AsyncGenerator<Uint8Array, undefined> {
   const { size, chunks } = await manifestOf(transfer, file);
+  const chunkOf = async ({ sha256 }: Chunk, index: number): Promise<Uint8Array> => {
+    let isSpoilt = false;
+    for await (const { values, found } of copiesOf(transfer, chunkKey(file.id, index))) {
+      for (const bytes of values) if ((await sha256Of(bytes)) === sha256) return bytes;
+      isSpoilt = found !== 'never';
+      fetches();
+    }
+    throw await whyMissing(transfer, file, chunkKey(file.id, index), isSpoilt);
+  };
   let loaded = 0;
   transfer.progress(0, size);
-  for await (const bytes of inOrder(chunks, (chunk, index) => chunkOf(transfer, file, chunk, index))) {
+  for await (const bytes of inOrder(chunks, chunkOf)) {
     transfer.signal.throwIfAborted();
     loaded += bytes.length;
     if (loaded > size) break;
@@ -29,26 +89,15 @@ export async function* download(transfer: Transfer, file: FileReference): AsyncG
   if (loaded !== size) throw problemOf(file, 'damaged');
 }
 
-async function chunkOf(transfer: Transfer, file: FileReference, chunk: Chunk, index: number): Promise<Uint8Array> {
-  const key = chunkKey(file.id, index);
-  // A chunk never changes, so one answer is enough.
-  const { values, isUnreadable } = await readWithinReach(transfer, key, 1);
-  for (const bytes of values) if ((await sha256Of(bytes)) === chunk.sha256) return bytes;
-  if (values.length > 0 || isUnreadable) throw problemOf(file, 'damaged');
-  throw await whyMissing(transfer, file, key);
-}
-
-/** The error for a chunk that no node within reach has sent. */
-export async function whyMissing(transfer: Transfer, file: FileReference, key: string): Promise<FileError> {
-  const chunk = await read(transfer, key);
-  const record = await read(transfer, recordKey(file.id));
+/** `isSpoilt`: the chunk was deleted, or has other bytes. */
+async function whyMissing(transfer: Transfer, file: FileReference, key: string, isSpoilt: boolean): Promise<FileError> {
+  const { store, port, signal } = transfer;
+  const record = await read(transfer, recordKey(file.id), 'everywhere');
   if (recordIn(record.values)?.state === 'deleted') return problemOf(file, 'deleted');
-  // Without a quorum, the deletion of the file may have brought its chunks before its record.
-  if (chunk.found === 'deleted') return problemOf(file, record.quorum === 'met' ? 'damaged' : 'deleted');
-  // The ring does not record visitors. So a complete list proves a loss only if the uploader is present.
-  const { self, members } = transfer.store.view();
-  const uploader = uploaderOf(file.id);
-  const isPresent = uploader === self.id || members.some(({ id, status }) => id === uploader && status === 'up');
-  const { keys, isAll } = await listed(transfer, key);
-  return problemOf(file, isPresent && isAll && keys.length === 0 ? 'damaged' : 'unreachable');
+  if (isSpoilt) return problemOf(file, 'damaged');
+  // The ring does not record visitors. So the answers of all members prove a loss only with that of the uploader.
+  const members = store.view().members.flatMap(({ id, status }) => (status === 'left' ? [] : [id]));
+  const keys = await port.keysByNode(key, signal);
+  const isLost = [uploaderOf(file.id), ...members, ...keys.keys()].every((node) => keys.get(node)?.length === 0);
+  return problemOf(file, isLost ? 'damaged' : 'unreachable');
 }

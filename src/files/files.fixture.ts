@@ -2,11 +2,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { afterEach, beforeEach, vi } from 'vitest';
+import { allChunks } from '../core/file-keys.ts';
 import type { Store, StoreOptions } from '../index.ts';
-import { type CartItems, newDisk, open, until, within } from '../store/store.fixture.ts';
-import { type MemoryDisk, MemoryHub } from '../testing/index.ts';
+import { type CartItems, newDisk, open, optionsOn, until, within } from '../store/store.fixture.ts';
+import { type MemoryDisk, MemoryHub, MemoryStorage } from '../testing/index.ts';
 import type { FileReference, Files } from './api.ts';
-import { allChunks } from './keys.ts';
 import { chunkBytes } from './limits.ts';
 import { openFiles } from './open-files.ts';
 
@@ -31,6 +31,21 @@ export async function device(hub: MemoryHub, disk = newDisk(), options: Options 
 
 export const keeperOn = (hub: MemoryHub, disk = newDisk(), options: Options = {}) =>
   open(hub, disk, { ...options, zone: 'tabring-kept:keeper', join: 'now' });
+
+/** Options for a node whose bulk lanes share an uplink of this speed. If its transport stops, what has not left is lost. */
+export function onLine(hub: MemoryHub, disk: MemoryDisk, mbits: number, line = { bytes: 0 }): Options {
+  const { ports } = optionsOn(hub, disk);
+  const transport = hub.transport();
+  const send = transport.send.bind(transport);
+  let freeAt = 0;
+  transport.send = (peer, given, lane) => {
+    const [bytes, now] = [given.slice(), performance.now()];
+    line.bytes += bytes.length;
+    if (lane === 'bulk') freeAt = Math.max(freeAt, now) + bytes.length / (125 * mbits);
+    setTimeout(() => send(peer, bytes, lane), 30 + (lane === 'bulk' ? freeAt - now : 0));
+  };
+  return { ports: { ...ports, transport, storage: new MemoryStorage(disk) } };
+}
 
 /** Members that have met. */
 export async function room(size: number, hub = new MemoryHub()) {

@@ -1,8 +1,19 @@
 /** Files while all devices are there: transfers, limits, damage, full disks, and export. */
+
 import { createHash } from 'node:crypto';
 import { build } from 'esbuild';
 import { expect, test, vi } from 'vitest';
-import { createSealedSecret, exportRoom, importRoom, keeperSecretOf, type Store } from '../index.ts';
+import { chunkKey } from '../core/file-keys.ts';
+import {
+  createSealedSecret,
+  exportRoom,
+  importRoom,
+  keeperSecretOf,
+  openCollection,
+  openSync,
+  type Store,
+} from '../index.ts';
+import { KeyRequests } from '../store/key-requests.ts';
 import { newDisk, until, within } from '../store/store.fixture.ts';
 import { type MemoryDisk, MemoryHub, MemoryStorage } from '../testing/index.ts';
 import {
@@ -18,9 +29,9 @@ import {
   room,
   stalling,
 } from './files.fixture.ts';
-import { type FileProgress, maxFileBytes, openFiles } from './index.ts';
-import { chunkKey, recordKey } from './keys.ts';
-import { chunkBytes, chunksAtOnce } from './limits.ts';
+import { type FileProgress, freeUnusedFiles, maxFileBytes, openFiles } from './index.ts';
+import { recordKey } from './keys.ts';
+import { chunkBytes, chunksAtOnce, unusedMs } from './limits.ts';
 import { sha256Of } from './sha256.ts';
 
 async function replace(store: Store<unknown>, key: string, change: (bytes: Uint8Array) => Uint8Array): Promise<void> {
@@ -49,14 +60,14 @@ test.each([0, 0.001, 1, 10.5])('[BLOB-1] a file of %d chunks reaches another tab
   expect(await within(b.files.list())).toEqual([{ ...file, state: 'whole', time: expect.any(Number) }]);
 });
 
-test('[BLOB-1] the ring shards the chunks, and a visitor stores none', async () => {
-  const { hub, a, devices } = await room(5);
+test('[BLOB-10] without a keeper, each member stores a file, and a tab that only visits does not', async () => {
+  const { hub, a, devices } = await room(4);
   const visitor = await device(hub, undefined, { join: 'visit' });
-  const original = photo(12);
+  const original = photo(3);
   const file = await within(a.files.put(original));
   expect(await digestAt(visitor, file)).toBe(await digestOf(original));
   expect(chunksOn(visitor.disk)).toEqual([]);
-  for (const { disk } of devices.slice(1)) expect(chunksOn(disk).length).toBeLessThan(12);
+  await until(() => devices.every(({ disk }) => chunksOn(disk).length === 3), 10_000);
 });
 
 test('[BLOB-1] a file is out of reach until its manifest is there', async () => {
@@ -91,7 +102,7 @@ test('[BLOB-6] an upload and a stream read only a few chunks ahead', async () =>
   const file = await within(a.files.put(original, { onProgress }));
   expect(ahead).toBeLessThanOrEqual(chunksAtOnce);
 
-  const gets = vi.spyOn(a.store, 'getCopy');
+  const gets = vi.spyOn(KeyRequests.prototype, 'get');
   const reader = a.files.stream(file).getReader();
   expect((await within(reader.read())).value).toHaveLength(chunkBytes);
   await pass(1000);
@@ -196,7 +207,8 @@ test('[BLOB-2] a chunk that its only disk has lost is damaged', async () => {
 test('[BLOB-4] a deleted file says so, and leaves neither chunks nor its name', async () => {
   const { a, b, devices } = await room(4);
   const [file, other] = await within(Promise.all([a.files.put(photo()), a.files.put(photo(1, 2))]));
-  const gets = vi.spyOn(b.store, 'getCopy');
+  await pass(1000);
+  const gets = vi.spyOn(KeyRequests.prototype, 'get');
   const onProgress = vi.fn();
   await within(b.files.delete(file, { onProgress }));
   expect(gets.mock.calls.map(([key]) => key)).toEqual([recordKey(file.id)]);
@@ -252,7 +264,7 @@ test('[BLOB-6] hold says if the disk is full', async () => {
   expect(await reasonOf(visitor.files.hold(file))).toBe('disk-full');
 });
 
-test('[BLOB-6] a full keeper says so, and the file does not stay to fill it', async () => {
+test('[BLOB-6] a file stays unsynced while the keeper is full', async () => {
   const { hub, a } = await room(1);
   const disk = newDisk();
   await keeperOn(hub, disk);
@@ -262,10 +274,12 @@ test('[BLOB-6] a full keeper says so, and the file does not stay to fill it', as
   await until(() => chunksOn(disk).length === 2);
   disk.fill();
   resume();
-  expect(await reasonOf(put)).toBe('keeper-full');
+  await within(put);
+  await pass(10_000);
+  expect(openSync(a.store).snapshot().saved).toBe('device');
   disk.free();
-  await until(() => chunksOn(disk).length + chunksOn(a.disk).length === 0);
-  await within(a.files.put(photo()));
+  await within(openSync(a.store).whenSynced());
+  expect(chunksOn(disk)).toHaveLength(4);
 });
 
 test('[BLOB-8] files and their deletion survive export and import', async () => {
@@ -342,7 +356,10 @@ test('[BLOB-8] a slow import with `restore` brings a deleted file back', async (
 
 test.each([
   ['image/png', 'image/png'],
-  ['audio/webm;codecs=opus', 'audio/webm'],
+  ['audio/webm;codecs=opus', 'audio/webm;codecs=opus'],
+  ['video/webm;codecs=vp8,opus', 'video/webm;codecs=vp8,opus'],
+  ['text/csv; charset=windows-1252; name=x', 'text/csv; charset=windows-1252'],
+  ['text/plain;charset=utf-8,text/html', 'text/plain'],
   ['application/pdf', 'application/pdf'],
   ...['', 'text/html', 'TEXT/HTML; x=image/png', 'image/png,text/html', 'image/svg+xml', 'image/x+xml', 'text/xml']
     .concat('application/xhtml+xml', 'multipart/x-mixed-replace', 'text/javascript', 'image/png\ntext/html')
@@ -362,3 +379,62 @@ test.each(['../index.ts', '../bindings/react.ts', '../bindings/lit.ts'])(
     expect(Object.keys(metafile.inputs).filter((path) => !path.startsWith('../'))).toEqual([]);
   },
 );
+
+test('[BLOB-8] a JSON file keeps its bytes through a tool that sorts and normalizes the export', async () => {
+  const { a } = await room(1);
+  const original = new File(['{"tea":"cafe\u0301","rum":1}'], 'order.json');
+  const file = await within(a.files.put(original));
+  const sorted = (_: string, data: unknown) =>
+    data?.constructor === Object ? Object.fromEntries(Object.entries(data).sort()) : data;
+  const lines = await within(all(exportRoom(a.store)));
+  const other = await device(new MemoryHub());
+  await within(
+    all(
+      importRoom(
+        other.store,
+        lines.map((line) => `${JSON.stringify(JSON.parse(line, sorted)).normalize()}\n`),
+      ),
+    ),
+  );
+  expect(await digestAt(other, file)).toBe(await digestOf(original));
+});
+
+test('[BLOB-8] an import names each file that it leaves unreadable', async () => {
+  const { a } = await room(1);
+  const put = async (name: string) => (await within(a.files.put(new File([name], name)))).id;
+  const [, cut, , nameless] = [await put('whole'), await put('cut'), await put('edited'), await put('nameless')];
+  const lines = await within(all(exportRoom(a.store)));
+  const damaged = lines
+    .filter((line) => !line.includes(chunkKey(cut, 0)) && !line.includes(recordKey(nameless)))
+    .map((line) => line.replace(btoa('edited'), btoa('EDITED')));
+  const { store } = await device(new MemoryHub());
+  const problems = async (...[file, options]: [string[], object]) =>
+    (await within(all(importRoom(store, file, options))))
+      .flatMap((each) => (each.status === 'rejected' ? [each.reason.message] : []))
+      .sort();
+  const expected = [/"cut".*is missing/, /"edited".*was changed/, nameless].map((text) => expect.stringMatching(text));
+  for (const dryRun of [true, false]) expect(new Set(await problems(damaged, { dryRun }))).toEqual(new Set(expected));
+  expect(await problems(lines, { restore: true })).toEqual([]);
+});
+
+test('[BLOB-13] a file goes when no item has named it for long, and an item that returns has its file', async () => {
+  const { hub, a, b } = await room(2);
+  const cards = await within(openCollection<{ photo: object }>(a.store, 'card/'));
+  const [stays, returns, goes] = await within(
+    Promise.all([a.files.put(photo(0.1)), a.files.put(photo(0.1)), a.files.put(photo(0.1))]),
+  );
+  for (const [id, file] of Object.entries({ stays, returns, goes })) await within(cards.set(id, { photo: file }));
+  for (const id of ['goes', 'returns']) await within(cards.delete(id));
+  const free = () => within(freeUnusedFiles(a.store, ['card/']));
+  expect([await free(), await free()]).toEqual([[], []]);
+  await within(cards.undo());
+  await close(b);
+  vi.setSystemTime(Date.now() + unusedMs);
+  expect(await free(), 'while it is alone').toEqual([]);
+  await device(hub, b.disk);
+  await within(cards.delete('returns'));
+  expect(await free()).toEqual([goes]);
+  for (const file of [stays, returns]) expect(await digestAt(a, file)).toBe(await digestOf(photo(0.1)));
+  for (const wrong of [[], [''], 'card/', [cards]])
+    await expect(freeUnusedFiles(a.store, wrong as never)).rejects.toThrow('prefixes');
+});

@@ -4,8 +4,20 @@
  * @module
  */
 // biome-ignore-start lint/performance/noBarrelFile: this is an entry of the package.
-export type { FileProgress, FileReference, Files, ListedFile, TransferOptions } from './api.ts';
+export type {
+  FileCopy,
+  FileProgress,
+  FileReference,
+  Files,
+  FileTransfer,
+  FreeOptions,
+  ListedFile,
+  TransferOptions,
+  Transfers,
+} from './api.ts';
 export { FileError } from './errors.ts';
 export { maxFileBytes } from './limits.ts';
-export { openFiles } from './open-files.ts';
+export { locateFile } from './locate.ts';
+export { openFiles, openTransfers } from './open-files.ts';
+export { freeUnusedFiles } from './unused.ts';
 // biome-ignore-end lint/performance/noBarrelFile: this is an entry of the package.

@@ -1,34 +1,74 @@
 /** The methods of `Files`. Wrong arguments are refused here. */
+
+import { allChunks } from '../core/file-keys.ts';
 import { releasePrefix, type Store } from '../index.ts';
-import type { FileReference, Files, TransferOptions } from './api.ts';
-import { listFiles } from './catalog.ts';
+import type { FileReference, Files, TransferOptions, Transfers } from './api.ts';
+import { catalogOf, type Entry, listFiles } from './catalog.ts';
 import { deleteFile } from './delete.ts';
-import { download } from './download.ts';
 import { isError, problemOf } from './errors.ts';
 import { hold, holdOnDisk, isDiskFull } from './hold.ts';
-import { allChunks, chunksBy, chunksOf, isId, newId } from './keys.ts';
+import { bytesOfChunks, checked, chunksBy, chunksOf, newId, recordKey } from './keys.ts';
 import { safeTypeOf, urlOf } from './safe-types.ts';
 import { Sweeper } from './sweeper.ts';
-import { beginTransfer, type Transfer, withTransfer } from './transfer.ts';
-import { describe, upload } from './upload.ts';
+import { attached, beginTransfer, type Transfer, withTransfer } from './transfer.ts';
+import { TransferList } from './transfer-list.ts';
+import { describe, handOver, upload } from './upload.ts';
 
 /** By the signal `closed`, which all components that share a store have in common. */
-const opened = new WeakMap<AbortSignal, Files>();
+const opened = new WeakMap<AbortSignal, { files: Files; transfers: Transfers }>();
 
 /**
  * The files of a store's room. Their keys begin with `tabring.files/`. Each call with one store returns the same object, which ends
- * with the store. From the first call on, the tab frees the chunks of deleted files and of its abandoned uploads.
+ * with the store. From the first call on, the tab frees the chunks of deleted files and of its abandoned uploads, and goes on fetching
+ * the files that it holds.
  */
 export function openFiles(store: Store<unknown>): Files {
-  if (typeof store?.bytes?.put !== 'function')
-    throw new TypeError('openFiles: the argument is no store: pass the result of `await openStore(…)`');
-  const files = opened.get(store.closed) ?? filesOf(store);
-  opened.set(store.closed, files);
-  return files;
+  return open(store).files;
 }
 
-function filesOf(store: Store<unknown>): Files {
-  const sweeper = new Sweeper(store);
+/** The files on their way from or to this tab, for a badge or a progress bar ([BLOB-12]). It opens the store's files. */
+export function openTransfers(store: Store<unknown>): Transfers {
+  return open(store).transfers;
+}
+
+function open(store: Store<unknown>): { files: Files; transfers: Transfers } {
+  attached(store);
+  const known = opened.get(store.closed);
+  if (known) return known;
+  const [sweeper, list] = [new Sweeper(store), new TransferList(store)];
+  const both = { files: filesOf(store, sweeper, list), transfers: list.api };
+  opened.set(store.closed, both);
+  const follow = async (): Promise<void> => {
+    for await (const { entries, mayFree, isLoading } of catalogOf(store, store.closed)) {
+      list.take(entries);
+      if (isLoading) continue;
+      sweeper.take(entries, mayFree);
+      if (mayFree) resumeHolds(store, both, entries.values());
+    }
+  };
+  follow().catch((error: unknown) => {
+    if (!store.closed.aborted) console.warn('This tab does not free the chunks of deleted files.', error);
+  });
+  return both;
+}
+
+/** A hold that fails is tried again when other nodes come within reach, or at the next visit. */
+function resumeHolds(
+  store: Store<unknown>,
+  { files, transfers }: ReturnType<typeof open>,
+  entries: Iterable<Entry>,
+): void {
+  const port = attached(store).files();
+  const chunks = new Set(port.chunks());
+  const underWay = new Set(transfers.snapshot().map(({ file }) => file.id));
+  for (const file of entries) {
+    if (file.state !== 'whole' || !port.isAskedToHold(chunksOf(file.id)) || underWay.has(file.id)) continue;
+    if (bytesOfChunks(chunks, file) < file.size) files.hold(file).catch(() => undefined);
+  }
+}
+
+function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): Files {
+  const { unsynced } = attached(store);
 
   /** Runs work that writes to this device's disk. */
   const writing = (
@@ -45,7 +85,7 @@ function filesOf(store: Store<unknown>): Files {
     return withTransfer(store, options, async (transfer) => {
       // The browser keeps Blobs outside of the page's memory, and on disk if they are large.
       const parts: Blob[] = [];
-      for await (const bytes of download(transfer, file)) parts.push(new Blob([bytes as Uint8Array<ArrayBuffer>]));
+      for await (const bytes of list.download(transfer, file)) parts.push(new Blob([bytes as Uint8Array<ArrayBuffer>]));
       return new File(parts, file.name, { type: safeTypeOf(file.type) });
     });
   };
@@ -54,17 +94,22 @@ function filesOf(store: Store<unknown>): Files {
     get,
     async put(blob, options) {
       const file = { id: newId(store.view().self.id), ...describe(blob) };
-      await writing(file, options, async (transfer) => {
-        sweeper.uploads.add(file.id);
-        await upload(transfer, file, blob).catch((error: unknown) => {
-          transfer.end();
-          sweeper.abandon(file.id);
-          throw error;
+      const write = () =>
+        writing(file, options, async (transfer) => {
+          sweeper.uploads.add(file.id);
+          await upload(transfer, file, blob).catch((error: unknown) => {
+            transfer.end();
+            sweeper.abandon(file.id);
+            throw error;
+          });
         });
-      });
-      return file;
+      await unsynced().during(recordKey(file.id), () => list.writing(file, write));
+      return { ...file };
     },
-    stream: (reference, options) => streamOf(checked(reference), beginTransfer(store, options)),
+    stream(reference, options) {
+      const [file, transfer] = [checked(reference), beginTransfer(store, options)];
+      return streamOf(list.download(transfer, file), transfer);
+    },
     async url(reference, options) {
       const signal = options?.signal;
       if (signal === undefined) throw new TypeError('url needs a signal: abort it when the URL is no longer shown');
@@ -76,13 +121,15 @@ function filesOf(store: Store<unknown>): Files {
     },
     async delete(reference, options) {
       const { id } = checked(reference);
-      await withTransfer(store, options, (transfer) => deleteFile(transfer, id));
-      await releasePrefix(store, chunksOf(id));
+      await withTransfer(store, options, async (transfer) => {
+        await unsynced().during(recordKey(id), () => deleteFile(transfer, id));
+        await handOver(transfer, id);
+      });
     },
     list: (options) => withTransfer(store, options, listFiles),
     async hold(reference, options) {
       const file = checked(reference);
-      await writing(file, options, (transfer) => hold(transfer, file));
+      await writing(file, options, (transfer) => hold(transfer, file, list.download(transfer, file)));
     },
     release: async (reference) => releasePrefix(store, chunksOf(checked(reference).id)),
     holdAll: () => holdOnDisk(store, allChunks),
@@ -93,8 +140,7 @@ function filesOf(store: Store<unknown>): Files {
   };
 }
 
-function streamOf(file: FileReference, transfer: Transfer): ReadableStream<Uint8Array> {
-  const chunks = download(transfer, file);
+function streamOf(chunks: AsyncGenerator<Uint8Array, undefined>, transfer: Transfer): ReadableStream<Uint8Array> {
   return new ReadableStream({
     async pull(controller) {
       try {
@@ -108,12 +154,4 @@ function streamOf(file: FileReference, transfer: Transfer): ReadableStream<Uint8
     },
     cancel: transfer.end,
   });
-}
-
-/** A copy, since the caller may change its own. */
-function checked(reference: FileReference): FileReference {
-  const { id, name, type, size } = Object(reference);
-  if (!isId(id) || typeof name !== 'string' || typeof type !== 'string' || typeof size !== 'number')
-    throw new TypeError('this is no reference to a file: pass the result of `await files.put(…)`, with all its fields');
-  return { id, name, type, size };
 }

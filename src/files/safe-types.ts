@@ -7,9 +7,17 @@ const passive = /^(?:(?:image|audio|video|font)\/[a-z0-9.-]+|text\/(?:plain|csv)
 /** The type without its parameters. */
 const essenceOf = (type: string): string => type.replace(/;.*/s, '').trim().toLowerCase();
 
+/** The parameters that say how to decode a file. Their values cannot end the type, or begin a second one. */
+const harmless =
+  /^(?:charset=(?:[\w.:-]+|"[\w.:-]+")|codecs=(?:[\w.+-]+(?:, ?[\w.+-]+)*|"[\w.+, -]+")|(?:rate|channels|header)=\w+)$/i;
+
 export function safeTypeOf(type: string): string {
   const essence = essenceOf(type);
-  return passive.test(essence) ? essence : 'application/octet-stream';
+  const parameters = type
+    .split(';')
+    .slice(1)
+    .filter((parameter) => harmless.test(parameter.replace(/^ +/, '')));
+  return passive.test(essence) ? [essence, ...parameters].join(';') : 'application/octet-stream';
 }
 
 /** An `img` shows SVG only under its own type. It therefore gets a `data:` URL, which has no origin. */

@@ -4,11 +4,12 @@
  * The invariant: only the uploader's own device declares an upload abandoned. To any other device, an upload that has ended halfway
  * looks like one that was finished offline, however long ago it began.
  */
-import type { NodeView, Store } from '../index.ts';
-import { catalogOf, type Entry } from './catalog.ts';
+
+import { fileOf, isChunk } from '../core/file-keys.ts';
+import { type NodeView, releasePrefix, type Store } from '../index.ts';
+import type { Entry } from './catalog.ts';
 import { deleteFile, freeChunks } from './delete.ts';
-import { allChunks, idOfChunk, uploaderOf } from './keys.ts';
-import { listed } from './reach.ts';
+import { chunksOf, uploaderOf } from './keys.ts';
 import { type Transfer, withTransfer } from './transfer.ts';
 
 /** In ms. A sweep waits from this long to twice as long, so that the deleting tab, or one other tab, does the work. */
@@ -32,19 +33,15 @@ export class Sweeper {
     store.closed.addEventListener('abort', () => clearTimeout(this.#timer));
     store.addEventListener('membership', () => this.#noteOrphans());
     store.addEventListener('change', ({ detail: { key } }) => {
-      if (key.startsWith(allChunks) && this.#isDeleted(key)) this.#sweepIn(sweepAfterMs);
-    });
-    this.#follow().catch((error: unknown) => {
-      if (!store.closed.aborted) console.warn('This tab does not free the chunks of deleted files.', error);
+      if (isChunk(key) && this.#isDeleted(key)) this.#sweepIn(sweepAfterMs);
     });
   }
 
-  async #follow(): Promise<void> {
-    for await (const { entries, mayFree } of catalogOf(this.#store, this.#store.closed)) {
-      this.#entries = entries;
-      this.#noteOrphans();
-      if (mayFree) this.#sweepIn(sweepAfterMs);
-    }
+  /** Takes a result of `catalogOf`. */
+  take(entries: ReadonlyMap<string, Entry>, mayFree: boolean): void {
+    this.#entries = entries;
+    this.#noteOrphans();
+    if (mayFree) this.#sweepIn(sweepAfterMs);
   }
 
   /** The upload has failed. Its chunks go at once, since they may be what has filled a disk. */
@@ -83,24 +80,19 @@ export class Sweeper {
     this.#noteOrphans();
     const view = this.#store.view();
     const due = new Set(failed);
-    let hasDeleted = false;
     for (const [id, entry] of this.#entries) {
-      hasDeleted ||= entry.state === 'deleted';
+      if (entry.state === 'deleted' && transfer.port.isAskedToHold(chunksOf(id)))
+        await releasePrefix(this.#store, chunksOf(id));
       if (entry.state === 'deleted' ? entry.hasSiblings : entry.state === 'uploading' && this.#isAbandoned(id, view))
         due.add(id);
     }
     for (const id of due) await deleteFile(transfer, id);
-    if (hasDeleted || due.size > 0) {
-      const { keys } = await listed(transfer, allChunks);
-      await freeChunks(
-        transfer,
-        keys.filter((key) => this.#isDeleted(key) || due.has(idOfChunk(key))),
-      );
-    }
+    const left = transfer.port.chunks().filter((key) => this.#isDeleted(key));
+    await freeChunks(transfer, left, 'here');
   }
 
   #isDeleted(chunkKey: string): boolean {
-    return this.#entries.get(idOfChunk(chunkKey))?.state === 'deleted';
+    return this.#entries.get(fileOf(chunkKey) ?? '')?.state === 'deleted';
   }
 
   #isAbandoned(id: string, { self, members, visitors }: NodeView): boolean {

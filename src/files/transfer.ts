@@ -1,15 +1,27 @@
 /** What uploads, downloads and deletions share: a signal, progress, and a bound on the chunks under way. */
-import type { Store } from '../index.ts';
+
+import type { Search } from '../core/client-requests.ts';
+import type { DecodeError, Store, Versions } from '../index.ts';
+import { type Attachments, attachmentsOf } from '../store/attachments.ts';
+import type { FilePort } from '../store/file-port.ts';
 import type { TransferOptions } from './api.ts';
+import { isError } from './errors.ts';
 import { chunksAtOnce } from './limits.ts';
 
 /** One call of a method. */
 export interface Transfer {
   readonly store: Store<unknown>;
+  readonly port: FilePort;
   /** Aborts with the caller's signal, with the store, and when the call has ended. */
   readonly signal: AbortSignal;
   progress(loaded: number, total: number): void;
   end(): void;
+}
+
+export function attached(store: Store<unknown>): Attachments {
+  const attachments = attachmentsOf(Object(store));
+  if (attachments === undefined) throw new TypeError('this is no store: pass the result of `await openStore(…)`');
+  return attachments;
 }
 
 export function beginTransfer(store: Store<unknown>, { signal, onProgress }: TransferOptions = {}): Transfer {
@@ -22,6 +34,7 @@ export function beginTransfer(store: Store<unknown>, { signal, onProgress }: Tra
   follow(store.closed, own);
   return {
     store,
+    port: attached(store).files(),
     signal: own.signal,
     progress(loaded, total) {
       if (!own.signal.aborted) onProgress?.({ loaded, total });
@@ -59,29 +72,41 @@ export async function withTransfer<T>(
   }
 }
 
-/** In ms. */
-const quickMs = 1000;
+/** `values` lacks those that do not decrypt. */
+export type Copy = Pick<Versions<Uint8Array>, 'values' | 'context' | 'found'>;
 
-/** Yields the results of `work` in the order of the items. It works on `least` of them at once, and on more as long as that is quick. */
+export async function read({ port, signal }: Transfer, key: string, search: Search): Promise<Copy> {
+  try {
+    return await port.search(key, search, signal);
+  } catch (error) {
+    if (!isError(error, 'DecodeError')) throw error;
+    const { values, context } = error as DecodeError;
+    return { values: values as Uint8Array[], context, found: 'value' };
+  }
+}
+
+/** Yields the results of `work` in the order of the items. It works on `chunksAtOnce` of them at once. */
 export async function* inOrder<I, T>(
   items: readonly I[],
   work: (item: I, index: number) => Promise<T>,
-  least = chunksAtOnce,
 ): AsyncGenerator<T, undefined> {
   const underWay: Promise<T>[] = [];
-  let atOnce = least;
   for (const [index, item] of items.entries()) {
-    const began = performance.now();
-    const adapt = (): void => {
-      atOnce = performance.now() - began < quickMs ? Math.min(chunksAtOnce, 2 * atOnce) : Math.max(least, atOnce / 2);
-    };
     const result = work(item, index);
     // The reader may leave before it gets to this result.
-    result.then(adapt, () => undefined);
-    underWay.push(result);
-    while (underWay.length >= atOnce) yield* underWay.splice(0, 1);
+    result.catch(() => undefined);
+    if (underWay.push(result) === chunksAtOnce) yield* underWay.splice(0, 1);
   }
   yield* underWay;
+}
+
+/** In ms. */
+const lookEveryMs = 50;
+
+/** Resolves when the condition holds, or after `ms`, with whether it holds. */
+export async function until(isSo: () => boolean, ms: number, signal: AbortSignal): Promise<boolean> {
+  for (let waited = 0; waited < ms && !isSo(); waited += lookEveryMs) await pause(lookEveryMs, signal);
+  return isSo();
 }
 
 /** Rejects with the signal's reason. */

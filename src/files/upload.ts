@@ -1,27 +1,25 @@
 /**
- * Stores a file: a record that announces it, then its chunks, then its manifest in that record's place ([BLOB-1]).
+ * Stores a file on this node's disk: a record that announces it, then its chunks, then its manifest in that record's place ([BLOB-1]).
  * The invariant: the caller gets a reference only when this node's disk has the chunks and the manifest. So if that disk has only the
  * announcement after a restart, no item refers to the file ([BLOB-5]).
  */
-import type { Receipt } from '../index.ts';
+
+import { chunkKey } from '../core/file-keys.ts';
+import { openSync, type Receipt } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { FileError, isError, problemOf } from './errors.ts';
-import { holdOnDisk, isCommitted, isDiskFull, missingHere } from './hold.ts';
-import { allChunks, allRecords, chunkKey, chunkKeys, chunksBy, chunksOf, recordKey, uploaderOf } from './keys.ts';
+import { isDiskFull } from './hold.ts';
+import { recordKey } from './keys.ts';
 import { chunkBytes, maxFileBytes, maxTextLength } from './limits.ts';
 import { type Chunk, encodeRecord } from './record.ts';
 import { sha256Of } from './sha256.ts';
-import { inOrder, pause, type Transfer } from './transfer.ts';
+import { inOrder, pause, type Transfer, until } from './transfer.ts';
 
-/** How often a put without any answer is made. A repeated one may leave a sibling with the same bytes. */
-const attempts = 3;
-const comeBackSeconds = 20;
+/** A browser may close the database at any time, and the store then opens it again. */
+const retry = { attempts: 5, ms: 1000 };
 
-/** One chunk is on the link while the one before awaits its receipt. On a slow link, more would only delay other long values. */
-const leastChunks = 2;
-
-/** The zones of kept nodes begin so. */
-const keptZone = 'tabring-kept:';
+/** In ms. A passing node waits so long for the next chunk to reach another node. */
+const standstillMs = 30_000;
 
 /** Throws if the blob cannot be stored. */
 export function describe(blob: Blob): Omit<FileReference, 'id'> {
@@ -39,74 +37,47 @@ export function describe(blob: Blob): Omit<FileReference, 'id'> {
 }
 
 export async function upload(transfer: Transfer, file: FileReference, blob: Blob): Promise<void> {
-  const { store } = transfer;
   const { id, name, type, size } = file;
   const about = { name, type, size, time: Date.now() };
-  const ownChunks = chunksBy(uploaderOf(id));
-  const keeper = watchKeeper(transfer, chunksOf(id));
-  const checkSpace = (): void => {
-    if (isDiskFull(store)) throw problemOf(file, 'disk-full');
-    if (keeper.hasRefused) throw problemOf(file, 'keeper-full');
-  };
-
   transfer.progress(0, size);
-  await Promise.all([holdOnDisk(store, allRecords), holdOnDisk(store, ownChunks)]);
   const announced = await put(transfer, recordKey(id), encodeRecord({ state: 'uploading', ...about }));
   const starts = Array.from({ length: Math.ceil(size / chunkBytes) }, (_, index) => index * chunkBytes);
   const chunks: Chunk[] = [];
   const putChunk = async (start: number, index: number): Promise<Chunk> => {
     const bytes = new Uint8Array(await blob.slice(start, start + chunkBytes).arrayBuffer());
-    const [sha256, receipt] = await Promise.all([sha256Of(bytes), put(transfer, chunkKey(id, index), bytes)]);
-    return { sha256, context: receipt?.context ?? '' };
+    const [sha256, { context }] = await Promise.all([sha256Of(bytes), put(transfer, chunkKey(id, index), bytes)]);
+    return { sha256, context };
   };
-  for await (const chunk of inOrder(starts, putChunk, leastChunks)) {
-    checkSpace();
+  for await (const chunk of inOrder(starts, putChunk))
     transfer.progress(Math.min(size, chunks.push(chunk) * chunkBytes), size);
-  }
-  if (!(await isCommitted(store, ownChunks, chunkKeys(id, chunks.length)))) throw problemOf(file, 'disk-full');
-  checkSpace();
-  const receipt = await put(transfer, recordKey(id), encodeRecord({ state: 'whole', ...about, chunks }), announced);
-  if (receipt?.acks.includes(uploaderOf(id))) return;
-  // This node only holds the record, and a receipt does not wait long for a holder's disk.
-  checkSpace();
-  await holdOnDisk(store, allRecords);
+  await put(transfer, recordKey(id), encodeRecord({ state: 'whole', ...about, chunks }), announced);
+  if ((await handOver(transfer, id)) === 'full') throw problemOf(file, 'keeper-full');
 }
 
-/** Undefined if a chunk has got no receipt, but an owner has stored it, so that this node's hold has fetched it. */
 async function put(
-  transfer: Transfer,
+  { store, port, signal }: Transfer,
   key: string,
   value: Uint8Array,
   replaced?: Receipt,
-): Promise<Receipt | undefined> {
-  const { store, signal } = transfer;
+): Promise<Receipt> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await store.bytes.put(key, value, { signal, ...(replaced && { context: replaced.context }) });
+      return await port.putLocally(key, value, replaced?.context, signal);
     } catch (error) {
-      if (!isError(error, 'UnknownOutcomeError') || attempt === attempts) throw error;
+      if (!isError(error, 'StorageError') || isDiskFull(store) || attempt === retry.attempts) throw error;
     }
-    if (key.startsWith(allChunks) && (await comesBack(transfer, key))) return undefined;
+    await pause(retry.ms, signal);
   }
 }
 
-/** On a slow link the chunk is still under way, and a further put would only queue behind it. */
-async function comesBack({ store, signal }: Transfer, key: string): Promise<boolean> {
-  for (let seconds = 0; seconds < comeBackSeconds; seconds++) {
-    await pause(1000, signal);
-    if ((await missingHere(store, [key])).length === 0) return true;
+/** The storage of a passing node may end with its script. So that node waits until the nodes within reach have the file's writes. */
+export async function handOver({ store, port, signal }: Transfer, id: string): Promise<'full' | undefined> {
+  if (!port.isPassing()) return undefined;
+  const { snapshot } = openSync(store);
+  const isFutile = (): boolean => snapshot().keeper === 'full' || ['nobody', 'offline'].includes(snapshot().reach);
+  for (let left = port.unsentOf(id).length; left > 0; left = port.unsentOf(id).length) {
+    if (isFutile()) return snapshot().keeper === 'full' ? 'full' : undefined;
+    if (!(await until(() => port.unsentOf(id).length < left || isFutile(), standstillMs, signal))) break;
   }
-  return false;
-}
-
-/** A receipt lacks `kept` also if the keeper is only late. The trace tells that from a refusal. */
-function watchKeeper({ store, signal }: Transfer, prefix: string): { readonly hasRefused: boolean } {
-  const keeper = { hasRefused: false };
-  const kept = store.view().members.flatMap(({ id, zone }) => (zone.startsWith(keptZone) ? [id] : []));
-  const follow = async (): Promise<void> => {
-    for await (const { name, from, key } of store.trace({ signal }))
-      keeper.hasRefused ||= name === 'refused' && kept.includes(from) && key?.startsWith(prefix) === true;
-  };
-  if (kept.length > 0) follow().catch(() => undefined);
-  return keeper;
+  return undefined;
 }

@@ -5,9 +5,11 @@
  * no other process has it, and a batch's promise resolves only after the commit of its
  * transaction. SQLite works while Node.js waits, so all batches of a turn are one transaction.
  */
+
 import { closeSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
+import { isChunk } from '../core/file-keys.ts';
 import { dotName } from '../core/ids.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { lastShards } from '../runtime/last-shards.ts';
@@ -182,10 +184,14 @@ export class SqliteStorage implements StoragePort {
     });
   }
 
-  /** Writes without values get twice the limit: a room that is full must still take deletions, and changes of its ring. */
+  /**
+   * Writes without values get twice the limit: a room that is full must still take deletions, and changes of its ring. Chunks get nine
+   * tenths, so that a file which does not fit stops no edit.
+   */
   #checkLimit(writes: readonly Write[], before: number, after: number): void {
-    const hasValues = writes.some((write) => write.kind === 'key' && write.values.length > 0);
-    const isRefused = after > before && after > this.#maxBytes * (hasValues ? 1 : 2);
+    const keys = writes.flatMap((write) => (write.kind === 'key' && write.values.length > 0 ? [write.key] : []));
+    const share = keys.length === 0 ? 2 : keys.some(isChunk) ? 0.9 : 1;
+    const isRefused = after > before && after > this.#maxBytes * share;
     if (isRefused || after < before) this.isAtLimit = isRefused;
     if (!isRefused) return;
     this.overflows += 1;

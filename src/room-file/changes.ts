@@ -2,7 +2,9 @@
  * Decides what a line of a file writes, and what that does to its key. The invariant: a new write never takes a name that the room
  * has seen with another meaning. The merge would drop its value, and still remove the versions that it replaces.
  */
+
 import type { KeyCopy } from '../api/request-options.ts';
+import { isChunk } from '../core/file-keys.ts';
 import { compareDots, type Dot } from '../core/ids.ts';
 import { covers, includes, joinSeen, type Seen, seenOf } from '../core/version/seen.ts';
 import { type KeyContext, merge, versionAt } from '../core/version/state.ts';
@@ -87,7 +89,7 @@ function isAmong(values: readonly Uint8Array[], others: readonly Uint8Array[]): 
 }
 
 /** In any order of siblings, and of the members of objects. */
-function haveSameValues({ values }: KeyLine, { values: others }: Present): boolean {
+function haveSameValues({ key, values }: KeyLine, { values: others }: Present): boolean {
   if (others?.length !== values.length) return false;
   const isSameAt = (value: Uint8Array, at: number): boolean => {
     const other = others[at];
@@ -98,7 +100,7 @@ function haveSameValues({ values }: KeyLine, { values: others }: Present): boole
       .map((value) => checksumOf([value]))
       .sort()
       .join();
-  return values.every(isSameAt) || checksums(values) === checksums(others);
+  return values.every(isSameAt) || (!isChunk(key) && checksums(values) === checksums(others));
 }
 
 /**

@@ -2,6 +2,7 @@
  * A file into a room ([FILE-2], [FILE-5]). The invariant: each line that is taken has one outcome, which says what the line has
  * done to its key ([FILE-6]).
  */
+
 import type { Receipt, Store } from '../api/api.ts';
 import type { RequestOptions } from '../api/request-options.ts';
 import { nothing } from '../core/version/state.ts';
@@ -10,6 +11,7 @@ import { KeyedQueue } from '../store/keyed-queue.ts';
 import { checkValue } from '../store/validation.ts';
 import { decodeToken } from '../wire/token.ts';
 import { type LineEffect, mergeLine, type Present, restoreLine } from './changes.ts';
+import { ImportedFiles } from './imported-files.ts';
 import type { FileSource } from './lines.ts';
 import { type ParsedLine, parseFile } from './parse.ts';
 import type { KeyLine } from './record.ts';
@@ -49,7 +51,7 @@ const againMs = 100;
 /**
  * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`, unless
  * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
- * the loop ends the import.
+ * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome.
  */
 export function importRoom<T>(
   store: Target<T>,
@@ -73,14 +75,18 @@ export async function* importRoom<T>(
     throw new TypeError('importRoom: restore and dryRun need a store with getCopy');
   // If files were joined, a key has several lines. Each of them is judged after the one before.
   const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
+  const files = new ImportedFiles(async (key) => (await read(store, key, options.signal)).values ?? []);
 
-  async function apply(line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
+  async function apply(at: number, line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
     // A dry run names the values that a put would refuse, too.
     line.values.forEach(checkValue);
     const present = await read(store, line.key, signal);
     came(Math.max(sizeOf(line.values), sizeOf(present.values ?? [])));
     const { effect, copy } = restore ? restoreLine(line, present) : mergeLine(line, present);
-    return { effect, receipt: dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal }) };
+    const receipt = dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal });
+    const staying = ['same', 'newer', 'sibling'].includes(effect) ? (present.values ?? []) : [];
+    files.took(at, line.key, effect === 'same' || effect === 'newer' ? staying : [...staying, ...line.values]);
+    return { effect, receipt };
   }
 
   const take = (parsed: ParsedLine): BulkRequest<Done> => ({
@@ -90,7 +96,7 @@ export async function* importRoom<T>(
       const { content } = parsed;
       // Long lines narrow the window before the next one is taken.
       came(sizeOf(content.values));
-      return turns.run(content.key, () => apply(content, signal, came), { signal });
+      return turns.run(content.key, () => apply(parsed.line, content, signal, came), { signal });
     },
   });
 
@@ -110,6 +116,7 @@ export async function* importRoom<T>(
       yield { ...place, status: 'rejected', reason: outcome.reason };
     }
   }
+  for await (const file of files.unreadable()) yield { ...file, status: 'rejected' };
 }
 
 const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);
@@ -119,10 +126,10 @@ async function* withPrefix(lines: AsyncIterable<ParsedLine>, prefix: string): As
   for await (const parsed of lines) if (parsed.key?.startsWith(prefix) ?? true) yield parsed;
 }
 
-async function read<T>(store: Target<T>, key: string, signal: AbortSignal): Promise<Present> {
+async function read<T>(store: Target<T>, key: string, signal: AbortSignal | undefined): Promise<Present> {
   if (store.getCopy === undefined) return { context: nothing, values: [] };
   try {
-    const { context, values } = await store.getCopy(key, { signal });
+    const { context, values } = await store.getCopy(key, signal && { signal });
     return { context: decodeToken(context, key) ?? nothing, values };
   } catch (error) {
     if (!isHalfReadError(error)) throw error;

@@ -9,7 +9,9 @@
  * A history has up to three parts, with dots between them: the context of the key, a checksum of the values, and, if the line has
  * characters that a shell may turn into question marks, the number of its real question marks.
  */
+
 import type { KeyCopy } from '../api/request-options.ts';
+import { isChunk } from '../core/file-keys.ts';
 import { md5Of, utf8Of } from '../core/utf8.ts';
 import { type KeyContext, nothing } from '../core/version/state.ts';
 import { decodeToken, encodeToken } from '../wire/token.ts';
@@ -22,13 +24,17 @@ export const isRecord = (data: unknown): data is Readonly<Record<string, unknown
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
+const inBase64 = (bytes: Uint8Array): Entry => ({
+  base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')),
+});
+
 function entryOf(bytes: Uint8Array): Entry {
   try {
     const text = decoder.decode(bytes);
     const value = valueIn(text);
     return value === undefined ? { text } : { value };
   } catch {
-    return { base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+    return inBase64(bytes);
   }
 }
 
@@ -77,7 +83,8 @@ const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
 const questionMarksIn = (text: string): number => text.length - text.replaceAll('?', '').length;
 
 export function lineOf(key: string, { values, context }: KeyCopy): string {
-  const entries = values.map(entryOf);
+  // A tool may sort members or normalize text, and a chunk must keep its hash.
+  const entries = values.map(isChunk(key) ? inBase64 : entryOf);
   const [entry = { deleted: true }, ...others] = entries;
   const record = { key, ...(others.length > 0 ? { siblings: entries } : entry) };
   const { seen, live } = decodeToken(context, key) ?? nothing;

@@ -79,7 +79,8 @@ async function sound(data: NodeData): Promise<NodeData> {
 
 /** The held prefixes and the reaped set, which decide what becomes of the entries. */
 async function mergeNotes({ alive, reaped = [] }: Stored, ask: Ask): Promise<void> {
-  for (const prefix of alive?.holds ?? []) await ask({ kind: 'hold', prefix });
+  for (const prefix of alive?.holds ?? [])
+    await ask({ kind: 'hold', prefix, was: alive?.watched?.includes(prefix) ? 'watched' : 'asked' });
   for (const { records } of reaped) await ask({ kind: 'inherit', states: [], reaped: records });
 }
 

@@ -181,12 +181,18 @@ function bytesOf(request: ClientRequest): number | undefined {
   return request.kind === 'get' || request.kind === 'inspect' ? sizeOfRequest(request.key) : undefined;
 }
 
-export function failure(error: 'storage' | 'closed' | 'history'): StorageError | ClosedError | OverloadedError {
+export function failure(
+  error: 'storage' | 'closed' | 'history' | 'holds',
+): StorageError | ClosedError | OverloadedError {
   switch (error) {
     case 'storage':
       return new StorageError('no storage that could take this is open: see the alarms of view()');
     case 'closed':
       return new ClosedError('this node is not in the ring, or is leaving it');
+    case 'holds':
+      return new OverloadedError(
+        `this tab holds ${limits.askedPrefixes} prefixes: release some, or hold a shorter prefix that covers several`,
+      );
     case 'history':
       return new OverloadedError(
         'the membership history is full: it gets shorter once all members are within reach, so open the tabs that are ' +

@@ -1,7 +1,9 @@
-/** What a store offers to the collections that are built on it, beside its public methods. */
+/** What a store offers to the collections, documents and files that are built on it, beside its public methods. */
+
 import { abortable } from '../async/abortable.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
+import type { FilePort } from './file-port.ts';
 
 /** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
 export const attachments: unique symbol = Symbol.for('tabring.attachments');
@@ -18,8 +20,9 @@ export interface Attachments {
   /** Whether the database is closed or refuses work. One that is only slow is not failing. */
   isDiskFailing(): boolean;
   unsynced(): UnsyncedKeys;
+  files(): FilePort;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
-  beforeClose(flush: Flush): () => void;
+  beforeClose(flush: Flush, of?: 'collection' | 'edit'): () => void;
   /** The number of collections that are open: each has one flush. */
   collections(): number;
   /** Calls `end` after the flushes ([COLL-12]): at once if none has anything to wait for. */
@@ -31,20 +34,22 @@ export const attachmentsOf = (store: object): Attachments | undefined => Reflect
 export function createAttachments(
   storeId: () => string,
   { closed, alarms }: Pick<Driver, 'closed' | 'alarms'>,
+  files: () => FilePort,
 ): Attachments {
-  const flushes = new Set<Flush>();
+  const flushes = new Map<Flush, 'collection' | 'edit'>();
   const unsynced = new UnsyncedKeys();
   return {
     storeId,
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
-    beforeClose(flush) {
-      flushes.add(flush);
+    files,
+    beforeClose(flush, of = 'collection') {
+      flushes.set(flush, of);
       return () => void flushes.delete(flush);
     },
-    collections: () => flushes.size,
+    collections: () => [...flushes.values()].filter((of) => of === 'collection').length,
     flushThen(end) {
-      const waits = [...flushes].flatMap((flush) => flush() ?? []);
+      const waits = [...flushes.keys()].flatMap((flush) => flush() ?? []);
       if (waits.length === 0) return end();
       return abortable(Promise.all(waits), closed, AbortSignal.timeout(flushMs)).then(end, end);
     },

@@ -16,7 +16,8 @@ type AnyStore = Pick<Store<unknown>, 'closed'>;
  * while it is alone. It passes them on to the tabs that it meets, and refills owners and keepers that lack some. The hold lasts through
  * reloads, until `releasePrefix`. A collection holds its prefix by itself.
  *
- * Resolves when the hold is on disk; the keys follow. Rejects with a KeyError, a StorageError or a ClosedError.
+ * Resolves when the hold is on disk; the keys follow. Rejects with a KeyError, a StorageError, a ClosedError, or an
+ * OverloadedError if the tab holds too many prefixes.
  */
 export async function holdPrefix(store: AnyStore, prefix: string): Promise<void> {
   return portOf('holdPrefix', store, prefix)({ kind: 'hold', prefix });

@@ -6,7 +6,7 @@ import type { Codec, Receipt, Versions } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import type { Context } from '../api/request-options.ts';
 import { abortable } from '../async/abortable.ts';
-import type { GetOutcome } from '../core/client-requests.ts';
+import type { GetOutcome, Search } from '../core/client-requests.ts';
 import type { Times } from '../core/config.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
 import type { Driver } from '../runtime/driver.ts';
@@ -17,7 +17,11 @@ import { Session } from './session.ts';
 import { type CallOptions, checkKey, encodedBy, type Given } from './validation.ts';
 
 /** `isBulk` marks the requests of `putMany`, `getMany`, an export or an import ([PAGE-1], [BATCH-1]). */
-type Options = Partial<Given<CallOptions>> & { readonly isBulk?: boolean };
+type Options = Partial<Given<CallOptions>> & {
+  readonly isBulk?: boolean;
+  readonly isLocal?: true;
+  readonly search?: Search;
+};
 
 /** How often `update` reads and writes while owners refuse it for the siblings of other tabs ([VER-25]). */
 const updateAttempts = 20;
@@ -68,11 +72,12 @@ export class KeyRequests {
 
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
-    const { r = 0, signal, isBulk } = options;
+    const { r = 0, signal, isBulk, search } = options;
     const copying = this.#copying();
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
-    const request = () => ({ kind: 'get', key, r, session: this.session.seen(key) }) as const;
+    const request = () =>
+      ({ kind: 'get', key, r, session: this.session.seen(key), ...(search && { search }) }) as const;
     const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
     this.session.saw(key, outcome.context);
     // The get may be `under` only because the session has asked for versions that no node remembers.
@@ -84,7 +89,7 @@ export class KeyRequests {
     key: string,
     value: Uint8Array,
     deleted: boolean,
-    { context, signal, w, isBulk }: Options,
+    { context, signal, w, isBulk, isLocal }: Options,
     copied?: CopiedWrite,
   ): Promise<Receipt> {
     if (this.#isReadOnly) throw new TypeError(readOnly);
@@ -97,6 +102,7 @@ export class KeyRequests {
       time: Date.now(),
       context: seenIn(context, key),
       ...copied,
+      ...(isLocal && { isLocal }),
     } as const;
     const replied = this.#unsynced.during(key, () => this.#driver.request(request, signal, undefined, isBulk));
     const { outcome } = expectReply(await replied, 'put');

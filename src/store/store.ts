@@ -2,6 +2,7 @@
  * The public face of a node: promises, iterators and events around a driver. The invariant:
  * malformed input is refused here, before it reaches the driver; after `close` nothing is pending.
  */
+
 import type {
   ByteStore,
   Codec,
@@ -55,6 +56,7 @@ import { type BulkOperation, entryOf, outcomesOf, type Source } from './bulk-req
 import { ChangeEvents } from './change-events.ts';
 import { leastOf, writesOf } from './copies.ts';
 import { faultsOf } from './faults.ts';
+import { createFilePort } from './file-port.ts';
 import { type HoldPort, holdPort } from './hold-prefix.ts';
 import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
 import { KeeperCare, type KeepWish } from './keeper-care.ts';
@@ -137,7 +139,11 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     this.faults = faultsOf(host.ports.transport, this.#driver, this.#shutdown);
     const { deadlines, closed } = this.#driver;
     this.closed = closed;
-    this[attachments] = createAttachments(() => this.#storeId, this.#driver);
+    this[attachments] = createAttachments(
+      () => this.#storeId,
+      this.#driver,
+      () => createFilePort(this.#driver, this.#requests, () => this.#requireNode()),
+    );
     const keys = this[attachments].unsynced();
     this.#requests = new KeyRequests({
       driver: this.#driver,
@@ -198,7 +204,9 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     // From here on, other nodes may know this one as a member.
     this.#shutdown.leavesNothing = false;
     await joinRing(this.#driver);
-    await this.#host.copies?.moveTo((prefix, states) => this[holdPort]({ kind: 'hold', prefix, states }));
+    await this.#host.copies?.moveTo((prefix, states) =>
+      this[holdPort]({ kind: 'hold', prefix, states, was: 'watched' }),
+    );
     // A node that was alone needs no links, but its answers are `under` until the introducer has confirmed that ([PUT-16]).
     if (stored === 'history' && this.#requireNode().env.ring.members.size === 1)
       await this.#driver.introducedWithin(aloneWaitMs);

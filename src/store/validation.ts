@@ -69,7 +69,7 @@ export type CallOptions = KeysOptions &
   WatchPrefixOptions & { r?: number; w?: number; context?: Context; values?: boolean };
 
 /** Each call accepts the options of all calls: one that it does not use does no harm. */
-const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted', 'known', 'hold'];
+const callOptions = ['signal', 'context', 'r', 'w', 'values', 'prefix', 'deleted', 'known', 'hold', 'within'];
 
 /** Checks the options of one call, once. `n` is the ring's. */
 export function givenOptions(options: CallOptions, n: number): Given<CallOptions> {
@@ -84,9 +84,10 @@ export function givenOptions(options: CallOptions, n: number): Given<CallOptions
   const deleted = optionOf(options, 'deleted');
   const known = optionOf(options, 'known');
   const hold = optionOf(options, 'hold');
+  const within = optionOf(options, 'within');
   checkSignal(signal);
   checkQuorums('', { n, r: r ?? 1, w: w ?? 1 });
-  return { signal, r, w, context, values, prefix, deleted, known, hold };
+  return { signal, r, w, context, values, prefix, deleted, known, hold, within };
 }
 
 /** Anything else would fail only when the request has ended, in the middle of other work. */

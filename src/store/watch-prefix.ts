@@ -35,6 +35,7 @@ let watches = 0;
 
 const refusals: Readonly<Record<PrefixRefusal, string>> = {
   watches: `${limits.prefixWatches} prefixes are being watched: end some of these watches, or watch a shorter prefix that covers several`,
+  inner: `${limits.innerWatches} documents, or watches with \`within\`, are open: close some of them`,
   size: `the prefixes that this store watches have more than ${limits.prefixKeys} keys or ${limits.prefixBytes} bytes together: watch longer prefixes, or read with keys() and getMany()`,
   peer: 'another tab of the room serves too many prefixes, keys or bytes to its watchers: watch fewer prefixes in this room, or prefixes with less data',
 };
@@ -43,14 +44,20 @@ interface CheckedWatch {
   readonly prefix: string;
   readonly entries: readonly KnownEntry[];
   readonly hold: boolean;
+  readonly within: string | undefined;
 }
 
-export function checkedWatch(prefix: string, { known, hold = false }: Given<WatchPrefixOptions>): CheckedWatch {
+export function checkedWatch(prefix: string, { known, hold = false, within }: Given<WatchPrefixOptions>): CheckedWatch {
   if (prefix !== '') checkKey(prefix);
   if (typeof hold !== 'boolean') throw new TypeError(`hold must be true or false, not ${describeValue(hold)}`);
   if (hold && known !== undefined)
     throw new TypeError('known cannot be combined with hold, since the node has the keys itself: leave known out');
-  return { prefix, entries: knownOf(prefix, known), hold };
+  if (within !== undefined && !(hold && typeof within === 'string' && within !== prefix && prefix.startsWith(within)))
+    throw new TypeError(
+      `within needs hold, and must be a shorter beginning of the prefix, not ${describeValue(within)}`,
+    );
+  if (within) checkKey(within);
+  return { prefix, entries: knownOf(prefix, known), hold, within };
 }
 
 /** Copies `known`: the caller may change it while the watch begins. */
@@ -74,7 +81,7 @@ function knownOf(prefix: string, known: WatchPrefixOptions['known'] = []): Known
 
 export function watchPrefix<T>(
   source: PrefixSource<T>,
-  { prefix, entries, hold }: CheckedWatch,
+  { prefix, entries, hold, within }: CheckedWatch,
   signals: Signals,
 ): AsyncIterator<PrefixChanges<T>> {
   const { driver } = source;
@@ -107,7 +114,10 @@ export function watchPrefix<T>(
     const next = entries.slice(known.length, known.length + contextsAtOnce);
     for (const [key, context] of next) known.push([key, seenIn(context, key)]);
     if (known.length < entries.length) driver.deadlines.set(deadline, driver.deadlines.now(), () => orEnd(begin));
-    else unwatch = driver.watchPrefix({ prefix, known: known.splice(0), hold }, (reply) => orEnd(() => show(reply)));
+    else
+      unwatch = driver.watchPrefix({ prefix, known: known.splice(0), hold, within }, (reply) =>
+        orEnd(() => show(reply)),
+      );
   };
   orEnd(begin);
   latest.endWith(signals);

@@ -41,6 +41,7 @@ export const storedSchemas = {
       partial: v.exactOptional(v.array(partition)),
       ring: v.exactOptional(v.string()),
       holds: v.exactOptional(v.array(keyOrNone)),
+      watched: v.exactOptional(v.array(keyOrNone)),
       roll: v.exactOptional(
         v.object({
           at: wallTime,

@@ -24,7 +24,8 @@
  *       Offers, and answers that leave out values which have just crossed the link. An earlier node gets the values.
  *       A holder subscribes with its checksums, and a witness asks for the keys that it lacks. Earlier nodes find both by comparison.
  *       A keeper names its runs. An earlier device, or one beside an earlier keeper, does not notice a restored backup.
- *       `synced` names the partitions that have become equal meanwhile. Beside an earlier node, the next comparison finds them
+ *       `synced` names the partitions that have become equal meanwhile. Beside an earlier node, the next comparison finds them.
+ *       Chunks of files are in no Merkle tree. An earlier node finds them in the lists of its comparisons
  */
 import type { Protocols } from '../core/protocol.ts';
 

@@ -1,4 +1,5 @@
 /** Awareness as presence: each tab publishes the awareness update of its own client, and the store says who is here ([YJS-8]). */
+
 import {
   type Awareness,
   applyAwarenessUpdate,
@@ -6,12 +7,19 @@ import {
   removeAwarenessStates,
 } from 'y-protocols/awareness';
 import { openPresence, type Presence, ValueTooLargeError } from '../index.ts';
+import { limits } from './limits.ts';
 
 interface State {
   readonly client: number;
   /** In base64. */
   readonly update: string;
 }
+
+/** By store, the published states with their bytes. The one that has changed last is last. */
+const published = new WeakMap<AbortSignal, Map<Presence<State>, number>>();
+
+/** About what a state takes in a presence beside its name and its JSON in base64. */
+const overheadBytes = 48;
 
 export class SharedAwareness {
   readonly #awareness: Awareness;
@@ -21,6 +29,10 @@ export class SharedAwareness {
   /** The states of other tabs that the awareness has got. */
   #applied = new Set<State>();
   #isCutShort = false;
+  readonly #published: Map<Presence<State>, number>;
+  readonly #name: string;
+  #isClosed = false;
+  #lastText = '{}';
 
   constructor(
     store: Parameters<typeof openPresence>[0],
@@ -32,19 +44,24 @@ export class SharedAwareness {
     this.#awareness = awareness;
     this.#origin = origin;
     this.#report = report;
+    this.#name = name;
+    this.#published = published.get(store.closed) ?? new Map();
+    published.set(store.closed, this.#published);
     const accepts = ({ client, update }: State): boolean =>
       Number.isInteger(client) && client !== awareness.clientID && typeof update === 'string';
     this.#presence = openPresence<State>(store, { name, accepts });
     this.#presence.subscribe((states) => this.#apply(new Set(states.values())));
     awareness.on('update', this.#updated);
     // The caller can listen to errors first.
-    queueMicrotask(() => this.#publish());
+    queueMicrotask(() => this.#isClosed || this.#publish());
   }
 
   /** Removes this tab for the others, and the others here. */
   close(): void {
     this.#awareness.off('update', this.#updated);
     this.#presence.close();
+    this.#published.delete(this.#presence);
+    this.#isClosed = true;
   }
 
   readonly #updated = (clients: Record<'added' | 'updated' | 'removed', number[]>): void => {
@@ -55,6 +72,7 @@ export class SharedAwareness {
   #publish(): void {
     const state = this.#awareness.getLocalState();
     try {
+      if (!this.#makeRoom(state)) return;
       if (this.#fits(state)) {
         this.#isCutShort = false;
         return;
@@ -72,6 +90,27 @@ export class SharedAwareness {
     } catch (error) {
       this.#report(error);
     }
+  }
+
+  /** A state that has changed displaces those of the documents that have rested for longest. Returns whether it has a place. */
+  #makeRoom(state: object | null): boolean {
+    const text = JSON.stringify(state);
+    const hasChanged = text !== this.#lastText;
+    this.#lastText = text;
+    if (!hasChanged && this.#published.has(this.#presence)) return true;
+    this.#published.delete(this.#presence);
+    if (state === null) return true;
+    const bytes = (4 / 3) * new TextEncoder().encode(this.#name + text).length + overheadBytes;
+    let all = [...this.#published.values()].reduce((sum, each) => sum + each, bytes);
+    for (const [other, its] of this.#published) {
+      if (all <= limits.awarenessBytes) break;
+      if (!hasChanged) return false;
+      other.set(undefined);
+      this.#published.delete(other);
+      all -= its;
+    }
+    this.#published.set(this.#presence, bytes);
+    return true;
   }
 
   #fits(state: object | null): boolean {

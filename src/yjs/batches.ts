@@ -2,7 +2,7 @@
 import type { Doc } from 'yjs';
 import { ValueTooLargeError } from '../index.ts';
 import { excerptOf } from './excerpt.ts';
-import { extentOf, isEmpty, unionOf, without } from './extent.ts';
+import { type Extent, extentOf, isEmpty, unionOf, without } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
 import type { Entry, UpdateLog } from './update-log.ts';
@@ -22,6 +22,8 @@ export class Batches {
   readonly #listener: Listener;
   #edits: Uint8Array[] = [];
   #offers: Uint8Array[] = [];
+  /** Changes that the document has, and that the log may lack: a seed, or deleted updates. */
+  #unkept: Extent[] = [];
   readonly #underWay = new Map<Promise<void>, Uint8Array>();
   /** Offers wait until the log has what is on disk. */
   #isLoaded = false;
@@ -52,11 +54,23 @@ export class Batches {
     this.#listener.busy();
   }
 
+  unkept(extents: readonly Extent[]): void {
+    this.#unkept = this.#unkept.concat(extents);
+  }
+
+  /** An edit cannot be read without the changes on which it builds. So it shares its batch with those that the log lacks ([YJS-6]). */
+  offerUnkept(): void {
+    const excerpts = this.#unkept.map((extent) => excerptOf(this.#doc, extent));
+    this.#unkept = this.#unkept.filter((_, at) => excerpts[at] === undefined);
+    for (const excerpt of excerpts) if (excerpt) this.offer(excerpt);
+  }
+
   /** Offers the changes that the document keeps until earlier ones come. Yjs has no event for them. */
   offerPending(): void {
     const { pendingStructs, pendingDs } = this.#doc.store;
     // Most of them have come from the log, and must not count as unsynced even for a moment.
-    for (const rest of this.#lacking([pendingStructs?.update ?? [], pendingDs ?? []].flat())) this.offer(rest);
+    for (const rest of this.#lacking([pendingStructs?.update ?? [], pendingDs ?? []].flat(), this.#unkept))
+      this.offer(rest);
   }
 
   /** Whether offers wait for the log. */
@@ -110,9 +124,13 @@ export class Batches {
   }
 
   /** Leaves out the changes that are stored or on their way, since no compaction removes a second copy from another slot. */
-  #lacking(offers: readonly Uint8Array[]): Uint8Array[] {
+  #lacking(offers: readonly Uint8Array[], unwanted: readonly Extent[] = []): Uint8Array[] {
     if (offers.length === 0) return [];
-    const stored = unionOf([this.#log.extent(), ...[...this.#edits, ...this.#underWay.values()].map(extentOf)]);
+    const stored = unionOf([
+      this.#log.extent(),
+      ...unwanted,
+      ...[...this.#edits, ...this.#underWay.values()].map(extentOf),
+    ]);
     return offers.flatMap((update) => {
       const rest = without(extentOf(update), stored);
       return isEmpty(rest) ? [] : [excerptOf(this.#doc, rest) ?? update];

@@ -123,7 +123,7 @@ test('[YJS-5] a device that is alone frees slots only when they waste much', asy
   expect(pictures).toEqual([1, 2, 3, 4, 5, 6, 1]);
 });
 
-test('[YJS-6] a tab stores updates again whose deletion has come without a replacement', async () => {
+test('[YJS-6] an edit stores the updates again whose deletion has come without a replacement', async () => {
   const { a, b, disks } = await ring(2);
   const ben = await editorOf(b);
   await ben.type('tea');
@@ -135,6 +135,7 @@ test('[YJS-6] a tab stores updates again whose deletion has come without a repla
   await within(deleteAll());
   await within(a.faults.crash());
   await rest();
+  await ben.type('rum');
   await within(b.close());
   expect((await textOn(disks[1] ?? nobody())) === ben.read()).toBe(true);
 });

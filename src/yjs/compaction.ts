@@ -1,8 +1,8 @@
 /**
  * Merges the versions of a slot, and frees deleted content. The invariant: a put replaces only versions whose changes it contains, and no
- * slot is deleted ([YJS-3]). So tabs need not agree on who compacts, and any of their writes may fail to arrive.
+ * slot of a readable document is deleted ([YJS-3]). So tabs need not agree on who compacts, and any of their writes may fail to arrive.
  */
-import type { Doc } from 'yjs';
+import { type Doc, getState } from 'yjs';
 import { excerptOf } from './excerpt.ts';
 import { contains, extentOf, rangesOf } from './extent.ts';
 import { limits } from './limits.ts';
@@ -34,6 +34,18 @@ export class Compaction {
     if (slot && isMergeDue(slot)) this.#run(slot, () => this.#merge(slot));
     this.#isSweepDue ||= rangesOf(extentOf(batch), '-').length > 0;
     if (this.#isSweepDue) this.#sweepSoon();
+  }
+
+  /** Frees the edits that have missed the document's deletion, if none of them can be read ([YJS-14]). */
+  freeLeftovers(): void {
+    const entries = this.#log.entries();
+    const leftovers = entries.filter((entry) => this.#log.isEarlier(entry));
+    const isRead = (entry: Entry): boolean =>
+      rangesOf(entry.extent() ?? {}, '+').some(([client, ranges]) =>
+        ranges.some(([from]) => from < getState(this.#doc.store, client)),
+      );
+    if (leftovers.some(isRead) || entries.some(({ isSlot }) => !isSlot)) return;
+    for (const entry of leftovers) this.#run(entry, () => this.#log.remove(entry));
   }
 
   /** Begins no further compaction, and resolves when none is under way. */

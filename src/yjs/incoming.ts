@@ -1,8 +1,9 @@
-/** Brings the changes of the log into the document, and stores updates again that the log has lost ([YJS-6]). */
+/** Brings the changes of the log into the document. */
 import { type Doc, transact } from 'yjs';
 import type { Batches } from './batches.ts';
-import { limits } from './limits.ts';
+import { extentOf } from './extent.ts';
 import { applyAll } from './merge.ts';
+import { seedUpdate } from './seed.ts';
 import type { News } from './update-log.ts';
 
 export class Incoming {
@@ -10,9 +11,6 @@ export class Incoming {
   readonly #batches: Batches;
   readonly #origin: unknown;
   readonly #report: (error: unknown) => void;
-  /** Updates that have left the store, until the tab has looked for their replacements. */
-  readonly #removed: Uint8Array[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(doc: Doc, batches: Batches, origin: unknown, report: (error: unknown) => void) {
     this.#doc = doc;
@@ -21,7 +19,7 @@ export class Incoming {
     this.#report = report;
   }
 
-  take({ added, removed, hasParts }: News): void {
+  take(added: News['added']): void {
     // These updates may complete changes of another provider, which then look like changes from the store.
     this.#batches.offerPending();
     try {
@@ -30,16 +28,13 @@ export class Incoming {
       // An observer of the application has thrown. The document has the updates.
       this.#report(error);
     }
-    this.#removed.push(...removed);
-    // While parts arrive, a replacement may be on its way.
-    if (hasParts) this.#stopTimer();
-    if (this.#removed.length > 0) this.#timer ??= setTimeout(() => this.offerRemoved(), limits.replacementMs);
   }
 
-  /** The deletion of parts, or one by a tab of protocol 9, can arrive without the update that replaces them. */
-  offerRemoved(): void {
-    this.#stopTimer();
-    for (const update of this.#removed.splice(0)) this.#batches.offer(update);
+  /** Shows the initial content. It is stored with the first edit ([YJS-13]). */
+  seed(fill: (doc: Doc) => void): void {
+    const update = seedUpdate(fill);
+    this.#batches.unkept([extentOf(update)]);
+    this.take([{ key: 'seed', update }]);
   }
 
   #apply(added: News['added']): void {
@@ -53,10 +48,5 @@ export class Incoming {
         this.#report(new Error(`the document leaves out ${key}, which is no Yjs update: delete it`, { cause }));
       }
     }
-  }
-
-  #stopTimer(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
   }
 }

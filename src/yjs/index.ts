@@ -5,6 +5,7 @@
  * @module
  */
 // biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
+export { deleteDocument } from './delete-document.ts';
 export {
   type EditorEvents,
   type ProviderEvents,

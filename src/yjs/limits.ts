@@ -24,6 +24,6 @@ export const limits = {
   /** [YJS-7] The first and the longest wait after a write has failed. */
   retryMs: 1000,
   longestRetryMs: 30_000,
-  /** [YJS-6] How long a deleted update may lack its replacement before a tab stores it again. */
-  replacementMs: 2000,
+  /** [YJS-8] The awareness states of several documents take at most this much of a tab's presence together. */
+  awarenessBytes: 2048,
 } as const;

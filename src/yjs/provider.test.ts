@@ -246,7 +246,8 @@ test('[YJS-7] an edit that the store refuses is unsynced until it is stored', as
 
 test('[YJS-7] after its watch was refused, a provider calls no edit stored or synced', async () => {
   const { a } = await ring(1);
-  for (let at = 0; at < 64; at++) new TabringProvider(a, `${at}`, newDoc());
+  for (let at = 0; at < 500; at++)
+    a.bytes.watchPrefix('yjs/other/', { hold: true, within: 'yjs/' })[Symbol.asyncIterator]();
   const provider = new TabringProvider(a, 'one too many', newDoc());
   provider.on('error', () => undefined);
   await expect(within(provider.whenSynced)).rejects.toThrow(OverloadedError);

@@ -6,8 +6,8 @@ import { SharedAwareness } from './awareness.ts';
 import { Batches } from './batches.ts';
 import { Compaction } from './compaction.ts';
 import { Incoming } from './incoming.ts';
-import { limits } from './limits.ts';
 import { Listeners } from './listeners.ts';
+import { prefixOf, watchDocument } from './names.ts';
 import { UnsyncedEdits } from './unsynced-edits.ts';
 import { UpdateLog } from './update-log.ts';
 
@@ -31,6 +31,8 @@ export interface ProviderEvents {
 export interface EditorEvents extends ProviderEvents {
   /** The value of `synced`, when it has changed and after `connect()`. */
   sync: boolean;
+  /** A tab has deleted the document. `doc` keeps its content, and a further edit stores all of it again. */
+  deleted: Doc;
   /** Lexical listens to it. It never comes. */
   reload: Doc;
   /** Lexical's type of a provider has it. It never comes. */
@@ -43,6 +45,11 @@ export interface ProviderOptions {
   readonly awareness?: Awareness | undefined;
   /** With false, the provider begins as after `disconnect()`. Default: true. */
   readonly connect?: boolean | undefined;
+  /**
+   * Writes the initial content into the empty `Doc` that it gets. The provider shows it if the document is empty when it is first synced,
+   * and stores it with the first edit. Devices whose seeds write the same content get it once ([YJS-13]).
+   */
+  readonly seed?: ((doc: Doc) => void) | undefined;
 }
 
 type ProviderStore = Pick<Store<unknown>, 'bytes' | 'view' | 'closed' | 'addEventListener'>;
@@ -52,7 +59,7 @@ export class TabringProvider {
   readonly doc: Doc;
   /** For the cursors of an editor binding. */
   readonly awareness: Awareness;
-  /** All keys of the document begin with it. This tab holds it. */
+  /** All keys of the document begin with it. This tab holds those of all documents. */
   readonly prefix: string;
   /** Resolves when `synced` is true for the first time, also offline. Rejects if the provider ends before. */
   readonly whenSynced: Promise<void>;
@@ -62,6 +69,8 @@ export class TabringProvider {
   readonly #compaction: Compaction;
   readonly #incoming: Incoming;
   readonly #ownsAwareness: boolean;
+  readonly #seed: ProviderOptions['seed'];
+  #hasOpened = false;
   readonly #listeners = new Listeners<EditorEvents>();
   readonly #ending = new AbortController();
   readonly #unsynced: UnsyncedEdits;
@@ -84,14 +93,18 @@ export class TabringProvider {
    *
    * Throws a TypeError for wrong arguments, and a ClosedError if the store is closed.
    */
-  constructor(store: ProviderStore, name: string, doc: Doc, { awareness, connect = true }: ProviderOptions = {}) {
-    checkArguments(store, name, doc);
+  constructor(store: ProviderStore, name: string, doc: Doc, { awareness, connect = true, seed }: ProviderOptions = {}) {
+    const call = "new TabringProvider(store, 'notes', doc)";
+    this.prefix = prefixOf(store, name, 'TabringProvider', call);
+    if (typeof doc?.transact !== 'function')
+      throw new TypeError(`TabringProvider: the third argument is no Y.Doc: write \`${call}\``);
+    if (seed !== undefined && typeof seed !== 'function')
+      throw new TypeError('TabringProvider: seed must be a function that writes into the Doc that it gets');
     store.closed.throwIfAborted();
     const { signal } = this.#ending;
     this.#store = store;
     this.doc = doc;
-    // No prefix may begin with that of another document.
-    this.prefix = `yjs/${name.replace(/[%/]/g, encodeURIComponent)}/`;
+    this.#seed = seed;
     this.#log = new UpdateLog(store.bytes, this.prefix, store.view().self.id);
     this.#unsynced = new UnsyncedEdits(store, this.prefix);
     this.#compaction = new Compaction(this.#log, doc, this.#unsynced.areNone);
@@ -213,6 +226,7 @@ export class TabringProvider {
 
   readonly #updated = (update: Uint8Array, origin: unknown, _doc: Doc, { local }: Transaction): void => {
     if (origin === this) return;
+    if (!this.#destroyed) this.#batches.offerUnkept();
     if (this.#destroyed) this.#missed();
     else if (local) this.#batches.add(update);
     else this.#batches.offer(update);
@@ -226,7 +240,6 @@ export class TabringProvider {
 
   /** The listeners of `error` hear of a failure. */
   readonly #flushQuietly = (): Promise<void> => {
-    this.#incoming.offerRemoved();
     this.#batches.offerPending();
     return this.#batches.flush().catch(() => undefined);
   };
@@ -235,7 +248,7 @@ export class TabringProvider {
     this.#endWatch();
     this.#watch = new AbortController();
     const { signal } = this.#watch;
-    void this.#follow(this.#store.bytes.watchPrefix(this.prefix, { hold: true, signal }), signal);
+    void this.#follow(watchDocument(this.#store.bytes, this.prefix, signal), signal);
   }
 
   #endWatch(): void {
@@ -250,7 +263,7 @@ export class TabringProvider {
       for await (const result of results) {
         if (signal.aborted) return;
         // The first result has all keys, and the document may lack any of them.
-        if (isFirst) this.#log.clear();
+        if (isFirst) this.#batches.unkept(this.#log.clear());
         isFirst = false;
         this.#take(result);
       }
@@ -266,13 +279,26 @@ export class TabringProvider {
   #take({ changes, status }: PrefixChanges<Uint8Array>): void {
     const wasOnlyForOffers = !this.#shared && this.#batches.needsLog;
     this.#watchStatus = status;
+    const hadContent = this.doc.isLoaded && this.doc.store.clients.size > 0;
     const news = this.#log.take(changes);
+    this.#batches.unkept(news.unkept);
     for (const { error } of changes.values()) if (error) this.#report(error);
-    if (this.#shared) this.#incoming.take(news);
+    if (this.#shared) this.#incoming.take(news.added);
+    if (this.#shared && status !== 'loading' && !this.#hasOpened) this.#guarded(() => this.#opened());
     this.#batches.loaded();
     if (wasOnlyForOffers || this.#destroyed) this.#endWatch();
     if (this.#shared && !this.doc.isLoaded) this.#guarded(() => this.doc.emit('load', [this.doc]));
     this.#showStatus();
+    if (news.isDeleted && hadContent) this.#listeners.emit('deleted', this.doc);
+  }
+
+  /** The document has all that is within reach, for the first time. */
+  #opened(): void {
+    this.#hasOpened = true;
+    this.#compaction.freeLeftovers();
+    const isEmpty =
+      this.doc.store.clients.size === 0 && this.#log.entries().every((entry) => this.#log.isEarlier(entry));
+    if (this.#seed && isEmpty) this.#incoming.seed(this.#seed);
   }
 
   /** Runs listeners of the application. */
@@ -311,16 +337,4 @@ export class TabringProvider {
     if (this.#listeners.of('error').size === 0) console.error(error);
     else this.#listeners.emit('error', error instanceof Error ? error : new Error(String(error)));
   };
-}
-
-function checkArguments(store: Partial<ProviderStore> | undefined, name: unknown, doc: Partial<Doc> | undefined): void {
-  const usage = "write `new TabringProvider(store, 'notes', doc)`, with the result of `await openStore(…)`";
-  if (typeof store?.bytes?.watchPrefix !== 'function')
-    throw new TypeError(`TabringProvider: the first argument is no store: ${usage}`);
-  if (typeof name !== 'string' || name === '' || name.length > limits.nameLength)
-    throw new TypeError(
-      `TabringProvider: the second argument is no name of 1 to ${limits.nameLength} characters: ${usage}`,
-    );
-  if (typeof doc?.transact !== 'function')
-    throw new TypeError(`TabringProvider: the third argument is no Y.Doc: ${usage}`);
 }

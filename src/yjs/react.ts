@@ -4,10 +4,10 @@
  * @module
  */
 'use client';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { Doc } from 'yjs';
 import type { Store } from '../index.ts';
-import { type ProviderStatus, TabringProvider } from './provider.ts';
+import { type ProviderOptions, type ProviderStatus, TabringProvider } from './provider.ts';
 
 /** The result of `useDocument`. */
 export interface UsedDocument {
@@ -25,11 +25,20 @@ const opening: UsedDocument = { provider: undefined, synced: false, status: 'con
  * Opens the document of this name while the component is mounted, and stores its last edits afterwards. `store` is undefined while the
  * store opens. Another store or name gives a new provider with a new `Doc`.
  */
-export function useDocument(store: Store<unknown> | undefined, name: string): UsedDocument {
+export function useDocument(
+  store: Store<unknown> | undefined,
+  name: string,
+  { seed }: Pick<ProviderOptions, 'seed'> = {},
+): UsedDocument {
+  // Each render brings a new function, which must not open the document anew.
+  const latestSeed = useRef(seed);
+  useEffect(() => {
+    latestSeed.current = seed;
+  });
   const [shown, setShown] = useState<{ store: unknown; name: string; state: UsedDocument }>();
   useEffect(() => {
     if (!store) return;
-    const stop = follow(store, name, (state) => setShown({ store, name, state }));
+    const stop = follow(store, name, latestSeed.current, (state) => setShown({ store, name, state }));
     return () => {
       stop?.();
       setShown(undefined);
@@ -38,9 +47,14 @@ export function useDocument(store: Store<unknown> | undefined, name: string): Us
   return shown && shown.store === store && shown.name === name ? shown.state : opening;
 }
 
-function follow(store: Store<unknown>, name: string, show: (state: UsedDocument) => void): (() => void) | undefined {
+function follow(
+  store: Store<unknown>,
+  name: string,
+  seed: ProviderOptions['seed'],
+  show: (state: UsedDocument) => void,
+): (() => void) | undefined {
   if (store.closed.aborted) return void show({ ...opening, status: 'disconnected', error: store.closed.reason });
-  const provider = new TabringProvider(store, name, new Doc());
+  const provider = new TabringProvider(store, name, new Doc(), { seed });
   let error: Error | undefined;
   const changed = (): void => show({ provider, synced: provider.synced, status: provider.status, error });
   const failed = (reason: Error): void => {

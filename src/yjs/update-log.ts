@@ -4,6 +4,7 @@
  *   7                   a slot: each version is a short update. Its changes never move to another key ([YJS-3]).
  *   5f0c…/2-of-20       a part of a long update, which counts only when all its parts are there ([YJS-4])
  *   5f0c…/extent        the extent of that update as JSON, by which a compaction knows that a leftover part is of no use
+ *   deleted-1           the document was deleted once. Each such key begins a *generation*, which has slots of its own ([YJS-14])
  *
  * Other keys are left alone.
  */
@@ -28,13 +29,14 @@ export interface Entry {
 /** What a result of the watch has changed. */
 export interface News {
   readonly added: { readonly key: string; readonly update: Uint8Array }[];
-  /** Updates that have left their entry, other than by a merge. */
-  readonly removed: Uint8Array[];
-  /** Whether a long update has gained or lost parts. */
-  hasParts: boolean;
+  /** Changes that have left their entry other than by a merge, or that only an earlier generation has. */
+  readonly unkept: Extent[];
+  isDeleted: boolean;
 }
 
 const keyPattern = /^(?:(\d+)|([\da-f]{24})\/(?:extent|\d+-of-\d+))$/;
+const deletionPattern = /^deleted-(\d{1,6})$/;
+const slotsOfGeneration = 1e9;
 
 export class UpdateLog {
   readonly #store: ByteStore;
@@ -43,6 +45,7 @@ export class UpdateLog {
   readonly #keys = new Map<string, Map<string, KeyChange<Uint8Array>>>();
   readonly #entries = new Map<string, Entry>();
   readonly #series: number;
+  #generation = 0;
   /** The updates on their way into slots. */
   readonly #underWay = new Set<{ readonly slot: string; readonly update: Uint8Array }>();
 
@@ -61,15 +64,36 @@ export class UpdateLog {
     return bytesIn(this.entries().flatMap(({ updates }) => updates));
   }
 
-  clear(): void {
+  /** Returns the changes that the log had. */
+  clear(): Extent[] {
+    const had = extentsOf(this.entries());
     this.#keys.clear();
     this.#entries.clear();
+    return had;
   }
 
   /** Takes a result of the prefix's watch. */
   take(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): News {
+    const generation = this.#generation;
+    const names = this.#note(changes);
+    const isDeleted = this.#generation > generation;
+    const news: News = { added: [], unkept: isDeleted ? extentsOf(this.entries()) : [], isDeleted };
+    for (const name of names) {
+      const [before, now] = [this.#entries.get(name), this.#renew(name)];
+      news.added.push(...onlyIn(now, before).map((update) => ({ key: this.#prefix + name, update })));
+      const had = onlyIn(before, now).length > 0 ? before?.extent() : undefined;
+      if (had && !(now?.isSlot && contains(now.extent() ?? {}, had))) news.unkept.push(had);
+      if (now && this.isEarlier(now)) news.unkept.push(...extentsOf([now]));
+    }
+    return news;
+  }
+
+  /** Returns the names of the entries that have changed. */
+  #note(changes: ReadonlyMap<string, KeyChange<Uint8Array>>): Set<string> {
     const names = new Set<string>();
     for (const [key, change] of changes) {
+      const [, generation = 0] = deletionPattern.exec(key.slice(this.#prefix.length)) ?? [];
+      this.#generation = Math.max(this.#generation, Number(generation));
       const [, slot, name = slot] = keyPattern.exec(key.slice(this.#prefix.length)) ?? [];
       if (name === undefined) continue;
       const keys = this.#keys.get(name) ?? new Map();
@@ -78,22 +102,17 @@ export class UpdateLog {
       this.#keys.set(name, keys);
       names.add(name);
     }
-    const news: News = { added: [], removed: [], hasParts: false };
-    for (const name of names) {
-      const [before, now] = [this.#entries.get(name), this.#renew(name)];
-      news.added.push(...onlyIn(now, before).map((update) => ({ key: this.#prefix + name, update })));
-      const gone = onlyIn(before, now);
-      const had = gone.length > 0 ? before?.extent() : undefined;
-      if (had && !(now?.isSlot && contains(now.extent() ?? {}, had))) news.removed.push(...gone);
-      news.hasParts ||= now?.isSlot === false;
-    }
-    return news;
+    return names;
   }
 
-  /** The changes that are stored. */
+  /** Whether the entry is a slot whose writer did not know of the last deletion. */
+  isEarlier({ isSlot, name }: Entry): boolean {
+    return isSlot && Number(name) < this.#generation * slotsOfGeneration;
+  }
+
+  /** The changes that the present generation has. */
   extent(): Extent {
-    const whole = this.entries().filter((entry) => entry.updates.length > 0);
-    return unionOf(whole.map((entry) => entry.extent() ?? {}));
+    return unionOf(extentsOf(this.entries().filter((entry) => !this.isEarlier(entry))));
   }
 
   /** Stores an update beside all others. Resolves with its slot, if it has one and the watch has shown it. */
@@ -110,9 +129,16 @@ export class UpdateLog {
     for (const [key, context] of slot.keys) await this.#store.put(key, update, { context });
   }
 
-  /** Deletes the keys of a long update. */
+  /** Deletes the keys of an entry. */
   async remove({ keys }: Pick<Entry, 'keys'>): Promise<void> {
     await Promise.all(keys.map(([key, context]) => this.#store.delete(key, { context })));
+  }
+
+  /** Deletes the document. All writes begin in one task, so that a tab that closes leaves no half of it. */
+  async removeAll(): Promise<void> {
+    if (this.#entries.size === 0) return;
+    const noted = this.#store.put(`${this.#prefix}deleted-${this.#generation + 1}`, new Uint8Array());
+    await Promise.all([noted, ...this.entries().map((entry) => this.remove(entry))]);
   }
 
   #renew(name: string): Entry | undefined {
@@ -130,7 +156,7 @@ export class UpdateLog {
 
   /** The first slot of this node's series that has room. An unused one has, so the search ends. */
   #openSlot(): string {
-    for (let number = this.#series; ; number += limits.series) {
+    for (let number = this.#generation * slotsOfGeneration + this.#series; ; number += limits.series) {
       const name = `${number}`;
       const entry = this.#entries.get(name);
       const coming = [...this.#underWay].filter(({ slot }) => slot === name).map(({ update }) => update);
@@ -165,6 +191,9 @@ export const isFull = (updates: readonly Uint8Array[]): boolean =>
   updates.length >= limits.slotUpdates ||
   bytesIn(updates) >= 2 * limits.slotBytes ||
   updates.some(({ length }) => length >= limits.slotBytes);
+
+const extentsOf = (entries: readonly Entry[]): Extent[] =>
+  entries.filter(({ updates }) => updates.length > 0).map((entry) => entry.extent() ?? {});
 
 const onlyIn = (entry: Entry | undefined, other: Entry | undefined): Uint8Array[] =>
   entry?.updates.filter((_, at) => !other?.ids.includes(entry.ids[at] ?? '')) ?? [];

@@ -9,5 +9,5 @@ export const databaseVersion = 3;
 /** By version, a hash of all stored shapes. `tests/repository/formats.test.ts` checks the last one against the code. */
 export const databaseHashes: Readonly<Record<number, string>> = {
   2: 'f80082e618280f22',
-  3: 'c91f6f183cea3bdc',
+  3: '83bcdc27e08167fd',
 };

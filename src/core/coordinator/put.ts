@@ -91,7 +91,8 @@ export class Puts implements CallOwner {
     this.#acknowledged = acknowledged;
   }
 
-  request(client: number, request: PutRequest, mayWait = false): void {
+  /** `stored`: the write of a local put, whose client has its receipt already. */
+  request(client: number, request: PutRequest, mayWait = false, stored?: KeyState<Version>): void {
     const env = this.#env;
     const { key, w } = request;
     const fanout = fanoutOf(env, key);
@@ -102,7 +103,7 @@ export class Puts implements CallOwner {
     const needed = Math.min(w || env.ring.w, env.copies);
     if (fanout.targets.length < needed && this.#isLastStandIn) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
-    const write = this.begin(client, request);
+    const write = stored ?? this.begin(client, request);
     // If an owner asked for the rest, a long value would be sent twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const writer = request.dot?.[0] ?? this.#writer.actor;
@@ -121,7 +122,7 @@ export class Puts implements CallOwner {
       strictAt: strictTarget(env, fanout),
       // A value that fills a frame gains nothing by waiting.
       mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
-      isReplied: false,
+      isReplied: stored !== undefined,
       ...untroubled,
     };
     this.#puts.set(id, put);

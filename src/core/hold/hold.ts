@@ -5,6 +5,8 @@
  *
  * The invariant: the disk gets whatever a view has shown. If the disk refuses a state, the views show it all the same, and give it
  * to the disk again when that takes writes ([HOLD-6]).
+ *
+ * An *inner* hold lies within a shorter prefix, the *outer* one. Its watch rests while the outer watch serves it ([HOLD-11]).
  * Scenarios: sim/scenarios/holds.test.ts.
  */
 
@@ -34,20 +36,27 @@ export interface HoldParts {
   readonly entrance: Entrance;
 }
 
+/** If an outer watch loads for so many ms, this many of its inner holds fetch their own keys. A document then does not wait for all others. */
+const OVERTAKING = { afterMs: 1000, holds: 8 };
+
 export class Hold implements ReplicaSink {
   readonly kind = 'replica';
   readonly #parts: HoldParts;
   readonly #feed: Feed;
   readonly #watch: PrefixWatch;
   readonly #views = new Set<HeldView>();
+  #outer: Hold | undefined;
+  readonly #inner = new Set<Hold>();
+  readonly #overtaking = new Set<Hold>();
+  #loadingSince: number | undefined;
   /** By write, the states that the views get if the disk refuses it. */
   readonly #unsaved = new Map<number, (readonly [key: string, state: KeyState<Told>])[]>();
 
   constructor(parts: HoldParts, prefix: string) {
     this.#parts = parts;
     this.#watch = parts.watches.add(
-      { prefix, sink: this, isShared: false, isWanted: () => this.isViewed },
-      { worked: () => this.#show([]), refused: () => this.#refused() },
+      { prefix, sink: this, isShared: false, isWanted: () => this.#isWanted, rests: () => this.#server !== this },
+      { worked: () => this.#worked(), refused: () => this.#refused() },
     );
     this.#feed = parts.feeds.open(prefix, {
       changed: (keys, held = []) => {
@@ -59,7 +68,23 @@ export class Hold implements ReplicaSink {
   }
 
   get isViewed(): boolean {
-    return this.#views.size > 0;
+    return this.#views.size > 0 || [...this.#inner].some(({ isViewed }) => isViewed);
+  }
+
+  /** The hold whose watch brings this one's keys. A visitor in a crowd gets only the keys that it shows. */
+  get #server(): Hold {
+    const outer = this.#outer;
+    return outer && !outer.#overtaking.has(this) && !this.#parts.env.crowd.isVisitor ? outer.#server : this;
+  }
+
+  get #isWanted(): boolean {
+    return this.#parts.env.crowd.isVisitor ? this.#views.size > 0 : this.#server === this && this.isViewed;
+  }
+
+  nestIn(outer: Hold): void {
+    if (this.#outer !== undefined) return;
+    this.#outer = outer;
+    outer.#inner.add(this);
   }
 
   get isCatchingUp(): boolean {
@@ -71,15 +96,15 @@ export class Hold implements ReplicaSink {
     const { env, replica, watches } = this.#parts;
     const viewed: ViewedHold = {
       feed: this.#feed,
-      status: () => this.#watch.status,
+      status: () => this.#server.#watch.status,
       later: (work) => watches.later(work),
       began: () => {
         // A new watcher is live only with all that was written before it began. So the watch asks its sources anew.
-        if (!this.isViewed) this.#watch.end();
+        if (!this.#server.isViewed) this.#server.#watch.end();
         this.#views.add(view);
-        this.update();
+        this.#server.update();
       },
-      restart: () => this.#watch.end(),
+      restart: () => this.#server.#watch.end(),
       ended: (isTooLarge) => {
         this.#views.delete(view);
         ended(isTooLarge);
@@ -96,6 +121,31 @@ export class Hold implements ReplicaSink {
   end(): void {
     this.#parts.watches.end(this.#watch);
     this.#feed.close();
+    for (const inner of this.#inner) inner.#outer = undefined;
+    if (this.#outer === undefined) return;
+    this.#outer.#inner.delete(this);
+    this.#outer.#overtaking.delete(this);
+  }
+
+  #worked(): void {
+    this.#letOvertake();
+    this.#show([]);
+    for (const inner of this.#inner) inner.#show([]);
+  }
+
+  #letOvertake(): void {
+    const { now } = this.#parts.env;
+    const isLoading = this.#inner.size > 0 && this.#watch.status === 'loading';
+    this.#loadingSince = isLoading ? (this.#loadingSince ?? now) : undefined;
+    if (this.#loadingSince === undefined) return this.#overtaking.clear();
+    if (now - this.#loadingSince < OVERTAKING.afterMs || this.#watch.hasCompared) return;
+    for (const inner of this.#inner) if (this.#overtaking.size < OVERTAKING.holds) this.#overtaking.add(inner);
+  }
+
+  #showUnsaved(key: string, state: KeyState<Told>): void {
+    if (!key.startsWith(this.#watch.prefix)) return;
+    for (const { shown } of this.#views) shown.take(key, state);
+    for (const inner of this.#inner) inner.#showUnsaved(key, state);
   }
 
   #show(keys: readonly string[]): void {
@@ -104,6 +154,7 @@ export class Hold implements ReplicaSink {
 
   #refused(): void {
     for (const { listener } of this.#views) listener.refused();
+    for (const inner of this.#inner) inner.#refused();
   }
 
   // The sink of the watch
@@ -156,7 +207,7 @@ export class Hold implements ReplicaSink {
   writeEnded(write: number, complete: boolean): void {
     const refused = complete ? [] : (this.#unsaved.get(write) ?? []);
     this.#unsaved.delete(write);
-    for (const { shown } of this.#views) for (const [key, state] of refused) shown.take(key, state);
+    for (const [key, state] of refused) this.#showUnsaved(key, state);
     this.#parts.watches.run(this.#watch, () => this.#watch.writeEnded(write));
   }
 

@@ -5,23 +5,32 @@
  * `heldOnly` while the node has no other reason to keep it. Such an entry is in no Merkle tree, and counts for no quorum ([HOLD-4]).
  * Scenarios: sim/scenarios/holds.test.ts. docs/decisions/holding.md has the reasons.
  */
+
 import { backoff } from '../backoff.ts';
 import type { HoldRequest } from '../client-requests.ts';
+import { allFiles, isChunk } from '../file-keys.ts';
 import type { PrefixView, ViewListener } from '../prefix/prefix-clients.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Alive } from '../storage.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
 import { Hold, type HoldParts } from './hold.ts';
+import { type HoldReason, LastingPrefixes } from './lasting-prefixes.ts';
 
 interface Parts extends HoldParts {
   readonly loader: Pick<EntryLoader, 'whenKnown' | 'whenAllKnown'>;
   /** Writes the node's note, with `toStore`. */
   note(): void;
+  /** Whether the node is to fetch all files of its room ([BLOB-10]). */
+  collectsFiles(): boolean;
+  released(prefix: string): void;
 }
 
 /** In ms. A disk that is nearly full takes the node's small notes, and refuses the same keys again. */
 const RESTORE_PAUSE = { least: 1000, most: 60_000 };
+
+/** In ms. A write that only this disk takes has no other node to fall back on. */
+const LOCAL_WRITE_MS = 60_000;
 
 /** A reply that waits for a write. */
 interface Wait {
@@ -34,8 +43,9 @@ interface Wait {
 export class Holds {
   readonly #parts: Parts;
   readonly #holds = new Map<string, Hold>();
-  /** The prefixes that are not released, in the order of their last use. A released one is held while a client watches it. */
-  #lasting: readonly string[] = [];
+  /** A released prefix is held while a client watches it. */
+  readonly #lasting: LastingPrefixes;
+  #collectsFiles = false;
   readonly #waits = new Set<Wait>();
   /** Whether the disk has refused a write, or was opened again, since the holds last made up for that. */
   #isDiskBehind = false;
@@ -48,13 +58,23 @@ export class Holds {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#lasting = new LastingPrefixes(parts.env.limits);
   }
 
   /** A held prefix of the key, if there is one. */
   prefixOf(key: string): string | undefined {
     if (this.#releasesAll) return undefined;
     for (const prefix of this.#holds.keys()) if (key.startsWith(prefix)) return prefix;
-    return undefined;
+    return isChunk(key) ? this.#lasting.prefixOf(key) : undefined;
+  }
+
+  /** The lasting prefixes whose keys a watch brings. */
+  followed(): string[] {
+    return this.#lasting.followed();
+  }
+
+  isAsked(prefix: string): boolean {
+    return this.#lasting.reasonOf(prefix) === 'asked';
   }
 
   /** A member that leaves hands its held keys over as it does all others: it may have acknowledged them as an owner. */
@@ -66,7 +86,8 @@ export class Holds {
 
   /** Whether this node may leave. A visitor refills the nodes within reach, and waits for no absent one ([HOLD-10]). */
   get isHandedOver(): boolean {
-    const { heldOnly, isRefusing } = this.#parts.replica;
+    const { heldOnly, isRefusing, index } = this.#parts.replica;
+    if (index.owedChunks.size > 0 && !isRefusing) return false;
     return this.#releasesAll ? heldOnly.size === 0 || isRefusing : !this.isCatchingUp;
   }
 
@@ -75,14 +96,14 @@ export class Holds {
     return this.#parts.refills.isBusy || [...this.#holds.values()].some(({ isCatchingUp }) => isCatchingUp);
   }
 
-  toStore(): Pick<Alive, 'holds'> {
-    return this.#lasting.length > 0 ? { holds: this.#lasting } : {};
+  toStore(): Pick<Alive, 'holds' | 'watched'> {
+    return this.#lasting.toStore();
   }
 
   /** Storage was opened for the first time, with this note. */
   opened(note: Alive | undefined): void {
-    this.#lasting = note?.holds ?? [];
-    for (const prefix of this.#lasting) this.#holdOf(prefix);
+    this.#lasting.opened(note);
+    this.#arrange();
   }
 
   /** Storage was opened again, and may lack anything. */
@@ -94,27 +115,33 @@ export class Holds {
 
   // Clients
 
-  view(prefix: string, listener: ViewListener): PrefixView {
-    return this.#use(prefix).view(listener, (isTooLarge) => {
-      if (isTooLarge) this.#lasting = this.#lasting.filter((each) => each !== prefix);
-      this.#endReleased();
+  /** `within`: the prefix to hold, whose watch then serves this one. */
+  view(prefix: string, listener: ViewListener, within = prefix): PrefixView {
+    this.#use(within, 'watched');
+    const hold = this.#holdOf(prefix);
+    if (within !== prefix) hold.nestIn(this.#holdOf(within));
+    return hold.view(listener, (isTooLarge) => {
+      if (isTooLarge && !this.isAsked(prefix)) this.#lasting.release(prefix);
+      this.#arrange();
     });
   }
 
   /** Replies when the hold and the states are on disk. */
-  hold(request: number, { prefix, states = [] }: HoldRequest): void {
+  hold(request: number, { prefix, states = [], was }: HoldRequest): void {
     const { env, entrance } = this.#parts;
     if (env.leaves) return env.out.reply(request, { kind: 'failed', error: 'closed' });
-    this.#use(prefix).update();
+    if (!was && !this.#lasting.hasRoomFor(prefix)) return env.out.reply(request, { kind: 'failed', error: 'holds' });
+    this.#use(prefix, was ?? 'asked');
+    this.#holds.get(prefix)?.update();
     this.#commit(request, () => {
       for (const { key, seen, live } of states) entrance.enter(key, { seen, live }, { way: 'client' });
     });
   }
 
   release(request: number, prefix: string): void {
-    this.#lasting = this.#lasting.filter((each) => each !== prefix);
-    this.#endReleased();
-    this.#commit(request, () => undefined);
+    this.#lasting.release(prefix);
+    this.#arrange();
+    this.#commit(request, () => this.#parts.released(prefix));
   }
 
   #commit(request: number, change: () => void): void {
@@ -139,19 +166,26 @@ export class Holds {
     });
   }
 
+  /** Commits a write of this node's client before any other node has it ([PUT-17]). */
+  store(key: string, write: KeyState<Version>, reply: Wait['reply']): void {
+    const { env, loader, entrance } = this.#parts;
+    loader.whenKnown(key, () => {
+      const commit = entrance.enter(key, write, { way: 'client' });
+      if (commit === undefined) reply(true);
+      else this.#waits.add({ write: commit, until: env.now + LOCAL_WRITE_MS, reply });
+    });
+  }
+
   #endWait(wait: Wait, isStored: boolean): void {
     if (this.#waits.delete(wait)) wait.reply(isStored);
   }
 
-  /** Above the limit, this releases the prefix that was not used for longest ([HOLD-7]). */
-  #use(prefix: string): Hold {
-    const { env, loader, note } = this.#parts;
-    const isNew = !this.#lasting.includes(prefix);
-    this.#lasting = [...this.#lasting.filter((each) => each !== prefix), prefix].slice(-env.limits.heldPrefixes);
+  #use(prefix: string, reason: HoldReason): void {
+    const { loader, note } = this.#parts;
+    const isNew = this.#lasting.reasonOf(prefix) === undefined;
+    this.#lasting.use(prefix, reason);
     if (isNew) loader.whenAllKnown(note);
-    const hold = this.#holdOf(prefix);
-    this.#endReleased();
-    return hold;
+    this.#arrange();
   }
 
   #holdOf(prefix: string): Hold {
@@ -160,13 +194,22 @@ export class Holds {
     return hold;
   }
 
-  #endReleased(): void {
+  /** Begins and ends watches, so that each held key has one. */
+  #arrange(): void {
+    const followed = new Set([...this.#lasting.followed(), ...(this.#collectsFiles ? [allFiles] : [])]);
+    for (const prefix of followed) this.#holdOf(prefix);
     for (const [prefix, hold] of this.#holds) {
-      if (hold.isViewed || this.#lasting.includes(prefix)) continue;
+      if (hold.isViewed || followed.has(prefix)) continue;
       this.#holds.delete(prefix);
       hold.end();
-      this.reassign();
+      if (this.prefixOf(prefix) === undefined) this.reassign();
     }
+  }
+
+  #collectFilesIfDue(): void {
+    if (this.#collectsFiles === this.#parts.collectsFiles()) return;
+    this.#collectsFiles = !this.#collectsFiles;
+    this.#arrange();
   }
 
   // The disk and the ring
@@ -180,6 +223,7 @@ export class Holds {
   /** Ends waits that are late, and makes up for what the disk has refused or lost, once it takes writes. */
   tick(): void {
     const { env, replica, note } = this.#parts;
+    this.#collectFilesIfDue();
     for (const wait of this.#waits) if (env.now >= wait.until) this.#endWait(wait, false);
     const isBehind = this.#isDiskBehind || this.#losses !== replica.losses.count;
     if (!isBehind || !replica.isOpen || replica.isRefusing || env.now < this.#restore.at) return;
@@ -195,13 +239,14 @@ export class Holds {
   /** A key is no longer `heldOnly` if this node owns it, or has to hand it over since it is released. */
   reassign(): void {
     const { env, replica } = this.#parts;
+    this.#collectFilesIfDue();
     if (replica.isOpen && replica.heldOnly.size > 0) env.slices.begin('holds', this.#reassignAll());
   }
 
   *#reassignAll(): SlicedWork {
     const { env, replica } = this.#parts;
     for (const key of [...replica.heldOnly]) {
-      const isDue = env.owns(env.partitionOf(key)) || !env.holds(key);
+      const isDue = isChunk(key) ? this.#releasesAll : env.owns(env.partitionOf(key)) || !env.holds(key);
       if (isDue && replica.heldOnly.has(key)) replica.setHintFor(key, []);
       yield;
     }

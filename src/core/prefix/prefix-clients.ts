@@ -35,6 +35,7 @@ export interface ViewListener {
 interface Client {
   readonly prefix: string;
   readonly view: PrefixView;
+  readonly isInner: boolean;
   /** The status of the last reply. */
   told: ViewStatus;
 }
@@ -43,14 +44,14 @@ export class PrefixClients {
   readonly #env: Environment;
   readonly #reaped: ReapedSet;
   readonly #watches: PrefixWatches;
-  readonly #heldView: (prefix: string, listener: ViewListener) => PrefixView;
+  readonly #heldView: (prefix: string, listener: ViewListener, within?: string) => PrefixView;
   readonly #clients = new Map<number, Client>();
 
   constructor(
     env: Environment,
     reaped: ReapedSet,
     watches: PrefixWatches,
-    heldView: (prefix: string, listener: ViewListener) => PrefixView,
+    heldView: (prefix: string, listener: ViewListener, within?: string) => PrefixView,
   ) {
     this.#env = env;
     this.#reaped = reaped;
@@ -58,11 +59,15 @@ export class PrefixClients {
     this.#heldView = heldView;
   }
 
-  watch(id: number, { prefix, known, hold }: WatchPrefixRequest): void {
-    if (this.#clients.size >= this.#env.limits.prefixWatches) return this.#refuse(id, 'watches');
+  watch(id: number, { prefix, known, hold, within }: WatchPrefixRequest): void {
+    const { innerWatches, prefixWatches } = this.#env.limits;
+    const isInner = within !== undefined;
+    const alike = [...this.#clients.values()].filter((client) => client.isInner === isInner);
+    if (alike.length >= (isInner ? innerWatches : prefixWatches))
+      return this.#refuse(id, isInner ? 'inner' : 'watches');
     const listener = { worked: () => this.#reply(id), refused: () => this.#refuse(id, 'peer') };
-    const view = hold ? this.#heldView(prefix, listener) : this.#memoryView(prefix, known, listener);
-    this.#clients.set(id, { prefix, view, told: view.status() });
+    const view = hold ? this.#heldView(prefix, listener, within) : this.#memoryView(prefix, known, listener);
+    this.#clients.set(id, { prefix, view, isInner, told: view.status() });
     view.begin();
   }
 

@@ -11,6 +11,7 @@
  */
 
 import type { Environment } from '../environment.ts';
+import { isChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import type { KeyedState, KeyQuestion, PrefixStatus } from '../prefix-messages.ts';
@@ -40,6 +41,8 @@ export interface WatchOptions {
   readonly isShared: boolean;
   /** Whether anything waits for the watch. A hold that no client watches has no status, and rests in a crowd's visitor. */
   readonly isWanted: () => boolean;
+  /** Whether another watch brings the keys for now. */
+  readonly rests?: () => boolean;
 }
 
 export class PrefixWatch {
@@ -97,6 +100,7 @@ export class PrefixWatch {
 
   /** Time has passed, nodes have come or gone, or the ring has changed. */
   update(): void {
+    if (this.#options.rests?.()) return this.end();
     if (!this.#sink.isReady || (this.#env.crowd.isVisitor && !this.#options.isWanted())) return this.end();
     this.#chooseSources();
     for (const source of this.#sources.values()) source.tick();
@@ -198,6 +202,7 @@ export class PrefixWatch {
   #refill(source: Source, key: string, theirs: KeyState<Told>): void {
     const sink = this.#sink;
     if (sink.kind !== 'replica' || (source.isHolder && !this.#env.leaves)) return;
+    if (isChunk(key) && !this.#env.isKept(source.node)) return;
     // A new owner copies this node's partitions in pages, which is far cheaper than a refill of each key ([AE-7]).
     const partition = this.#env.partitionOf(key);
     if (this.#env.owns(partition) && source.isFilling(partition)) return;

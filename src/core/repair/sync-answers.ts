@@ -25,6 +25,7 @@ export class SyncAnswers {
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
   readonly #holders: Holders;
+  readonly #mayBeEarlier: (peer: NodeId) => boolean;
   /** Copies sent because they were asked for. */
   sent = 0;
 
@@ -36,7 +37,9 @@ export class SyncAnswers {
     forgetting: Forgetting,
     pulls: Pulls,
     holders: Holders,
+    mayBeEarlier: (peer: NodeId) => boolean,
   ) {
+    this.#mayBeEarlier = mayBeEarlier;
     this.#env = env;
     this.#replica = replica;
     this.#outgoing = outgoing;
@@ -125,6 +128,7 @@ export class SyncAnswers {
       );
     });
     const planted = leaves.flatMap((leaf) => this.#replica.forest.keys(partition, leaf));
+    if (prefix === undefined && this.#mayBeEarlier(from)) planted.push(...this.#chunksIn(partition, leaves));
     const isDurable = this.#replica.isDurable(partition);
     const all: string[] = [];
     for (const key of prefix === undefined ? new Set([...fresh, ...planted]) : this.#replica.names())
@@ -142,6 +146,14 @@ export class SyncAnswers {
     const ofAll = prefix === undefined ? {} : { left, partial: this.#unfilled() };
     const page = runs ? withoutRuns(this.#replica, entries, all, runs) : { entries };
     this.#env.out.send(from, { type: 'listed', id, partition, ...page, more: left > 0, ...ofAll });
+  }
+
+  /** An earlier build has chunks in its trees. Unless this node lists them, that build sends them in each round. */
+  #chunksIn(partition: Partition, leaves: readonly number[]): string[] {
+    return [...this.#replica.index.chunks].filter((key) => {
+      const place = this.#replica.place(key);
+      return place.partition === partition && leaves.includes(place.leaf);
+    });
   }
 
   /** The partitions whose data this node does not have. Those of other owners are among them: the asker's ring may be another one. */

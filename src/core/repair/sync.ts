@@ -18,6 +18,7 @@
 import { backoff } from '../backoff.ts';
 import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
+import { isChunk } from '../file-keys.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';
 import type { CopyOutcome } from '../line/copy-queue.ts';
 import type { Outgoing } from '../line/outgoing.ts';
@@ -311,6 +312,8 @@ export class Sync {
   }
 
   #lacks(listed: Listed): boolean {
+    // Only an earlier build has chunks in its trees.
+    if (isChunk(listed.key)) return this.#env.isKept(this.#env.self) && lacks(this.#replica.state(listed.key), listed);
     return this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed);
   }
 

@@ -5,6 +5,7 @@
  * The invariant: none of that depends on the input that the node is working on. So a state may enter in any later step.
  * Scenarios: sim/scenarios/unsynced.test.ts, sim/scenarios/holds.test.ts.
  */
+import { isChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { Entry, OpenedEntry } from '../storage.ts';
 import type { Seen } from '../version/seen.ts';
@@ -39,6 +40,10 @@ interface Parts {
 /** An entry of this node's own disk comes without its long values, and is not written again. */
 type Arrival = [state: KeyState<Version>, origin: Origin] | [state: OpenedEntry, origin: 'disk'];
 
+/** Whether the sender of a chunk relies on this node to pass it on. A repair by an earlier build would come again once it is dropped. */
+const isEntrusted = (origin: Origin): boolean =>
+  origin.way === 'put' || origin.way === 'hint' || (origin.way === 'heir' && !origin.heldOnly);
+
 export class Entrance {
   readonly #parts: Parts;
 
@@ -56,7 +61,8 @@ export class Entrance {
 
   #load(key: string, entry: OpenedEntry): number | undefined {
     const { replica, serials, second } = this.#parts;
-    serials.loaded(key, replica.load(key, entry));
+    // An earlier build has kept chunks as hints for their owners.
+    serials.loaded(key, replica.load(key, isChunk(key) ? { ...entry, hintFor: [] } : entry));
     return replica.date(key, second());
   }
 
@@ -77,7 +83,8 @@ export class Entrance {
   }
 
   #keptFor(key: string, origin: Origin): Terms['keptFor'] {
-    const { owns, holds } = this.#parts;
+    const { owns, holds, replica } = this.#parts;
+    if (isChunk(key)) return isEntrusted(origin) && !replica.heldOnly.has(key) ? [] : 'hold';
     // If the sender's ring is outdated, it may ask an owner to keep a hint. The owner then stores a copy of its own.
     if (owns(key)) return [];
     if ('hintFor' in origin) return origin.hintFor;

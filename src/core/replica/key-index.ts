@@ -2,6 +2,7 @@
  * The entries of all keys in memory ([STO-3]), with the changes that are still on their way to the disk.
  * The invariant: the lists of hints, held keys and oversized keys agree with the entries.
  */
+import { allFiles, isChunk } from '../file-keys.ts';
 import type { Partition } from '../ids.ts';
 import type { Limits } from '../limits.ts';
 import { bucketAt, leafOf, partitionOf, positionOf } from '../ring/position.ts';
@@ -24,6 +25,11 @@ export class KeyIndex {
   readonly hints = new HintIndex();
   /** The keys whose entries are `heldOnly` ([HOLD-4]). */
   readonly heldOnly = new Set<string>();
+  /** The keys of all chunks, and of those that are not `heldOnly` ([BLOB-10]). */
+  readonly chunks = new Set<string>();
+  readonly owedChunks = new Set<string>();
+  /** Whether this node has met a key of any file. */
+  hasFiles = false;
   /** Keys with too many siblings or remembered writers, and how many they have. They raise an alarm ([VER-5], [VER-16]). */
   readonly oversized = { siblings: new Map<string, number>(), writers: new Map<string, number>() };
   readonly #limits: Limits;
@@ -39,7 +45,8 @@ export class KeyIndex {
 
   clear(partitions: number): void {
     const { siblings, writers } = this.oversized;
-    for (const all of [this.#slots, this.hints, this.heldOnly, siblings, writers]) all.clear();
+    for (const all of [this.#slots, this.hints, this.heldOnly, this.chunks, this.owedChunks, siblings, writers])
+      all.clear();
     this.#uncounted = 0;
     this.partitions = partitions;
   }
@@ -92,8 +99,12 @@ export class KeyIndex {
     this.#uncounted += Number(isUncounted(entry)) - Number(isUncounted(before));
     if (entry) this.#slots.set(key, { entry, place: slot?.place });
     else this.#slots.delete(key);
-    if (entry?.heldOnly) this.heldOnly.add(key);
-    else this.heldOnly.delete(key);
+    include(this.heldOnly, key, entry?.heldOnly === true);
+    this.hasFiles ||= key.startsWith(allFiles);
+    if (this.hasFiles && isChunk(key)) {
+      include(this.chunks, key, entry !== undefined);
+      include(this.owedChunks, key, entry !== undefined && !entry.heldOnly);
+    }
     if (before?.hintFor.length || entry?.hintFor.length)
       this.hints.change(key, this.place(key).partition, before, entry);
     count(this.oversized.siblings, key, entry?.live.length ?? 0, this.#limits.siblingsAlarm);
@@ -102,6 +113,11 @@ export class KeyIndex {
 }
 
 const isUncounted = (entry: Entry | undefined): boolean => entry?.live.length === 0 || entry?.heldOnly === true;
+
+function include(keys: Set<string>, key: string, isIn: boolean): void {
+  if (isIn) keys.add(key);
+  else keys.delete(key);
+}
 
 function count(counts: Map<string, number>, key: string, value: number, least: number): void {
   if (value >= least) counts.set(key, value);

@@ -5,6 +5,7 @@
  */
 
 import type { Environment } from '../environment.ts';
+import { isChunk } from '../file-keys.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import { digest } from '../utf8.ts';
@@ -152,13 +153,15 @@ export class ReplicaAnswers {
       // An incomplete answer does not count towards R. But if no other owner can bring lost values back, what is left is complete.
       const isIncomplete = isBehind || (isLost && this.#isOneOfSeveral(partition));
       const { hintFor = [], heldOnly } = this.#replica.entryOf(key) ?? {};
+      // An earlier build asks the ring's owners for a chunk.
+      const isNoOwner = isChunk(key) ? !this.#env.isKept(this.#env.self) : heldOnly;
       this.#env.out.send(from, {
         type: 'fetched',
         id,
         ...told,
         ...(knows && knows === digestOf(told.seen) && { seen: [], all: knows }),
         settled,
-        ...((isIncomplete || heldOnly) && { lost: true }),
+        ...((isIncomplete || isNoOwner) && { lost: true }),
         ...(hintFor.length > 0 && { hintFor }),
         ...(!settled && this.#env.crowd.isGuest(from) && { holders: this.#env.holders(partition) }),
       });

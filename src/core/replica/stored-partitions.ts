@@ -4,6 +4,7 @@
  * The invariant: a tree has only what is on disk and stays there, because other nodes drop their copies if it matches. So a key
  * enters its tree when its write is complete, and leaves it when its removal begins ([XFER-9]).
  */
+import { isChunk } from '../file-keys.ts';
 import type { Partition } from '../ids.ts';
 import type { Entry } from '../storage.ts';
 import { textOf } from '../version/state.ts';
@@ -40,6 +41,7 @@ export class StoredPartitions {
 
   /** Without an entry, the key leaves its tree. */
   setInTree(key: string, entry: Entry | undefined): void {
+    if (isChunk(key)) return;
     const { partition, leaf } = this.#index.place(key);
     this.forest.set(partition, leaf, key, entry && isInTree(entry) ? textOf(entry) : undefined);
   }

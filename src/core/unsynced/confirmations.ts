@@ -7,8 +7,10 @@
  * The invariant: `confirmed` states a fact, so it may be lost, late or repeated.
  * Scenarios: sim/scenarios/unsynced.test.ts.
  */
+
 import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
+import { fileOf, isChunk } from '../file-keys.ts';
 import type { Dot, NodeId } from '../ids.ts';
 import type { MessageOf, SeenKey, WantedKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
@@ -45,6 +47,8 @@ interface Parts {
   isRefusing(owner: NodeId): boolean;
   /** Whether this node is copying the key's partition in pages ([AE-7]). */
   isPulling(key: string): boolean;
+  /** Whether the witness gets the keys of files, whoever owns them ([BLOB-10]). */
+  takesFiles(witness: NodeId): boolean;
 }
 
 /** The questions to one peer. One page of them is under way at a time. */
@@ -55,6 +59,8 @@ interface Asking {
   /** When all keys are queued again, and how many rounds in a row have confirmed none. */
   roundAt: number;
   rounds: number;
+  /** The keys of files in the page under way. A witness asks only for keys that it owns. */
+  ofFiles?: readonly string[];
 }
 
 export class Confirmations {
@@ -90,9 +96,22 @@ export class Confirmations {
 
   /** A put that is under way brings the key by itself. */
   #send(witness: NodeId, key: string, known: readonly Dot[] = []): void {
-    const { env, unsynced, refill, isRefusing, isWriting } = this.#parts;
-    const isOwed = unsynced.stateOf(key).seen.length > 0 && env.preferenceOf(key).primaries.includes(witness);
+    const { unsynced, refill, isRefusing, isWriting } = this.#parts;
+    const isOwed = unsynced.stateOf(key).seen.length > 0 && this.#takes(witness, key);
     if (isOwed && !isRefusing(witness) && !isWriting(key)) refill(witness, key, known);
+  }
+
+  #takes(witness: NodeId, key: string): boolean {
+    const { env, unsynced, takesFiles } = this.#parts;
+    if (fileOf(key) !== undefined && takesFiles(witness)) return !unsynced.files.isAt(witness, key);
+    return !isChunk(key) && env.preferenceOf(key).primaries.includes(witness);
+  }
+
+  #sendFiles(witness: NodeId, asking: Asking): void {
+    const { unsynced, isRefilling } = this.#parts;
+    for (const key of asking.ofFiles ?? [])
+      if (unsynced.keys.has(key) && !isRefilling(witness, key)) this.#send(witness, key);
+    asking.ofFiles = [];
   }
 
   /** A peer may have become a witness by a change of the ring, or reachable through a gateway. */
@@ -161,7 +180,8 @@ export class Confirmations {
     }
     const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
     asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
-    for (const key of keys.keys()) if (!isRefilling(peer, key)) asking.queue.add(key);
+    for (const key of keys.keys())
+      if (!isRefilling(peer, key) && !unsynced.files.isAt(peer, key)) asking.queue.add(key);
   }
 
   #sendPage(peer: NodeId, asking: Asking): void {
@@ -182,6 +202,7 @@ export class Confirmations {
       (known.copyOf === peer ? copies : states).push({ key, seen: known.seen });
     }
     if (states.length + copies.length === 0) return;
+    asking.ofFiles = states.map(({ key }) => key).filter((key) => !isTab && fileOf(key) !== undefined);
     asking.until = env.now + env.times.requestTimeout;
     env.out.send(peer, { type: 'unsynced', states, copies });
   }
@@ -231,7 +252,7 @@ export class Confirmations {
   readonly #wanted = ({ key, seen }: SeenKey): WantedKey[] => {
     const { env, replica, isPulling } = this.#parts;
     if (includes(replica.state(key).seen, seen) || this.#isStored({ key, seen })) return [];
-    if (!env.owns(env.partitionOf(key)) || isPulling(key)) return [];
+    if (isChunk(key) || !env.owns(env.partitionOf(key)) || isPulling(key)) return [];
     return [[key, replica.storedEntry(key)?.live.map(({ dot }) => dot) ?? []]];
   };
 
@@ -249,7 +270,7 @@ export class Confirmations {
     for (const { key, seen } of counts ? states : []) {
       const known = unsynced.keys.get(key);
       // If the key has stopped being a copy since this node asked, the tab's answer proves nothing.
-      if (known?.askedAsCopy !== from || known.copyOf === from) unsynced.confirm(key, seen);
+      if (known?.askedAsCopy !== from || known.copyOf === from) unsynced.confirm(key, seen, from);
     }
     for (const [key, known] of wants) if (unsynced.keys.has(key)) this.#send(from, key, known);
     if (counts && at !== undefined) unsynced.syncedAt = Math.max(at, unsynced.syncedAt ?? at);
@@ -257,6 +278,7 @@ export class Confirmations {
     const asking = this.#peers.get(from);
     if (asking === undefined) return;
     asking.until = 0;
+    this.#sendFiles(from, asking);
     if (states.length > 0) asking.rounds = 0;
     this.#ask(from, asking);
   }

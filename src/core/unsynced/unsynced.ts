@@ -7,7 +7,9 @@
  * The invariant: a key leaves the set only when a witness has committed all writes for which it is in the set.
  * Scenarios: sim/scenarios/unsynced.test.ts. docs/decisions/sync-state.md has the reasons.
  */
+
 import type { Environment } from '../environment.ts';
+import { allRecords, fileOf } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { SeenKey } from '../message.ts';
 import type { Serials } from '../replica/entrance.ts';
@@ -19,6 +21,7 @@ import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../sync-
 import { includes, joinSeen, type Seen } from '../version/seen.ts';
 import { type KeyState, merge } from '../version/state.ts';
 import type { Devices } from './devices.ts';
+import { UnsyncedFiles } from './unsynced-files.ts';
 
 /** The least ms between two notes that only confirm keys. */
 const NOTE_PAUSE_MS = 100;
@@ -64,6 +67,7 @@ export class Unsynced implements Serials {
   #isNoteDue = false;
   #noteWrite: number | undefined;
   #mayNoteAt = 0;
+  readonly files = new UnsyncedFiles();
   /** A keeper waits for no other node. */
   readonly isOn: boolean;
   /** For confirmations.ts: the keys that have further writes, and the shared keys that were confirmed. */
@@ -160,7 +164,19 @@ export class Unsynced implements Serials {
       unsynced.isStored ||= tab !== env.self;
       this.#number(unsynced);
     }
+    if (origin.way === 'client' && key.startsWith(allRecords)) this.#doubtChunksOf(key);
     return this.#keys.get(key)?.serial || undefined;
+  }
+
+  /** The first chunks of an upload may have reached another witness than the one that gets its manifest ([BLOB-11]). */
+  #doubtChunksOf(record: string): void {
+    const { devices, replica, note } = this.#parts;
+    if (devices.by !== 'devices') return;
+    for (const key of replica.index.chunks) {
+      const entry = fileOf(key) === fileOf(record) ? replica.entryOf(key) : undefined;
+      if (entry?.serial) this.#addEntry(key, entry, true);
+    }
+    note();
   }
 
   /** A serial that the next note calls synced. */
@@ -226,6 +242,7 @@ export class Unsynced implements Serials {
     if (known === undefined || includes(known.seen, seen)) return unsynced;
     known.seen = joinSeen(known.seen, seen);
     known.isHeard = false;
+    this.files.add(key);
     if (known.copyOf !== copyOf) known.copyOf = undefined;
     this.news.grown.add(key);
     return known;
@@ -251,6 +268,7 @@ export class Unsynced implements Serials {
   #begin(key: string, unsynced: UnsyncedKey): UnsyncedKey {
     this.#tell(key, true);
     this.#keys.set(key, unsynced);
+    this.files.add(key);
     this.news.grown.add(key);
     return unsynced;
   }
@@ -267,20 +285,29 @@ export class Unsynced implements Serials {
   /** A node has committed these writes of the key. */
   committed(node: NodeId, key: string, seen: Seen): void {
     if (!this.#keys.has(key) || !this.#parts.devices.isWitness(node)) return;
-    this.confirm(key, seen);
+    this.confirm(key, seen, node);
     this.mayBeInStep();
   }
 
-  /** A witness has these writes of the key. */
-  confirm(key: string, seen: Seen): void {
+  /** A witness has these writes of the key. `by`: that witness, or the tab of this device that says so. */
+  confirm(key: string, seen: Seen, by: NodeId): void {
     const unsynced = this.#keys.get(key);
     if (unsynced === undefined || !includes(seen, unsynced.seen)) return;
-    if (unsynced.isShared) this.news.confirmed.push({ key, seen });
+    const { devices } = this.#parts;
+    // The keeper is the only witness of its room, so it may confirm a file chunk by chunk.
+    const ofFile = devices.by === 'devices' && !devices.isHere(by) ? this.files.witnessed(by, key) : undefined;
+    if (ofFile === undefined) this.#synced(key, seen);
+    else for (const part of ofFile) this.#synced(part, this.#keys.get(part)?.seen ?? []);
+  }
+
+  #synced(key: string, seen: Seen): void {
+    if (this.#keys.get(key)?.isShared) this.news.confirmed.push({ key, seen });
     this.#remove(key);
   }
 
   #remove(key: string): void {
     this.#keys.delete(key);
+    this.files.remove(key);
     this.news.grown.delete(key);
     this.#tell(key, false);
     this.#isNoteDue = true;

@@ -1,0 +1,95 @@
+/**
+ * Gets that ask the nodes within reach, whoever owns the key ([GET-17]). Each get of a chunk is one, since chunks have no owners.
+ *
+ *   request ─► the nodes name their versions ─► the values are loaded, each from one node ─► reply
+ *
+ * The invariant: a client gets one reply, and a search writes to no other node.
+ * Tests: src/files/visits.test.ts.
+ */
+import type { Answer, CallOwner } from '../calls.ts';
+import type { GetRequest } from '../client-requests.ts';
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { Replica } from '../replica/replica.ts';
+import { Answers } from './answers.ts';
+import { outcomeOf } from './get.ts';
+import type { Loads } from './loads.ts';
+
+interface Parts {
+  readonly env: Pick<
+    Environment,
+    'self' | 'now' | 'ring' | 'times' | 'timers' | 'calls' | 'out' | 'reached' | 'isUsable' | 'isKept'
+  >;
+  readonly loads: Pick<Loads, 'complete'>;
+  readonly replica: Pick<Replica, 'withoutReaped'>;
+}
+
+interface OpenSearch {
+  readonly client: number;
+  readonly request: GetRequest;
+  readonly answers: Answers;
+  readonly waiting: Set<NodeId>;
+  isLoading: boolean;
+}
+
+export class Searches implements CallOwner {
+  readonly #parts: Parts;
+  readonly #searches = new Map<number, OpenSearch>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  request(client: number, request: GetRequest): void {
+    const { env } = this.#parts;
+    const { key, search, session } = request;
+    const peers = search === 'here' ? [] : env.reached().filter((node) => env.isUsable(node));
+    const waiting = new Set([env.self, ...peers]);
+    const id = env.calls.begin('search', ...waiting);
+    this.#searches.set(id, { client, request, answers: new Answers(session), waiting, isLoading: false });
+    for (const node of waiting) env.out.send(node, { type: 'fetch', id, key, brief: true });
+    env.timers.at(env.now + env.times.requestTimeout, { kind: 'end', of: 'search', id });
+  }
+
+  answered(from: NodeId, answer: Answer): void {
+    const search = this.#searches.get(answer.id);
+    if (!search?.waiting.delete(from)) return;
+    if (answer.type === 'fetched')
+      search.answers.add(from, { ...answer, ...this.#parts.replica.withoutReaped(search.request.key, answer) });
+    this.#settle(answer.id, search);
+  }
+
+  suspected(peer: NodeId, id: number): void {
+    const search = this.#searches.get(id);
+    if (search?.waiting.delete(peer)) this.#settle(id, search);
+  }
+
+  /** The deadline of the answers. Loads have their own. */
+  end(id: number): void {
+    const search = this.#searches.get(id);
+    search?.waiting.clear();
+    if (search) this.#settle(id, search);
+  }
+
+  #settle(id: number, search: OpenSearch): void {
+    const { env, loads } = this.#parts;
+    const { request, answers, waiting } = search;
+    // A kept node most likely has a better line than the tab that has answered first.
+    const isFound =
+      request.search === 'nearest' && answers.shown.live.length > 0 && ![...waiting].some((node) => env.isKept(node));
+    if (search.isLoading || (waiting.size > 0 && !isFound)) return;
+    search.isLoading = true;
+    loads.complete(request.key, answers, () => {
+      search.isLoading = false;
+      if (answers.missing.length === 0 || waiting.size === 0) this.#reply(id, search);
+    });
+  }
+
+  #reply(id: number, { client, answers }: OpenSearch): void {
+    const { env } = this.#parts;
+    this.#searches.delete(id);
+    env.calls.end(id);
+    const isCertain = !answers.isMiss || [...env.ring.members.keys()].every((node) => answers.found.has(node));
+    env.out.reply(client, { kind: 'get', outcome: outcomeOf(answers, isCertain ? 'met' : 'under') });
+  }
+}

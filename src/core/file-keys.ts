@@ -1,0 +1,21 @@
+/**
+ * The keys of files. The ring does not place their *chunks*: these are in no Merkle tree, and travel only to the nodes that store all
+ * files, and to readers ([BLOB-10]). docs/decisions/files.md has the reasons.
+ *
+ *   tabring.files/about/ID         the file's record, an ordinary key
+ *   tabring.files/chunk/ID/0007    its bytes
+ */
+export const allFiles = 'tabring.files/';
+export const allRecords = 'tabring.files/about/';
+export const allChunks = 'tabring.files/chunk/';
+
+/** All numbers have the same length, so that no key is a prefix of another. */
+export const chunkKey = (id: string, index: number): string => `${allChunks}${id}/${String(index).padStart(4, '0')}`;
+
+export const isChunk = (key: string): boolean => key.startsWith(allChunks);
+
+/** The id of the file whose record or chunk the key is. */
+export function fileOf(key: string): string | undefined {
+  if (isChunk(key)) return key.slice(allChunks.length, key.lastIndexOf('/'));
+  return key.startsWith(allRecords) ? key.slice(allRecords.length) : undefined;
+}

@@ -1,0 +1,76 @@
+/**
+ * The prefixes that a node holds through restarts. The invariant: only its client ends a hold that it has asked for ([HOLD-7]).
+ */
+import { allChunks, isChunk } from '../file-keys.ts';
+import type { Limits } from '../limits.ts';
+import type { Alive } from '../storage.ts';
+
+/** `watched`: only a watch has begun the hold. */
+export type HoldReason = 'asked' | 'watched';
+
+/** Chunks never change. So the hold of single files keeps their chunks on the disk, and follows no source. */
+const isPin = (prefix: string): boolean => isChunk(prefix) && prefix !== allChunks;
+
+export class LastingPrefixes {
+  readonly #limits: Limits;
+  /** In the order of their last use. */
+  readonly #reasons = new Map<string, HoldReason>();
+
+  constructor(limits: Limits) {
+    this.#limits = limits;
+  }
+
+  opened(note: Alive | undefined): void {
+    const watched = new Set(note?.watched);
+    for (const prefix of note?.holds ?? []) this.#reasons.set(prefix, watched.has(prefix) ? 'watched' : 'asked');
+  }
+
+  toStore(): Pick<Alive, 'holds' | 'watched'> {
+    const [holds, watched] = [[...this.#reasons.keys()], this.#with('watched')];
+    return { ...(holds.length > 0 && { holds }), ...(watched.length > 0 && { watched }) };
+  }
+
+  #with(reason: HoldReason): string[] {
+    return [...this.#reasons].flatMap(([prefix, its]) => (its === reason ? [prefix] : []));
+  }
+
+  reasonOf(prefix: string): HoldReason | undefined {
+    return this.#reasons.get(prefix);
+  }
+
+  prefixOf(key: string): string | undefined {
+    for (const prefix of this.#reasons.keys()) if (key.startsWith(prefix)) return prefix;
+    return undefined;
+  }
+
+  /** The prefixes that need a watch: those that no shorter one covers. */
+  followed(): string[] {
+    return outermost([...this.#reasons.keys()]);
+  }
+
+  hasRoomFor(prefix: string): boolean {
+    const asked = this.#with('asked');
+    return outermost([...asked, prefix]).length <= Math.max(this.#limits.askedPrefixes, outermost(asked).length);
+  }
+
+  /** Above the limit, this releases the watched prefix that was not used for longest. */
+  use(prefix: string, reason: HoldReason): void {
+    const wasAsked = this.#reasons.get(prefix) === 'asked';
+    this.#reasons.delete(prefix);
+    this.#reasons.set(prefix, wasAsked ? 'asked' : reason);
+    for (const oldest of this.#with('watched').slice(0, -this.#limits.heldPrefixes)) this.release(oldest);
+  }
+
+  release(prefix: string): void {
+    this.#reasons.delete(prefix);
+  }
+}
+
+function outermost(prefixes: readonly string[]): string[] {
+  const found: string[] = [];
+  for (const prefix of prefixes.filter((each) => !isPin(each)).sort()) {
+    const last = found.at(-1);
+    if (last === undefined || !prefix.startsWith(last)) found.push(prefix);
+  }
+  return found;
+}

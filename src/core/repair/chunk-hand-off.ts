@@ -1,0 +1,84 @@
+/**
+ * Decides which nodes store all files ([BLOB-10]), and hands them the chunks that this node *owes*: those without the mark `heldOnly`.
+ * Such a chunk was released, was left here for an absent node, or was placed here by the ring of an earlier build.
+ *
+ * The invariant: a node drops a chunk only when a node that keeps it has just committed its state.
+ * Tests: src/files/visits.test.ts.
+ */
+import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
+import type { CopyOutcome } from '../line/copy-queue.ts';
+import type { Outgoing } from '../line/outgoing.ts';
+import type { Replica } from '../replica/replica.ts';
+import { keptNodesOf } from '../ring/kept.ts';
+import { lacks } from '../version/state.ts';
+
+interface Parts {
+  readonly env: Pick<
+    Environment,
+    'self' | 'ring' | 'limits' | 'leaves' | 'holds' | 'isKept' | 'isUsable' | 'isLeaving'
+  >;
+  readonly replica: Replica;
+  readonly outgoing: Pick<Outgoing, 'add' | 'has'>;
+  awaitsKeeper(): boolean;
+  isUnsynced(key: string): boolean;
+  isRefusing(peer: NodeId): boolean;
+}
+
+export class ChunkHandOff {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** The kept nodes do. In a room without one, all members do, since any two of them may be the only ones that meet. */
+  storesAllFiles(node: NodeId): boolean {
+    const { env, awaitsKeeper } = this.#parts;
+    if (awaitsKeeper() || keptNodesOf(env.ring).length > 0) return env.isKept(node);
+    return env.ring.members.has(node);
+  }
+
+  /** The chunks of the prefix go, unless the node holds them in another way. */
+  release(prefix: string): void {
+    this.#owe((key) => key.startsWith(prefix) && !this.#parts.env.holds(key));
+  }
+
+  /** Even a visitor must hand over its own uploads. */
+  leaves(): void {
+    this.#owe(this.#parts.isUnsynced);
+  }
+
+  #owe(isDue: (key: string) => boolean): void {
+    const { replica } = this.#parts;
+    for (const key of replica.index.chunks) if (replica.heldOnly.has(key) && isDue(key)) replica.setHintFor(key, []);
+  }
+
+  tick(): void {
+    const { env, replica, outgoing, isUnsynced } = this.#parts;
+    if (replica.index.owedChunks.size === 0 || !replica.isOpen) return;
+    const takers = [...env.ring.members.keys()].filter((node) => this.#takes(node));
+    const taker = takers.find((node) => env.isKept(node)) ?? takers[0];
+    if (taker === undefined) return;
+    const due = [...replica.index.owedChunks].filter((key) => env.leaves || !isUnsynced(key));
+    for (const key of due.slice(0, env.limits.pageKeys)) {
+      if (outgoing.has(taker, key, 'hint')) continue;
+      outgoing.add(taker, key, { reason: 'hint', strict: true, known: [] }, (outcome) =>
+        this.#ended(key, taker, outcome),
+      );
+    }
+  }
+
+  /** A node that leaves does not wait for the kept nodes: any member passes its chunks on. */
+  #takes(peer: NodeId): boolean {
+    const { env, isRefusing } = this.#parts;
+    if (peer === env.self || !env.isUsable(peer) || env.isLeaving(peer) || isRefusing(peer)) return false;
+    return env.leaves || (this.storesAllFiles(peer) && !this.storesAllFiles(env.self));
+  }
+
+  #ended(key: string, taker: NodeId, outcome: CopyOutcome): void {
+    const { env, replica } = this.#parts;
+    const hasAll = outcome.kind === 'stored' && !outcome.lacksValue && !lacks(outcome.state, replica.state(key));
+    if (hasAll && this.#takes(taker)) replica.drop(key, env.holds(key));
+  }
+}

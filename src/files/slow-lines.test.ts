@@ -1,0 +1,133 @@
+/** Files on links of a limited speed, in visits that end halfway. */
+import { expect, test } from 'vitest';
+import { openSync } from '../index.ts';
+import { newDisk, until, within } from '../store/store.fixture.ts';
+import { MemoryHub } from '../testing/index.ts';
+import { chunksOn, close, device, digestAt, digestOf, keeperOn, onLine, pass, photo, room } from './files.fixture.ts';
+import { locateFile, openTransfers } from './index.ts';
+import { chunkBytes } from './limits.ts';
+
+async function pair(mbits: number, join: 'now' | 'visit') {
+  const [hub, line] = [new MemoryHub(), { bytes: 0 }];
+  const open = (join: 'now' | 'visit', disk = newDisk()) =>
+    device(hub, disk, { join, ...onLine(hub, disk, mbits, line) });
+  const [member, uploader] = [await open('now'), await open(join)];
+  await pass(5000);
+  line.bytes = 0;
+  return { line, member, uploader };
+}
+
+/** The keeper sends at 2 Mbit/s. */
+async function keptRoom() {
+  const [hub, kept, line] = [new MemoryHub(), newDisk(), { bytes: 0 }];
+  const keeper = await keeperOn(hub, kept, onLine(hub, kept, 2, line));
+  return { ...(await room(2, hub)), keeper, kept, line };
+}
+
+test('[BLOB-1] a file travels once between two members, however often they read it', async () => {
+  const { line, member, uploader } = await pair(100, 'now');
+  const file = await within(uploader.files.put(photo(10)));
+  for (const reader of [member, uploader, member]) await digestAt(reader, file);
+  await pass(6000);
+  expect(line.bytes / file.size).toBeGreaterThan(1);
+  expect(line.bytes / file.size).toBeLessThan(1.1);
+});
+
+test.each([0.3, 2])(
+  '[BLOB-1] the put of a script waits for a member, and keeps a link of %d Mbit/s busy',
+  async (mbits) => {
+    const { member, uploader } = await pair(mbits, 'visit');
+    const began = Date.now();
+    const file = await within(uploader.files.put(photo(5)));
+    expect(Date.now() - began).toBeLessThan((1.25 * file.size) / (125 * mbits));
+    await close(uploader);
+    expect(await digestAt(member, file)).toBe(await digestOf(photo(5)));
+  },
+);
+
+test('[PUT-17] [BLOB-12] put waits for no link, and the upload goes on at the next visit, with its progress', async () => {
+  const { hub, a, b, kept } = await keptRoom();
+  await close(a);
+  const first = await device(hub, a.disk, onLine(hub, a.disk, 1));
+  await pass(1000);
+  const file = await within(first.files.put(photo(5)), 200);
+  await until(() => openTransfers(first.store).snapshot()[0]?.loaded === 2 * chunkBytes);
+  await close(first);
+  const line = { bytes: 0 };
+  const { store } = await device(hub, a.disk, onLine(hub, a.disk, 1, line));
+  const steps: unknown[] = [];
+  openTransfers(store).subscribe((transfers) => steps.push(...transfers));
+  await within(openSync(store).whenSynced());
+  expect(steps).toEqual(
+    [2, 3, 4].map((chunks) => ({ file, direction: 'up', loaded: chunks * chunkBytes, total: file.size })),
+  );
+  expect([chunksOn(kept).length, chunksOn(b.disk).length, Math.round(line.bytes / chunkBytes)]).toEqual([5, 0, 3]);
+  expect(await within(locateFile(store, file))).toMatchObject([
+    { isHere: true, isWhole: true },
+    { isKeeper: true, isWhole: true },
+  ]);
+});
+
+test.each(['get', 'hold'] as const)(
+  '[GET-17] [BLOB-2] %s goes on at the next visit, and the file then opens offline',
+  async (method) => {
+    const { hub, a, b, line } = await keptRoom();
+    const file = await within(a.files.put(photo(5)));
+    await within(openSync(a.store).whenSynced());
+    const cut = b.files[method](file).catch(() => undefined);
+    await until(() => chunksOn(b.disk).length === 2);
+    expect(openTransfers(b.store).snapshot()).toMatchObject([{ file, direction: 'down' }]);
+    await close(a, b);
+    await cut;
+    await pass(5000);
+    line.bytes = 0;
+    const back = await device(hub, b.disk);
+    if (method === 'get') await within(back.files.get(file));
+    await until(() => chunksOn(b.disk).length === 5);
+    expect(Math.round(line.bytes / chunkBytes)).toBe(3);
+    await close(back);
+    const alone = await device(new MemoryHub(), b.disk);
+    expect(await digestOf(await within(alone.files.get(file), 200))).toBe(await digestOf(photo(5)));
+  },
+);
+
+test('[BLOB-11] a file of which two devices have a half each is not synced', async () => {
+  const { hub, a, b, c, devices } = await room(3);
+  await close(...devices);
+  const uploader = await device(hub, a.disk, onLine(hub, a.disk, 1));
+  await within(uploader.files.put(photo(4)));
+  const first = await device(hub, b.disk);
+  await until(() => openTransfers(uploader.store).snapshot()[0]?.loaded === 2 * chunkBytes);
+  await close(first);
+  await device(hub, c.disk);
+  expect(
+    await within(
+      openSync(uploader.store)
+        .whenSynced()
+        .then(() => chunksOn(c.disk)),
+    ),
+  ).toHaveLength(4);
+});
+
+test('[BLOB-3] a released file stays until the keeper has it', async () => {
+  const { hub, a, keeper, kept } = await keptRoom();
+  await within(keeper.close());
+  await within(a.files.release(await within(a.files.put(photo()))));
+  await pass(5000);
+  expect(chunksOn(a.disk)).toHaveLength(3);
+  await keeperOn(hub, kept);
+  await until(() => chunksOn(a.disk).length === 0);
+  expect(chunksOn(kept)).toHaveLength(3);
+});
+
+test('[BLOB-10] a member that leaves while the keeper is away leaves its upload with another member', async () => {
+  const { hub, a, b, keeper, kept } = await keptRoom();
+  await device(hub, undefined, { join: 'now' });
+  await pass(3000);
+  await within(keeper.close());
+  const file = await within(a.files.put(photo()));
+  await within(a.store.leave());
+  await keeperOn(hub, kept);
+  await until(() => chunksOn(kept).length === 3);
+  expect(await digestAt(b, file)).toBe(await digestOf(photo()));
+});

@@ -1,0 +1,20 @@
+import type { Store } from '../index.ts';
+import { prefixOf, watchDocument } from './names.ts';
+import { UpdateLog } from './update-log.ts';
+
+/**
+ * Deletes a document for all devices, also offline ([YJS-14]). Its open providers get the event `deleted`, and its name is free for a
+ * new document. Rejects like `put`, and with a TypeError for wrong arguments.
+ */
+export async function deleteDocument(
+  store: Pick<Store<unknown>, 'bytes' | 'view' | 'closed'>,
+  name: string,
+): Promise<void> {
+  const prefix = prefixOf(store, name, 'deleteDocument', "deleteDocument(store, 'notes')");
+  const log = new UpdateLog(store.bytes, prefix, store.view().self.id);
+  for await (const { changes, status } of watchDocument(store.bytes, prefix)) {
+    log.take(changes);
+    if (status !== 'loading') return log.removeAll();
+  }
+  throw store.closed.reason;
+}

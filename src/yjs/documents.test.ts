@@ -1,0 +1,111 @@
+/** The life of a document, and many documents in one store. */
+import { expect, test, vi } from 'vitest';
+import { type Doc, Text } from 'yjs';
+import { onLine } from '../files/files.fixture.ts';
+import { exportRoom, importRoom, openCollection, openPresence, type Store } from '../index.ts';
+import { type CartItems, heal, isolate, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
+import { MemoryHub } from '../testing/memory-transport.ts';
+import { deleteDocument, TabringProvider } from './index.ts';
+import { editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
+
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+
+async function seeded(store: Store<CartItems>, greeting = 'Welcome.') {
+  const seed = (doc: Doc): void => void doc.getMap().set('page', new Text(greeting));
+  const { doc, whenSynced } = new TabringProvider(store, 'notes', newDoc(), { seed });
+  await within(whenSynced);
+  return () => doc.getMap<Text>().get('page') ?? nobody();
+}
+
+test('[YJS-13] devices that begin apart get a seed once, and store it with their first edit', async () => {
+  const { a, b, c, opened, disks } = await ring(3);
+  isolate(opened, a);
+  const [ada, ben] = [await seeded(a), await seeded(b)];
+  await pass(1000);
+  expect(disks.map(({ keys }) => keys.size)).toEqual([0, 0, 0]);
+  ada().insert(0, 'Ada. ');
+  ben().insert(8, ' Ben.');
+  await pass(1000);
+  heal(opened);
+  await until(() => [ada, ben].every((page) => `${page()}` === 'Ada. Welcome. Ben.'));
+  expect(`${(await seeded(c, 'Willkommen.'))()}`).toBe('Ada. Welcome. Ben.');
+});
+
+test('[YJS-14] an open provider hears of a deletion, and only an edit brings the document back', async () => {
+  const { a, b, disks } = await ring(2);
+  const ben = await editorOf(b);
+  const deleted = vi.fn();
+  ben.provider.on('deleted', deleted);
+  await ben.type('tea');
+  await within(deleteDocument(a, 'notes'));
+  await pass(5000);
+  await within(ben.provider.flush());
+  expect([deleted.mock.calls.length, ...disks.map(valueBytesOn)]).toEqual([1, 0, 0]);
+  await ben.type('s');
+  expect((await editorOf(a)).read()).toBe('teas');
+});
+
+test('[YJS-14] a deletion takes the edits that build on it, frees the name, and can be restored', async () => {
+  const { a, b, opened, disks } = await ring(2);
+  const ben = await editorOf(b);
+  await ben.type('tea');
+  const lines: string[] = [];
+  const backUp = async (): Promise<void> => {
+    for await (const line of exportRoom(a)) lines.push(line);
+  };
+  await within(backUp());
+  isolate(opened, a);
+  await ben.type('s');
+  await within(Promise.all([ben.provider.destroy(), deleteDocument(a, 'notes')]));
+  heal(opened);
+  await pass(10_000);
+  const ada = await editorOf(a);
+  await within(ada.provider.flush());
+  await pass(1000);
+  expect([ada.read(), ...disks.map(valueBytesOn)]).toEqual(['', 0, 0]);
+  await ada.type('rum');
+  await within(ada.provider.destroy());
+  const restore = async (): Promise<void> => {
+    for await (const { status } of importRoom(a, lines, { restore: true })) expect(status).toBe('fulfilled');
+  };
+  await within(restore());
+  await within(b.close());
+  for (const _ of [1, 2]) expect(await textOn(disks[1] ?? nobody())).toBe('tearum');
+});
+
+test('[YJS-12] [HOLD-11] [YJS-8] 200 open documents cost as much at rest as one, and leave the application its budgets', async () => {
+  const [hub, disk, line] = [new MemoryHub(), newDisk(), { bytes: 0 }];
+  const ben = await editorOf(await open(hub));
+  const store = await open(hub, disk, onLine(hub, disk, 100, line));
+  const ada = await editorOf(store);
+  const bytesAtRest = async (): Promise<number> => {
+    await pass(3000);
+    line.bytes = 0;
+    await pass(5000);
+    return line.bytes;
+  };
+  const withOne = await bytesAtRest();
+  const providers = Array.from({ length: 200 }, (_, at) => new TabringProvider(store, `${at}`, newDoc()));
+  await within(Promise.all(providers.map(({ whenSynced }) => whenSynced)));
+  expect(await bytesAtRest()).toBeLessThan(3 * withOne);
+  for (const { doc, awareness } of [...providers, ada.provider]) {
+    doc.getText().insert(0, 'tea');
+    awareness.setLocalState({ user: 'Ada' });
+  }
+  await within(openCollection(store, 'todo/'));
+  openPresence<{ name: string }>(store).set({ name: 'x'.repeat(1500) });
+  await until(() => ben.read() === 'tea' && ben.provider.awareness.getStates().get(ada.doc.clientID)?.user === 'Ada');
+  expect(ada.errors).toEqual([]);
+});
+
+test('[HOLD-11] on a new device, a document does not wait for all others', async () => {
+  const [hub, disk, phone] = [new MemoryHub(), newDisk(), newDisk()];
+  const store = await open(hub, disk, onLine(hub, disk, 1));
+  await (await editorOf(store)).type('tea');
+  const book = new TabringProvider(store, 'book', newDoc());
+  book.doc.getText().insert(0, longText(2_000_000));
+  await within(book.destroy());
+  expect((await editorOf(await open(hub, phone, { join: 'visit' }))).read()).toBe('tea');
+  expect(valueBytesOn(phone)).toBeLessThan(1_000_000);
+  await until(() => valueBytesOn(phone) > 2_000_000);
+});

@@ -1,0 +1,28 @@
+import type { ByteStore, PrefixChanges } from '../index.ts';
+import { limits } from './limits.ts';
+
+const allDocuments = 'yjs/';
+
+/** Throws a TypeError for wrong arguments. `call`: how the caller should have written it. */
+export function prefixOf(
+  store: { bytes?: ByteStore } | undefined,
+  name: unknown,
+  caller: string,
+  call: string,
+): string {
+  const usage = `write \`${call}\`, with the result of \`await openStore(…)\``;
+  if (typeof store?.bytes?.watchPrefix !== 'function')
+    throw new TypeError(`${caller}: the first argument is no store: ${usage}`);
+  if (typeof name !== 'string' || name === '' || name.length > limits.nameLength)
+    throw new TypeError(`${caller}: the second argument is no name of 1 to ${limits.nameLength} characters: ${usage}`);
+  // No prefix may begin with that of another document.
+  return `${allDocuments}${name.replace(/[%/]/g, encodeURIComponent)}/`;
+}
+
+/** All documents share one hold ([YJS-12]). */
+export const watchDocument = (
+  store: ByteStore,
+  prefix: string,
+  signal?: AbortSignal,
+): AsyncIterable<PrefixChanges<Uint8Array>> =>
+  store.watchPrefix(prefix, { hold: true, within: allDocuments, ...(signal && { signal }) });
