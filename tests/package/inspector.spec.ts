@@ -1,5 +1,5 @@
 /** `tabring/inspector` in pages of other applications. */
-import { copyFile, mkdir } from 'node:fs/promises';
+import { copyFile, mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { build } from 'esbuild';
@@ -8,6 +8,7 @@ import type { Collection } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { run } from './empty.ts';
 import { project, root } from './pack.ts';
+import { asPhone } from './phone.ts';
 import { serveFolder } from './serve.ts';
 
 declare global {
@@ -34,6 +35,15 @@ const cutLinksOf = ({ store }: RingTab): Promise<number> =>
 
 const putText = ({ store }: RingTab, key: string, text: string) =>
   store.evaluate((store, { key, text }) => store.put(key, new TextEncoder().encode(text)), { key, text });
+
+/** Returns the folder of a page with this script. */
+async function bundled(script: string, alias: Record<string, string> = {}): Promise<string> {
+  const outdir = await mkdtemp(join(project(), 'inspector-'));
+  await copyFile(join(project(), 'index.html'), join(outdir, 'index.html'));
+  const entryPoints = { main: join(project(), script) };
+  await build({ entryPoints, alias, outdir, bundle: true, splitting: true, format: 'esm', jsx: 'automatic' });
+  return outdir;
+}
 
 /** Everything of the page that the inspector must leave alone. */
 const surroundingsOf = (page: Page) =>
@@ -211,6 +221,60 @@ test('[INSP-5] a docked panel covers no button of its page, and gives the page b
   expect((await surroundingsOf(page)).sheets).toBe(0);
 });
 
+test('[INSP-6] a file and a document are one row each, a value is whole, and the badge shows the upload', async ({
+  ring,
+}) => {
+  await using served = await serveFolder(await bundled('inspector-of-files.js'));
+  const [one] = await ring.open(1, { url: served.url, prepare: asPhone });
+  const { page } = one;
+  const note = `${'Boil the water. '.repeat(12)}Drink.`;
+  await putText(one, 'note', note);
+  await putText(one, 'novel', `${'tea '.repeat(10_000)}The end.`);
+  await page.evaluate('fill()');
+  const upload = page.getByRole('progressbar', { name: 'Sending receipt.jpg' });
+  await expect(upload).toHaveAttribute('max', '600000');
+  await launcher(page).click();
+  const rows = page.getByTestId('keys').getByRole('listitem');
+  await expect(rows.locator('.what')).toHaveText([
+    `note ${note}`,
+    'novel 40 kB',
+    'receipt.jpg file, 600 kB',
+    /^recipes\/tea Yjs document, 400/,
+  ]);
+  expect(await page.getByText(note).evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  await expect(rows.locator('.unsynced')).toHaveCount(4);
+
+  await ring.open(1, { url: served.url });
+  await expect(upload).toBeHidden();
+  await expect(rows.locator('.node')).toHaveCount(8);
+  await rows.filter({ hasText: 'novel' }).getByRole('button').click();
+  await button(page, 'Show more').click();
+  await expect(page.getByTestId('versions')).toContainText('The end.');
+  await button(page, 'All keys').click();
+  await rows.filter({ hasText: 'recipes' }).getByRole('button').click();
+  await expect(rows.first()).toContainText('yjs/recipes%2Ftea/');
+});
+
+test("[INSP-7] the inspector's button covers no button of a bar, or of a list that fills a phone", async ({ page }) => {
+  await using served = await serveFolder(project());
+  await asPhone(page);
+  await page.goto(`${served.url}/inspector.html#spot`);
+  for (const style of ['position: fixed; right: 0; bottom: 0; height: 60px', 'width: 100%; height: 2000px']) {
+    const own = await page.locator('main').evaluateHandle((main, cssText) => {
+      const own = Object.assign(document.createElement('button'), { textContent: 'Own' });
+      own.style.cssText = cssText;
+      return main.appendChild(own);
+    }, style);
+    const isApart = (one: Element, other: Element): boolean => {
+      const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()];
+      return a.bottom <= b.top || b.bottom <= a.top;
+    };
+    await expect.poll(() => launcher(page).evaluate(isApart, own)).toBe(true);
+  }
+  await launcher(page).click();
+  await expect(status(page)).toBeInViewport();
+});
+
 test('[INSP-3] with roomFaults, a split reaches a tab whose panel is closed', async ({ ring }) => {
   await using served = await serveFolder(project());
   const [one, other] = await ring.open(2, { url: `${served.url}/inspector.html?faults#faults` });
@@ -230,19 +294,8 @@ for (const [version, folder] of [
   [19, 'node_modules'],
 ] as const) {
   test(`in React ${version}, the element follows a store that comes late, is replaced and closes`, async ({ page }) => {
-    const outdir = join(project(), `inspector-in-react-${version}`);
-    await mkdir(outdir, { recursive: true });
-    await copyFile(join(project(), 'index.html'), join(outdir, 'index.html'));
-    await build({
-      entryPoints: { main: join(project(), 'inspector-in-react.tsx') },
-      alias: { react: join(root, folder, 'react'), 'react-dom': join(root, folder, 'react-dom') },
-      outdir,
-      bundle: true,
-      splitting: true,
-      format: 'esm',
-      jsx: 'automatic',
-    });
-    await using served = await serveFolder(outdir);
+    const alias = { react: join(root, folder, 'react'), 'react-dom': join(root, folder, 'react-dom') };
+    await using served = await serveFolder(await bundled('inspector-in-react.tsx', alias));
     const errors: Error[] = [];
     page.on('pageerror', (error) => errors.push(error));
     await page.goto(served.url);

@@ -649,6 +649,7 @@ export const walls = {
       'web/picture',
       'web/ring/ring-after.ts',
       'web/room-parts',
+      'src/files/{keys,locate,record}.ts',
       'lit',
       '@lit/localize',
       'uplot',

@@ -1,21 +1,27 @@
 /**
  * A button in a corner of the page, and the inspector in a panel above it. Invariant: the page's layout and styles stay as they are
- * unless the panel is open and docked. The inspector is loaded only when the panel first opens, or has to follow faults of the room.
+ * unless the panel is open and docked, or the button stands below the page.
+ * The inspector is loaded only when the panel first opens, or has to follow faults of the room.
  */
 import type { Store } from '../../src/index.ts';
 import type { InspectorOptions } from './api.ts';
 import { dock, makeRoom } from './dock.ts';
 import { adoptStyles } from './element.ts';
+import { freeSpot, spacing } from './free-spot.ts';
 
 const placeAttribute = 'data-tabring-inspector';
+/** In ms. No event reports that a control of the page has moved. */
+const lookMs = 300;
 
 const styles = `
   :host { all: initial !important; display: contents !important; color-scheme: inherit !important; }
   * { box-sizing: border-box; }
   .panel {
-    position: fixed; z-index: 2147483647; inset: 16px 16px calc(16px + var(--place) * 52px) auto; width: min(440px, 100% - 32px);
+    position: fixed; z-index: 2147483647; inset: ${spacing.edge}px ${spacing.edge}px calc(${spacing.edge}px + var(--spot) * ${spacing.spot}px) auto;
+    width: min(440px, 100% - 32px);
     display: flex; flex-direction: column-reverse; gap: 8px; direction: ltr; pointer-events: none;
   }
+  .panel[data-below] { position: static; clear: both; grid-column: 1 / -1; width: auto; padding-block: 16px; }
   .buttons { display: flex; flex-direction: row-reverse; gap: 8px; }
   button, tabring-inspector { pointer-events: auto; }
   button {
@@ -36,7 +42,7 @@ const styles = `
     flex: 0 1 800px; min-height: 0;
     overflow: auto; overscroll-behavior: contain; border-radius: 16px; box-shadow: 0 8px 40px rgb(0 0 0 / 28%);
   }
-  @media (max-width: 480px) { .panel { right: 8px; width: calc(100% - 16px); } }
+  @media (max-width: 480px) { .panel[data-open] { right: 8px; width: calc(100% - 16px); } }
 
   /* The place of a docked panel is counted from the page's root element, which ends where the panel begins. */
   .panel[data-docked] { inset: 0 auto 0 100%; width: ${dock.width}; gap: 6px; padding: 6px; background: rgb(127 127 127 / 22%); pointer-events: auto; }
@@ -60,7 +66,7 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
   const host = document.createElement('div');
   host.setAttribute(placeAttribute, String(place));
   const root = host.attachShadow({ mode: 'open' });
-  adoptStyles(root, `${styles} * { --place: ${place}; }`);
+  adoptStyles(root, styles);
 
   const button = document.createElement('button');
   const showCut = (isCut: boolean): void => {
@@ -81,6 +87,15 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
   // A tab that is cut off must not look normal while its panel is closed.
   inspector.shadowRoot?.addEventListener('cut', (event) => showCut(event instanceof CustomEvent && event.detail));
 
+  const avoidControls = (): void => {
+    const isOpen = panel.toggleAttribute('data-open', !inspector.hidden);
+    const spot = isOpen ? place : freeSpot(host, button.getBoundingClientRect(), place);
+    panel.toggleAttribute('data-below', spot === undefined);
+    panel.style.setProperty('--spot', String(spot ?? place));
+  };
+  // The button stays while it is pressed.
+  const looking = setInterval(() => document.hidden || button.matches(':active') || avoidControls(), lookMs);
+
   let docks = options.dock === true;
   let giveBack: (() => void) | undefined;
   const show = (isOpen: boolean): void => {
@@ -91,6 +106,7 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
     if ((isOpen || inspector.roomFaults) && !inspector.parentNode) panel.append(inspector);
     giveBack?.();
     giveBack = panel.toggleAttribute('data-docked', isOpen && docks) ? makeRoom() : undefined;
+    avoidControls();
   };
   show(options.open === true);
   docker.addEventListener('click', () => {
@@ -108,7 +124,9 @@ export function addFloatingPanel(store: Store<unknown>, options: InspectorOption
 
   // A script in the head runs before there is a body.
   (document.body ?? document.documentElement).append(host);
+  avoidControls();
   return () => {
+    clearInterval(looking);
     show(false);
     host.remove();
   };

@@ -38,6 +38,15 @@ export function heldVersions(replicas: readonly ReplicaState[]): HeldVersion[] {
     .toSorted((a, b) => Number(b.isSibling) - Number(a.isSibling) || compare(a.actor, b.actor) || a.number - b.number);
 }
 
+/** The current versions of a key, the nodes that have all of them, and the nodes that have the key and lack one. */
+export function holdingOf(inspected: readonly ReplicaState[]) {
+  const replicas = inspected.filter(({ reachable, versions }) => reachable && versions.length > 0);
+  const siblings = heldVersions(replicas).filter(({ isSibling }) => isSibling);
+  const nodes = replicas.map(({ node }) => node);
+  const isCurrent = (node: NodeId): boolean => siblings.every(({ holders }) => holders.includes(node));
+  return { siblings, holders: nodes.filter(isCurrent), behind: nodes.filter((node) => !isCurrent(node)) };
+}
+
 function hasReplaced(
   { node, versions: [version] }: ReplicaState,
   { dot, actor, number, holders }: HeldVersion,

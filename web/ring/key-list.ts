@@ -1,5 +1,5 @@
 /**
- * The first keys of the room that begin with a prefix, unsynced ones first. Each has the beginning of its value, and the nodes that hold
+ * The first keys of the room that begin with a prefix, unsynced ones first. Each has its value, and the nodes that hold
  * it. Invariant: the requests do not grow with the number of keys or the size of their values, and they end when no more sessions come.
  */
 import { msg, str, updateWhenLocaleChanges } from '@lit/localize';
@@ -9,7 +9,8 @@ import { type NodeId, openSync, type Store, type SyncState } from '../../src/ind
 import { base, controls, nodes } from '../theme/shared.ts';
 import { count, listed, shortened } from '../words.ts';
 import type { Inspected } from './inspected.ts';
-import { firstKeys, type KeyRow, rowOf, storedHere } from './key-rows.ts';
+import { documentIn } from './key-groups.ts';
+import { firstKeys, type KeyRow, rowOf, storedHere, unsyncedRows } from './key-rows.ts';
 import { nodeList, nodeListStyles } from './node-list.ts';
 
 const firstRows = 6;
@@ -56,6 +57,8 @@ class KeyList extends LitElement {
       .what bdi { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
       .key { flex: 0 1 auto; font-weight: 600; }
       .value { flex: 1 0 30%; inline-size: 0; text-align: end; font-weight: 400; }
+      .whole { flex-wrap: wrap; gap: 0 12px; }
+      .whole bdi { flex: 0 1 auto; inline-size: auto; text-align: start; white-space: normal; overflow-wrap: anywhere; }
       .where { min-block-size: 1lh; }
       .unsynced { padding-inline: 8px; border-radius: 999px; background: var(--warn-soft); color: var(--warn); font-weight: 650; }
       .summary { padding-inline: 6px; }
@@ -97,7 +100,7 @@ class KeyList extends LitElement {
     });
     const here = this.session.view.self.visits ? await storedHere(store, keys).catch(() => undefined) : undefined;
     if (signal.aborted) return;
-    this.#unsynced = unsynced;
+    this.#unsynced = unsyncedRows(unsynced, this.beginning);
     this.#elsewhere = new Set(
       openSync(store)
         .devices()
@@ -144,9 +147,10 @@ class KeyList extends LitElement {
 
   #row(key: string, state: SyncState) {
     const row = this.#read.get(key);
-    const choose = () => this.dispatchEvent(new CustomEvent('choose-key', { detail: key }));
+    const type = key === documentIn(key) ? 'choose-prefix' : 'choose-key';
+    const choose = () => this.dispatchEvent(new CustomEvent(type, { detail: key }));
     return html`<li><button @click=${choose}>
-      <span class="what"><bdi class="key mono">${shortened(key, 100)}</bdi> <bdi class="value mono soft">${row?.text}</bdi></span>
+      <span class="what ${this.session.embedded ? 'whole' : ''}"><bdi class="key mono">${shortened(row?.name ?? key, 100)}</bdi> <bdi class="value mono soft">${row?.text}</bdi></span>
       <span class="where nodes" data-testid="holders">
         ${this.#unsynced.has(key) ? html`<span class="unsynced">${msg('not synced')}</span>` : nothing}
         ${row ? this.#holders(key, row, state) : nothing}
@@ -155,15 +159,15 @@ class KeyList extends LitElement {
   }
 
   /** A synced key is on another device, also if that device does not answer now. */
-  #holders(key: string, { holders, behind }: KeyRow, { saved, syncedAt }: SyncState) {
+  #holders(key: string, { name, holders, behind }: KeyRow, { saved, syncedAt }: SyncState) {
     const { model, view } = this.session;
-    const all = [...new Set([...(this.#here.has(key) ? [view.self.id] : []), ...holders])];
+    const all = [...new Set([...(name === undefined && this.#here.has(key) ? [view.self.id] : []), ...holders])];
     const isSynced = saved !== 'checking' && syncedAt !== undefined && !this.#unsynced.has(key);
     const hasMore = isSynced && all.length > 0 && !all.some((node) => this.#elsewhere.has(node));
     const late = listed(behind.map((node) => model.names(node).name));
     return html`${nodeList(all, model)}
       ${hasMore ? html`<span class="soft">${msg('and another device')}</span>` : nothing}
-      ${late ? html`<span class="soft">${msg(str`not up to date: ${late}`)}</span>` : nothing}`;
+      ${late ? html`<span class="soft">${name === undefined ? msg(str`not up to date: ${late}`) : msg(str`in part: ${late}`)}</span>` : nothing}`;
   }
 }
 

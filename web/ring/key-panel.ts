@@ -118,7 +118,8 @@ class KeyPanel extends LitElement {
       ${
         keyName && placement && typed === undefined
           ? this.#details(keyName, placement)
-          : html`<tb-keys .session=${session} .beginning=${typed ?? ''} @choose-key=${({ detail }: CustomEvent<string>) => this.#choose(detail)}></tb-keys>
+          : html`<tb-keys .session=${session} .beginning=${typed ?? ''} @choose-key=${({ detail }: CustomEvent<string>) => this.#choose(detail)}
+              @choose-prefix=${({ detail }: CustomEvent<string>) => (this.typed = detail)}></tb-keys>
             <tb-devices .session=${session}></tb-devices>`
       }`;
   }

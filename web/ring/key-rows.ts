@@ -1,9 +1,10 @@
-/** Reads the rows of the list of keys. Invariant: a node is named as a holder only if it has answered, and nothing is repaired. */
+/** Reads the rows of the list of keys. Invariant: a node is named as a holder only if it has answered, and no key of the application is repaired. */
 import { msg, str } from '@lit/localize';
-import type { NodeId, ReplicaState, Store } from '../../src/index.ts';
+import type { NodeId, Store } from '../../src/index.ts';
 import { commandKeys } from '../state/room-commands.ts';
 import { bytes, count } from '../words.ts';
-import { type HeldVersion, heldVersions } from './held-versions.ts';
+import { type HeldVersion, holdingOf } from './held-versions.ts';
+import { documentIn, groupOf, groupRow } from './key-groups.ts';
 import { valuesOf } from './stored-values.ts';
 import { valueText } from './value-text.ts';
 
@@ -14,6 +15,8 @@ interface Preview {
 }
 
 export interface KeyRow extends Preview {
+  /** Of a file or a document. */
+  readonly name?: string;
   /** The nodes that have all current versions of the key. */
   readonly holders: readonly NodeId[];
   /** The nodes that have the key, and lack a current version. */
@@ -22,21 +25,26 @@ export interface KeyRow extends Preview {
 
 /** A longer value is not fetched for the list. */
 const previewBytes = 4096;
+/** In characters. */
+const previewLength = { text: 1000, hex: 80 };
 
-/** At most `most` keys with the prefix: the unsynced ones, deleted or not, and then the others. Each group is sorted. */
+export const unsyncedRows = (unsynced: ReadonlySet<string>, prefix: string): ReadonlySet<string> =>
+  new Set([...unsynced].filter((key) => key.startsWith(prefix)).map((key) => groupOf(key, prefix)));
+
+/** At most `most` rows with the prefix: the unsynced ones, deleted or not, and then the others. Each kind is sorted. */
 export async function firstKeys(
   store: Pick<Store<unknown>, 'keys'>,
   unsynced: ReadonlySet<string>,
   { prefix, most, signal }: { readonly prefix: string; readonly most: number; readonly signal?: AbortSignal },
 ): Promise<{ readonly keys: readonly string[]; readonly isComplete: boolean }> {
-  const keys = [...unsynced]
-    .filter((key) => key.startsWith(prefix))
-    .sort()
-    .slice(0, most);
+  const keys = [...unsyncedRows(unsynced, prefix)].sort().slice(0, most);
   if (keys.length === most) return { keys, isComplete: true };
   try {
     const listing = store.keys({ prefix, ...(signal && { signal }) });
-    for await (const key of listing) if (!unsynced.has(key) && keys.push(key) === most) break;
+    for await (const key of listing) {
+      const row = groupOf(key, prefix);
+      if (!keys.includes(row) && keys.push(row) === most) break;
+    }
     return { keys, isComplete: listing.coverage === 1 };
   } catch {
     // No key can begin with this text, the store has closed, or the reader has typed on.
@@ -46,14 +54,11 @@ export async function firstKeys(
 
 /** `known`: the last row of the key. Its value is not fetched again. */
 export async function rowOf(store: Store<unknown>, key: string, known: KeyRow | undefined): Promise<KeyRow> {
-  const replicas = (await store.inspect(key)).filter(({ reachable, versions }) => reachable && versions.length > 0);
-  const siblings = heldVersions(replicas).filter(({ isSibling }) => isSibling);
-  const isCurrent = ({ node }: ReplicaState): boolean => siblings.every(({ holders }) => holders.includes(node));
-  return {
-    ...(await previewOf(store, key, siblings, known)),
-    holders: replicas.filter(isCurrent).map(({ node }) => node),
-    behind: replicas.filter((replica) => !isCurrent(replica)).map(({ node }) => node),
-  };
+  const group = await groupRow(store, key);
+  if (group) return { ...group, dots: '' };
+  const { siblings, ...nodes } = holdingOf(await store.inspect(key));
+  const { dots, text } = await previewOf(store, key, siblings, known);
+  return { dots, text, ...nodes };
 }
 
 async function previewOf(
@@ -69,10 +74,15 @@ async function previewOf(
   const [only, another] = siblings;
   if (!only || only.deleted) return { dots, text: only ? msg('a deletion') : '' };
   if (another) return { dots, text: msg(str`${count(siblings.length, 'version')}, written apart`) };
-  if (only.bytes > previewBytes) return { dots, text: bytes(only.bytes) };
+  if (only.bytes > previewBytes || documentIn(key)) return { dots, text: bytes(only.bytes) };
   const value = (await valuesOf(store, key)).get(only.dot);
   // The key may have been written again meanwhile.
-  return value === undefined ? { dots: '', text: known?.text ?? '' } : { dots, text: valueText(value, 80).text };
+  return value === undefined ? { dots: '', text: known?.text ?? '' } : { dots, text: previewText(value) };
+}
+
+function previewText(value: unknown): string {
+  const { kind, text } = valueText(value, previewLength.text);
+  return kind === 'binary' ? valueText(value, previewLength.hex).text : text;
 }
 
 /** Those of the keys that a visitor stores. No inspection asks a visitor, since it is in no preference list. */

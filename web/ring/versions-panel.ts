@@ -17,20 +17,20 @@ import { type ActorNames, nameActors, versionName } from './version-words.ts';
 
 const { isAddWinsMap, merge } = addWinsMap;
 
-/** In characters of a value: at first, and after "Show more". */
-const shortLength = 240;
-const longLength = 20_000;
+/** In characters of a value, at first. Each "Show more" multiplies them, until the value is whole. */
+const firstLength = { demo: 240, application: 2000 };
+const growth = 50;
 
 interface Value {
   readonly decoded: unknown;
   readonly shown: ValueText;
-  readonly isLong: boolean;
+  readonly length: number;
 }
 
-const shownValue = (decoded: unknown, isLong: boolean): Value => ({
+const shownValue = (decoded: unknown, length: number): Value => ({
   decoded,
-  shown: valueText(decoded, isLong ? longLength : shortLength, true),
-  isLong,
+  shown: valueText(decoded, length, true),
+  length,
 });
 
 class VersionsPanel extends LitElement {
@@ -94,7 +94,8 @@ class VersionsPanel extends LitElement {
     if (dots === '') return;
     const values = await valuesOf(session.store, keyName).catch(() => new Map<string, unknown>());
     if (this.keyName !== keyName || this.#dots !== dots) return;
-    this.values = new Map([...values].map(([dot, value]) => [dot, this.values.get(dot) ?? shownValue(value, false)]));
+    const length = session.embedded ? firstLength.application : firstLength.demo;
+    this.values = new Map([...values].map(([dot, value]) => [dot, this.values.get(dot) ?? shownValue(value, length)]));
   }
 
   /**
@@ -162,12 +163,13 @@ class VersionsPanel extends LitElement {
       ...(value?.shown.kind === 'item' ? [msg('item of a collection')] : []),
       ...(value?.shown.isCut || value?.shown.kind === 'binary' ? [bytes(version.bytes)] : []),
     ];
-    const lengthen = () => (this.values = new Map(this.values).set(dot, shownValue(value?.decoded, true)));
+    const lengthen = ({ decoded, length }: Value) =>
+      (this.values = new Map(this.values).set(dot, shownValue(decoded, growth * length)));
     return html`<li data-dot=${dot} ?data-replaced=${!isSibling}>
       ${deleted ? html`<span class="small">${msg('a deletion')}</span>` : html`<code class="mono">${value?.shown.text ?? '…'}</code>`}
       <div class="about">
         <span class="soft">${facts.join(' · ')}</span>
-        ${value?.shown.isCut && !value.isLong ? html`<button class="plain compact" @click=${lengthen}>${msg('Show more')}</button>` : nothing}
+        ${value?.shown.isCut ? html`<button class="plain compact" @click=${() => lengthen(value)}>${msg('Show more')}</button>` : nothing}
         ${isChoice && isSibling && value ? html`<button class="compact" @click=${() => this.#keep(dot)}>${msg(str`Keep version ${place}`)}</button>` : nothing}
       </div>
       ${isSibling ? nothing : html`<span class="small soft">${msg(str`Replaced, but still stored by ${listed(holders)}.`)}</span>`}

@@ -2,7 +2,7 @@ import 'tabring/elements';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { pageInvitation, type Store } from 'tabring';
-import { openFiles } from 'tabring/files';
+import { freeUnusedFiles, openTransfers } from 'tabring/files';
 import { Board } from './board.tsx';
 
 if (import.meta.env.PROD) navigator.serviceWorker?.register('offline.js').catch(console.warn);
@@ -16,9 +16,9 @@ const options = {
 
 async function onOpen(store: Store<Uint8Array>) {
   // They are in index.html, so they also work if a damaged link keeps React from starting.
-  Object.assign(document.querySelector('tabring-badge') ?? {}, { store, options });
+  Object.assign(document.querySelector('tabring-badge') ?? {}, { store, options, transfers: openTransfers(store) });
   Object.assign(document.querySelector('tabring-room-menu') ?? {}, { store, options });
-  openFiles(store).holdAll().catch(console.warn); // each device stores each photo, and passes it on
+  if (!options.readOnly) freeUnusedFiles(store, ['card/']).catch(console.warn); // photos that no card has named for 30 days
   Object.assign(globalThis, { tabring: store }); // for the browser's console, and for the tests
   if (import.meta.env.DEV) {
     const { mountInspector } = await import('tabring/inspector');
