@@ -153,3 +153,31 @@ test('[PREFIX-4] a watch that lacks owners is loading until it has the keys of t
   for (const host of [room.laptop, room.phone]) room.restart(host);
   expect(holder(room, room.phone).until('offline', 60_000).items.length).toBe(keys.length);
 });
+
+test('[SYNC-4] a long value that the keeper gets from a faster device is synced before its own upload has ended', () => {
+  const room = new PhoneRoom({ up: 0.25, down: 100 });
+  room.offline(() => {
+    room.restart(room.laptop);
+    room.outcome(room.begin(room.phone, 'photo', 'x'.repeat(500_000)));
+    room.until(() => room.onDisk(room.laptop, 'photo').length > 0, 'the photo at the laptop', 60_000);
+    room.close(room.laptop);
+  });
+  room.restart(room.phone);
+  room.wait(2000);
+  expect([...room.unsynced]).toEqual(['photo']);
+  room.restart(room.laptop);
+  expect(room.untilSynced()).toBeLessThan(6000);
+});
+
+test('[MEM-2] a peer that names many outdated digests gets the history once', () => {
+  const room = new PhoneRoom();
+  const since = room.sent.length;
+  for (const digest of ['a', 'b', 'c'])
+    room.keeper.feed({
+      type: 'message',
+      from: room.phone.id,
+      message: { type: 'news', events: [], after: digest, digest },
+    });
+  room.wait(1000);
+  expect(room.sent.slice(since).filter(({ message }) => message.type === 'history')).toHaveLength(1);
+});

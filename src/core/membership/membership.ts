@@ -62,6 +62,8 @@ export class Membership {
   #ring: Ring = foldHistory([]);
   readonly #deltaLog = new DeltaLog();
   readonly #peers = new Map<NodeId, Peer>();
+  /** By peer, the whole history that it was sent last. */
+  readonly #sent = new Map<NodeId, { readonly history: MembershipHistory; readonly at: number }>();
   /** Whether the last change of the ring took a partition from this node. */
   #lostLately = false;
   /** The partitions that this node has last announced to hold without owning them. */
@@ -148,6 +150,7 @@ export class Membership {
     if (this.#disk.kind === 'refused') {
       this.#persist();
       // Messages that waited for the refused write were not sent.
+      this.#sent.clear();
       for (const peer of this.#env.linked()) this.greet(peer);
     }
     // A checkpoint does not tell a guest ring from another.
@@ -281,6 +284,7 @@ export class Membership {
 
   lost(peer: NodeId): void {
     this.#peers.delete(peer);
+    this.#sent.delete(peer);
     this.partitionHolders.lost(peer, this.#ring.members.has(peer) || this.#ring.out.has(peer));
   }
 
@@ -335,6 +339,7 @@ export class Membership {
     this.partitionHolders.reported(from, message, this.#digest);
     if (digest === this.#digest) return;
     if (digest === emptyDigest || this.#history.length === 0) {
+      this.#sent.delete(from);
       this.#tellAll(from);
       return;
     }
@@ -346,12 +351,21 @@ export class Membership {
   }
 
   #tellNews(peer: NodeId, events: MembershipHistory, after: string): void {
+    if (events.length > 0 && this.#isOnItsWay(peer)) return;
     this.#tell(peer, { type: 'news', events, after, digest: this.#digest });
   }
 
   #tellAll(peer: NodeId): void {
-    if (this.#history.length > 0) this.#tell(peer, { type: 'history', events: this.#history });
-    else this.greet(peer);
+    if (this.#history.length === 0) return this.greet(peer);
+    if (this.#isOnItsWay(peer)) return;
+    this.#sent.set(peer, { history: this.#history, at: this.#env.now });
+    this.#tell(peer, { type: 'history', events: this.#history });
+  }
+
+  /** A peer on a slow line names many outdated digests before the history reaches it. An answer to each would fill the line ([MEM-2]). */
+  #isOnItsWay(peer: NodeId): boolean {
+    const sent = this.#sent.get(peer);
+    return sent?.history === this.#history && this.#env.now < sent.at + this.#env.times.suspectAfter;
   }
 
   /** Takes a peer's history, and tells the peer what it lacks. */

@@ -12,6 +12,7 @@ import { backoff } from '../backoff.ts';
 import type { Environment } from '../environment.ts';
 import { fileOf, isChunk } from '../file-keys.ts';
 import type { Dot, NodeId } from '../ids.ts';
+import { SHORT_BYTES } from '../line/line.ts';
 import type { MessageOf, SeenKey, WantedKey } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -30,6 +31,8 @@ const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 const REFILL_PAUSE_MS = 10_000;
 /** More unsynced keys are not sent unasked, since the witness may have them. */
 const FEW_KEYS = 256;
+/** A round asks about so many of the long values that are being sent. Another device with a faster line may have brought them. */
+const KEYS_UNDER_WAY = 16;
 
 interface Parts {
   readonly env: Environment;
@@ -171,7 +174,7 @@ export class Confirmations {
 
   /** Another tab says by itself when it learns more, so it gets one round. */
   #beginRound(peer: NodeId, asking: Asking): void {
-    const { env, devices, unsynced, isRefilling } = this.#parts;
+    const { env, devices, replica, unsynced, isRefilling } = this.#parts;
     const { keys } = unsynced;
     if (!devices.answers(peer)) {
       asking.roundAt = env.now + (asking.rounds++ === 0 ? PAUSE.most : REFILL_PAUSE_MS);
@@ -180,8 +183,12 @@ export class Confirmations {
     }
     const pauseMs = backoff(PAUSE, asking.rounds++) + keys.size * PAUSE.perKey;
     asking.roundAt = devices.isHere(peer) ? Number.POSITIVE_INFINITY : env.now + pauseMs;
-    for (const key of keys.keys())
-      if (!isRefilling(peer, key) && !unsynced.files.isAt(peer, key)) asking.queue.add(key);
+    let underWay = 0;
+    for (const key of keys.keys()) {
+      if (unsynced.files.isAt(peer, key)) continue;
+      const isLong = sizeOf(replica.state(key).live) > SHORT_BYTES;
+      if (!isRefilling(peer, key) || (isLong && underWay++ < KEYS_UNDER_WAY)) asking.queue.add(key);
+    }
   }
 
   #sendPage(peer: NodeId, asking: Asking): void {
