@@ -31,6 +31,8 @@ const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 const REFILL_PAUSE_MS = 10_000;
 /** More unsynced keys are not sent unasked, since the witness may have them. */
 const FEW_KEYS = 256;
+/** So many keys overtake a pull. */
+const FEW_EDITS = 32;
 /** A round asks about so many of the long values that are being sent. Another device with a faster line may have brought them. */
 const KEYS_UNDER_WAY = 16;
 
@@ -224,7 +226,7 @@ export class Confirmations {
     // Without an answer, the peer asks again.
     if (!devices.answers(from)) return;
     if (!unsynced.isOn || !devices.isHere(from))
-      return this.#answer(from, [...states, ...copies].filter(this.#isStored), states.flatMap(this.#wanted));
+      return this.#answer(from, [...states, ...copies].filter(this.#isStored), this.#wanted(states));
     this.#answer(from, [...this.#adopt(states), ...this.#adopt(copies, true)]);
   }
 
@@ -256,12 +258,15 @@ export class Confirmations {
     return includes(stored, seen) || includes(joinSeen(stored, replica.reaped.storedOf(key, seen)), seen);
   };
 
-  readonly #wanted = ({ key, seen }: SeenKey): WantedKey[] => {
+  /** A pull brings many keys more cheaply. But a few edits must not wait behind its pages. */
+  #wanted(states: readonly SeenKey[]): WantedKey[] {
     const { env, replica, isPulling } = this.#parts;
-    if (includes(replica.state(key).seen, seen) || this.#isStored({ key, seen })) return [];
-    if (isChunk(key) || !env.owns(env.partitionOf(key)) || isPulling(key)) return [];
-    return [[key, replica.storedEntry(key)?.live.map(({ dot }) => dot) ?? []]];
-  };
+    return states.flatMap(({ key, seen }): WantedKey[] => {
+      if (includes(replica.state(key).seen, seen) || this.#isStored({ key, seen })) return [];
+      if (isChunk(key) || !env.owns(env.partitionOf(key)) || (states.length > FEW_EDITS && isPulling(key))) return [];
+      return [[key, replica.storedEntry(key)?.live.map(({ dot }) => dot) ?? []]];
+    });
+  }
 
   #answer(peer: NodeId, states: readonly SeenKey[], wants: readonly WantedKey[] = []): void {
     const { env, devices, unsynced } = this.#parts;
