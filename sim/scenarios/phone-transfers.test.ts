@@ -1,5 +1,7 @@
 /** Long values on a phone's line: each crosses it once, at the line's speed, and short ones overtake them. */
 import { describe, expect, test } from 'vitest';
+import { longValuesIn } from '../world/long-values.ts';
+import { Cluster } from './cluster.ts';
 import { PhoneRoom } from './phone.fixture.ts';
 import { holder } from './prefix.fixture.ts';
 
@@ -180,4 +182,17 @@ test('[MEM-2] a peer that names many outdated digests gets the history once', ()
     });
   room.wait(1000);
   expect(room.sent.slice(since).filter(({ message }) => message.type === 'history')).toHaveLength(1);
+});
+
+test('[NET-18] a stand-in that keeps a long value for further owners gets it once', () => {
+  const cluster = new Cluster(5);
+  const { first, second, third, spare, outsider } = cluster.roles('photo');
+  for (const owner of [first, second, third]) cluster.crash(owner);
+  cluster.freeze(outsider);
+  cluster.put(outsider, 'photo', chunk);
+  cluster.wait(2000);
+  expect(spare.disk.entry('photo')?.hintFor.length).toBeGreaterThan(1);
+  expect(
+    cluster.arrived.filter(({ to }) => to === spare.id).flatMap(({ message }) => longValuesIn(message)),
+  ).toHaveLength(1);
 });

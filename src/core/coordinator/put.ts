@@ -17,7 +17,7 @@ import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { Preference } from '../ring/preference.ts';
 import { newsOf, type Seen } from '../version/seen.ts';
-import { contextOf, type KeyState, sizeOf, type Version, writeOf } from '../version/state.ts';
+import { contextOf, type KeyState, metadataOf, sizeOf, type Version, writeOf } from '../version/state.ts';
 import { dateAfter, withLastWriters } from '../version/writer-limit.ts';
 import { Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
 import type { HedgeBudget } from './hedging.ts';
@@ -216,18 +216,24 @@ export class Puts implements CallOwner {
 
   /** A stand-in that holds the key may have fetched a long value since the put began. It then gets an offer ([NET-18]). */
   #shipToStandIn(put: Put, standIn: Target): void {
-    const { calls, carried, limits, options, out } = this.#env;
-    const { id, key, write } = put;
-    const { node, hintFor } = standIn;
-    const isCarried = write.live.some(
-      (version) => version.size > limits.frameBytes && carried.spare(node, key, version),
-    );
-    if (!isCarried) return this.#ship(put, [standIn]);
-    const live = write.live.map(({ dot, size, time }) => ({ dot, size, time }));
-    const strict = mustBeStrict(options);
-    put.toldNews.add(node);
-    calls.asked(id, node);
-    out.sendBehind(node, { type: 'offer', id, key, seen: write.seen, live, hintFor, reason: 'repair', strict });
+    const offer = this.#offerOf(put, standIn, put.id);
+    if (offer === undefined) return this.#ship(put, [standIn]);
+    put.toldNews.add(standIn.node);
+    this.#env.calls.asked(put.id, standIn.node);
+    this.#env.out.sendBehind(standIn.node, offer);
+  }
+
+  /** The write without its value, if that is long and has just crossed the link. */
+  #offerOf(
+    { key, write }: Put,
+    { node, hintFor }: Pick<Target, 'node' | 'hintFor'>,
+    id: number,
+  ): MessageOf<'offer'> | undefined {
+    const { carried, limits, options } = this.#env;
+    if (!write.live.some((version) => version.size > limits.frameBytes && carried.spare(node, key, version)))
+      return undefined;
+    const live = write.live.map(metadataOf);
+    return { type: 'offer', id, key, seen: write.seen, live, hintFor, reason: 'repair', strict: mustBeStrict(options) };
   }
 
   /** Whether a put of the key has no reply yet. */
@@ -305,13 +311,15 @@ export class Puts implements CallOwner {
   }
 
   /** If no owner has the write, one of its holders keeps it also for the owners that have no stand-in. */
-  #keepForRest({ key, write, fanout, tally }: Put): void {
+  #keepForRest(put: Put): void {
+    const { key, write, fanout, tally } = put;
     const { calls, out, options } = this.#env;
     const [keeper] = tally.acks;
     const hintFor = keeper === undefined ? [] : fanout.holdForRest(keeper, tally.acks);
     if (keeper === undefined || hintFor.length === 0) return;
     const [id, strict] = [calls.nextId(), mustBeStrict(options)];
-    out.send(keeper, { type: 'store', id, key, ...write, hintFor, reason: 'repair', strict });
+    const offer = this.#offerOf(put, { node: keeper, hintFor }, id);
+    out.send(keeper, offer ?? { type: 'store', id, key, ...write, hintFor, reason: 'repair', strict });
   }
 
   #settle(put: Put): void {
