@@ -111,8 +111,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a node is open before all is read',
     file: 'replica/entry-loader.ts',
-    find: 'if (!this.#more && !this.isBehind) yield* this.#end();',
-    replace: 'if (!this.isBehind) yield* this.#end();',
+    find: 'const isLast = !this.#more && !this.isBehind;',
+    replace: 'const isLast = !this.isBehind;',
     needs: { plan: { keysAtOnce: 1, diskLatency: 40 }, faults: ['reload', 'crash', 'closed-database'] },
   },
   {

@@ -192,6 +192,11 @@ export interface StoragePort {
   write(batch: WriteBatch): Promise<void>;
   /** Reads the entry of a key, or values of it. */
   read(read: Read): Promise<Found>;
+  /**
+   * All entries whose keys begin with `prefix`, in parts. The store calls it while it reads `rest`, so that a list need not wait for
+   * other keys ([STO-7]). Once it has ended, `rest` may leave out what it gave.
+   */
+  readPrefix?(prefix: string): AsyncIterable<StoredEntries>;
   /** @deprecated The store never calls it. Leave it out. */
   mark?(mark: CleanMark): void;
   /** Closes the database. */

@@ -86,7 +86,7 @@ export class RingNode {
         this.#parts.env.diskIsClosed = false;
         return this.#reactions.opened(input.opened, input.more === true);
       case 'entries':
-        return this.#reactions.entries(input.entries, input.more);
+        return this.#reactions.entries(input.entries, input.more, input.completes);
       case 'message':
         return this.#heard(input.from, input.message);
       case 'request':

@@ -93,9 +93,9 @@ export class Reactions {
   }
 
   /** Further entries of the storage. */
-  entries(entries: StoredEntries, more: boolean): void {
+  entries(entries: StoredEntries, more: boolean, completes?: string): void {
     const { env, loader } = this.#parts;
-    loader.add(entries, more);
+    loader.add(entries, more, completes);
     if (!env.slices.isUnderWay('load')) env.slices.begin('load', this.#load());
   }
 
@@ -103,7 +103,7 @@ export class Reactions {
   *#load(): SlicedWork {
     const { loader, replica } = this.#parts;
     while (loader.isBehind) {
-      yield* loader.take();
+      yield* loader.take((entries) => this.#parts.holds.loaded(entries));
       if (replica.isOpen) this.#isKnown();
       for (const { request, time } of this.#joining.splice(0)) this.join(request, time);
     }

@@ -36,7 +36,10 @@ async function soundShards(shards: readonly unknown[]): Promise<ReapedShard[]> {
   return sound;
 }
 
-async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): AsyncGenerator<StoredEntries, void> {
+export async function* soundParts(
+  parts: AsyncIterable<StoredEntries>,
+  lost: Lost,
+): AsyncGenerator<StoredEntries, void> {
   for await (const entries of parts) yield await soundEntries(entries, lost);
 }
 

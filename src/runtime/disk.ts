@@ -8,14 +8,15 @@ import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { backoff } from '../core/backoff.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
 import type { DriverAlarms } from './alarms.ts';
-import { soundStored } from './damaged-records.ts';
+import { soundParts, soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
+import { DiskLoading } from './disk-loading.ts';
 import { DiskReads } from './disk-reads.ts';
 
 export interface DiskHandlers {
   opened(stored: Stored): void;
-  /** Further stored entries. `more`: others follow. */
-  entries(entries: StoredEntries, more: boolean): void;
+  /** Further stored entries. `more`: others follow. `completes`: all keys of this prefix have come. */
+  entries(entries: StoredEntries, more: boolean, completes?: string): void;
   /** `isClosed`: the database that refused the write is closed, and is being opened again. */
   ended(write: number, complete: boolean, isClosed?: boolean): void;
   read(id: number, found: Found): void;
@@ -65,6 +66,9 @@ export class DriverDisk {
   #isReopenDue = false;
   /** How often in a row the entries could be read only in part. */
   #partialReads = 0;
+  #loading: DiskLoading | undefined;
+  /** How many records of this opening were damaged. */
+  #damaged = 0;
   readonly #writes = new Set<number>();
   readonly #reads: DiskReads;
 
@@ -188,11 +192,9 @@ export class DriverDisk {
    */
   async #validate(found: Stored): Promise<Stored> {
     this.#alarms.clear('records-lost', 'history-mended', 'storage-cleared');
-    let lost = 0;
-    const { stored, unsound } = await soundStored(found, (records) => {
-      lost += records;
-      this.#alarms.raise('records-lost', `${lost} ${damaged}`);
-    });
+    this.#damaged = 0;
+    this.#loading = undefined;
+    const { stored, unsound } = await soundStored(found, this.#leftOut);
     if (unsound > 0) {
       this.#alarms.raise(
         'history-mended',
@@ -208,14 +210,30 @@ export class DriverDisk {
     return stored;
   }
 
+  readonly #leftOut = (records: number): void => {
+    this.#damaged += records;
+    this.#alarms.raise('records-lost', `${this.#damaged} ${damaged}`);
+  };
+
+  /** A list waits for the keys of this prefix. */
+  readFirst(prefix: string): void {
+    if (this.#state === 'open') this.#loading?.readFirst(prefix);
+  }
+
   /** Reads the entries that follow an opening ([STO-7]), until this database is lost. Then the next one is read from its beginning. */
-  async readRest(rest: AsyncIterable<StoredEntries>): Promise<void> {
+  async readRest(rest: AsyncIterable<StoredEntries>, hasHolds = false): Promise<void> {
     const generation = this.#generation;
+    const storage = this.#storage;
+    this.#loading = new DiskLoading({
+      readPrefix: (prefix) => storage.readPrefix && soundParts(storage.readPrefix(prefix), this.#leftOut),
+      deliver: (entries, completes) => {
+        if (this.#isCurrent(generation)) this.#handlers.entries(entries, true, completes);
+        return this.#isCurrent(generation);
+      },
+    });
+    if (hasHolds && storage.readPrefix && generation === 1) this.#loading.expectList(this.#deadlines);
     try {
-      for await (const entries of rest) {
-        if (!this.#isCurrent(generation)) return;
-        this.#handlers.entries(entries, true);
-      }
+      await this.#loading.readRest(rest);
       if (!this.#isCurrent(generation)) return;
       this.#partialReads = 0;
       this.#handlers.entries([], false);

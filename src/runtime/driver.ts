@@ -120,7 +120,8 @@ export class Driver {
     });
     this.#disk = new DriverDisk(ports.storage, this.deadlines, this.#alarms, {
       opened: (stored) => this.#opened(stored),
-      entries: (entries, more) => this.#inputs.feed({ type: 'entries', entries, more }),
+      entries: (entries, more, completes) =>
+        this.#inputs.feed({ type: 'entries', entries, more, ...(completes !== undefined && { completes }) }),
       ended: (write, complete, isClosed) => {
         this.#load.interrupted();
         this.#inputs.completed(write, complete, isClosed);
@@ -180,7 +181,7 @@ export class Driver {
     this.#unseenOpenings += 1;
     this.#failWrites(this.#batcher.takeWrites());
     this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
-    if (rest) void this.#disk.readRest(rest);
+    if (rest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
   }
 
   /** The next database must not get them: its entries are read already, so the core would not know of them ([STO-2]). */
@@ -268,6 +269,7 @@ export class Driver {
 
   /** The same for the changes of all keys of a prefix. */
   watchPrefix(watch: Omit<WatchPrefixRequest, 'kind'>, reply: (reply: ClientReply) => void): () => void {
+    if (watch.hold) this.#disk.readFirst(watch.prefix);
     return this.#subscribe({ kind: 'watch-prefix', ...watch }, reply);
   }
 

@@ -1,7 +1,8 @@
 /** Reads the database of another node, without its lock ([ID-11]). The invariant: this changes nothing, and holds up no other tab. */
 import type { NodeData } from '../../runtime/host.ts';
 import { openExisting } from './contents.ts';
-import { type Database, peekAll } from './records.ts';
+import { peekAll } from './opening.ts';
+import type { Database } from './records.ts';
 import { SharedReads } from './shared-reads.ts';
 import { databaseVersion } from './version.ts';
 

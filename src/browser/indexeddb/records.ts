@@ -3,13 +3,10 @@
  * transaction. The database itself, and when it is open, is in storage.ts.
  */
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, unwrap } from 'idb';
-import type { Stored } from '../../api/ports.ts';
-import { dotName, isStoreId } from '../../core/ids.ts';
+import { dotName } from '../../core/ids.ts';
 import type { MembershipHistory } from '../../core/ring/history.ts';
-import type { Alive, Entry, Found, OpenedEntry, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
+import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
-import { randomId } from '../../runtime/random-id.ts';
-import { soundAlive } from '../../wire/stored.ts';
 
 export interface Schema extends DBSchema {
   meta: {
@@ -21,7 +18,7 @@ export interface Schema extends DBSchema {
 }
 
 /** The entry of a key, and its small values by the names of their dots. They share a record, since two take twice as long to commit. */
-interface KeyRecord extends Entry {
+export interface KeyRecord extends Entry {
   readonly values?: ReadonlyMap<string, Uint8Array>;
 }
 
@@ -29,12 +26,6 @@ export type Database = IDBPDatabase<Schema>;
 
 /** The most bytes of a small value. Larger ones have records of their own, which an opening does not read. */
 const smallMax = 512;
-
-/** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
-const keysAtOnce = 5000;
-
-/** Entries that one request to IndexedDB reads. */
-const pageLength = 500;
 
 /** Begins the transaction for these batches. If one of them is strict, the browser flushes to the disk before `complete`. */
 function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
@@ -72,109 +63,8 @@ export async function commit(
   await ended;
 }
 
-/** Reads all entries and the small values of held prefixes, and takes the next epoch. */
-export const readAll = (database: Database): Promise<Stored> => readWith(database, takeEpoch(database));
-
-/** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
-export function peekAll(database: Database): Promise<Stored> {
-  const notes = Promise.all([database.get('meta', 'history'), database.get('meta', 'alive')]);
-  return readWith(
-    database,
-    notes.then(([history, alive]) => ({ storeId: '', epoch: 0, ...notesOf(history, alive) })),
-  );
-}
-
-async function readWith(database: Database, identity: Promise<Omit<Stored, 'entries'>>): Promise<Stored> {
-  // A failure is thrown below, unless a read fails sooner.
-  const holds = identity.then(
-    ({ alive }) => soundAlive(alive)?.holds ?? [],
-    () => [],
-  );
-  const reaped = readShards(database);
-  const pages = readPages(database, holds);
-  const entries: Entries = [];
-  while (entries.length < keysAtOnce) {
-    const { value, done } = await pages.next();
-    if (done) return { ...(await identity), ...(await reaped), entries };
-    entries.push(...value);
-  }
-  return { ...(await identity), ...(await reaped), entries, rest: pages };
-}
-
-/** Shards that cannot be read do not keep the database from opening: every member has a copy. */
-async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
-  const records: unknown[] = await database.getAll('meta', IDBKeyRange.bound('reaped ', 'reaped ~')).catch(() => []);
-  const reaped = records.filter(
-    (record): record is ReapedShard => typeof record === 'object' && record !== null && 'shard' in record,
-  );
-  return reaped.length > 0 ? { reaped } : {};
-}
-
-/** A power cut may take the epoch back, so a writer is not named by it alone ([VER-1]). */
-async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
-  const transaction = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
-  transaction.done.catch(() => undefined);
-  const { store } = transaction;
-  const [storedId, lastEpoch, history, alive] = await Promise.all([
-    store.get('storeId'),
-    store.get('epoch'),
-    store.get('history'),
-    store.get('alive'),
-  ]);
-  const isNew = typeof storedId !== 'string' || !isStoreId(storedId);
-  const storeId = isNew ? randomId() : storedId;
-  const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
-  await Promise.all([store.put(storeId, 'storeId'), store.put(epoch, 'epoch'), transaction.done]);
-  return { storeId, epoch, ...notesOf(history, alive) };
-}
-
-type Note = Schema['meta']['value'] | undefined;
-
-function notesOf(history: Note, alive: Note): Pick<Stored, 'history' | 'alive'> {
-  const known = typeof alive === 'object' && 'uptime' in alive ? { alive } : {};
-  return { history: Array.isArray(history) ? history : [], ...known };
-}
-
-type Entries = [key: string, entry: OpenedEntry][];
-
-/** Reads all entries in the order of their keys. A page's keys arrive long before its records, so the next page is requested meanwhile. */
-async function* readPages(database: Database, holds: Promise<readonly string[]>): AsyncGenerator<Entries, void> {
-  let page: Promise<Entries> | undefined;
-  for (let after: string | undefined; ; ) {
-    const range = after === undefined ? undefined : IDBKeyRange.lowerBound(after, true);
-    const transaction = database.transaction('entries');
-    transaction.done.catch(() => undefined);
-    const keys = transaction.store.getAllKeys(range, pageLength);
-    const records = transaction.store.getAll(range, pageLength);
-    const next = Promise.all([keys, records, holds]).then(entriesOf, async () => readEach(database, await keys));
-    next.catch(() => undefined);
-    if (page) yield await page;
-    page = next;
-    const found = await keys;
-    after = found.at(-1);
-    if (found.length < pageLength) return yield await page;
-  }
-}
-
-/** If a block of the disk is damaged, each record is read by itself. An unreadable one is undefined, which is no sound entry ([STO-14]). */
-async function readEach(database: Database, keys: string[]): Promise<Entries> {
-  const records = keys.map((key) => database.get('entries', key).catch(() => undefined));
-  // No key is empty: this fails only if nothing can be read.
-  await database.get('entries', '');
-  return entriesOf([keys, (await Promise.all(records)) as KeyRecord[], []]);
-}
-
-/** A list is about to show the values of held keys. To read each record again would take longer than the whole opening ([STO-7]). */
-const entriesOf = ([keys, records, holds]: [string[], KeyRecord[], readonly string[]]): Entries =>
-  records.flatMap((record, index) => {
-    const key = keys[index];
-    if (key === undefined) return [];
-    const preloaded = holds.some((prefix) => key.startsWith(prefix)) && record?.values;
-    return [[key, preloaded ? { ...entryOf(record), preloaded } : entryOf(record)]];
-  });
-
 /** The record without its values. A damaged record is returned unchanged, and the driver rejects it. */
-function entryOf(record: KeyRecord): Entry {
+export function entryOf(record: KeyRecord): Entry {
   if (typeof record !== 'object' || record === null) return record;
   const { values, ...entry } = record;
   return entry;

@@ -15,8 +15,10 @@ import { deleteDB, openDB, unwrap } from 'idb';
 import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
-import type { Found, Read, WriteBatch } from '../../core/storage.ts';
-import { commit, type Database, readAll, type Schema } from './records.ts';
+import type { Found, Read, StoredEntries, WriteBatch } from '../../core/storage.ts';
+import { EntryPages } from './entry-pages.ts';
+import { readAll } from './opening.ts';
+import { commit, type Database, type Schema } from './records.ts';
 import { SharedReads } from './shared-reads.ts';
 import { upgrade } from './upgrade.ts';
 import { databaseVersion } from './version.ts';
@@ -43,6 +45,7 @@ export class IdbStorage implements StoragePort {
   readonly #beforeReopen: BeforeReopen;
   readonly #reads = new SharedReads();
   #database: Database | undefined;
+  #pages: EntryPages | undefined;
   #hasOpened = false;
   #wasAway = false;
   #onLost: () => void = () => undefined;
@@ -79,7 +82,8 @@ export class IdbStorage implements StoragePort {
       controller.signal.throwIfAborted();
       this.#database = database;
       this.#onLost = onLost;
-      const reading = readAll(database);
+      this.#pages = new EntryPages(database);
+      const reading = readAll(database, this.#pages);
       // `close` waits for it, as for a write.
       this.#settled = reading.catch(() => undefined);
       const opened = await reading;
@@ -145,6 +149,11 @@ export class IdbStorage implements StoragePort {
     } catch (error) {
       throw this.#failureOf(database, error);
     }
+  }
+
+  readPrefix(prefix: string): AsyncIterable<StoredEntries> {
+    if (this.#pages === undefined) throw failure(notOpen());
+    return this.#pages.ofPrefix(prefix);
   }
 
   async close(): Promise<void> {

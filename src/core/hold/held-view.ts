@@ -6,7 +6,6 @@ import type { Environment } from '../environment.ts';
 import type { Told } from '../message.ts';
 import type { Feed } from '../prefix/feed.ts';
 import type { PrefixView, ViewListener, ViewStatus } from '../prefix/prefix-clients.ts';
-import { allBuckets } from '../prefix/ranges.ts';
 import { ShownKeys } from '../prefix/shown-keys.ts';
 import { hasValue, withValuesOf } from '../prefix/sink.ts';
 import type { PrefixStatus } from '../prefix-messages.ts';
@@ -17,6 +16,9 @@ import { type KeyState, partOf, type Version } from '../version/state.ts';
 /** What a view needs of its hold. */
 export interface ViewedHold {
   readonly feed: Feed;
+  /** The keys that the node has loaded so far. `update` brings the others. */
+  keys(): readonly string[];
+  isLoaded(): boolean;
   status(): PrefixStatus;
   later(work: () => void): void;
   began(): void;
@@ -35,8 +37,6 @@ export class HeldView implements PrefixView {
   readonly #changed = new Set<string>();
   /** The keys that may have changed on disk. */
   readonly #toRead = new Set<string>();
-  /** Whether all keys of the feed have been in `#toRead`. */
-  #hasListed = false;
   /** The keys of the present page that the storage has yet to answer for. */
   #reading = 0;
   #isPaused = false;
@@ -60,6 +60,7 @@ export class HeldView implements PrefixView {
   }
 
   begin(): void {
+    for (const key of this.#hold.keys()) this.#toRead.add(key);
     this.#hold.began();
   }
 
@@ -81,12 +82,8 @@ export class HeldView implements PrefixView {
 
   /** These keys have changed on disk. With none, only the feed or the status may have. */
   update(keys: readonly string[] = []): void {
-    const { buckets, isReady } = this.#hold.feed;
     for (const key of keys) this.#toRead.add(key);
-    if (isReady && !this.#hasListed)
-      for (const bucket of buckets.usedIn(allBuckets)) for (const key of buckets.keysIn(bucket)) this.#toRead.add(key);
-    this.#hasListed = isReady;
-    if (isReady && this.#toRead.size > 0 && this.#reading === 0 && !this.#isPaused) this.#readPage();
+    if (this.#toRead.size > 0 && this.#reading === 0 && !this.#isPaused) this.#readPage();
     else this.#report();
   }
 
@@ -137,7 +134,7 @@ export class HeldView implements PrefixView {
     if (lastLoss > this.#written && this.#status !== 'live' && !isRefusing) this.#hold.restart();
     this.#written = lastWritten;
     const status = this.#hold.status();
-    const isBehind = !this.#hasListed || this.#toRead.size + this.#reading > 0;
+    const isBehind = !this.#hold.isLoaded() || this.#toRead.size + this.#reading > 0;
     const waits = isBehind && (this.#status === 'reading' || this.#status === 'loading' || status === 'live');
     if (!waits) this.#status = status;
     this.listener.worked();

@@ -17,12 +17,15 @@ import type { Feed } from '../prefix/feed.ts';
 import type { ViewListener } from '../prefix/prefix-clients.ts';
 import type { PrefixWatch } from '../prefix/prefix-watch.ts';
 import type { PrefixWatches } from '../prefix/prefix-watches.ts';
+import { allBuckets } from '../prefix/ranges.ts';
 import type { ReplicaFeeds } from '../prefix/replica-feeds.ts';
 import { hasValue, missingValues, type ReplicaSink, withValuesOf } from '../prefix/sink.ts';
 import type { Entrance } from '../replica/entrance.ts';
+import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { Watched } from '../replica/origin.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { SlicedWork } from '../slices.ts';
+import type { StoredEntries } from '../storage.ts';
 import { dotsInBoth, type KeyState, lacks, partOf } from '../version/state.ts';
 import { HeldView, type ViewedHold } from './held-view.ts';
 import type { Refills } from './refills.ts';
@@ -30,6 +33,7 @@ import type { Refills } from './refills.ts';
 export interface HoldParts {
   readonly env: Environment;
   readonly replica: Replica;
+  readonly loader: Pick<EntryLoader, 'hasAllOf'>;
   readonly feeds: Pick<ReplicaFeeds, 'open'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
@@ -93,9 +97,11 @@ export class Hold implements ReplicaSink {
 
   /** `ended` is called when the client has ended its watch. */
   view(listener: ViewListener, ended: ViewedHold['ended']): HeldView {
-    const { env, replica, watches } = this.#parts;
+    const { env, replica, loader, watches } = this.#parts;
     const viewed: ViewedHold = {
       feed: this.#feed,
+      keys: () => this.#keys(),
+      isLoaded: () => loader.hasAllOf(this.#watch.prefix),
       status: () => this.#server.#watch.status,
       later: (work) => watches.later(work),
       began: () => {
@@ -112,6 +118,13 @@ export class Hold implements ReplicaSink {
     };
     const view = new HeldView(env, replica, viewed, listener);
     return view;
+  }
+
+  /** A view does not wait for the feed's index, which hashes each key. */
+  #keys(): string[] {
+    const { buckets, isReady } = this.#feed;
+    if (isReady) return [...buckets.usedIn(allBuckets)].flatMap((bucket) => [...buckets.keysIn(bucket)]);
+    return [...this.#parts.replica.names()].filter((key) => key.startsWith(this.#watch.prefix));
   }
 
   update(): void {
@@ -203,6 +216,11 @@ export class Hold implements ReplicaSink {
   }
 
   // The disk
+
+  loaded(entries: StoredEntries): void {
+    if (this.#views.size > 0)
+      this.#show(entries.map(([key]) => key).filter((key) => key.startsWith(this.#watch.prefix)));
+  }
 
   writeEnded(write: number, complete: boolean): void {
     const refused = complete ? [] : (this.#unsaved.get(write) ?? []);

@@ -12,13 +12,13 @@ import { allFiles, isChunk } from '../file-keys.ts';
 import type { PrefixView, ViewListener } from '../prefix/prefix-clients.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import type { SlicedWork } from '../slices.ts';
-import type { Alive } from '../storage.ts';
+import type { Alive, StoredEntries } from '../storage.ts';
 import { type KeyState, lacks, nothing, type Version } from '../version/state.ts';
 import { Hold, type HoldParts } from './hold.ts';
 import { type HoldReason, LastingPrefixes } from './lasting-prefixes.ts';
 
 interface Parts extends HoldParts {
-  readonly loader: Pick<EntryLoader, 'whenKnown' | 'whenAllKnown'>;
+  readonly loader: Pick<EntryLoader, 'whenKnown' | 'whenAllKnown' | 'hasAllOf'>;
   /** Writes the node's note, with `toStore`. */
   note(): void;
   /** Whether the node is to fetch all files of its room ([BLOB-10]). */
@@ -111,6 +111,11 @@ export class Holds {
     for (const hold of this.#holds.values()) hold.reopened();
     for (const wait of this.#waits) this.#endWait(wait, false);
     this.#isDiskBehind = true;
+  }
+
+  /** These entries have come from the disk, and may be the last of a prefix. */
+  loaded(entries: StoredEntries): void {
+    for (const hold of this.#holds.values()) hold.loaded(entries);
   }
 
   // Clients

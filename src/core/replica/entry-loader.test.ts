@@ -25,11 +25,11 @@ function halfRead() {
   const opened = { storeId: 'store', epoch: 1, history: [], entries: [] };
   replica.open(1, 16);
   loader.begin(opened, true);
-  for (const _ of loader.take());
+  for (const _ of loader.take(() => undefined));
   // A request needs the key, so the loader reads it early. Before the disk answers, the key comes with all others.
   loader.whenKnown('key', () => undefined);
   loader.add([['key', hint]], true);
-  for (const _ of loader.take());
+  for (const _ of loader.take(() => undefined));
   // The owner has the write, so the hint is dropped.
   replica.drop('key');
   const write = out.take(0).writes?.id ?? 0;

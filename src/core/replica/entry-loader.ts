@@ -1,7 +1,7 @@
 /**
  * Loads the entries of the storage while the node already works ([STO-7]): some come with the opening, the
- * rest in parts after it. If a request needs a key sooner, that key is read out of turn. The invariant:
- * the node neither answers for a key nor writes to it before it knows what storage holds of it.
+ * rest in parts after it. The prefixes of lists come first, and a key that a request needs is read out of turn.
+ * The invariant: the node neither answers for a key nor writes to it before it knows what storage holds of it.
  * Scenarios: sim/scenarios/opening.test.ts.
  */
 import type { Environment } from '../environment.ts';
@@ -15,8 +15,10 @@ export class EntryLoader {
   readonly #replica: Replica;
   readonly #entrance: Pick<Entrance, 'enter'>;
   /** Parts that have come and are not loaded yet. `more`: further parts follow. */
-  #parts: StoredEntries[] = [];
+  #parts: { readonly entries: StoredEntries; readonly completes?: string | undefined }[] = [];
   #more = false;
+  /** The prefixes of which all keys are loaded. */
+  #prefixes: string[] = [];
   #isReady = false;
   /** By key, what to run once the key is known. */
   readonly #waiting = new Map<string, (() => void)[]>();
@@ -33,13 +35,14 @@ export class EntryLoader {
 
   /** Storage was opened, for the first time or again. It also answers reads that an earlier storage owes. */
   begin({ entries }: Opened, more: boolean): void {
-    this.#parts = [entries];
+    this.#parts = [{ entries }];
+    this.#prefixes = [];
     this.#more = more;
     this.#isReady = false;
   }
 
-  add(entries: StoredEntries, more: boolean): void {
-    this.#parts.push(entries);
+  add(entries: StoredEntries, more: boolean, completes?: string): void {
+    this.#parts.push({ entries, completes });
     this.#more = more;
   }
 
@@ -53,15 +56,24 @@ export class EntryLoader {
     return this.#parts.length > 0;
   }
 
-  /** Loads the next part, key by key. After the last part, the replica is open. */
-  *take(): SlicedWork {
-    for (const [key, entry] of this.#parts.shift() ?? []) {
+  /** Loads the next part, and passes its entries to `show`. After the last part, the replica is open. */
+  *take(show: (entries: StoredEntries) => void): SlicedWork {
+    const { entries = [], completes } = this.#parts.shift() ?? {};
+    for (const [key, entry] of entries) {
       if (!this.isKnown(key)) this.#load(key, entry);
       this.loaded += 1;
       yield;
     }
     this.#isReady = true;
-    if (!this.#more && !this.isBehind) yield* this.#end();
+    const isLast = !this.#more && !this.isBehind;
+    const prefix = isLast ? '' : completes;
+    if (prefix !== undefined) this.#prefixes.push(prefix);
+    show(entries);
+    if (isLast) yield* this.#end();
+  }
+
+  hasAllOf(prefix: string): boolean {
+    return this.#prefixes.some((loaded) => prefix.startsWith(loaded));
   }
 
   #load(key: string, entry: OpenedEntry): void {

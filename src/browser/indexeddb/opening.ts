@@ -1,0 +1,87 @@
+/** What a node reads of its database before it works ([STO-7]). */
+import type { Stored } from '../../api/ports.ts';
+import { isStoreId } from '../../core/ids.ts';
+import type { ReapedShard, StoredEntries } from '../../core/storage.ts';
+import { randomId } from '../../runtime/random-id.ts';
+import { soundAlive } from '../../wire/stored.ts';
+import { EntryPages } from './entry-pages.ts';
+import type { Database, Schema } from './records.ts';
+
+/** The opening of a node that holds no prefix waits for this many keys. The others are read while the node already works. */
+const keysAtOnce = 5000;
+
+/** Takes the next epoch, and reads the node's notes and its first entries. */
+export const readAll = (database: Database, pages: EntryPages): Promise<Stored> =>
+  readWith(database, pages, takeEpoch(database));
+
+/** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
+export function peekAll(database: Database): Promise<Stored> {
+  const notes = Promise.all([database.get('meta', 'history'), database.get('meta', 'alive')]);
+  return readWith(
+    database,
+    new EntryPages(database),
+    notes.then(([history, alive]) => ({ storeId: '', epoch: 0, ...notesOf(history, alive) })),
+  );
+}
+
+async function readWith(
+  database: Database,
+  pages: EntryPages,
+  identity: Promise<Omit<Stored, 'entries'>>,
+): Promise<Stored> {
+  // A failure is thrown below, unless a read fails sooner.
+  const holds = identity.then(
+    ({ alive }) => soundAlive(alive)?.holds ?? [],
+    () => [],
+  );
+  const reaped = readShards(database);
+  const rest = pages.all(holds);
+  // A node that holds a prefix is about to show it, and that list should not wait for many other keys.
+  const isListFirst = (await pages.areSeveral()) && (await holds).length > 0;
+  const first = isListFirst ? { entries: [], rest } : await firstOf(rest);
+  return { ...(await identity), ...(await reaped), ...first };
+}
+
+async function firstOf(pages: AsyncGenerator<StoredEntries, void>): Promise<Pick<Stored, 'entries' | 'rest'>> {
+  const entries: StoredEntries[number][] = [];
+  while (entries.length < keysAtOnce) {
+    const { value, done } = await pages.next();
+    if (done) return { entries };
+    entries.push(...value);
+  }
+  return { entries, rest: pages };
+}
+
+/** Shards that cannot be read do not keep the database from opening: every member has a copy. */
+async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
+  const records: unknown[] = await database.getAll('meta', IDBKeyRange.bound('reaped ', 'reaped ~')).catch(() => []);
+  const reaped = records.filter(
+    (record): record is ReapedShard => typeof record === 'object' && record !== null && 'shard' in record,
+  );
+  return reaped.length > 0 ? { reaped } : {};
+}
+
+/** A power cut may take the epoch back, so a writer is not named by it alone ([VER-1]). */
+async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
+  const transaction = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
+  transaction.done.catch(() => undefined);
+  const { store } = transaction;
+  const [storedId, lastEpoch, history, alive] = await Promise.all([
+    store.get('storeId'),
+    store.get('epoch'),
+    store.get('history'),
+    store.get('alive'),
+  ]);
+  const isNew = typeof storedId !== 'string' || !isStoreId(storedId);
+  const storeId = isNew ? randomId() : storedId;
+  const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
+  await Promise.all([store.put(storeId, 'storeId'), store.put(epoch, 'epoch'), transaction.done]);
+  return { storeId, epoch, ...notesOf(history, alive) };
+}
+
+type Note = Schema['meta']['value'] | undefined;
+
+function notesOf(history: Note, alive: Note): Pick<Stored, 'history' | 'alive'> {
+  const known = typeof alive === 'object' && 'uptime' in alive ? { alive } : {};
+  return { history: Array.isArray(history) ? history : [], ...known };
+}
