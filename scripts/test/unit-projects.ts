@@ -20,22 +20,27 @@ const long = [
   // Whole simulations, and real processes.
   ...['sim/run/', 'sim/experiments/', 'sim/mutants/', 'cli/', 'tests/servers/', 'tests/robustness/'],
   // These need more than npm's packages: a Node.js with SQLite, and actionlint.
-  'src/node/sqlite-',
+  'src/node/',
   ...under('tests/repository', 'workflow'),
-  // Each of these takes five seconds or more.
-  ...under('sim/scenarios', 'churn', 'crowd', 'cuts', 'former-owners', 'full-disks', 'holds', 'interrupted'),
-  ...under('sim/scenarios', 'large-values', 'membership', 'out-voting', 'phone-transfers', 'prefix-watch', 'relays'),
-  ...under('sim/scenarios', 'room-time', 'transfer', 'unsynced', 'watch-claims', 'wrong-members'),
-  ...under('sim/world', 'longest'),
-  ...under('signaling-server', 'admission'),
+  // Each of these takes some seconds.
+  ...['sim/scenarios/', 'sim/faults/', 'src/room-file/', 'web/replay/', 'web/helpers/'],
+  ...under('sim/world', 'absurd', 'longest'),
+  ...under('signaling-server', 'admission', 'https', 'server', 'upgrades'),
   ...under('src/browser', 'heirs', 'webrtc/crowd', 'without-server'),
-  ...under('src/collection/item', 'page-loads'),
-  ...under('src/files', 'earlier-build', 'everyday', 'slow-lines', 'visits'),
+  ...under('src/collection/item', 'item.property', 'page-loads'),
+  ...under('src/bindings', 'react-18'),
+  ...under('src/wire', 'codec.property'),
+  ...under('web/shop', 'cart-session', 'helper-shopping'),
+  ...under('src/files', 'components', 'files', 'earlier-build', 'everyday', 'slow-lines', 'visits'),
   ...under('src/store', 'aborted-opening', 'large-reads', 'store-load', 'store-outages', 'store-visits'),
-  ...under('src/yjs', 'compaction.property'),
+  ...under('src/store', 'reopening.property'),
+  ...under('src/yjs', 'compaction', 'earlier-build', 'excerpt.property', 'compaction.property'),
   ...under('tests/repository', 'walls'),
   ...under('web/state', 'room-model'),
 ];
+
+/** The scenarios of Dynamo's main paths run in `npm test` all the same. */
+const mainScenarios = under('sim/scenarios', 'anti-entropy', 'gets', 'hints', 'opening', 'puts', 'watch');
 
 /** Tests that open sockets or replace the platform. */
 const ofThePlatform = /^(cli|scripts|signaling-server|tests|src\/(bindings|browser|node))\//;
@@ -45,7 +50,7 @@ const replacesGlobals =
 const needsOwnProcess = (file: string): boolean =>
   ofThePlatform.test(file) || replacesGlobals.test(readFileSync(join(root, file), 'utf8'));
 
-const isLong = (file: string): boolean => long.some((path) => file.startsWith(path));
+const isLong = (file: string): boolean => !mainScenarios.includes(file) && long.some((path) => file.startsWith(path));
 
 const projectOf = (file: string): string =>
   `${isLong(file) ? 'long-' : ''}${needsOwnProcess(file) ? 'isolated' : 'shared'}`;
