@@ -1,5 +1,5 @@
 /** The last build of protocol 9 in a real browser: its profiles, its keeper's folder, its exported file, its tabs and its server. */
-import { expect, type Page } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
@@ -83,6 +83,59 @@ test('[KEEP-20] [BLOB-5] a keeper’s folder of protocol 9 opens whole, and take
   await late.waitForFunction(() => household.sync.snapshot().replaced);
   await open(late, restarted, invitation);
   await expect.poll(shownIn(late)).toEqual(united);
+});
+
+test('[BLOB-1] [BLOB-2] a photo goes up in three interrupted visits, and comes down in three', async ({ ring }) => {
+  await using server = await deployment.serve('this', { rooms: await deployment.newFolder() });
+  let invitation = '';
+  /** A tab whose sockets stall in a direction after three chunks and a half. */
+  async function visit(phone: BrowserContext): Promise<Page> {
+    const page = await phone.newPage();
+    await page.addInitScript(() => {
+      const left = { up: 920_000, down: 920_000 };
+      globalThis.WebSocket = class extends WebSocket {
+        constructor(...given: ConstructorParameters<typeof WebSocket>) {
+          super(...given);
+          this.addEventListener('message', (event) => {
+            left.down -= new Blob([event.data]).size;
+            if (left.down < 0) event.stopImmediatePropagation();
+          });
+        }
+        override send(data: BlobPart): void {
+          left.up -= new Blob([data]).size;
+          if (left.up >= 0) super.send(data);
+        }
+      };
+    });
+    invitation = await open(page, server, invitation);
+    return page;
+  }
+  const [ada, ben] = [await ring.newContext(), await ring.newContext()];
+  let photo: string | undefined;
+  for (const unsynced of [5, 2, 0]) {
+    await using page = await visit(ada);
+    if (photo === undefined) await attach(page, 'photo', 8 * 262_144);
+    photo ??= (await shownIn(page)()).files.photo;
+    await expect
+      .poll(() => page.evaluate(() => household.sync.snapshot()))
+      .toMatchObject({ unsynced, saved: unsynced > 0 ? 'device' : 'server' });
+  }
+  for (const stored of [3, 6, 8]) {
+    await using page = await visit(ben);
+    await page.waitForFunction(() => household.cards.get('photo'));
+    const shown = shownIn(page)().catch(() => undefined);
+    const committed = () =>
+      page.evaluate(async () => {
+        let chunks = 0;
+        for await (const { key } of tabring.held()) if (key.includes('/chunk/')) chunks++;
+        // This resolves after all earlier commits.
+        await library.holdPrefix(tabring, 'card/');
+        return chunks;
+      });
+    await expect.poll(committed).toBe(stored);
+    if (stored === 8) expect((await shown)?.files.photo).toBe(photo);
+  }
+  expect(photo).toContain('photo.png image/png ');
 });
 
 test('a file that protocol 9 has exported fills a new room', async ({ ring }) => {

@@ -9,7 +9,7 @@ import { openSync, type Receipt } from '../index.ts';
 import type { FileReference } from './api.ts';
 import { FileError, isError, problemOf } from './errors.ts';
 import { isDiskFull } from './hold.ts';
-import { recordKey } from './keys.ts';
+import { bytesOfChunks, recordKey } from './keys.ts';
 import { chunkBytes, maxFileBytes, maxTextLength } from './limits.ts';
 import { type Chunk, encodeRecord } from './record.ts';
 import { sha256Of } from './sha256.ts';
@@ -50,6 +50,9 @@ export async function upload(transfer: Transfer, file: FileReference, blob: Blob
   };
   for await (const chunk of inOrder(starts, putChunk))
     transfer.progress(Math.min(size, chunks.push(chunk) * chunkBytes), size);
+  // A database that was opened again may have lost the first chunks.
+  const isWhole = (): boolean => bytesOfChunks(transfer.port.chunks(), file) === size;
+  if (!(await until(isWhole, retry.attempts * retry.ms, transfer.signal))) throw problemOf(file, 'damaged');
   await put(transfer, recordKey(id), encodeRecord({ state: 'whole', ...about, chunks }), announced);
   if ((await handOver(transfer, id)) === 'full') throw problemOf(file, 'keeper-full');
 }

@@ -4,10 +4,12 @@
  *
  * The invariant: data that may be on no other node never ends with the store, or with the process, without a warning or an error.
  */
+
 import type { NodeView, Store } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import { onAbort } from '../async/on-abort.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { isChunk } from '../core/file-keys.ts';
 import { attachmentsOf } from '../store/attachments.ts';
 import { openNode } from './open-node.ts';
 import type { Opening } from './read-arguments.ts';
@@ -57,9 +59,11 @@ async function handOverAndClose(
   // After `leave`, or a crash.
   if (store.closed.aborted) return closeAtOnce();
   const before = store.view();
-  const isIdleVisitor = before.self.visits && before.keys === 0;
+  // The chunks of an upload count as keys only once the node leaves.
+  const hasData = before.keys > 0 || [...(attachmentsOf(store)?.unsynced().keys() ?? [])].some(isChunk);
+  const isIdleVisitor = before.self.visits && !hasData;
   // Without data, only nodes within reach need to hear that this member is gone.
-  const isUnmissed = before.keys === 0 && !before.links.some(({ state }) => state === 'open');
+  const isUnmissed = !hasData && !before.links.some(({ state }) => state === 'open');
   const hasLeft = !isIdleVisitor && !isUnmissed && (await leaveWhileAdvancing(store));
   await closeAtOnce();
 

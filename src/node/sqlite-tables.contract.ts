@@ -70,6 +70,22 @@ export function tableTests(): void {
     expect(readFileSync(path, 'latin1')).not.toContain('private');
   });
 
+  test('[BLOB-6] chunks leave a tenth of the limit to other values', async () => {
+    const storage = await opened(2_000_000);
+    const write = (key: string, bytes: number) =>
+      storage.write({
+        ...batchOf(key),
+        writes: batchOf(key).writes.map((write) => ({
+          ...write,
+          values: [[['abcdefghij', 1], new Uint8Array(bytes)]],
+        })),
+      });
+    await write('tabring.files/chunk/photo/0000', 1_000_000);
+    await expect(write('tabring.files/chunk/photo/0001', 850_000)).rejects.toThrow('at its limit');
+    await write('card/tea', 850_000);
+    await storage.close();
+  });
+
   test.for(['vacuum', 'copy'])(
     '[HOST-13] a migration that is killed in its %s ends at the next opening',
     async (step) => {

@@ -63,7 +63,8 @@ export class ImportedFiles {
   }
 
   async #flawOf(id: string, { state, chunks }: FileRecord): Promise<string | undefined> {
-    if (state === 'uploading') return 'its upload had not ended';
+    // An unfinished upload was no file in the exported room either.
+    if (state === 'uploading') return undefined;
     if (state !== 'whole' || !Array.isArray(chunks)) return 'its record is missing or damaged';
     for (const [index, chunk] of chunks.entries()) {
       const key = chunkKey(id, index);
