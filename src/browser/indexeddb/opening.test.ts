@@ -13,7 +13,7 @@ const openOn = (storage: IdbStorage) =>
   openStore({ room: 'test', signaling: '', ports: { transport: new MemoryHub().transport(), storage } });
 
 /** The number of keys in the first result of the list's watch. */
-async function firstShown(store: Store): Promise<number> {
+async function firstShown(store: Store<unknown>): Promise<number> {
   for await (const { changes } of store.watchPrefix('todo/', { hold: true })) return changes.size;
   return 0;
 }
