@@ -141,7 +141,7 @@ export class GetPages implements CallOwner {
     get.isOver = true;
     env.out.reply(client, { kind: 'get', outcome: outcomeOf(answers, 'met') });
     const asked = readers.map((node) => ({ node, primary: true, hintFor: [] }));
-    readRepair(env, state.key, answers, asked);
+    readRepair(env, state.key, answers, asked, () => get.askedAt);
   }
 
   #beginAlone(get: PagedGet): void {

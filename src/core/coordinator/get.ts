@@ -308,7 +308,7 @@ export class Gets implements CallOwner {
       case 'replied':
         this.#gets.delete(id);
         this.#env.calls.end(id);
-        return readRepair(this.#env, get.key, get.answers, get.fanout.targets);
+        return readRepair(this.#env, get.key, get.answers, get.fanout.targets, (node) => get.askedAt.get(node) ?? 0);
       default:
         get.stage satisfies never;
     }

@@ -1,12 +1,22 @@
 /** Read repair ([GET-2]): after a get, the coordinator sends each owner that has answered what that owner lacked. */
 import { mustBeStrict } from '../config.ts';
 import type { Environment } from '../environment.ts';
+import type { NodeId } from '../ids.ts';
 import { bytesOf } from '../replica/replica.ts';
 import { lacks, partOf, versionAt } from '../version/state.ts';
 import type { Answers } from './answers.ts';
 import type { Target } from './fanout.ts';
 
-export function readRepair(env: Environment, key: string, answers: Answers, asked: readonly Target[]): void {
+/** In ms. An owner that was asked longer ago may have got a long value in another way since ([NET-18]). */
+const OUTDATED_MS = 1500;
+
+export function readRepair(
+  env: Environment,
+  key: string,
+  answers: Answers,
+  asked: readonly Target[],
+  askedAt: (node: NodeId) => number,
+): void {
   const { out, calls, limits, options } = env;
   const { state } = answers;
   // Long values are left to anti-entropy, which limits the bytes under way ([GET-10]).
@@ -16,6 +26,7 @@ export function readRepair(env: Environment, key: string, answers: Answers, aske
     // If the owner's disk has just refused the state, it would refuse it again. Anti-entropy tries later, after a pause.
     if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
     const lacking = state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined);
+    if (bytesOf(lacking) > limits.frameBytes && env.now > askedAt(node) + OUTDATED_MS) continue;
     const versions = answers.withValues(lacking);
     // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-16]).
     if (versions.length < lacking.length) continue;
