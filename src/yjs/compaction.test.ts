@@ -37,7 +37,7 @@ test('[YJS-5] a sweep frees deleted text and replaced values', async () => {
   await within(ada.provider.flush());
   ada.text.delete(10, ada.text.length - 10);
   await rest();
-  for (const disk of disks) expect(valueBytesOn(disk)).toBeLessThan(100);
+  for (const disk of disks) expect(valueBytesOn(disk)).toBeLessThan(1000);
   for (let at = 0; at < 10; at++) {
     ada.doc.getMap('pictures').set('cover', new Uint8Array(400_000).fill(at));
     await rest();
@@ -45,29 +45,44 @@ test('[YJS-5] a sweep frees deleted text and replaced values', async () => {
   for (const disk of disks) expect(valueBytesOn(disk)).toBeLessThan(410_000);
 });
 
-test('[YJS-5] the parts of a replacement whose tab closed halfway are freed, and those of an unknown update stay', async () => {
-  const { a, disks } = await ring(1);
-  const [disk = nobody()] = disks;
-  const halfway = (count: number): Partial<ByteStore> => ({
-    put: (key, ...rest) => (key.endsWith(`/2-of-${count}`) ? never() : a.bytes.put(key, ...rest)),
-  });
-  const ada = await editorOf(a, halfway(4));
-  ada.text.insert(0, longText(1_600_000));
-  await rest();
-  ada.text.delete(0, 600_000);
-  await rest();
-  expect(valueBytesOn(disk)).toBeGreaterThan(2_300_000);
-  (await editorOf(a, halfway(2))).text.insert(0, longText(300_000, 'c'));
-  await rest();
+test.each(['1', '2', '3', '12', '23'])(
+  '[YJS-3] a long update stays readable if only its parts %s are replaced, and the next writer frees the others',
+  async (replaced) => {
+    const disk = newDisk();
+    const store = await open(new MemoryHub(), disk);
+    const put: ByteStore['put'] = async (key, value, options) => {
+      const [, part = ''] = /(\d)-of-3$/.exec(key) ?? [];
+      if (options?.context && !replaced.includes(part)) throw new Error('the disk is full');
+      return store.bytes.put(key, value, options);
+    };
+    const ada = await editorOf(store, { put });
+    ada.text.insert(0, longText(700_000));
+    await rest();
+    ada.text.delete(500, 699_000);
+    await rest();
+    await within(store.close());
+    expect(valueBytesOn(disk)).toBeGreaterThan(100_000);
+    expect(valueBytesOn(disk)).toBeLessThan(600_000);
 
-  const ben = await editorOf(a);
-  await ben.type('!');
+    const ben = await editorOf(await open(new MemoryHub(), disk));
+    expect(ben.read()).toBe(ada.read());
+    await ben.type('!');
+    await rest();
+    expect(valueBytesOn(disk)).toBeLessThan(4000);
+  },
+);
+
+test('[YJS-5] the parts of an unknown update stay', async () => {
+  const { a, disks } = await ring(1);
+  const put: ByteStore['put'] = (key, ...rest) => (key.endsWith('/2-of-2') ? never() : a.bytes.put(key, ...rest));
+  (await editorOf(a, { put })).text.insert(0, longText(300_000));
   await rest();
-  expect(ben.text.length).toBe(1_000_001);
-  expect(Math.round((valueBytesOn(disk) - 262_144) / 1000)).toBe(1000);
+  await (await editorOf(a)).type('!');
+  await rest();
+  expect(valueBytesOn(disks[0] ?? nobody())).toBeGreaterThan(262_144);
 });
 
-test('[YJS-5] a device that is alone replaces no long update, until it meets another', async () => {
+test('[YJS-5] a device that is alone frees a long update when it meets another', async () => {
   const { a, opened, disks } = await ring(2);
   const [disk = nobody()] = disks;
   const ada = await editorOf(a);
@@ -75,38 +90,13 @@ test('[YJS-5] a device that is alone replaces no long update, until it meets ano
   await rest();
   isolate(opened, a);
   await rest();
-  ada.text.delete(0, 300_000);
-  await ada.type('x'.repeat(100));
+  ada.text.delete(0, 590_000);
   await rest();
   expect(valueBytesOn(disk)).toBeGreaterThan(600_000);
-  expect(disk.keys.size).toBeLessThanOrEqual(32 + 4);
   heal(opened);
   await rest();
-  await ada.type('x');
   await rest();
-  expect(valueBytesOn(disk)).toBeLessThan(310_000);
-});
-
-test('[YJS-5] parts stay until their replacement has reached a second device', async () => {
-  const { a, opened, disks } = await ring(2);
-  const [disk = nobody()] = disks;
-  const put: ByteStore['put'] = (key, ...rest) => {
-    if (key.endsWith('-of-2')) isolate(opened, a);
-    return a.bytes.put(key, ...rest);
-  };
-  const ada = await editorOf(a, { put });
-  ada.text.insert(0, longText(600_000));
-  await rest();
-  ada.text.delete(0, 310_000);
-  await rest();
-  await rest();
-  expect(ada.provider.connected).toBe(false);
-  expect(Math.round(valueBytesOn(disk) / 1000)).toBe(600 + 290);
-  heal(opened);
-  await rest();
-  expect(Math.round(valueBytesOn(disk) / 1000)).toBe(290);
-  await within(a.close());
-  expect((await textOn(disk)) === ada.read()).toBe(true);
+  expect(valueBytesOn(disk)).toBeLessThan(31_000);
 });
 
 test('[YJS-5] a device that is alone frees slots only when they waste much', async () => {

@@ -1,13 +1,13 @@
 /**
  * Merges the versions of a slot, and frees deleted content. The invariant: a put replaces only versions whose changes it contains, and no
- * slot of a readable document is deleted ([YJS-3]). So tabs need not agree on who compacts, and any of their writes may fail to arrive.
+ * key of a readable document is deleted ([YJS-3]). So tabs need not agree on who compacts, and any of their writes may fail to arrive.
  */
 import { type Doc, getState } from 'yjs';
 import { excerptOf } from './excerpt.ts';
 import { contains, extentOf, rangesOf } from './extent.ts';
 import { limits } from './limits.ts';
 import { merged } from './merge.ts';
-import { bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
+import { bytesAfter, bytesIn, type Entry, isFull, type UpdateLog } from './update-log.ts';
 
 export class Compaction {
   readonly #log: UpdateLog;
@@ -15,8 +15,6 @@ export class Compaction {
   readonly #isSynced: () => boolean;
   /** The writes under way, by the name of the entry that they replace. */
   readonly #running = new Map<string, Promise<unknown>>();
-  /** Updates in parts whose replacement this tab has stored, by name. */
-  readonly #replaced = new Map<string, Entry>();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isEnded = false;
   /** Whether this tab has deleted something since its last sweep, or has not swept yet. */
@@ -83,37 +81,18 @@ export class Compaction {
     if (!isSynced) this.#sweepSoon();
     if (!isSynced && !this.#isSweepDue) return;
     this.#isSweepDue = false;
-    const entries = this.#log.entries().filter(({ name }) => !this.#replaced.has(name));
-    if (isSynced) {
-      for (const entry of this.#replaced.values()) this.#run(entry, () => this.#log.remove(entry));
-      this.#replaced.clear();
-    }
-    const wasteful = entries.flatMap((entry) => this.#wasteOf(entry) ?? []);
-    const slots = wasteful.filter(({ entry }) => entry.isSlot);
-    const isUrgent = slots.reduce((sum, { bytes }) => sum + bytes, 0) >= limits.wasteBytes;
-    const chosen = isSynced ? wasteful : isUrgent ? slots : [];
-    for (const { entry, rest } of chosen)
-      this.#run(entry, () => (entry.isSlot ? this.#log.replace(entry, rest) : this.#replaceParts(rest)));
+    const wasteful = this.#log.entries().flatMap((entry) => this.#wasteOf(entry) ?? []);
+    const isUrgent = wasteful.reduce((sum, { bytes }) => sum + bytes, 0) >= limits.wasteBytes;
+    if (!isSynced && !isUrgent) return;
+    for (const { entry, rest } of wasteful) this.#run(entry, () => this.#log.replace(entry, rest));
   }
 
   /** Undefined unless the entry would shrink by a third. */
   #wasteOf(entry: Entry): { entry: Entry; rest: Uint8Array; bytes: number } | undefined {
-    const stored = bytesIn(entry.updates);
-    const extent = stored >= limits.sweptBytes ? entry.extent() : undefined;
+    const extent = entry.bytes >= limits.sweptBytes ? entry.extent() : undefined;
     const rest = extent && excerptOf(this.#doc, extent);
-    return rest && rest.length <= (2 / 3) * stored ? { entry, rest, bytes: stored - rest.length } : undefined;
-  }
-
-  /** Also replaces the parts of earlier attempts. It lists them before it writes, so two tabs never delete each other's replacement. */
-  async #replaceParts(rest: Uint8Array): Promise<void> {
-    const whole = extentOf(rest);
-    const covered = this.#log.entries().filter((other) => {
-      const extent = other.isSlot ? undefined : other.extent();
-      return extent !== undefined && contains(whole, extent);
-    });
-    await this.#log.append(rest);
-    for (const each of covered) this.#replaced.set(each.name, each);
-    this.#sweepSoon();
+    const bytes = rest ? entry.bytes - bytesAfter(entry, rest) : 0;
+    return rest && bytes >= entry.bytes / 3 ? { entry, rest, bytes } : undefined;
   }
 }
 

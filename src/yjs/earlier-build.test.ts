@@ -7,7 +7,7 @@ import type * as tabring from '../index.ts';
 import { newDisk, open, optionsOn, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import type * as entry from './index.ts';
-import { editorOf, longText, textOn } from './provider.fixture.ts';
+import { editorOf, longText, textOn, valueBytesOn } from './provider.fixture.ts';
 
 const code = gunzipSync(readFileSync(new URL('../../e2e/builds/tabring-336c95d3.js.gz', import.meta.url)));
 const earlier: typeof tabring & typeof entry & { Y: typeof Y } = await import(
@@ -46,4 +46,19 @@ test('[YJS-3] [YJS-6] tabs of both builds compact one document, and both read al
   expect((await openOld(8)).text.toString()).toBe(text);
   await within(Promise.all([store.close(), ada.store.close()]));
   expect([await textOn(oldDisk), await textOn(disk), ada.errors]).toEqual([text, text, []]);
+});
+
+test('[YJS-3] the earlier build reads a long update whose parts are remnants', async () => {
+  const disk = newDisk();
+  const ada = await editorOf(await open(new MemoryHub(), disk));
+  ada.text.insert(0, longText(600_000));
+  await within(ada.provider.flush());
+  ada.text.delete(50, 599_900);
+  await until(() => valueBytesOn(disk) < 1000);
+  await within(ada.store.close());
+  const store = await within(earlier.openStore(optionsOn(new MemoryHub(), disk)));
+  onTestFinished(() => void store.close());
+  const provider = new earlier.TabringProvider(store, 'notes', new earlier.Y.Doc());
+  await within(provider.whenSynced);
+  expect(provider.doc.getText().toString()).toBe(ada.read());
 });

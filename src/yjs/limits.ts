@@ -4,7 +4,7 @@ export const limits = {
   nameLength: 256,
   /** [YJS-4] A longer update is stored in parts of this length. */
   partBytes: 262_144,
-  /** [YJS-4] No long update is stored above this size of a document. With a replacement beside it, it still fits a prefix watch. */
+  /** [YJS-4] No long update is stored above this size of a document. It then still fits a prefix watch. */
   documentBytes: 50_000_000,
   /** [YJS-2] A slot with an update of this length, or twice as much in all, takes no further batch. */
   slotBytes: 4096,
@@ -17,7 +17,7 @@ export const limits = {
   /** [YJS-5] The time from a deletion to the sweep, for each MB of the document, and the least size of an entry that a sweep rewrites. */
   sweepMs: 2000,
   sweptBytes: 1024,
-  /** [YJS-5] With so much deleted content in slots, a sweep does not wait until the edits are synced. */
+  /** [YJS-5] With so much deleted content, a sweep does not wait until the edits are synced. */
   wasteBytes: 1_048_576,
   /** Batches that wait for their receipts. Further edits share the next batch. */
   batchesAtOnce: 4,

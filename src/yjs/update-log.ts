@@ -2,7 +2,7 @@
  * The stored updates of one document, in version 2 of Yjs's encoding. Below the document's prefix, the keys are:
  *
  *   7                   a slot: each version is a short update. Its changes never move to another key ([YJS-3]).
- *   5f0c…/2-of-20       a part of a long update, which counts only when all its parts are there ([YJS-4])
+ *   5f0c…/2-of-20       a part of a long update, which counts only when all its parts are there ([YJS-4]); or its remnant (long-update.ts)
  *   5f0c…/extent        the extent of that update as JSON, by which a compaction knows that a leftover part is of no use
  *   deleted-1           the document was deleted once. Each such key begins a *generation*, which has slots of its own ([YJS-14])
  *
@@ -11,6 +11,7 @@
 import type { ByteStore, Context, KeyChange } from '../index.ts';
 import { contains, type Extent, extentOf, unionOf } from './extent.ts';
 import { limits } from './limits.ts';
+import { asRemnant, concatenated, remnantsIn } from './long-update.ts';
 
 /** A slot, or all keys of one long update. */
 export interface Entry {
@@ -22,6 +23,8 @@ export interface Entry {
   /** For each update, a name that is unique in the entry. */
   readonly ids: readonly string[];
   readonly isSlot: boolean;
+  /** The length of all its updates and parts as they are stored. */
+  readonly bytes: number;
   /** What the entry has, or would have with all its parts. Undefined if that is unknown, or a value is damaged. */
   extent(): Extent | undefined;
 }
@@ -61,7 +64,7 @@ export class UpdateLog {
   }
 
   bytes(): number {
-    return bytesIn(this.entries().flatMap(({ updates }) => updates));
+    return this.entries().reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
   /** Returns the changes that the log had. */
@@ -82,7 +85,7 @@ export class UpdateLog {
       const [before, now] = [this.#entries.get(name), this.#renew(name)];
       news.added.push(...onlyIn(now, before).map((update) => ({ key: this.#prefix + name, update })));
       const had = onlyIn(before, now).length > 0 ? before?.extent() : undefined;
-      if (had && !(now?.isSlot && contains(now.extent() ?? {}, had))) news.unkept.push(had);
+      if (had && !(now?.updates.length && contains(now.extent() ?? {}, had))) news.unkept.push(had);
       if (now && this.isEarlier(now)) news.unkept.push(...extentsOf([now]));
     }
     return news;
@@ -124,9 +127,10 @@ export class UpdateLog {
     return this.#entries.get(write.slot);
   }
 
-  /** Replaces the versions that a slot had, in one write. `update` must contain them. Concurrent versions stay. */
-  async replace(slot: Entry, update: Uint8Array): Promise<void> {
-    for (const [key, context] of slot.keys) await this.#store.put(key, update, { context });
+  /** Replaces the versions that a slot had, or each part of a long update. `update` must contain them. Concurrent versions stay. */
+  async replace(entry: Entry, update: Uint8Array): Promise<void> {
+    const value = entry.isSlot ? update : asRemnant(update);
+    await Promise.all(contentKeysOf(entry).map(([key, context]) => this.#store.put(key, value, { context })));
   }
 
   /** Deletes the keys of an entry. */
@@ -187,6 +191,13 @@ export class UpdateLog {
 
 export const bytesIn = (updates: readonly Uint8Array[]): number => updates.reduce((sum, { length }) => sum + length, 0);
 
+const contentKeysOf = ({ keys }: Pick<Entry, 'keys'>): Entry['keys'] =>
+  keys.filter(([key]) => !key.endsWith('/extent'));
+
+/** The bytes that the entry would have after `replace`. */
+export const bytesAfter = (entry: Entry, update: Uint8Array): number =>
+  entry.isSlot ? update.length : contentKeysOf(entry).length * asRemnant(update).length;
+
 export const isFull = (updates: readonly Uint8Array[]): boolean =>
   updates.length >= limits.slotUpdates ||
   bytesIn(updates) >= 2 * limits.slotBytes ||
@@ -205,7 +216,7 @@ const randomName = (): string =>
 
 function slotEntry(name: string, key: string, { values, dots, context, error }: KeyChange<Uint8Array>): Entry {
   const extent = onDemand(() => (error ? undefined : unionOf(values.map(extentOf))));
-  return { name, keys: [[key, context]], updates: values, ids: dots, isSlot: true, extent };
+  return { name, keys: [[key, context]], updates: values, ids: dots, isSlot: true, bytes: bytesIn(values), extent };
 }
 
 function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyChange<Uint8Array>>): Entry {
@@ -215,22 +226,25 @@ function longEntry(name: string, base: string, changes: ReadonlyMap<string, KeyC
   keys.sort(([a], [b]) => isLast(a) - isLast(b));
   const count = Number(keys[0]?.[0].split('-of-').at(-1));
   const parts = keys.flatMap((_, at) => changes.get(partKey(base, at, count))?.values[0] ?? []);
-  const update = parts.length === count ? concatenated(parts) : undefined;
+  const values = contentKeysOf({ keys }).flatMap(([key]) => changes.get(key)?.values ?? []);
+  const remnants = remnantsIn(values);
+  const updates = remnants.length === 0 && parts.length === count ? [concatenated(parts)] : remnants;
   const noted = changes.get(extentKey)?.values[0];
   const extent = onDemand(() =>
-    update ? extentOf(update) : noted && unionOf([JSON.parse(new TextDecoder().decode(noted))]),
+    updates.length > 0
+      ? unionOf(updates.map(extentOf))
+      : noted && unionOf([JSON.parse(new TextDecoder().decode(noted))]),
   );
-  return { name, keys, updates: update ? [update] : [], ids: update ? [name] : [], isSlot: false, extent };
-}
-
-function concatenated(parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(bytesIn(parts));
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
+  // All these updates have the same insertions, and each deletion is also in the batch that made it.
+  return {
+    name,
+    keys,
+    updates,
+    ids: updates.map(({ length }) => `${length}`),
+    isSlot: false,
+    bytes: bytesIn(values),
+    extent,
+  };
 }
 
 /** An extent costs a pass over the update, which a tab that only reads seldom needs. */

@@ -1,0 +1,25 @@
+/**
+ * The values in the parts of a long update. A part has a piece of the update's bytes, or its *remnant*: the whole update without its
+ * deleted content. One remnant stands for all parts, so each part can be replaced by itself ([YJS-3]).
+ */
+
+/** A remnant ends with these bytes. Yjs ignores what follows an update, so an earlier build can read parts that are all remnants. */
+const mark = new TextEncoder().encode('\0tabring remnant\0');
+
+export const asRemnant = (update: Uint8Array): Uint8Array => concatenated([update, mark]);
+
+/** The updates of the remnants among these values, one of each length. */
+export function remnantsIn(values: readonly Uint8Array[]): Uint8Array[] {
+  const remnants = values.filter((value) => mark.every((byte, at) => value.at(at - mark.length) === byte));
+  return [...new Map(remnants.map((value) => [value.length, value.subarray(0, -mark.length)])).values()];
+}
+
+export function concatenated(parts: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
+}
