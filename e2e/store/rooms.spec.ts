@@ -155,9 +155,9 @@ test('[SEC-20] without a keeper, a member tells a device which link it has left 
   expect(await rooms(ben)).toHaveLength(2);
 });
 
-test('[KEEP-20] [SEC-20] [XFER-11] an old bookmark says so, and its writes come along to the new link', {
-  tag: '@short',
-}, async ({ cluster }) => {
+test('[KEEP-20] [SEC-20] [XFER-11] an old bookmark says so, and its writes come along to the new link', async ({
+  cluster,
+}) => {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(tmpdir(), 'tabring-'));
