@@ -3,7 +3,18 @@ import { expect, test, vi } from 'vitest';
 import { type Doc, Text } from 'yjs';
 import { onLine } from '../files/files.fixture.ts';
 import { exportRoom, importRoom, openCollection, openPresence, type Store } from '../index.ts';
-import { type CartItems, heal, isolate, newDisk, nobody, open, ring, until, within } from '../store/store.fixture.ts';
+import {
+  type CartItems,
+  heal,
+  isolate,
+  newDisk,
+  nobody,
+  open,
+  optionsOn,
+  ring,
+  until,
+  within,
+} from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
 import { deleteDocument, TabringProvider } from './index.ts';
 import { editorOf, longText, newDoc, textOn, valueBytesOn } from './provider.fixture.ts';
@@ -108,4 +119,44 @@ test('[HOLD-11] on a new device, a document does not wait for all others', async
   expect((await editorOf(await open(hub, phone, { join: 'visit' }))).read()).toBe('tea');
   expect(valueBytesOn(phone)).toBeLessThan(1_000_000);
   await until(() => valueBytesOn(phone) > 2_000_000);
+});
+
+/** Three members, all closed. Only the first has the document. */
+async function writtenApart(text: string) {
+  const { hub, a, b, c, disks } = await ring(3);
+  await within(Promise.all([b.close(), c.close()]));
+  (await editorOf(a)).text.insert(0, text);
+  await pass(3000);
+  const writer = a.view().self.id;
+  await within(a.close());
+  const [written = nobody(), lacking = nobody(), third] = disks;
+  return { hub, writer, written, lacking, third };
+}
+
+test('[YJS-1] beside an open document, another one is not synced while its text is on the way', async () => {
+  const { hub, written, lacking, third } = await writtenApart(longText(200_000));
+  await open(hub, third);
+  const store = await open(hub, lacking);
+  await within(new TabringProvider(store, 'other', newDoc()).whenSynced);
+  await open(hub, written, onLine(hub, written, 0.5));
+  await pass(500);
+  expect((await editorOf(store)).text.length).toBe(200_000);
+});
+
+test('[YJS-1] a document waits for the slow link to a member that is in the room', async () => {
+  const { hub, writer, written, lacking } = await writtenApart('tea');
+  const transport = hub.transport();
+  Object.assign(transport, { unlinked: () => (transport.links().length > 0 ? [] : [writer]) });
+  const start = transport.start.bind(transport);
+  transport.start = (self, handlers) => {
+    start(self, handlers);
+    handlers.changed();
+  };
+  const store = await open(hub, lacking, { ports: { ...optionsOn(hub, lacking).ports, transport } });
+  const provider = new TabringProvider(store, 'notes', newDoc());
+  await pass(6000);
+  expect(provider.synced).toBe(false);
+  await open(hub, written);
+  await within(provider.whenSynced);
+  expect(provider.doc.getText().toString()).toBe('tea');
 });

@@ -43,12 +43,16 @@ export interface HoldParts {
 /** If an outer watch loads for so many ms, this many of its inner holds fetch their own keys. A document then does not wait for all others. */
 const OVERTAKING = { afterMs: 1000, holds: 8 };
 
+/** In ms, from the beginning of a hold. For so long, its inner views wait for links that are being made. */
+const LINKING_MS = 10_000;
+
 export class Hold implements ReplicaSink {
   readonly kind = 'replica';
   readonly #parts: HoldParts;
   readonly #feed: Feed;
   readonly #watch: PrefixWatch;
   readonly #views = new Set<HeldView>();
+  readonly #beganAt: number;
   #outer: Hold | undefined;
   readonly #inner = new Set<Hold>();
   readonly #overtaking = new Set<Hold>();
@@ -58,6 +62,7 @@ export class Hold implements ReplicaSink {
 
   constructor(parts: HoldParts, prefix: string) {
     this.#parts = parts;
+    this.#beganAt = parts.env.now;
     this.#watch = parts.watches.add(
       { prefix, sink: this, isShared: false, isWanted: () => this.#isWanted, rests: () => this.#server !== this },
       { worked: () => this.#worked(), refused: () => this.#refused() },
@@ -85,6 +90,15 @@ export class Hold implements ReplicaSink {
     return this.#parts.env.crowd.isVisitor ? this.#views.size > 0 : this.#server === this && this.isViewed;
   }
 
+  /** Whether keys of an inner hold may be about to come. The outer watch keeps its status while it meets a further node ([HOLD-11]). */
+  get #expectsKeys(): boolean {
+    if (this.#outer === undefined) return false;
+    const { env } = this.#parts;
+    const { status, hasSyncedSources } = this.#server.#watch;
+    const mayLink = status === 'offline' && env.now < this.#outer.#beganAt + LINKING_MS;
+    return !hasSyncedSources || (mayLink && env.unlinked.some((node) => env.ring.members.has(node)));
+  }
+
   nestIn(outer: Hold): void {
     if (this.#outer !== undefined) return;
     this.#outer = outer;
@@ -102,7 +116,8 @@ export class Hold implements ReplicaSink {
       feed: this.#feed,
       keys: () => this.#keys(),
       isLoaded: () => loader.hasAllOf(this.#watch.prefix),
-      status: () => this.#server.#watch.status,
+      status: () =>
+        ['reading', 'loading'].includes(view.status()) && this.#expectsKeys ? 'loading' : this.#server.#watch.status,
       later: (work) => watches.later(work),
       began: () => {
         // A new watcher is live only with all that was written before it began. So the watch asks its sources anew.
@@ -116,7 +131,7 @@ export class Hold implements ReplicaSink {
         ended(isTooLarge);
       },
     };
-    const view = new HeldView(env, replica, viewed, listener);
+    const view: HeldView = new HeldView(env, replica, viewed, listener);
     return view;
   }
 

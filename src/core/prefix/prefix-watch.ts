@@ -348,10 +348,10 @@ export class PrefixWatch {
 
   /** Whether the watch has compared with all sources that answer, and has nothing left to ask. */
   get hasCompared(): boolean {
-    return this.#isIdle && this.#hasSyncedSources;
+    return this.#isIdle && this.hasSyncedSources;
   }
 
-  get #hasSyncedSources(): boolean {
+  get hasSyncedSources(): boolean {
     return [...this.#sources.values()].every(({ isSynced, isSilent }) => isSynced || isSilent);
   }
 
@@ -373,7 +373,7 @@ export class PrefixWatch {
     // A tab that has just opened gets a moment to make its links. A watch that loses owners is offline at once.
     const hasWaited = env.now - (this.#shortSince ?? env.now) >= env.times.suspectAfter;
     if (isLive && this.#isIdle && this.#sink.kind === 'memory') this.#sink.completed();
-    const isCatchingUp = this.status === 'loading' && !this.#hasSyncedSources;
+    const isCatchingUp = this.status === 'loading' && !this.hasSyncedSources;
     if ((hasWaited && !isCatchingUp) || (isCut && this.status !== 'loading')) this.status = 'offline';
     else this.status = isLive || staysLive ? 'live' : 'loading';
     this.hasLoaded ||= hasWaited || this.status !== 'loading' || (hasCompared && !isShort);
