@@ -1,6 +1,6 @@
 /** Files on links of a limited speed, in visits that end halfway. */
 import { expect, test } from 'vitest';
-import { openSync } from '../index.ts';
+import { exportRoom, openSync } from '../index.ts';
 import { newDisk, until, within } from '../store/store.fixture.ts';
 import { MemoryHub } from '../testing/index.ts';
 import { chunksOn, close, device, digestAt, digestOf, keeperOn, onLine, pass, photo, room } from './files.fixture.ts';
@@ -120,14 +120,34 @@ test('[BLOB-3] a released file stays until the keeper has it', async () => {
   expect(chunksOn(kept)).toHaveLength(3);
 });
 
-test('[BLOB-10] a member that leaves while the keeper is away leaves its upload with another member', async () => {
+test.each([false, true])(
+  '[BLOB-10] a member that leaves while the keeper is away leaves its upload with another member (opened there: %s)',
+  async (isOpened) => {
+    const { hub, a, b, keeper, kept } = await keptRoom();
+    const c = await device(hub, undefined, { join: 'now' });
+    await pass(3000);
+    await within(keeper.close());
+    const file = await within(a.files.put(photo()));
+    for (const reader of isOpened ? [b, c] : []) await digestAt(reader, file);
+    await within(a.store.leave());
+    await keeperOn(hub, kept);
+    await until(() => chunksOn(kept).length === 3);
+    expect(await digestAt(b, file)).toBe(await digestOf(photo()));
+  },
+);
+
+test('[BLOB-8] an export without the keeper names the file whose bytes it lacks', async () => {
   const { hub, a, b, keeper, kept } = await keptRoom();
-  await device(hub, undefined, { join: 'now' });
-  await pass(3000);
-  await within(keeper.close());
-  const file = await within(a.files.put(photo()));
-  await within(a.store.leave());
-  await keeperOn(hub, kept);
+  await within(a.files.put(photo()));
   await until(() => chunksOn(kept).length === 3);
-  expect(await digestAt(b, file)).toBe(await digestOf(photo()));
+  const exported = async () => {
+    const [file, lines] = [exportRoom(b.store), [] as string[]];
+    for await (const line of file) lines.push(line);
+    return { failed: file.failed, error: JSON.parse(lines.at(-1) ?? '').error };
+  };
+  await close(a, { store: keeper });
+  expect(await within(exported())).toEqual({ failed: 1, error: expect.stringContaining('"receipt.jpg"') });
+  await keeperOn(hub, kept);
+  await pass(3000);
+  expect(await within(exported())).toEqual({ failed: 0 });
 });

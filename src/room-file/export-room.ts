@@ -1,9 +1,10 @@
 /**
  * A room as a file ([FILE-1]): a function beside the store, so that a page that does not use it does not load it.
- * The invariant: each key has a line of its own, in order.
+ * The invariant: each key has a line of its own, in order. The lines for incomplete files come last.
  */
 import type { NodeId, Store } from '../api/api.ts';
 import type { KeyListing, KeysOptions } from '../api/request-options.ts';
+import { ExportedFiles } from './exported-files.ts';
 import { lineOf, textOf } from './record.ts';
 import { isClosedError } from './store-errors.ts';
 
@@ -44,9 +45,11 @@ export function exportRoom<T>(
   /** The length of the longest recent value. It bounds how many keys are read at once. */
   let longest = 0;
 
-  async function lineFor(key: string): Promise<string | undefined> {
+  async function lineFor(key: string, files: ExportedFiles): Promise<string | undefined> {
+    files.listed(key);
     try {
       const copy = await store.getCopy(key, signal && { signal });
+      files.read(key, copy.values);
       longest = Math.max(longest / 2, ...copy.values.map(({ length }) => length));
       if (copy.found !== 'never') return lineOf(key, copy);
       // Its deletion was forgotten meanwhile.
@@ -62,6 +65,7 @@ export function exportRoom<T>(
   async function* lines(): AsyncGenerator<string, undefined> {
     count = 0;
     failed = 0;
+    const files = new ExportedFiles();
     const underWay: Promise<string | undefined>[] = [];
     const next = async () => {
       const line = await underWay.shift();
@@ -69,7 +73,7 @@ export function exportRoom<T>(
       return line;
     };
     for await (const key of keys) {
-      const line = lineFor(key);
+      const line = lineFor(key, files);
       // The caller may have left, and not await this line.
       line.catch(() => undefined);
       underWay.push(line);
@@ -81,6 +85,11 @@ export function exportRoom<T>(
     while (underWay.length > 0) {
       const line = await next();
       if (line !== undefined) yield line;
+    }
+    for (const chunk of files.missing(prefix)) {
+      count += 1;
+      failed += 1;
+      yield textOf(chunk);
     }
   }
 

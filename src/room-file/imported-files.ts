@@ -14,7 +14,7 @@ interface FileRecord {
 
 const hashOf = (bytes: Uint8Array): string => bytesToHex(sha256(bytes));
 
-function recordOf(bytes: Uint8Array): FileRecord {
+export function recordOf(bytes: Uint8Array): FileRecord {
   try {
     return Object(JSON.parse(new TextDecoder().decode(bytes)));
   } catch {

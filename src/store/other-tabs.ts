@@ -4,6 +4,7 @@
  *
  * The invariant: the other database stays as it is, so its tab may wake at any moment. It then finds its own writes on one more replica.
  */
+import { isChunk } from '../core/file-keys.ts';
 import type { NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { RingNode } from '../core/node.ts';
@@ -124,12 +125,14 @@ export class OtherTabs {
     if (!this.#read.has(node)) await this.#copy(node);
   }
 
-  /** A tab that has run beside this one until it closed has passed its writes on, and may be reloading. Its heir gets the rest. */
+  /** A tab that has run beside this one until it closed may be reloading, and has passed on all writes but its uploads. */
   async #lookAtClosed(node: NodeId): Promise<void> {
     if (this.#read.has(node)) return;
     this.#read.add(node);
-    const isCopied = !this.#running.has(node) && this.#node.env.times.heirAfter > 0;
-    await (isCopied ? this.#copy(node) : this.#tellUnsynced(node));
+    const awaitsHeir = this.#node.env.times.heirAfter > 0;
+    if (awaitsHeir && !this.#running.has(node)) return this.#copy(node);
+    const unsynced = await this.#tellUnsynced(node);
+    if (awaitsHeir && unsynced.some(isChunk)) await this.#copy(node);
   }
 
   /** Resolves when only long values are left to copy. Never rejects. */
@@ -161,13 +164,16 @@ export class OtherTabs {
     }
   }
 
-  async #tellUnsynced(node: NodeId): Promise<void> {
+  /** Resolves with the keys. */
+  async #tellUnsynced(node: NodeId): Promise<string[]> {
     try {
       const states = await this.#orphans.unsynced(node);
       for (let at = 0; at < states.length; at += limits.listKeys)
         await this.#driver.request({ kind: 'unsynced', states: states.slice(at, at + limits.listKeys) });
+      return states.map(({ key }) => key);
     } catch {
       // This store has closed, or the database cannot be read. An heir would get nothing from it either.
+      return [];
     }
   }
 

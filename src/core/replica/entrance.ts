@@ -84,7 +84,8 @@ export class Entrance {
 
   #keptFor(key: string, origin: Origin): Terms['keptFor'] {
     const { owns, holds, replica } = this.#parts;
-    if (isChunk(key)) return isEntrusted(origin) && !replica.heldOnly.has(key) ? [] : 'hold';
+    // The sender of a hint drops its chunk, so even a node that has read the file must pass it on.
+    if (isChunk(key)) return origin.way === 'hint' || (isEntrusted(origin) && !replica.heldOnly.has(key)) ? [] : 'hold';
     // If the sender's ring is outdated, it may ask an owner to keep a hint. The owner then stores a copy of its own.
     if (owns(key)) return [];
     if ('hintFor' in origin) return origin.hintFor;
