@@ -6,13 +6,19 @@ import { defineConfig } from '@playwright/test';
 import { patienceMs } from '../../e2e/support/cluster.ts';
 import { lightLaunchOptions } from '../../e2e/support/launch.ts';
 
+const ofTemplates = '**/tests/package/examples.spec.ts';
+
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
-  testIgnore: 'tests/package/app/**',
   outputDir: '../../test-results/consumers',
   globalSetup: './pack.ts',
-  projects: [{ name: 'long', retries: 1 }],
+  // The templates' tests take longest, and share a worker. So they begin first.
+  projects: [
+    { name: 'templates', testMatch: ofTemplates },
+    { name: 'package', testIgnore: [ofTemplates, 'tests/package/app/**'] },
+  ],
+  retries: 1,
   workers: 2,
   forbidOnly: true,
   timeout: 180_000,
