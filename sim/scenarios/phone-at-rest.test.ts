@@ -1,6 +1,10 @@
 /** An open phone in whose room nothing happens. */
+
 import { expect, test } from 'vitest';
+import { keeperZone } from '../../src/core/ring/kept.ts';
+import { AccessLine, dataCenter } from '../world/access-line.ts';
 import { bytesOf } from '../world/text.ts';
+import { Cluster } from './cluster.ts';
 import { PhoneRoom } from './phone.fixture.ts';
 import { holder } from './prefix.fixture.ts';
 
@@ -98,3 +102,19 @@ test('[DEL-10] a phone at rest rarely writes to its disk', () => {
   expect(commits).toBeGreaterThan(2);
   expect(commits).toBeLessThan(12);
 });
+
+test.each([20, 40, 60, 80, 100, 150, 200, 300])(
+  '[KEEP-4] [NET-19] a new keeper is whole before its link rests, at %i ms',
+  (roundTripMs) => {
+    const cluster = new Cluster(1, { syncedBy: 'keeper' });
+    cluster.put(cluster.host(0), 'name', 'kitchen');
+    const keeper = cluster.world.addKeptNode(keeperZone);
+    for (const { id } of [cluster.host(0), keeper])
+      cluster.world.network.lines.set(id, new AccessLine({ ...dataCenter, roundTripMs: roundTripMs / 2 }));
+    cluster.restart(keeper);
+    cluster.wait(4000);
+    const reply = cluster.answer(cluster.host(0), { kind: 'keys', prefix: '', after: '' });
+    const { entries, partial = [] } = (reply.kind === 'keys' && reply.listed.get(keeper.id)) || {};
+    expect([entries?.length, partial]).toEqual([1, []]);
+  },
+);

@@ -415,7 +415,14 @@ export class Sync {
     if (!moved) this.#busyRounds.delete(peer);
     else this.#busyRounds.set(peer, rounds + 1);
     // A comparison that became due during the round is not put off.
-    if (moved && !this.#due.has(peer)) this.#due.set(peer, now + pause);
+    if ((moved || this.#leavesKeptNodePartial(session)) && !this.#due.has(peer)) this.#due.set(peer, now + pause);
     this.#begin(peer);
+  }
+
+  /** Keys that have come by another way make no partition whole. `keep()` waits for that, and a keeper's link is about to rest ([NET-19]). */
+  #leavesKeptNodePartial({ peer, equal, partial }: Comparison): boolean {
+    const env = this.#env;
+    if (env.isKept(peer) && equal.some((partition) => partial.has(partition))) return true;
+    return env.isKept(env.self) && equal.some((partition) => !this.#handOff.isWhole(partition));
   }
 }
