@@ -29,7 +29,7 @@ export interface Entry {
   extent(): Extent | undefined;
 }
 
-/** What a result of the watch has changed. */
+/** The changes of the log after one result of the watch. */
 export interface News {
   readonly added: { readonly key: string; readonly update: Uint8Array }[];
   /** Changes that have left their entry other than by a merge, or that only an earlier generation has. */
