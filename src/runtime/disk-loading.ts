@@ -16,7 +16,7 @@ const firstListMs = 200;
 export class DiskLoading {
   readonly #database: Database;
   readonly #prefixes: string[] = [];
-  /** What the rest waits for. */
+  /** The work that the rest waits for. */
   readonly #ahead = new Set<Promise<void>>();
   #listOpened = (): void => undefined;
   #isOver = false;

@@ -1,4 +1,4 @@
-/** What a store offers to the collections, documents and files that are built on it, beside its public methods. */
+/** The functions that a store offers to the collections, documents and files that are built on it, beside its public methods. */
 
 import { abortable } from '../async/abortable.ts';
 import type { Driver } from '../runtime/driver.ts';

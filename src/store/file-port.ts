@@ -1,4 +1,4 @@
-/** What a store offers to `tabring/files`, beside its public methods. */
+/** The functions that a store offers to `tabring/files`, beside its public methods. */
 import type { NodeId, Receipt, Versions } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
 import type { Context } from '../api/request-options.ts';

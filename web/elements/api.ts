@@ -5,7 +5,7 @@ import type { TextName } from './english.ts';
 /** Your own texts, by name. The others are English, or German within `lang="de"`. Later versions may add names. */
 export type ElementTexts = { readonly [Name in TextName]?: string };
 
-/** What both elements take. Each property may be set late, and replaced. */
+/** The properties of both elements. Each property may be set late, and replaced. */
 export interface RoomProperties {
   /** The element closes the store only before it reloads the page, or removes the room. */
   store: Store<unknown> | null | undefined;
@@ -14,7 +14,7 @@ export interface RoomProperties {
   texts: ElementTexts | undefined;
 }
 
-/** What the badge reads of a file's transfer. */
+/** The fields that the badge reads of a file's transfer. */
 export interface ShownTransfer {
   readonly file: { readonly name: string };
   readonly direction: 'up' | 'down';

@@ -23,7 +23,7 @@ export interface View {
   content(menu: Menu): unknown;
 }
 
-/** What a view needs of the element. */
+/** The members that a view needs of the element. */
 export interface Menu {
   readonly name: string;
   /** Undefined unless it is open. */

@@ -1,4 +1,4 @@
-/** What the badge and the menu share. Invariant: an element listens only while it is on a page, and only to its present properties. */
+/** The base of the badge and the menu. Invariant: an element listens only while it is on a page, and only to its present properties. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
 import type { RoomProperties } from './api.ts';
 import { languageOf, Words } from './words.ts';

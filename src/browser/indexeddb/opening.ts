@@ -1,4 +1,4 @@
-/** What a node reads of its database before it works ([STO-7]). */
+/** The data that a node reads of its database before it works ([STO-7]). */
 import type { Stored } from '../../api/ports.ts';
 import { isStoreId } from '../../core/ids.ts';
 import type { ReapedShard, StoredEntries } from '../../core/storage.ts';
