@@ -1,4 +1,4 @@
-/** What the badge says of a store's state ([APP-3]). */
+/** The badge's words for a store's state ([APP-3]). */
 import type { AlarmCode, SyncState } from '../../src/index.ts';
 import type { TextName } from './english.ts';
 import type { Words } from './words.ts';
