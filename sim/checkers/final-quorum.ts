@@ -1,5 +1,5 @@
 /**
- * [L2] At rest, a read of N meets its quorum. Each exception is a limit that docs/LIMITS.md or docs/SPEC.md states:
+ * [L2] At rest, a read of N meets its quorum. Each exception is a limit that docs/SPEC.md states:
  * - A member is out, so it may hold what the owners lack, and the ring cannot know better (see `#isMissed`).
  * - The key has a single owner, whose disk has lost a value since it was opened, or has refused a write within a minute.
  */

@@ -28,7 +28,7 @@ import { primariesOf, type Unsettled } from './settled.ts';
 
 /**
  * In ms. A watch that becomes live again may still lack a later write, whose page was lost and is being repeated. But a source counts
- * only until a renewal has gone unanswered for one lease. A visitor adds that time of its home. docs/LIMITS.md has both numbers.
+ * only until a renewal has gone unanswered for one lease. A visitor adds that time of its home. docs/SPEC.md has both numbers.
  */
 const lagMs = { atMember: 15_000, atVisitor: 35_000 };
 
