@@ -77,7 +77,7 @@ export class SentOnceChecker implements Observer {
     const isRecent = world.now - (this.#committedAt.get(`${count.to} ${key}`) ?? 0) < NEWS_MS;
     const peer = world.host(count.to);
     const isStored = peer?.disk.knows(key, dot);
-    const comesBack = count.got.has(name) && (isStored || peer?.core?.env.holds(key));
+    const comesBack = count.got.has(name) && (isStored || peer?.core?.env.holds.covers(key));
     if ((isStored && !isRecent) || comesBack || count.names.has(name))
       count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
     else count.newBytes += size;

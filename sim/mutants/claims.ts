@@ -5,7 +5,7 @@ export const claims: readonly Mutant[] = [
   {
     name: 'a list is called complete though members are away',
     file: 'coordinator/listings.ts',
-    find: '[env.self, ...env.ring.members.keys(), ...env.ring.out, ...env.linked(),',
+    find: '[env.self, ...env.ring.members.keys(), ...env.ring.out, ...env.reach.linked(),',
     replace: '[env.self,',
     needs: { faults: ['isolate', 'halves', 'crash'] },
   },
@@ -54,7 +54,7 @@ export const claims: readonly Mutant[] = [
   {
     name: 'a watch waits for the long value of a node that has gone',
     file: 'coordinator/watch.ts',
-    find: '.filter((node) => !this.#env.isReadable(node));',
+    find: '.filter((node) => !this.#env.reach.isReadable(node));',
     replace: '.filter(() => false);',
     test: 'sim/scenarios/watch-claims.test.ts',
   },
@@ -89,8 +89,8 @@ export const claims: readonly Mutant[] = [
   {
     name: 'a new owner ignores nodes that went out before it came',
     file: 'repair/hand-off.ts',
-    find: 'this.#env.missing(partition, true).length',
-    replace: 'this.#env.missing(partition, false).length',
+    find: 'this.#env.inventory.missing(partition, true).length',
+    replace: 'this.#env.inventory.missing(partition, false).length',
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {
@@ -109,7 +109,7 @@ export const claims: readonly Mutant[] = [
   },
   {
     name: 'a node without the introducer believes that it is alone',
-    file: 'environment.ts',
+    file: 'capabilities/reach.ts',
     find: '(!this.isIntroduced &&',
     replace: '(false &&',
     test: 'src/store/store-claims.test.ts',

@@ -92,7 +92,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'prefix: a holder refills a new owner key by key',
     file: 'prefix/prefix-watch.ts',
-    find: 'this.#env.owns(partition) && source.isFilling(partition)',
+    find: 'this.#env.placement.owns(partition) && source.isFilling(partition)',
     replace: 'false',
   },
   {
@@ -104,7 +104,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'hold: a delivered hint leaves its holder',
     file: 'repair/hints.ts',
-    find: 'drop(key, this.#env.holds(key))',
+    find: 'drop(key, this.#env.holds.covers(key))',
     replace: 'drop(key)',
   },
   {

@@ -13,7 +13,7 @@ const inScenarios: readonly Mutant[] = [
     name: 'everyday: a holder does not refill the keeper',
     file: 'prefix/prefix-watch.ts',
     find: 'if (isLacking)',
-    replace: 'if (isLacking && !this.#env.isKept(source.node))',
+    replace: 'if (isLacking && !this.#env.placement.isKept(source.node))',
   },
 ];
 

@@ -11,7 +11,7 @@ const changes: readonly Change[] = [
   {
     name: 'a put does not wait for the kept node',
     file: 'coordinator/put.ts',
-    find: 'if (fanout.waiting.some(({ node }) => this.#env.isKept(node))) return true;',
+    find: 'if (fanout.waiting.some(({ node }) => this.#env.placement.isKept(node))) return true;',
     replace: '',
   },
   {

@@ -121,7 +121,7 @@ export const peers: readonly Mutant[] = [
   },
   {
     name: 'a node that sees others without links calls one copy enough',
-    file: 'environment.ts',
+    file: 'capabilities/reach.ts',
     find: 'new Set([...members.keys(), ...this.unlinked]).size',
     replace: 'members.size',
     test: 'sim/scenarios/islands.test.ts',

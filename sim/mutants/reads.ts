@@ -86,7 +86,7 @@ export const reads: readonly Mutant[] = [
   {
     name: 'a long value is given up as soon as its holder is suspected',
     file: 'coordinator/loads.ts',
-    find: 'this.#env.linked().includes(peer)',
+    find: 'this.#env.reach.linked().includes(peer)',
     replace: 'false',
     test: 'sim/scenarios/large-values.test.ts',
   },

@@ -58,9 +58,9 @@ const changes: readonly Change[] = [
   },
   {
     name: 'a relayed visitor counts as a missing owner',
-    file: 'environment.ts',
+    file: 'capabilities/reach.ts',
     find: 'detector.via(node) === undefined || !detector.usable(node)',
-    replace: 'node !== this.self',
+    replace: 'node !== this.#facts.self',
   },
 ];
 

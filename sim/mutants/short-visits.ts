@@ -29,7 +29,7 @@ const changes: readonly Change[] = [
   {
     name: 'regulars put members out in a short visit',
     file: 'membership/out-voting.ts',
-    find: 'this.#env.visitMs < times.outAfter',
+    find: 'this.#env.clocks.visitMs < times.outAfter',
     replace: 'false',
   },
   {

@@ -118,8 +118,8 @@ export const storage: readonly Mutant[] = [
   {
     name: 'a node that still reads its disk claims to hold nothing',
     file: 'membership/membership.ts',
-    find: 'env.isReading ? [...this.#ring.owners.keys()] : env.extras()',
-    replace: 'env.extras()',
+    find: 'env.inventory.isReading ? [...this.#ring.owners.keys()] : env.inventory.extras()',
+    replace: 'env.inventory.extras()',
     test: 'sim/scenarios/opening.test.ts',
   },
   {

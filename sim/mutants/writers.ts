@@ -21,8 +21,8 @@ export const writers: readonly Mutant[] = [
   {
     name: 'a write is dated by its clock alone, before the writers that it follows',
     file: 'coordinator/put.ts',
-    find: 'Math.max(this.#env.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)))',
-    replace: 'this.#env.second',
+    find: 'Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)))',
+    replace: 'this.#env.clocks.second',
     test: 'sim/scenarios/writer-limit.test.ts',
   },
   {

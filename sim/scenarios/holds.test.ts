@@ -251,7 +251,7 @@ describe('a node that holds a prefix', () => {
     meet(cluster, host);
     watch('c/');
     expect(cluster.answer(host, { kind: 'hold', prefix: 'd/' })).toEqual({ kind: 'failed', error: 'holds' });
-    const held = ['asked/', 'a/', 'b/', 'c/', 'd/'].filter((each) => host.core?.env.holds(each));
+    const held = ['asked/', 'a/', 'b/', 'c/', 'd/'].filter((each) => host.core?.env.holds.covers(each));
     expect(held).toEqual(['asked/', 'a/', 'c/']);
   });
 
@@ -419,7 +419,7 @@ test('[PREFIX-9] a prefix that is too large to watch is released', () => {
   fill(cluster, 10);
   const watcher = holder(cluster, cluster.host(0));
   cluster.until(() => watcher.refusal === 'size', 'the refusal');
-  expect(cluster.host(0).core?.env.holds(key)).toBe(false);
+  expect(cluster.host(0).core?.env.holds.covers(key)).toBe(false);
 });
 
 test('[PREFIX-4] a holder that finds a value lost while it loads is live only when it has that value again', () => {

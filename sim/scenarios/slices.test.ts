@@ -57,7 +57,7 @@ describe('work over many keys', () => {
     const { sends } = step({
       type: 'message',
       from: peer,
-      message: { type: 'compare', id: 1, uptime: parts.env.uptime, roots, strict: false },
+      message: { type: 'compare', id: 1, uptime: parts.env.clocks.uptime, roots, strict: false },
     });
     expect(sends.find(({ message }) => message.type === 'compared')).toBeDefined();
     expect(most.looks).toBe(0);
@@ -105,7 +105,7 @@ describe('work over many keys', () => {
     until(() => parts.replica.isOpen);
     step({ type: 'peer-up', peer });
     const { forest } = parts.replica;
-    const extras = parts.env.extras();
+    const extras = parts.env.inventory.extras();
     const kept = keys - extras.reduce((sum, partition) => sum + forest.allKeys(partition).length, 0);
     for (const partition of extras) parts.handOff.cover(peer, partition, parts.replica.revision(partition));
     most.writes = 0;

@@ -77,9 +77,9 @@ export function compose(options: NodeOptions) {
   const uptime = new Uptime();
   // The parts that the environment asks are made with it.
   const sources = {} as Sources;
-  const env = new Environment(options, sources);
+  const env = new Environment(options, uptime, sources);
   const peers = composePeers(env, uptime);
-  const replica = new Replica(env.out, env.limits, () => env.uptime / 1000);
+  const replica = new Replica(env.out, env.limits, () => env.clocks.uptime / 1000);
   const devices = new Devices(env);
   const unsynced = new Unsynced({ env, replica, devices, note: () => noteAlive(), wall: () => uptime.wall(env.now) });
   const writer = new Writer(env.limits, env.random);
@@ -88,16 +88,16 @@ export function compose(options: NodeOptions) {
     serials: unsynced,
     writer,
     isStrict: mustBeStrict(options),
-    owns: (key) => env.owns(env.partitionOf(key)),
-    holds: (key) => env.holds(key),
+    owns: (key) => env.placement.ownsKey(key),
+    holds: (key) => env.holds.covers(key),
     isBehind: (peer) => uptime.lagOf(peer) > options.times.day,
-    second: () => env.second,
+    second: () => env.clocks.second,
     changed: (key, origin, isOnlyNews) => {
       feeds.entered(key, origin, isOnlyNews);
       answers.notify(key);
     },
   });
-  const loader = new EntryLoader(env, replica, entrance);
+  const loader = new EntryLoader(env.disk, replica, entrance);
   const refusing = new RefusingPeers(env);
   const handOff = new HandOff(env, replica, refusing, (peer, partition) => freshness.compared(peer, partition));
   const values = new ValueReader(env, replica, loader);
@@ -140,7 +140,7 @@ export function compose(options: NodeOptions) {
     collectsFiles: () => replica.index.hasFiles && unsynced.isOn && chunks.storesAllFiles(env.self),
     released: (prefix) => chunks.release(prefix),
   });
-  Object.assign(sources, { ...peers, uptime, replica, unsynced, holds } satisfies Sources);
+  Object.assign(sources, { ...peers, replica, unsynced, holds } satisfies Sources);
   const noteAlive = (): number | undefined => {
     const alive = uptime.note(env.now);
     if (!alive || !replica.isOpen) return undefined;
@@ -159,7 +159,7 @@ export function compose(options: NodeOptions) {
   const budget = new HedgeBudget(env);
   const loads = new Loads(env, budget, {
     stores: (key) =>
-      (isChunk(key) ? options.join !== 'visit' && !env.leaves : env.owns(env.partitionOf(key))) || env.holds(key),
+      (isChunk(key) ? options.join !== 'visit' && !env.leaves : env.placement.ownsKey(key)) || env.holds.covers(key),
     has: (key, { dot }) => versionAt(replica.state(key).live, dot) !== undefined,
     store: (key, state, from) => loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from })),
   });
@@ -174,7 +174,7 @@ export function compose(options: NodeOptions) {
   });
   const gets = new Gets(env, writer, loads, budget, replica);
   const takesPages = (node: NodeId) => node === env.self || knowsDirectly(node, 'requestPages');
-  const isReady = (node: NodeId) => takesPages(node) && env.isUsable(node);
+  const isReady = (node: NodeId) => takesPages(node) && env.reach.isUsable(node);
   const putPages = new PutPages(env, puts, isReady);
   const getPages = new GetPages(env, gets, writer, replica, isReady);
   const inspections = new Inspections(env, loads);
@@ -274,7 +274,7 @@ export function compose(options: NodeOptions) {
       isRefusing: (owner) => refusing.isPaused(owner),
       // A visitor in a crowd has links only to its gateways.
       takesFiles: (witness) => chunks.storesAllFiles(witness) || env.crowd.isVisitor,
-      isPulling: (key) => pulls.isUnderWay(env.partitionOf(key)),
+      isPulling: (key) => pulls.isUnderWay(env.placement.partitionOf(key)),
     }),
     feeds,
     subscriptions,

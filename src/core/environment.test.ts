@@ -33,18 +33,18 @@ function environment(...more: RingEvent[]) {
 
 test('a node can be used while its link answers; itself, always', () => {
   const { env, node } = environment();
-  expect([self, near, far].map((name) => env.isUsable(name))).toEqual([true, true, false]);
+  expect([self, near, far].map((name) => env.reach.isUsable(name))).toEqual([true, true, false]);
   node.step(3, { type: 'peer-down', peer: near });
-  expect(env.isUsable(near)).toBe(false);
+  expect(env.reach.isUsable(near)).toBe(false);
 });
 
 test('each partition is owned by one of a ring with n = 1', () => {
   const { env } = environment();
-  const owned = Array.from({ length: 16 }, (_, partition) => env.owns(partition)).filter(Boolean).length;
+  const owned = Array.from({ length: 16 }, (_, partition) => env.placement.owns(partition)).filter(Boolean).length;
   expect(owned).toBeGreaterThan(3);
   expect(owned).toBeLessThan(8);
   const key = Array.from({ length: 100 }, (_, i) => `key${i}`).find(
-    (name) => env.preferenceOf(name).primaries[0] === self,
+    (name) => env.placement.preferenceOf(name).primaries[0] === self,
   );
   expect(key).toBeDefined();
 });
@@ -57,8 +57,8 @@ test('[CFG-1] the ring’s times hold if it has set any, else the node’s own',
 
 test('[XFER-1] a node that announces copies of others’ partitions may hold some of their keys', () => {
   const { env, node } = environment();
-  const partition = Array.from({ length: 16 }, (_, i) => i).find((i) => env.owns(i)) ?? 0;
-  expect(env.holders(partition)).toEqual([]);
+  const partition = Array.from({ length: 16 }, (_, i) => i).find((i) => env.placement.owns(i)) ?? 0;
+  expect(env.inventory.holders(partition)).toEqual([]);
   const status = {
     type: 'status',
     digest: 'other',
@@ -70,7 +70,7 @@ test('[XFER-1] a node that announces copies of others’ partitions may hold som
     uptime: 0,
   } as const;
   node.step(3, { type: 'message', from: near, message: status });
-  expect(env.holders(partition)).toEqual([near]);
+  expect(env.inventory.holders(partition)).toEqual([near]);
 });
 
 test('[XFER-1] a node that had the ring before this one has said already what it holds', () => {
@@ -87,8 +87,9 @@ test('[XFER-1] a node that had the ring before this one has said already what it
     // One event after the other: by the first alone the peer is ahead, and may hold what it lost.
     node.step(4, history(joins));
     node.step(5, history(another));
-    return Array.from({ length: 16 }, (_, partition) => env.holders(partition)).filter((some) => some.includes(near))
-      .length;
+    return Array.from({ length: 16 }, (_, partition) => env.inventory.holders(partition)).filter((some) =>
+      some.includes(near),
+    ).length;
   };
   expect(held(false)).toBeGreaterThan(0);
   expect(held(true)).toBe(0);

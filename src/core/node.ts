@@ -5,11 +5,11 @@
 
 import { mayWait } from './batching/batcher.ts';
 import { type Answer, isAnswer } from './calls.ts';
+import type { Needs } from './capabilities/needs.ts';
 import type { ClientRequest } from './client-requests.ts';
 import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
 import { putLocally } from './coordinator/local-puts.ts';
-import type { Environment } from './environment.ts';
 import { isChunk } from './file-keys.ts';
 import type { NodeId, Partition } from './ids.ts';
 import { holdBack } from './line/late-calls.ts';
@@ -83,7 +83,7 @@ export class RingNode {
     const { detector, membership, directLinks } = this.#parts;
     switch (input.type) {
       case 'opened':
-        this.#parts.env.diskIsClosed = false;
+        this.#parts.env.disk.isClosed = false;
         return this.#reactions.opened(input.opened, input.more === true);
       case 'entries':
         return this.#reactions.entries(input.entries, input.more, input.completes);
@@ -95,10 +95,10 @@ export class RingNode {
       case 'written':
         return this.#reactions.writeEnded(input.id, true);
       case 'write-failed':
-        this.#parts.env.diskIsClosed = input.isClosed === true;
+        this.#parts.env.disk.isClosed = input.isClosed === true;
         return this.#reactions.writeEnded(input.id, false);
       case 'read':
-        return this.#parts.env.found(input.id, input.found);
+        return this.#parts.env.disk.found(input.id, input.found);
       case 'peer-up':
         directLinks.up(input.peer, input.protocol);
         detector.up(input.peer);
@@ -109,8 +109,8 @@ export class RingNode {
       case 'peer-down':
         return this.#reactions.directLinkDown(input.peer, input.saidGoodbye === true);
       case 'unlinked':
-        this.#parts.env.introducedWithoutLink = input.peers;
-        this.#parts.env.isIntroduced = input.isUnknown !== true;
+        this.#parts.env.reach.introducedWithoutLink = input.peers;
+        this.#parts.env.reach.isIntroduced = input.isUnknown !== true;
         return;
       case 'crowd':
         return this.#reactions.announced(input.isCrowd);
@@ -349,7 +349,7 @@ export class RingNode {
         again(env.times.syncInterval);
         return this.#reactions.compareAll();
       case 'alive':
-        again(env.mayCloseSoon ? this.#parts.uptime.notePause(env.now, env.times.alive) : env.times.alive);
+        again(env.clocks.mayCloseSoon ? this.#parts.uptime.notePause(env.now, env.times.alive) : env.times.alive);
         return this.#reactions.noteAlive();
       case 'scrub':
         return env.timers.at(scrub.tick(), timer);
@@ -366,13 +366,13 @@ export class RingNode {
   // For observers
 
   /** The ring and its times, as this node knows them. */
-  get env(): Pick<Environment, 'self' | 'options' | 'ring' | 'times' | 'holds' | 'isUsable'> {
+  get env(): Needs<'reach' | 'holds'> {
     return this.#parts.env;
   }
 
   /** Whether some entries of the storage are not loaded yet ([STO-7]). */
   get isReading(): boolean {
-    return this.#parts.env.isReading;
+    return this.#parts.env.inventory.isReading;
   }
 
   /** Whether the held prefixes are still being compared with the peers. */

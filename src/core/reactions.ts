@@ -114,7 +114,7 @@ export class Reactions {
     hints.reassign();
     this.#parts.holds.reassign();
     membership.announce();
-    for (const peer of env.linked()) membership.greet(peer);
+    for (const peer of env.reach.linked()) membership.greet(peer);
     this.mayBeBehind();
   }
 
@@ -161,9 +161,9 @@ export class Reactions {
   /** A tab that opens waits for links to the members. Only the core knows when relayed links make up for the missing ones. */
   #membersMayBeReached(): void {
     const { env } = this.#parts;
-    if (this.#hasReachedMembers || !env.isIntroduced) return;
+    if (this.#hasReachedMembers || !env.reach.isIntroduced) return;
     const isMember = (node: NodeId): boolean => env.ring.members.has(node);
-    if (!env.introducedWithoutLink.some(isMember) || env.unlinked.some(isMember)) return;
+    if (!env.reach.introducedWithoutLink.some(isMember) || env.reach.unlinked.some(isMember)) return;
     this.#hasReachedMembers = true;
     env.out.notice({ kind: 'members-reached' });
   }
@@ -266,16 +266,16 @@ export class Reactions {
   #linksMayHaveChanged(): void {
     const { env, links, gateways, relay, sync, watches } = this.#parts;
     const before = gateways.routes;
-    const { home } = env;
+    const { home } = env.reach;
     links.update();
     if (before.size + gateways.routes.size === 0) return;
     relay.reroute();
-    for (const node of before.keys()) if (!env.isUsable(node)) this.#outOfReach(node);
+    for (const node of before.keys()) if (!env.reach.isUsable(node)) this.#outOfReach(node);
     const news = [...gateways.routes.keys()].filter((node) => !before.has(node));
     for (const node of news) sync.due(node);
     if (news.length > 0) env.out.notice({ kind: 'membership' });
-    if (env.home !== home) watches.renew();
-    if (env.home !== home) this.#parts.prefixWatches.update();
+    if (env.reach.home !== home) watches.renew();
+    if (env.reach.home !== home) this.#parts.prefixWatches.update();
   }
 
   /** A peer says how long the room has run ([DEL-3]). */
@@ -284,17 +284,17 @@ export class Reactions {
     if (this.#ahead !== undefined) this.#ahead = Math.max(this.#ahead, ms - env.now);
     if (!replica.isOpen) return;
     // Clocks that differ by less are in step. But all nodes must have the same day ([DEL-2]).
-    const before = env.uptime;
-    const jump = uptime.learnt(ms, env.now, env.dayOf(ms) > env.day ? 0 : env.times.alive);
+    const before = env.clocks.uptime;
+    const jump = uptime.learnt(ms, env.now, env.clocks.dayOf(ms) > env.clocks.day ? 0 : env.times.alive);
     if (jump === undefined) return;
-    const isLong = env.uptime - before > env.times.day;
+    const isLong = env.clocks.uptime - before > env.times.day;
     forgetting.jumped(isLong ? before / 1000 : Number.POSITIVE_INFINITY, jump / 1000);
     // The entries get their dates before the disk has the new time: a node that stops in between would forget them.
     forgetting.catchUp();
     this.#parts.reapedSync.offer();
     this.noteAlive();
     // Peers that are behind catch up at once, and the others trust this node's dates again.
-    if (isLong) for (const peer of env.linked()) membership.greet(peer);
+    if (isLong) for (const peer of env.reach.linked()) membership.greet(peer);
   }
 
   /** The history may have changed, and with it the ring. */
@@ -323,7 +323,7 @@ export class Reactions {
     // Peers are told what this node holds by the new ring, and nothing by the old one.
     const toTell = new Set(membership.announce() ? [] : membership.toTell());
     const partners = handOff.partners();
-    for (const peer of env.reached()) {
+    for (const peer of env.reach.reached()) {
       if (toTell.has(peer)) membership.greet(peer);
       if (partners.has(peer)) sync.due(peer);
     }
@@ -380,14 +380,14 @@ export class Reactions {
     this.tryJoin();
     handOff.dropHandedOver();
     // A node that is closed in its first minute must know at its next opening that it has its data.
-    if (handOff.hasFilledAll || (hasCalledRoll && this.#parts.env.mayCloseSoon)) this.noteAlive();
+    if (handOff.hasFilledAll || (hasCalledRoll && this.#parts.env.clocks.mayCloseSoon)) this.noteAlive();
     this.#raiseAlarms();
   }
 
   /** Sends the routine messages that have timers of their own. The others follow in the same tick ([NET-19]). */
   #beat(): void {
     const { env, rest, membership, watches } = this.#parts;
-    const resting = env.linked().filter((peer) => rest.isResting(peer));
+    const resting = env.reach.linked().filter((peer) => rest.isResting(peer));
     if (resting.length === 0) return;
     for (const peer of resting) membership.greet(peer);
     watches.renew();
@@ -398,7 +398,7 @@ export class Reactions {
     const { env, replica, hints, uptime, alarms, membership } = this.#parts;
     const others = [...env.ring.members.keys()].filter((node) => node !== env.self);
     // Visitors, and nodes that are out, count as others, too.
-    const isAlone = others.length > 0 && !env.linked().some((node) => env.isUsable(node));
+    const isAlone = others.length > 0 && !env.reach.linked().some((node) => env.reach.isUsable(node));
     // A node that is cut off counts as away, though it is awake ([DEL-7]).
     if (!isAlone) uptime.heard(env.now);
     this.#aloneSince = isAlone ? (this.#aloneSince ?? env.now) : undefined;
@@ -416,7 +416,7 @@ export class Reactions {
 
   /** This node has taken over the data of a closed tab. The other owners do not know that, so it begins the comparisons. */
   inherited(): void {
-    this.#parts.handOff.mayLack(this.#parts.env.linked());
+    this.#parts.handOff.mayLack(this.#parts.env.reach.linked());
     this.historyMayHaveChanged();
     this.mayBeBehind();
   }
@@ -434,10 +434,10 @@ export class Reactions {
     if (replica.isRefusing) {
       // If the disk takes this write, what it has refused is asked for in the same round.
       this.noteAlive();
-      handOff.mayLack(env.linked());
+      handOff.mayLack(env.reach.linked());
     }
     const partners = handOff.partners();
-    for (const peer of env.reached()) if (partners.has(peer) && !env.rest.defers(peer)) sync.due(peer);
+    for (const peer of env.reach.reached()) if (partners.has(peer) && !env.rest.defers(peer)) sync.due(peer);
   }
 
   /** The page may be frozen or closed without another step. */
@@ -496,19 +496,19 @@ export class Reactions {
     const { env, replica } = this.#parts;
     if (this.#leaving.length === 0) return [];
     const { members, out, w } = env.ring;
-    const isAway = (node: NodeId) => !env.isUsable(node);
+    const isAway = (node: NodeId) => !env.reach.isUsable(node);
     // The last member keeps its data for the nodes that are out, unless a node that stays is there to take it.
     if (members.size === 0) return replica.size > 0 && !this.#meetsStayingNode ? [...out].filter(isAway) : [];
     if (keptNodesOf(env.ring).some((node) => !isAway(node))) return [];
-    const takers = env.extras().map((partition) => env.preference(partition).primaries);
+    const takers = env.inventory.extras().map((partition) => env.placement.preference(partition).primaries);
     const lacking = takers.filter((nodes) => nodes.length - nodes.filter(isAway).length < Math.min(w, nodes.length));
-    if (env.linked().length < Math.min(2, members.size)) lacking.push([...members.keys()]);
+    if (env.reach.linked().length < Math.min(2, members.size)) lacking.push([...members.keys()]);
     return [...new Set(lacking.flat())].filter(isAway);
   }
 
   get #meetsStayingNode(): boolean {
     const { env } = this.#parts;
-    return env.linked().some((peer) => env.isLeaving(peer) === false);
+    return env.reach.linked().some((peer) => env.reach.isLeaving(peer) === false);
   }
 
   /** Replies once nothing is left here, and two other nodes or a kept one have on disk that this node has left. */

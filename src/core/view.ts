@@ -101,7 +101,7 @@ export function viewOf(parts: Subsystems): CoreView {
     },
     isWaiting: membership.isWaiting,
     members: [...ring.known].map((id) => memberOf(parts, id)),
-    visitors: env.linked().filter((node) => !ring.members.has(node)),
+    visitors: env.reach.linked().filter((node) => !ring.members.has(node)),
     relayed: relayedOf(parts),
     crowd: crowd.isOn
       ? { members: crowd.isVisitor ? gateways.loads() : crowd.loads(), gateways: gateways.usable }
@@ -121,15 +121,15 @@ export function viewOf(parts: Subsystems): CoreView {
     hints: { held: replica.hints.size, bytes: replica.hints.bytes },
     repair: { rounds: sync.rounds, sent: sync.sent + syncAnswers.sent + parts.pullAnswers.sent },
     keys: replica.size,
-    extras: env.extras(),
+    extras: env.inventory.extras(),
     alarms: alarms.raised,
   };
 }
 
 function relayedOf({ env, relay }: Subsystems): CoreView['relayed'] {
-  return env.reached().flatMap((peer) => {
+  return env.reach.reached().flatMap((peer) => {
     const via = relay.via(peer);
-    return via !== undefined && env.isUsable(peer) ? [{ peer, via }] : [];
+    return via !== undefined && env.reach.isUsable(peer) ? [{ peer, via }] : [];
   });
 }
 
@@ -151,7 +151,7 @@ function memberOf(parts: Subsystems, id: NodeId): CoreView['members'][number] {
 function statusOf({ env, membership, detector }: Subsystems, id: NodeId): MemberStatus {
   if (env.ring.left.has(id)) return 'left';
   if (env.ring.out.has(id)) return 'out';
-  const verdict = env.isUsable(id) ? 'up' : detector.verdict(id);
+  const verdict = env.reach.isUsable(id) ? 'up' : detector.verdict(id);
   return verdict === 'up' && membership.isHidden(id) ? 'hidden' : verdict;
 }
 
@@ -182,14 +182,14 @@ export function syncViewOf({
   detector,
   membership,
 }: Subsystems): SyncView {
-  const nodes = new Set([...env.ring.members.keys(), ...env.ring.out, ...env.reached()]);
+  const nodes = new Set([...env.ring.members.keys(), ...env.ring.out, ...env.reach.reached()]);
   const others = [...nodes]
     .filter((id) => !devices.mayBeHere(id))
     .map((id) => ({
       id,
       zone: devices.zoneOf(id),
       // Only the keeper's `status` says whether it still has the synced keys ([SYNC-12]).
-      isReached: env.isUsable(id) && !(id === devices.keeper && devices.awaitsStatus(id)),
+      isReached: env.reach.isUsable(id) && !(id === devices.keeper && devices.awaitsStatus(id)),
       unseenMs: Math.min(attendance.unmetFor(id), env.now - (detector.heardAt(id) ?? Number.NEGATIVE_INFINITY)),
     }));
   return {
@@ -210,7 +210,7 @@ export function explanationOf({ env, replica }: Pick<Subsystems, 'env' | 'replic
 export function* heldBy({ env, replica }: Pick<Subsystems, 'env' | 'replica'>): Generator<Held> {
   for (const [key, { entry, partition }] of replica.keys()) {
     if (entry.live.length === 0) continue;
-    const role = entry.hintFor.length > 0 ? 'hint' : env.owns(partition) ? 'primary' : 'extra';
+    const role = entry.hintFor.length > 0 ? 'hint' : env.placement.owns(partition) ? 'primary' : 'extra';
     yield entry.heldOnly ? { key, role, heldOnly: true } : { key, role };
   }
 }

@@ -81,8 +81,8 @@ export class OtherTabs {
     if (running.length === 0) return;
     const { env } = this.#node;
     // To read the database of a tab at work would delay its writes.
-    await this.#driver.until(() => running.every((node) => env.isUsable(node)), wait.links);
-    for (const node of running) if (!env.isUsable(node)) await this.#tellUnsynced(node);
+    await this.#driver.until(() => running.every((node) => env.reach.isUsable(node)), wait.links);
+    for (const node of running) if (!env.reach.isUsable(node)) await this.#tellUnsynced(node);
     await this.#driver.until(() => false, wait.keys);
   }
 
@@ -115,7 +115,7 @@ export class OtherTabs {
   }
 
   async #lookAtOpen(node: NodeId): Promise<void> {
-    const isLinked = this.#running.has(node) && this.#node.env.isUsable(node);
+    const isLinked = this.#running.has(node) && this.#node.env.reach.isUsable(node);
     if (isLinked || (await this.#orphans.isRunning(node))) {
       this.#running.add(node);
       this.#read.delete(node);

@@ -11,7 +11,8 @@
 /** @typedef {{ is: string, imports: readonly string[] | 'anything', tests?: readonly string[] }} Wall */
 
 const core = 'src/core/**';
-const ofTheCore = ['src/core', 'src/core/ring', 'src/core/version', 'src/core/replica', 'src/core/line'];
+const capabilities = 'src/core/capabilities';
+const ofTheCore = ['src/core', capabilities, 'src/core/ring', 'src/core/version', 'src/core/replica', 'src/core/line'];
 const hashes = '@noble/hashes';
 const browserParts = ['src/browser/webrtc', 'src/browser/signaling', 'src/browser/indexeddb', 'src/browser/identity'];
 const browserTests = [
@@ -162,10 +163,17 @@ export const walls = {
   'src/async': { is: 'abort signals, timeouts and tasks: it knows nothing of the store', imports: [] },
   'src/core': {
     is: "names, configuration and messages of the core, and what a node's parts share",
-    imports: ['src/core/ring', 'src/core/version', 'src/core/line/lines.ts', 'pure-rand', hashes],
+    imports: ['src/core/ring', 'src/core/version', 'pure-rand', hashes],
     tests: [core],
   },
-  'src/core/{node,compose,reactions,view}.ts': { is: '`step`, and the parts wired together', imports: [core] },
+  'src/core/{node,compose,environment,reactions,view}.ts': {
+    is: '`step`, and the parts wired together',
+    imports: [core],
+  },
+  'src/core/capabilities': {
+    is: 'the facts and capabilities that parts share, each of which a part must name to use it',
+    imports: ['src/core', 'src/core/ring', 'src/core/version', 'src/core/line/lines.ts'],
+  },
   'src/core/ring': {
     is: 'membership as events, and the table: plain functions and data',
     imports: ['src/core', hashes],
@@ -178,7 +186,7 @@ export const walls = {
   },
   'src/core/replica': {
     is: 'the keys that this node holds',
-    imports: ['src/core', 'src/core/ring', 'src/core/version', hashes],
+    imports: ['src/core', capabilities, 'src/core/ring', 'src/core/version', hashes],
     tests: [core],
   },
   'src/core/membership': {
@@ -202,7 +210,7 @@ export const walls = {
   },
   'src/core/presence': {
     is: 'a small state of each node, carried to all others and never stored',
-    imports: ['src/core', 'src/core/membership', 'src/core/relay'],
+    imports: ['src/core', capabilities, 'src/core/membership', 'src/core/relay'],
   },
   'src/core/line': { is: 'what a node sends to each peer next, and when an answer is overdue', imports: ofTheCore },
   'src/core/unsynced': { is: 'the writes of this device that no other device is known to have', imports: ofTheCore },

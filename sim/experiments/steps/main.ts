@@ -24,9 +24,9 @@ interface Kind extends Omit<ManyKeys, 'keys'> {
 
 const handOver = ({ parts, step, until }: Run): void => {
   step({ type: 'peer-up', peer });
-  const extras = parts.env.extras();
+  const extras = parts.env.inventory.extras();
   for (const partition of extras) parts.handOff.cover(peer, partition, parts.replica.revision(partition));
-  until(() => parts.env.extras().length === 0);
+  until(() => parts.env.inventory.extras().length === 0);
 };
 
 const compare = ({ parts, step }: Run): void => {
@@ -35,7 +35,7 @@ const compare = ({ parts, step }: Run): void => {
   const message = {
     type: 'compare',
     id: 1,
-    uptime: parts.env.uptime,
+    uptime: parts.env.clocks.uptime,
     roots,
     strict: false,
   } as const;

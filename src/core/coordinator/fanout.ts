@@ -3,7 +3,8 @@
  * only some of them. If a node does not answer, the next one is asked. A Fanout only chooses and records nodes: its caller sends
  * the messages. The invariant: no node is chosen twice.
  */
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Hinted } from '../message.ts';
 import type { Preference } from '../ring/preference.ts';
@@ -177,28 +178,28 @@ export class Fanout {
 }
 
 /** The nodes that a request for the key asks. `refusers` have no storage for it. */
-export const fanoutOf = (env: Environment, key: string, refusers: readonly NodeId[] = []): Fanout =>
-  new Fanout(env.preferenceOf(key), (node) => env.isUsable(node) && !refusers.includes(node));
+export const fanoutOf = (env: Needs<'placement' | 'reach'>, key: string, refusers: readonly NodeId[] = []): Fanout =>
+  new Fanout(env.placement.preferenceOf(key), (node) => env.reach.isUsable(node) && !refusers.includes(node));
 
 /**
  * The nodes that a reader asks, with the old owners beside them ([GET-9]). If no other node is
  * within reach, this node asks itself: a visitor has the writes that it took alone ([PUT-13]). So does a holder of the key.
  */
-export function readersOf(env: Environment, key: string): Fanout {
-  const partition = env.partitionOf(key);
-  const fanout = new Fanout(env.preference(partition), (node) => env.isUsable(node));
+export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'holds'>, key: string): Fanout {
+  const partition = env.placement.partitionOf(key);
+  const fanout = new Fanout(env.placement.preference(partition), (node) => env.reach.isUsable(node));
   if (fanout.targets.length === 0 && !env.leaves) fanout.add({ node: env.self, primary: false, hintFor: [] });
   // A visitor is in no preference list, and may keep writes for absent owners.
-  const isKeeper = !env.ring.members.has(env.self) && env.partitionsOutsideTrees().includes(partition);
+  const isKeeper = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
   // A hold rests in a visitor of a crowd, and may have values that were deleted long ago. The home has the present ones.
-  const isHolder = env.holds(key) && env.home === undefined;
-  const former = [...env.holders(partition), ...(isKeeper || isHolder ? [env.self] : [])];
+  const isHolder = env.holds.covers(key) && env.reach.home === undefined;
+  const former = [...env.inventory.holders(partition), ...(isKeeper || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }
 
 /** The node that commits strictly in mode one-strict ([STO-9]): one of the N, if possible outside this node's zone (P§6.1). */
-export function strictTarget({ ring, self }: Environment, { targets }: Fanout): NodeId | undefined {
+export function strictTarget({ ring, self }: Facts, { targets }: Fanout): NodeId | undefined {
   const zone = ring.members.get(self)?.zone;
   const inOtherZone = targets.find(({ node, primary }) => primary && ring.members.get(node)?.zone !== zone);
   return (inOtherZone ?? targets[0])?.node;

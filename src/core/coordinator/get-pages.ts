@@ -8,9 +8,9 @@
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { GetRequest } from '../client-requests.ts';
 import { lateAfter } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { KeyedState } from '../prefix-messages.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -19,6 +19,8 @@ import type { Asked } from './bulk.ts';
 import { type Gets, outcomeOf } from './get.ts';
 import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory'>;
 
 interface PagedGet extends Asked<GetRequest> {
   readonly readers: readonly NodeId[];
@@ -32,14 +34,14 @@ interface PagedGet extends Asked<GetRequest> {
 type Page = Map<NodeId, PagedGet[]>;
 
 export class GetPages implements CallOwner {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #gets: Gets;
   readonly #writer: Writer;
   readonly #replica: Replica;
   readonly #takesPages: (node: NodeId) => boolean;
   readonly #pages = new Map<number, Page>();
 
-  constructor(env: Environment, gets: Gets, writer: Writer, replica: Replica, takesPages: (node: NodeId) => boolean) {
+  constructor(env: Env, gets: Gets, writer: Writer, replica: Replica, takesPages: (node: NodeId) => boolean) {
     this.#env = env;
     this.#gets = gets;
     this.#writer = writer;
@@ -70,13 +72,13 @@ export class GetPages implements CallOwner {
   #readersOf({ key, r }: GetRequest): readonly NodeId[] | undefined {
     const env = this.#env;
     const { self, ring } = env;
-    const partition = env.partitionOf(key);
-    const { primaries } = env.preference(partition);
+    const partition = env.placement.partitionOf(key);
+    const { primaries } = env.placement.preference(partition);
     const holdsForOthers = !primaries.includes(self) && this.#replica.ringEntry(key) !== undefined;
-    if (holdsForOthers || env.holders(partition).length > 0) return undefined;
+    if (holdsForOthers || env.inventory.holders(partition).length > 0) return undefined;
     const isReady = (node: NodeId): boolean => this.#takesPages(node) && !this.#gets.latencies.isLate(node);
     const owners = primaries.slice(0, ring.n).filter(isReady);
-    const needed = Math.min(r || ring.r, env.copies);
+    const needed = Math.min(r || ring.r, env.reach.copies);
     if (owners.length < needed) return undefined;
     return owners.sort((a, b) => Number(b === self) - Number(a === self)).slice(0, needed);
   }
@@ -136,7 +138,7 @@ export class GetPages implements CallOwner {
     answers.add(owner, { seen, live, settled: true });
     this.#writer.hears(state.key, state.seen);
     if (answers.found.size < readers.length) return;
-    const isDoubtfulMiss = answers.isMiss && env.mayBeApart;
+    const isDoubtfulMiss = answers.isMiss && env.reach.mayBeApart;
     if (isDoubtfulMiss || !answers.coversSession || answers.missing.length > 0) return this.#beginAlone(get);
     get.isOver = true;
     env.out.reply(client, { kind: 'get', outcome: outcomeOf(answers, 'met') });

@@ -12,8 +12,8 @@
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { GetOutcome, GetRequest } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import { digestOf, joinSeen, type Seen } from '../version/seen.ts';
@@ -24,6 +24,8 @@ import { type HedgeBudget, PeerLatencies } from './hedging.ts';
 import type { Loads } from './loads.ts';
 import { readRepair } from './read-repair.ts';
 import type { Writer } from './writer.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'holds'>;
 
 type Quorum = GetOutcome['quorum'];
 
@@ -60,14 +62,14 @@ interface Get {
 
 export class Gets implements CallOwner {
   readonly latencies: PeerLatencies;
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #writer: Writer;
   readonly #loads: Loads;
   readonly #budget: HedgeBudget;
   readonly #replica: Replica;
   readonly #gets = new Map<number, Get>();
 
-  constructor(env: Environment, writer: Writer, loads: Loads, budget: HedgeBudget, replica: Replica) {
+  constructor(env: Env, writer: Writer, loads: Loads, budget: HedgeBudget, replica: Replica) {
     this.#env = env;
     this.#writer = writer;
     this.#loads = loads;
@@ -80,10 +82,10 @@ export class Gets implements CallOwner {
   request(client: number, { key, r, session }: GetRequest, mayWait = false, spentMs = 0): void {
     const env = this.#env;
     this.#budget.earn();
-    const needed = Math.min(r || env.ring.r, env.copies);
+    const needed = Math.min(r || env.ring.r, env.reach.copies);
     const fanout = readersOf(env, key);
     // Only R of the N nodes are asked at first. The others are kept as spares.
-    const beyondN = env.keptBeyondN(key);
+    const beyondN = env.placement.keptBeyondN(key);
     fanout.spare(needed, (target) => this.#rank(target, beyondN));
     const get: Get = {
       id: env.calls.begin('get'),
@@ -150,10 +152,10 @@ export class Gets implements CallOwner {
       this.#askOldOwners(get, answer.holders ?? []);
     }
     if (countsTowardsR(target, finding)) {
-      if (this.#env.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
+      if (this.#env.placement.keptBeyondN(get.key).includes(from)) get.countedBeyondN += 1;
       else get.counted += 1;
     }
-    if (this.#env.isKept(from) && answer.settled && !answer.lost) get.hasKeptAnswer = true;
+    if (this.#env.placement.isKept(from) && answer.settled && !answer.lost) get.hasKeptAnswer = true;
     this.#settle(get);
   }
 
@@ -218,7 +220,7 @@ export class Gets implements CallOwner {
 
   /** A miss is not certain while the room may have nodes that this ring has not met: they may have the key ([PUT-15]). */
   #quorumIfEnough({ answers }: Get): Quorum {
-    return answers.isMiss && this.#env.mayBeApart ? 'under' : 'met';
+    return answers.isMiss && this.#env.reach.mayBeApart ? 'under' : 'met';
   }
 
   /** The owners' answers do not suffice, and no more will come. Only a kept node can still meet the quorum ([KEEP-3]). */
@@ -243,7 +245,7 @@ export class Gets implements CallOwner {
   /** Asks the old owners that a new owner has named. A visitor in a crowd does not know them by itself. */
   #askOldOwners(get: Get, nodes: readonly NodeId[]): void {
     for (const node of nodes) {
-      if (!this.#env.isReadable(node)) continue;
+      if (!this.#env.reach.isReadable(node)) continue;
       const target = get.fanout.add({ node, primary: false, hintFor: [], isFormer: true });
       if (target) this.#ask(get, target);
     }
@@ -253,8 +255,8 @@ export class Gets implements CallOwner {
   #askWholeList(get: Get): boolean {
     if (get.isWidened) return false;
     get.isWidened = true;
-    const { primaries, fallbacks } = this.#env.preferenceOf(get.key);
-    const reachable = [...primaries, ...fallbacks].filter((node) => this.#env.isUsable(node));
+    const { primaries, fallbacks } = this.#env.placement.preferenceOf(get.key);
+    const reachable = [...primaries, ...fallbacks].filter((node) => this.#env.reach.isUsable(node));
     const added = reachable.flatMap(
       (node) => get.fanout.add({ node, primary: primaries.includes(node), hintFor: [] }) ?? [],
     );

@@ -1,7 +1,7 @@
 /**
  * When a request asks another node as well: which peers are late ([GET-3]), and how many such extra requests there may be ([OVR-4]).
  */
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 
 const PERCENTILE = 0.95;
@@ -16,12 +16,12 @@ const LEAST = 20;
  * time is late until it answers, or until it would be suspected, since its answer may be lost.
  */
 export class PeerLatencies {
-  readonly #env: Pick<Environment, 'now' | 'times'>;
+  readonly #env: Pick<Facts, 'now' | 'times'>;
   readonly #usual = new Map<NodeId, number>();
   /** Until when each late peer counts as late. */
   readonly #late = new Map<NodeId, number>();
 
-  constructor(env: Pick<Environment, 'now' | 'times'>) {
+  constructor(env: Pick<Facts, 'now' | 'times'>) {
     this.#env = env;
   }
 
@@ -73,14 +73,14 @@ const SILENT = {
  * lost, time refills the budget, and a request that finds it spent tries again a little later.
  */
 export class HedgeBudget {
-  readonly #env: Pick<Environment, 'now'>;
+  readonly #env: Pick<Facts, 'now'>;
   #left = MOST;
   /** The time up to which `PER_MS` was added. */
   #at = Number.NEGATIVE_INFINITY;
   /** The extra node that each call has asked last, and when, until that node answers. */
   readonly #asked = new Map<number, { readonly node: NodeId; readonly at: number }>();
 
-  constructor(env: Pick<Environment, 'now'>) {
+  constructor(env: Pick<Facts, 'now'>) {
     this.#env = env;
   }
 

@@ -1,11 +1,13 @@
 /** For people who look on: what each node of a key's preference list holds of it right now ([MON-4]). It repairs nothing. */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import { type KeyState, versionAt } from '../version/state.ts';
 import type { Loads } from './loads.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach'>;
 
 interface Inspection {
   readonly client: number;
@@ -17,25 +19,25 @@ interface Inspection {
 }
 
 export class Inspections implements CallOwner {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #loads: Loads;
   readonly #inspections = new Map<number, Inspection>();
 
-  constructor(env: Environment, loads: Loads) {
+  constructor(env: Env, loads: Loads) {
     this.#env = env;
     this.#loads = loads;
   }
 
   request(client: number, { key, values }: Extract<ClientRequest, { kind: 'inspect' }>): void {
     const env = this.#env;
-    const { primaries, fallbacks } = env.preferenceOf(key);
+    const { primaries, fallbacks } = env.placement.preferenceOf(key);
     const unknown =
       (role: 'primary' | 'fallback') =>
       (node: NodeId): [NodeId, ReplicaVersions] => {
         return [node, { node, role, reachable: false, seen: [], versions: [], hintFor: [] }];
       };
     const replicas = new Map([...primaries.map(unknown('primary')), ...fallbacks.map(unknown('fallback'))]);
-    const waiting = new Set([...replicas.keys()].filter((node) => env.isUsable(node)));
+    const waiting = new Set([...replicas.keys()].filter((node) => env.reach.isUsable(node)));
     const id = env.calls.begin('inspect', ...waiting);
     this.#inspections.set(id, { client, key, replicas, waiting, values });
     for (const node of waiting) env.out.send(node, { type: 'fetch', id, key, ...(!values && { brief: true }) });

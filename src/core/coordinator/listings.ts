@@ -4,13 +4,15 @@
  * Scenarios: sim/scenarios/keys.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Listed, MessageOf } from '../message.ts';
 import type { EntryLoader } from '../replica/entry-loader.ts';
 import { OwnRuns } from '../replica/listed-runs.ts';
 import { primariesOf } from '../ring/preference.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'inventory' | 'crowd' | 'holds'>;
 
 interface Listing {
   readonly id: number;
@@ -27,18 +29,18 @@ interface Listing {
 }
 
 export class Listings implements CallOwner {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #loader: Pick<EntryLoader, 'loaded'>;
   readonly #listings = new Map<number, Listing>();
 
-  constructor(env: Environment, loader: Pick<EntryLoader, 'loaded'>) {
+  constructor(env: Env, loader: Pick<EntryLoader, 'loaded'>) {
     this.#env = env;
     this.#loader = loader;
   }
 
   request(client: number, { prefix, after }: Extract<ClientRequest, { kind: 'keys' }>): void {
     const env = this.#env;
-    const waiting = new Set([env.self, ...env.reached()].filter((node) => env.isUsable(node)));
+    const waiting = new Set([env.self, ...env.reach.reached()].filter((node) => env.reach.isUsable(node)));
     const id = env.calls.begin('list', ...waiting);
     const question = { type: 'list', id, partition: 0, leaves: [], after, strict: false, prefix } as const;
     const known = this.#knownNodes();
@@ -46,13 +48,13 @@ export class Listings implements CallOwner {
     this.#listings.set(id, listing);
     // This node answers within the step, unless it is still reading its disk.
     env.out.send(env.self, question);
-    if (env.isReading) this.#askPeers(listing, []);
+    if (env.inventory.isReading) this.#askPeers(listing, []);
     this.#setDeadline(listing);
   }
 
   #askPeers(listing: Listing, own: readonly Listed[]): void {
     const env = this.#env;
-    listing.runs = new OwnRuns(own, (key) => env.heldPrefixOf(key));
+    listing.runs = new OwnRuns(own, (key) => env.holds.prefixOf(key));
     const { names } = listing.runs;
     const question = names.length > 0 ? { ...listing.question, runs: names } : listing.question;
     for (const node of listing.waiting) if (node !== env.self) env.out.send(node, question);
@@ -61,7 +63,7 @@ export class Listings implements CallOwner {
   /** Each of these nodes may have a write that no other node has: a tab takes writes while it is offline. */
   #knownNodes(): NodeId[] {
     const env = this.#env;
-    return [env.self, ...env.ring.members.keys(), ...env.ring.out, ...env.linked(), ...env.unlinked];
+    return [env.self, ...env.ring.members.keys(), ...env.ring.out, ...env.reach.linked(), ...env.reach.unlinked];
   }
 
   #setDeadline(listing: Listing): void {
@@ -109,7 +111,7 @@ export class Listings implements CallOwner {
     // If all nodes have answered, it does not matter which of them has a key. A visitor in a crowd cannot ask former members.
     const coverage = unreached.length === 0 && !env.crowd.isVisitor ? 1 : this.#coverage(listed);
     // If keys may be missing and no absent node is known, the node names itself: an empty list means complete.
-    if (unreached.length === 0 && (coverage < 1 || env.mayBeApart)) unreached.push(env.self);
+    if (unreached.length === 0 && (coverage < 1 || env.reach.mayBeApart)) unreached.push(env.self);
     env.out.reply(client, { kind: 'keys', listed, unreached, coverage });
   }
 

@@ -6,14 +6,16 @@
  * Scenarios: sim/scenarios/large-values.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { lateAfter } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import { partsOf } from '../replica/replica.ts';
 import { covers } from '../version/seen.ts';
 import { type KeyState, merge, nothing, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
 import type { Answers } from './answers.ts';
 import type { HedgeBudget } from './hedging.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'lines'>;
 
 /** This node's own replica. */
 interface OwnCopies {
@@ -40,7 +42,7 @@ interface Load extends Question {
 }
 
 export class Loads implements CallOwner {
-  readonly #env: Environment;
+  readonly #env: Env;
   /** The queue of each peer: first the loads that are under way, then those that wait for room in the window. */
   readonly #queues = new Map<NodeId, Load[]>();
 
@@ -49,7 +51,7 @@ export class Loads implements CallOwner {
   readonly #budget: HedgeBudget;
   readonly #own: OwnCopies;
 
-  constructor(env: Environment, budget: HedgeBudget, own: OwnCopies) {
+  constructor(env: Env, budget: HedgeBudget, own: OwnCopies) {
     this.#own = own;
     this.#env = env;
     this.#budget = budget;
@@ -112,7 +114,7 @@ export class Loads implements CallOwner {
     if (peer === env.self || !this.#own.stores(key)) return this.ask(peer, question);
     const askForRest = (found: KeyState<Version>, [node, ...others]: readonly NodeId[]): void => {
       const rest = versions.filter(({ dot }) => !covers(found.seen, dot));
-      if (rest.length === 0 || node === undefined || !env.isReadable(node)) return done(found);
+      if (rest.length === 0 || node === undefined || !env.reach.isReadable(node)) return done(found);
       this.ask(node, { key, versions: rest, done: (more) => askForRest(merge(found, more), others) });
     };
     const came = (found: KeyState<Version>): void => {
@@ -124,7 +126,7 @@ export class Loads implements CallOwner {
 
   /** The nodes that have the version: this one too, even if the get has not asked it. A kept node most likely has a better line than a tab. */
   #holdersOf(key: string, answers: Answers, version: VersionMetadata): NodeId[] {
-    const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.isKept(node) ? 1 : 2);
+    const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.placement.isKept(node) ? 1 : 2);
     const own = this.#own.has(key, version) ? [this.#env.self] : [];
     return [...own, ...answers.holdersOf(version)].sort((a, b) => rank(a) - rank(b));
   }
@@ -139,7 +141,7 @@ export class Loads implements CallOwner {
       const name = dotName(version.dot);
       const before = tried.get(name) ?? [];
       const holder = this.#holdersOf(key, answers, version).find(
-        (node) => !before.includes(node) && this.#env.isReadable(node),
+        (node) => !before.includes(node) && this.#env.reach.isReadable(node),
       );
       bytes += version.size;
       if (holder === undefined || bytes > readBytes) continue;
@@ -171,7 +173,7 @@ export class Loads implements CallOwner {
 
   /** A link that carries long values may stand still for seconds. So a peer that is still linked has time to be heard again ([REQ-2]). */
   suspected(peer: NodeId, id: number): void {
-    if (this.#env.linked().includes(peer)) this.#heardAt.set(peer, this.#env.now);
+    if (this.#env.reach.linked().includes(peer)) this.#heardAt.set(peer, this.#env.now);
     else this.#giveUp(peer, id);
   }
 
@@ -190,7 +192,7 @@ export class Loads implements CallOwner {
       const load = loads.find((each) => each.id === id);
       if (load === undefined) continue;
       const dueAt = Math.max(load.askedAt, this.#heardAt.get(peer) ?? 0) + times.requestTimeout;
-      if (this.#env.isOverdue(peer, { id, dueAt, bytes: this.#bytesAtOnce })) this.#giveUp(peer, id);
+      if (this.#env.lines.isOverdue(peer, { id, dueAt, bytes: this.#bytesAtOnce })) this.#giveUp(peer, id);
       else timers.at(now + times.ping, { kind: 'end', of: 'load', id });
     }
   }

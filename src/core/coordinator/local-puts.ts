@@ -3,15 +3,16 @@
  * disk has it. The key is then unsynced, so it travels also after a reload.
  * Tests: src/files/visits.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import type { PutRequest } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import { isChunk } from '../file-keys.ts';
 import type { PutOutcome } from '../message.ts';
 import { contextOf, type KeyState, type Version } from '../version/state.ts';
 import type { Puts } from './put.ts';
 
 interface Parts {
-  readonly env: Pick<Environment, 'self' | 'leaves' | 'out'>;
+  readonly env: Needs<'out'>;
   readonly puts: Pick<Puts, 'begin' | 'request'>;
   readonly holds: { store(key: string, write: KeyState<Version>, reply: (isStored: boolean) => void): void };
 }

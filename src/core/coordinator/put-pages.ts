@@ -8,15 +8,17 @@
  * Scenarios: sim/scenarios/pages.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { PutRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { PagedState } from '../message.ts';
 import { contextOf } from '../version/state.ts';
 import { withLastWriters } from '../version/writer-limit.ts';
 import type { Asked } from './bulk.ts';
 import type { Puts, SentPut } from './put.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'unsynced'>;
 
 interface PagedPut extends SentPut {
   /** The first N owners. Only their acks count towards W. */
@@ -41,12 +43,12 @@ interface Page {
 }
 
 export class PutPages implements CallOwner {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #puts: Puts;
   readonly #takesPages: (node: NodeId) => boolean;
   readonly #pages = new Map<number, Page>();
 
-  constructor(env: Environment, puts: Puts, takesPages: (node: NodeId) => boolean) {
+  constructor(env: Env, puts: Puts, takesPages: (node: NodeId) => boolean) {
     this.#env = env;
     this.#puts = puts;
     this.#takesPages = takesPages;
@@ -69,12 +71,12 @@ export class PutPages implements CallOwner {
     const { key, w, context } = request;
     // With `one-strict`, each put chooses its strict owner. Of a long context, owners are told only the news ([VER-9]).
     if (env.options.durability === 'one-strict' || context.seen.length >= env.limits.writersTold) return undefined;
-    const preference = env.preferenceOf(key);
+    const preference = env.placement.preferenceOf(key);
     const { primaries } = preference;
     const counted = primaries.slice(0, env.ring.n);
-    const needed = Math.min(w || env.ring.w, env.copies);
+    const needed = Math.min(w || env.ring.w, env.reach.copies);
     if (counted.length < needed || !primaries.every(this.#takesPages)) return undefined;
-    const kept = primaries.filter((node) => env.isKept(node));
+    const kept = primaries.filter((node) => env.placement.isKept(node));
     const write = this.#puts.begin(client, request);
     return { client, key, write, preference, needed, counted, kept, isReplied: false, alone: undefined };
   }
@@ -128,7 +130,7 @@ export class PutPages implements CallOwner {
     acks.set(from, strict);
     const hasAcked = (node: NodeId): boolean => acks.has(node);
     for (const put of shares.get(from) ?? []) {
-      this.#env.committed(from, put.key, put.write.seen);
+      this.#env.unsynced.committed(from, put.key, put.write.seen);
       if (put.isReplied || put.counted.filter(hasAcked).length < put.needed || !put.kept.every(hasAcked)) continue;
       put.isReplied = true;
       const owners = [...acks.keys()].filter((node) => put.preference.primaries.includes(node));

@@ -9,9 +9,9 @@
  */
 import { ROUND_TRIP_WAIT_MS } from '../batching/batcher.ts';
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { PutRequest } from '../client-requests.ts';
 import { lateAfter, mustBeStrict } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Hinted, MessageOf, PutOutcome } from '../message.ts';
 import { keptNodesOf } from '../ring/kept.ts';
@@ -23,6 +23,8 @@ import { Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
 import type { HedgeBudget } from './hedging.ts';
 import { Tally, underPolicy } from './quorum.ts';
 import type { Writer } from './writer.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'disk' | 'clocks' | 'placement' | 'reach' | 'lines' | 'unsynced'>;
 
 interface Put {
   readonly id: number;
@@ -70,7 +72,7 @@ type Acknowledged = (key: string, write: KeyState<Version>, acks: readonly NodeI
 const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
 
 export class Puts implements CallOwner {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #writer: Writer;
   readonly #budget: HedgeBudget;
   readonly #seenHere: (key: string) => Seen;
@@ -78,7 +80,7 @@ export class Puts implements CallOwner {
   readonly #puts = new Map<number, Put>();
 
   constructor(
-    env: Environment,
+    env: Env,
     writer: Writer,
     budget: HedgeBudget,
     seenHere: (key: string) => Seen,
@@ -100,7 +102,7 @@ export class Puts implements CallOwner {
       this.#reply(client, { ok: false, error: 'closed', acks: [], needed: 1 });
       return;
     }
-    const needed = Math.min(w || env.ring.w, env.copies);
+    const needed = Math.min(w || env.ring.w, env.reach.copies);
     if (fanout.targets.length < needed && this.#isLastStandIn) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
     const write = stored ?? this.begin(client, request);
@@ -136,7 +138,7 @@ export class Puts implements CallOwner {
     this.#budget.earn();
     const known = [context.seen, this.#seenHere(key)];
     const dot = copied ?? this.#writer.next(key, known);
-    const date = Math.max(this.#env.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)));
+    const date = Math.max(this.#env.clocks.second, ...known.map((seen) => dateAfter(seen, dot[1] === 1)));
     this.#env.out.notice({ kind: 'named', request, key, dot, time, date });
     return writeOf(context, dot, deleted ? undefined : { dot, size: value.length, time, value }, date);
   }
@@ -147,7 +149,7 @@ export class Puts implements CallOwner {
    */
   takeOver({ client, key, write, isReplied, preference, needed }: SentPut, acks: ReadonlyMap<NodeId, boolean>): number {
     const env = this.#env;
-    const fanout = new Fanout(preference, (node) => preference.primaries.includes(node) || env.isUsable(node));
+    const fanout = new Fanout(preference, (node) => preference.primaries.includes(node) || env.reach.isUsable(node));
     const tally = new Tally(needed);
     for (const [node, strict] of acks) if (fanout.answered(node)) tally.acked(node, { primary: true, strict });
     const id = env.calls.begin('put');
@@ -189,7 +191,7 @@ export class Puts implements CallOwner {
   /** If too few other nodes can take the write, this node keeps it for the owners, unless it is leaving ([PUT-13]). */
   #keepHere(key: string, fanout: Fanout): Target | undefined {
     const { self, leaves } = this.#env;
-    const { primaries } = this.#env.preferenceOf(key);
+    const { primaries } = this.#env.placement.preferenceOf(key);
     const hintFor = primaries.filter((owner) => !fanout.waiting.some(({ node }) => node === owner));
     return leaves ? undefined : fanout.add({ node: self, primary: false, hintFor });
   }
@@ -229,7 +231,8 @@ export class Puts implements CallOwner {
     { node, hintFor }: Pick<Target, 'node' | 'hintFor'>,
     id: number,
   ): MessageOf<'offer'> | undefined {
-    const { carried, limits, options } = this.#env;
+    const { limits, options } = this.#env;
+    const { carried } = this.#env.lines;
     if (!write.live.some((version) => version.size > limits.frameBytes && carried.spare(node, key, version)))
       return undefined;
     const live = write.live.map(metadataOf);
@@ -250,7 +253,7 @@ export class Puts implements CallOwner {
     if (answer.type === 'lacking') return;
     if (answer.type === 'refused' && answer.why !== 'siblings') return this.#failed(put, from);
     const target = put.fanout.answered(from);
-    if (answer.type === 'stored' && target) this.#env.committed(from, put.key, put.write.seen);
+    if (answer.type === 'stored' && target) this.#env.unsynced.committed(from, put.key, put.write.seen);
     if (answer.type === 'refused') put.hasTooManySiblings = true;
     else if (answer.type === 'stored' && target)
       put.tally.acked(from, { primary: target.primary, strict: answer.strict });
@@ -328,7 +331,8 @@ export class Puts implements CallOwner {
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
     if (tally.acks.length > 0 && !tally.met && this.#expectsKeptNode(put)) return;
     if (tally.acks.length > 0 || put.hasTooManySiblings) return this.#end(put);
-    const { self, diskIsClosed } = this.#env;
+    const { self } = this.#env;
+    const { isClosed: diskIsClosed } = this.#env.disk;
     // None of the nodes that were asked could store the write: this node keeps it.
     const keeper = fanout.asks(self) ? undefined : this.#keepHere(put.key, fanout);
     if (keeper) this.#ship(put, [keeper]);
@@ -338,13 +342,14 @@ export class Puts implements CallOwner {
 
   /** Whether this tab has just opened, and its link to a kept node may still be on its way ([KEEP-13]). */
   #expectsKeptNode({ fanout }: Put): boolean {
-    const { ring, times, visitMs } = this.#env;
+    const { ring, times } = this.#env;
+    const { visitMs } = this.#env.clocks;
     return visitMs < times.suspectAfter && keptNodesOf(ring).some((node) => !fanout.asks(node));
   }
 
   /** A kept node that comes within reach gets the puts that have no receipt yet. */
   peerUsable(node: NodeId): void {
-    if (!this.#env.isKept(node)) return;
+    if (!this.#env.placement.isKept(node)) return;
     for (const put of this.#puts.values()) {
       const target = put.isReplied ? undefined : put.fanout.add({ node, primary: true, hintFor: [] });
       if (target) this.#ship(put, [target]);
@@ -363,13 +368,13 @@ export class Puts implements CallOwner {
   #awaitsOwners(put: Put): boolean {
     const { isLate, tally, fanout } = put;
     if (isLate) return false;
-    if (fanout.waiting.some(({ node }) => this.#env.isKept(node))) return true;
+    if (fanout.waiting.some(({ node }) => this.#env.placement.isKept(node))) return true;
     const ownersAmongN = tally.owners - this.#acksBeyondN(put).length;
     return ownersAmongN < tally.needed && fanout.waiting.some(({ primary }) => primary);
   }
 
   #acksBeyondN({ key, tally }: Put): readonly NodeId[] {
-    return this.#env.keptBeyondN(key).filter((node) => tally.acks.includes(node));
+    return this.#env.placement.keptBeyondN(key).filter((node) => tally.acks.includes(node));
   }
 
   /**
@@ -383,7 +388,7 @@ export class Puts implements CallOwner {
     const lackingAcks = needed - (acks.length - kept.length);
     if (kept.length === 0 || lackingAcks <= 0) return hinted;
     const hasCopy = (owner: NodeId): boolean => acks.includes(owner) || hinted.some((hint) => hint.for === owner);
-    const owners = this.#env.preferenceOf(put.key).primaries.filter((owner) => !hasCopy(owner));
+    const owners = this.#env.placement.preferenceOf(put.key).primaries.filter((owner) => !hasCopy(owner));
     const ofKeptNodes = kept.slice(0, lackingAcks).flatMap((by, at) => {
       const owner = owners[at];
       return owner === undefined ? [] : [{ for: owner, by }];
@@ -404,11 +409,11 @@ export class Puts implements CallOwner {
     const hinted = this.#hinted(put);
     if (hinted.length > 0) this.#env.out.mark('sloppy-write');
     const quorum = tally.met ? 'met' : 'under';
-    const kept = acks.some((node) => this.#env.isKept(node)) && { kept: true as const };
+    const kept = acks.some((node) => this.#env.placement.isKept(node)) && { kept: true as const };
     // With more writers than the owners have kept, the next put would take a second round trip ([VER-9]).
     const context = contextOf(withLastWriters(write, this.#env.limits.writersMax));
     const outcome = { ok: true, context, acks, hinted, quorum, durable, needed, ...kept } as const;
-    if (put.reason === 'repair') this.#env.copied(put.key, write.seen, acks);
+    if (put.reason === 'repair') this.#env.unsynced.acknowledged(put.key, write.seen, acks);
     // Owners may store a copied write under another name ([REAP-5]).
     if (put.reason === 'put') this.succeed(put, outcome);
     else this.#reply(client, outcome);

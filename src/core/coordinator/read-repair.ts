@@ -1,6 +1,7 @@
 /** Read repair ([GET-2]): after a get, the coordinator sends each owner that has answered what that owner lacked. */
+
+import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { bytesOf } from '../replica/replica.ts';
 import { lacks, partOf, versionAt } from '../version/state.ts';
@@ -11,7 +12,7 @@ import type { Target } from './fanout.ts';
 const OUTDATED_MS = 1500;
 
 export function readRepair(
-  env: Environment,
+  env: Needs<'out' | 'calls'>,
   key: string,
   answers: Answers,
   asked: readonly Target[],

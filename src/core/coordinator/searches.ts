@@ -7,8 +7,8 @@
  * Tests: src/files/visits.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { GetRequest } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import { Answers } from './answers.ts';
@@ -16,10 +16,7 @@ import { outcomeOf } from './get.ts';
 import type { Loads } from './loads.ts';
 
 interface Parts {
-  readonly env: Pick<
-    Environment,
-    'self' | 'now' | 'ring' | 'times' | 'timers' | 'calls' | 'out' | 'reached' | 'isUsable' | 'isKept'
-  >;
+  readonly env: Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach'>;
   readonly loads: Pick<Loads, 'complete'>;
   readonly replica: Pick<Replica, 'withoutReaped'>;
 }
@@ -43,7 +40,7 @@ export class Searches implements CallOwner {
   request(client: number, request: GetRequest): void {
     const { env } = this.#parts;
     const { key, search, session } = request;
-    const peers = search === 'here' ? [] : env.reached().filter((node) => env.isUsable(node));
+    const peers = search === 'here' ? [] : env.reach.reached().filter((node) => env.reach.isUsable(node));
     const waiting = new Set([env.self, ...peers]);
     const id = env.calls.begin('search', ...waiting);
     this.#searches.set(id, { client, request, answers: new Answers(session), waiting, isLoading: false });
@@ -76,7 +73,9 @@ export class Searches implements CallOwner {
     const { request, answers, waiting } = search;
     // A kept node most likely has a better line than the tab that has answered first.
     const isFound =
-      request.search === 'nearest' && answers.shown.live.length > 0 && ![...waiting].some((node) => env.isKept(node));
+      request.search === 'nearest' &&
+      answers.shown.live.length > 0 &&
+      ![...waiting].some((node) => env.placement.isKept(node));
     if (search.isLoading || (waiting.size > 0 && !isFound)) return;
     search.isLoading = true;
     loads.complete(request.key, answers, () => {

@@ -2,11 +2,14 @@
  * How far the state of a watch can be trusted ([WATCH-5]). A watch has no moment at which answers are counted, as a get has. It
  * counts the nodes that have sent a state and still have a lease: each of them would send any change.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import type { GetOutcome } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { countsTowardsR, type Finding } from './answers.ts';
 import { readersOf } from './fanout.ts';
+
+type Env = Needs<'placement' | 'reach' | 'inventory' | 'holds'>;
 
 /** The nodes from which a watch hears. */
 export interface WatchSources {
@@ -19,37 +22,39 @@ export interface WatchSources {
 }
 
 /** `met` if a get with these answers would be. */
-export function quorumOf(env: Environment, key: string, sources: WatchSources): GetOutcome['quorum'] {
+export function quorumOf(env: Env, key: string, sources: WatchSources): GetOutcome['quorum'] {
   const isMiss = [...sources.told.values()].every(({ seen }) => seen.length === 0);
-  if (hasKeptAnswer(env, key, sources) && !(isMiss && env.mayBeApart)) return 'met';
+  if (hasKeptAnswer(env, key, sources) && !(isMiss && env.reach.mayBeApart)) return 'met';
   if (isMiss) return haveAllAgreed(env, key, sources) ? 'met' : 'under';
   return countOf(env, key, sources) >= neededBy(env) ? 'met' : 'under';
 }
 
 /** Whether all nodes with a lease have sent their state, and one is a kept node that has the partition ([KEEP-3]). */
-function hasKeptAnswer(env: Environment, key: string, { leases, told, home }: WatchSources): boolean {
+function hasKeptAnswer(env: Env, key: string, { leases, told, home }: WatchSources): boolean {
   // The home stands for the owners that it reaches.
   const isWhole = (node: NodeId): boolean => told.get(home?.node ?? node)?.settled === true;
-  const isAsked = (node: NodeId): boolean => (home ? env.isUsable(node) : leases.includes(node));
-  const kept = env.preferenceOf(key).primaries.filter((node) => env.isKept(node));
+  const isAsked = (node: NodeId): boolean => (home ? env.reach.isUsable(node) : leases.includes(node));
+  const kept = env.placement.preferenceOf(key).primaries.filter((node) => env.placement.isKept(node));
   return kept.some((node) => isAsked(node) && isWhole(node)) && leases.every((node) => told.has(node));
 }
 
 /** Whether all nodes with a lease have sent their state, and R of them are owners that lack nothing. Then no other version exists. */
-export function haveAllAgreed(env: Environment, key: string, { leases, told, home }: WatchSources): boolean {
-  const { primaries } = env.preferenceOf(key);
+export function haveAllAgreed(env: Env, key: string, { leases, told, home }: WatchSources): boolean {
+  const { primaries } = env.placement.preferenceOf(key);
   const lacksNothing = (node: NodeId): boolean => {
     const finding = told.get(node);
     const mustBeSettled = primaries.includes(node) || node === home?.node;
     return finding !== undefined && (finding.settled || !mustBeSettled);
   };
   // The home stands for the owners that it reaches.
-  const owners = primaries.slice(0, env.ring.n).filter((node) => (home ? env.isUsable(node) : leases.includes(node)));
-  return !env.mayBeApart && owners.length >= neededBy(env) && leases.every(lacksNothing);
+  const owners = primaries
+    .slice(0, env.ring.n)
+    .filter((node) => (home ? env.reach.isUsable(node) : leases.includes(node)));
+  return !env.reach.mayBeApart && owners.length >= neededBy(env) && leases.every(lacksNothing);
 }
 
-function countOf(env: Environment, key: string, { leases, told, home }: WatchSources): number {
-  const beyondN = env.keptBeyondN(key);
+function countOf(env: Env, key: string, { leases, told, home }: WatchSources): number {
+  const beyondN = env.placement.keptBeyondN(key);
   const targets = readersOf(env, key).targets.filter(({ node }) => !beyondN.includes(node));
   if (home) return told.has(home.node) ? targets.filter(({ primary }) => primary).length : 0;
   return targets.filter((target) => {
@@ -58,4 +63,4 @@ function countOf(env: Environment, key: string, { leases, told, home }: WatchSou
   }).length;
 }
 
-const neededBy = (env: Environment): number => Math.min(env.ring.r, env.copies);
+const neededBy = (env: Env): number => Math.min(env.ring.r, env.reach.copies);

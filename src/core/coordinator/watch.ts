@@ -9,8 +9,9 @@
  * A visitor in a crowd has its lease at its first gateway instead. This *home* watches the key for it (crowd/topics.ts).
  * Scenarios: sim/scenarios/watch.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import type { ClientReply } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import { dotName, type NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -20,6 +21,8 @@ import { Answers, type Finding } from './answers.ts';
 import { readersOf } from './fanout.ts';
 import type { Loads } from './loads.ts';
 import { haveAllAgreed, quorumOf } from './watch-quorum.ts';
+
+type Env = Needs<'out' | 'timers' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'rest' | 'holds'>;
 
 /** The merged state of a watched key, with the values that could be loaded. */
 export interface WatchedState {
@@ -62,13 +65,13 @@ interface Watch {
 }
 
 export class Watches {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #loads: Loads;
   readonly #replica: Replica;
   readonly #watches = new Map<string, Watch>();
   #ticking = false;
 
-  constructor(env: Environment, loads: Loads, replica: Replica) {
+  constructor(env: Env, loads: Loads, replica: Replica) {
     this.#env = env;
     this.#loads = loads;
     this.#replica = replica;
@@ -133,7 +136,8 @@ export class Watches {
    * Otherwise the pause grows with the number of the home's visitors, so that a larger crowd sends no more messages ([CROWD-7]).
    */
   remind(): void {
-    const { now, times, crowd, home: node } = this.#env;
+    const { now, times, crowd } = this.#env;
+    const { home: node } = this.#env.reach;
     if (node === undefined) return;
     const rarely = Math.max(times.watchLease, crowd.linksOf(node) * times.gossip);
     for (const [key, { home }] of this.#watches)
@@ -205,7 +209,9 @@ export class Watches {
     const isOutdated = watch.shows !== loading.shows;
     if (lacking.length === 0 && !isOutdated) this.#tell(key, watch, answers);
     // The state of a holder that has gone would hold up all later states. The holder sends it again when it is back.
-    const gone = lacking.flatMap((version) => answers.holdersOf(version)).filter((node) => !this.#env.isReadable(node));
+    const gone = lacking
+      .flatMap((version) => answers.holdersOf(version))
+      .filter((node) => !this.#env.reach.isReadable(node));
     for (const node of gone) watch.told.delete(node);
     if (gone.length > 0) watch.isQuiet = false;
     if (loading.isBehind) this.#show(key, watch);
@@ -232,8 +238,9 @@ export class Watches {
   }
 
   #lease(key: string, watch: Watch): void {
-    const { out, self, home, rest } = this.#env;
-    const { primaries } = this.#env.preferenceOf(key);
+    const { out, self, rest } = this.#env;
+    const { home } = this.#env.reach;
+    const { primaries } = this.#env.placement.preferenceOf(key);
     const readers = readersOf(this.#env, key).targets.map(({ node }) => node);
     const direct = home === undefined ? readers : readers.filter((node) => node === self);
     watch.leases = home === undefined ? direct : [home, ...direct];

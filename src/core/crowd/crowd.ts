@@ -11,7 +11,7 @@
  * A visitor's messages go to other members through a gateway (relay/relay.ts).
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { GatewayLoad, GatewayStatus, MessageOf, VisitorStatus } from '../message.ts';
 
@@ -26,7 +26,7 @@ const END = {
 };
 
 export class Crowd {
-  readonly #env: Environment;
+  readonly #env: Needs<'reach'>;
   isOn = false;
   /** The last report of each linked member that takes the room for a crowd. */
   readonly gatewayReports = new Map<NodeId, GatewayStatus>();
@@ -41,7 +41,7 @@ export class Crowd {
   /** When the introducer called the room a crowd; undefined if it has not, or has taken that back. */
   #announcedAt: number | undefined;
 
-  constructor(env: Environment) {
+  constructor(env: Needs<'reach'>) {
     this.#env = env;
   }
 
@@ -89,10 +89,11 @@ export class Crowd {
       this.#largeAt = this.isOn ? now : Number.NEGATIVE_INFINITY;
       return;
     }
-    const isAnnounced = this.#announcedAt !== undefined && this.#env.linked().some((peer) => !ring.members.has(peer));
+    const isAnnounced =
+      this.#announcedAt !== undefined && this.#env.reach.linked().some((peer) => !ring.members.has(peer));
     if (!this.isOn && !isAnnounced && this.visitorReports.size + this.gatewayReports.size === 0) return;
     const { members, visitors } = sizeOf(this.loads());
-    const size = Math.max(members + visitors, this.#env.linked().length + 1);
+    const size = Math.max(members + visitors, this.#env.reach.linked().length + 1);
     // `members` counts only those that take the room for a crowd. If another one does, the lower threshold holds.
     const threshold = limits.crowdAbove * (this.isOn || members > 1 ? END.share : 1);
     const hasVisitors = visitors + this.visitorReports.size > 0;
@@ -114,7 +115,9 @@ export class Crowd {
   /** The usable visitors whose gateway this member is. */
   guests(): NodeId[] {
     const isMine = (node: NodeId) => this.visitorReports.get(node)?.gateways.includes(this.#env.self);
-    return this.#env.linked().filter((node) => isMine(node) && this.isGuest(node) && this.#env.isUsable(node));
+    return this.#env.reach
+      .linked()
+      .filter((node) => isMine(node) && this.isGuest(node) && this.#env.reach.isUsable(node));
   }
 
   /** The loads of this member and of the gateways that it reaches, in the order of their ids. */
@@ -123,7 +126,7 @@ export class Crowd {
     const served = this.guests().filter((node) => this.visitorReports.get(node)?.gateways[0] === self);
     return [...ring.members.keys()].flatMap((node): GatewayLoad[] => {
       if (node === self) return [[self, this.linksOf(self), served.length]];
-      const row = this.#env.isUsable(node) && this.#loadOf.get(node);
+      const row = this.#env.reach.isUsable(node) && this.#loadOf.get(node);
       return row ? [row] : [];
     });
   }
@@ -131,7 +134,7 @@ export class Crowd {
   /** How many links to visitors a member has, as far as this node knows. */
   linksOf(member: NodeId): number {
     if (member !== this.#env.self) return this.#loadOf.get(member)?.[1] ?? 0;
-    return this.#env.linked().length - this.#env.peers().length;
+    return this.#env.reach.linked().length - this.#env.reach.peers().length;
   }
 
   /** The most members that a crowd keeps within reach of each other ([CROWD-6]). */

@@ -5,13 +5,15 @@
  * The invariant: while nothing changes, it sends nothing.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { Membership } from '../membership/membership.ts';
 import type { OutVoting } from '../membership/out-voting.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import { type Crowd, sizeOf, spareMembers } from './crowd.ts';
+
+type Env = Needs<'out' | 'random' | 'reach'>;
 
 /** If only loads have changed, a member tells so many visitors in each tick. */
 const TOLD_AT_ONCE = 8;
@@ -28,7 +30,7 @@ const WAIT = {
 };
 
 export class GatewayRole {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #crowd: Crowd;
   readonly #membership: Membership;
   readonly #detector: Detector;
@@ -52,7 +54,7 @@ export class GatewayRole {
   /** Since when members are missing, in the ring of that hash. */
   #missing: { readonly since: number; readonly hash: string } | undefined;
 
-  constructor(env: Environment, crowd: Crowd, membership: Membership, detector: Detector, outVoting: OutVoting) {
+  constructor(env: Env, crowd: Crowd, membership: Membership, detector: Detector, outVoting: OutVoting) {
     this.#env = env;
     this.#crowd = crowd;
     this.#membership = membership;
@@ -86,7 +88,9 @@ export class GatewayRole {
   /** The linked nodes that are out and hold nothing. Without this news, owners that have no link to them would doubt their misses. */
   #emptyVisitors(): NodeId[] {
     const { partitionHolders, digest } = this.#membership;
-    return [...this.#env.ring.out].filter((node) => partitionHolders.isEmpty(node, digest) && this.#env.isUsable(node));
+    return [...this.#env.ring.out].filter(
+      (node) => partitionHolders.isEmpty(node, digest) && this.#env.reach.isUsable(node),
+    );
   }
 
   /** The members that this one reaches through a relay. */
@@ -102,7 +106,9 @@ export class GatewayRole {
     const { gatewayReports, visitorReports } = this.#crowd;
     if (this.#crowd.isGuest(peer))
       return visitorReports.get(peer)?.confirms !== this.#version || !this.#membership.agrees(peer);
-    return this.#env.isUsable(peer) && !gatewayReports.get(peer)?.members.some(([node]) => node === this.#env.self);
+    return (
+      this.#env.reach.isUsable(peer) && !gatewayReports.get(peer)?.members.some(([node]) => node === this.#env.self)
+    );
   }
 
   tick(): void {
@@ -118,9 +124,9 @@ export class GatewayRole {
   silent(): NodeId[] {
     const { now, times } = this.#env;
     const isSilent = (peer: NodeId) => now - (this.#detector.heardAt(peer) ?? 0) > WAIT.silent * times.gossip;
-    return this.#env
+    return this.#env.reach
       .linked()
-      .filter((peer) => this.#crowd.isGuest(peer) && !this.#env.isUsable(peer) && isSilent(peer));
+      .filter((peer) => this.#crowd.isGuest(peer) && !this.#env.reach.isUsable(peer) && isSilent(peer));
   }
 
   /**
@@ -144,11 +150,11 @@ export class GatewayRole {
 
     const reminds = now - this.#remindedAt >= times.gossip;
     if (isNews || reminds) this.#remindedAt = now;
-    const linked = this.#env.linked();
+    const linked = this.#env.reach.linked();
     const behind = isNews ? linked : linked.filter((peer) => reminds && this.#isBehind(peer));
     const ownLoad = (rows: readonly GatewayLoad[]): string => `${rows.find(([node]) => node === self)}`;
     const empty = this.#emptyVisitors().join();
-    const members = ownLoad(loads) === ownLoad(before) && empty === this.#toldEmpty ? [] : this.#env.peers();
+    const members = ownLoad(loads) === ownLoad(before) && empty === this.#toldEmpty ? [] : this.#env.reach.peers();
     this.#toldEmpty = empty;
     const untold = linked.filter((peer) => this.#crowd.isGuest(peer) && !this.#told.has(peer));
     this.#greet([...new Set([...behind, ...members, ...random.pick(untold, TOLD_AT_ONCE)])]);
@@ -209,7 +215,9 @@ export class GatewayRole {
   /** Counts the members that have a link, or may only be slow to get one. More members would make a busy room busier. */
   #present(): number {
     const { now, self, ring, times } = this.#env;
-    const unlinked = [...ring.members.keys()].filter((node) => node !== self && !this.#env.linked().includes(node));
+    const unlinked = [...ring.members.keys()].filter(
+      (node) => node !== self && !this.#env.reach.linked().includes(node),
+    );
     this.#unlinkedAt = new Map(unlinked.map((node) => [node, this.#unlinkedAt.get(node) ?? now]));
     const isGone = ([node, since]: [NodeId, number]): boolean =>
       this.#outVoting.hasSaidGoodbye(node) || now - since > WAIT.silent * times.gossip;

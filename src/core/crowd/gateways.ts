@@ -6,12 +6,14 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { GatewayLoad, GatewayStatus } from '../message.ts';
 import type { Crowd } from './crowd.ts';
+
+type Env = Needs<'random' | 'reach' | 'inventory'>;
 
 /** In gossip intervals: how long a link may take to open. It doubles while links fail, since new tries make a busy device busier. */
 const PATIENCE = {
@@ -31,7 +33,7 @@ const COST = {
 const DIALLED_OUT = 32;
 
 export class Gateways {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #crowd: Crowd;
   readonly #detector: Detector;
   /** The usable gateways, the home first. */
@@ -54,7 +56,7 @@ export class Gateways {
   /** After a call to join: until when this visitor waits for links to all members. */
   #joinsBy: number | undefined;
 
-  constructor(env: Environment, crowd: Crowd, detector: Detector) {
+  constructor(env: Env, crowd: Crowd, detector: Detector) {
     this.#env = env;
     this.#crowd = crowd;
     this.#detector = detector;
@@ -172,7 +174,7 @@ export class Gateways {
     const move = this.#move && isGood(this.#move.to) ? this.#move : undefined;
     if (move) this.#move = undefined;
     const before = this.usable.map((node) => (node === move?.from ? move.to : node));
-    const good = [...new Set([...before, ...this.#env.linked()])].filter(isGood).slice(0, limits.gateways);
+    const good = [...new Set([...before, ...this.#env.reach.linked()])].filter(isGood).slice(0, limits.gateways);
     // A member that is cut off from most others is no home.
     const most = Math.max(...good.map((node) => this.#loadsFrom(node).length));
     const isCutOff = (node: NodeId): number => Number(2 * this.#loadsFrom(node).length <= most);
@@ -188,7 +190,7 @@ export class Gateways {
     if (this.#move && (!isOpen(this.#move.to) || usable.length < limits.gateways)) this.#move = undefined;
 
     const isNew = (node: NodeId): boolean => this.#detector.usableDirectly(node) && !this.#chosen.has(node);
-    const trying = this.#move ? [this.#move.to] : [...this.#env.linked().filter(isNew), ...this.#chosen.keys()];
+    const trying = this.#move ? [this.#move.to] : [...this.#env.reach.linked().filter(isNew), ...this.#chosen.keys()];
     // A visitor dials one member more while it moves, or has no gateway at all.
     const wanted = limits.gateways + (this.#move || usable.length === 0 ? 1 : 0);
     const chosen = [...new Set([...usable, ...trying.filter(isOpen)])].slice(0, wanted);
@@ -222,7 +224,8 @@ export class Gateways {
 
   /** Adds the cheapest members to `chosen`. Among equals it draws lots, so that visitors spread. */
   #fill(chosen: NodeId[], wanted: number): void {
-    const { now, ring, random, times, unlinked } = this.#env;
+    const { now, ring, random, times } = this.#env;
+    const { unlinked } = this.#env.reach;
     const there = new Set(this.usable.flatMap((gateway) => this.#loadsFrom(gateway).map(([node]) => node)));
     const zoneOf = (node: NodeId) => ring.members.get(node)?.zone;
     const cost = (node: NodeId): number => {
@@ -248,7 +251,7 @@ export class Gateways {
    */
   get linksToGatewaysOnly(): boolean {
     const { ring, self, options } = this.#env;
-    const isFormer = ring.known.has(self) && (this.#env.isReading || this.#env.extras().length > 0);
+    const isFormer = ring.known.has(self) && (this.#env.inventory.isReading || this.#env.inventory.extras().length > 0);
     return this.#crowd.isVisitor && options.join !== 'now' && this.#joinsBy === undefined && !isFormer;
   }
 
@@ -271,7 +274,7 @@ export class Gateways {
     const isEarly = now - this.#smallAt < PATIENCE.least * times.gossip;
     const isNeeded = (node: NodeId): boolean =>
       ring.members.has(node) ? isEarly && !this.routes.has(node) : this.usable.length === 0;
-    const direct = this.#env.linked().filter((node) => this.#detector.via(node) === undefined);
+    const direct = this.#env.reach.linked().filter((node) => this.#detector.via(node) === undefined);
     return direct.filter((node) => !this.#chosen.has(node) && !isNeeded(node));
   }
 }

@@ -3,7 +3,7 @@
  * told only when something has changed.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Lifecycle } from '../membership/lifecycle.ts';
 import type { Membership } from '../membership/membership.ts';
@@ -21,14 +21,14 @@ interface Roles {
 }
 
 export class Links {
-  readonly #env: Environment;
+  readonly #env: Needs<'out'>;
   readonly #roles: Roles;
   /** The last report to the driver, as a text to compare. */
   #dialled: string;
   /** The same for the gateways of this visitor. */
   #visit = '';
 
-  constructor(env: Environment, roles: Roles) {
+  constructor(env: Needs<'out'>, roles: Roles) {
     this.#env = env;
     this.#roles = roles;
     this.#dialled = roles.membership.digest;

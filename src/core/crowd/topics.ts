@@ -4,8 +4,9 @@
  * The invariant: the last state is repeated until the visitor has confirmed it, or its link is gone.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import type { WatchedState, Watches } from '../coordinator/watch.ts';
-import type { Environment } from '../environment.ts';
 import { type NodeId, sameDot } from '../ids.ts';
 import type { Message, MessageOf } from '../message.ts';
 import { partsOf, type Replica } from '../replica/replica.ts';
@@ -27,7 +28,7 @@ interface Watcher {
 }
 
 export class Topics {
-  readonly #env: Environment;
+  readonly #env: Needs<'out'>;
   readonly #watches: Watches;
   readonly #replica: Pick<Replica, 'state'>;
   readonly #topics = new Map<string, Topic>();
@@ -36,7 +37,7 @@ export class Topics {
   readonly #sentAt = new Map<Watcher, number>();
   #seq = 0;
 
-  constructor(env: Environment, watches: Watches, replica: Pick<Replica, 'state'>) {
+  constructor(env: Needs<'out'>, watches: Watches, replica: Pick<Replica, 'state'>) {
     this.#env = env;
     this.#watches = watches;
     this.#replica = replica;

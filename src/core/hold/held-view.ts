@@ -2,7 +2,7 @@
  * What one client sees of a held prefix: the keys on this node's disk, and the client's own writes ([HOLD-2]).
  * The invariant: the view ends its loading only when it has shown all that the hold has stored by then.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Told } from '../message.ts';
 import type { Feed } from '../prefix/feed.ts';
 import type { PrefixView, ViewListener, ViewStatus } from '../prefix/prefix-clients.ts';
@@ -30,7 +30,7 @@ export interface ViewedHold {
 export class HeldView implements PrefixView {
   readonly shown: ShownKeys;
   readonly listener: ViewListener;
-  readonly #env: Environment;
+  readonly #env: Needs<'clocks'>;
   readonly #replica: Replica;
   readonly #hold: ViewedHold;
   /** The keys that have changed since `takeChanged`. */
@@ -44,7 +44,7 @@ export class HeldView implements PrefixView {
   #written: number;
   #status: ViewStatus = 'reading';
 
-  constructor(env: Environment, replica: Replica, hold: ViewedHold, listener: ViewListener) {
+  constructor(env: Needs<'clocks'>, replica: Replica, hold: ViewedHold, listener: ViewListener) {
     this.#env = env;
     this.#replica = replica;
     this.#hold = hold;

@@ -10,7 +10,7 @@
  * Scenarios: sim/scenarios/holds.test.ts.
  */
 
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Told } from '../message.ts';
 import type { Feed } from '../prefix/feed.ts';
@@ -31,7 +31,7 @@ import { HeldView, type ViewedHold } from './held-view.ts';
 import type { Refills } from './refills.ts';
 
 export interface HoldParts {
-  readonly env: Environment;
+  readonly env: Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'crowd' | 'holds'>;
   readonly replica: Replica;
   readonly loader: Pick<EntryLoader, 'hasAllOf'>;
   readonly feeds: Pick<ReplicaFeeds, 'open'>;
@@ -96,7 +96,7 @@ export class Hold implements ReplicaSink {
     const { env } = this.#parts;
     const { status, hasSyncedSources } = this.#server.#watch;
     const mayLink = status === 'offline' && env.now < this.#outer.#beganAt + LINKING_MS;
-    return !hasSyncedSources || (mayLink && env.unlinked.some((node) => env.ring.members.has(node)));
+    return !hasSyncedSources || (mayLink && env.reach.unlinked.some((node) => env.ring.members.has(node)));
   }
 
   nestIn(outer: Hold): void {
@@ -193,7 +193,7 @@ export class Hold implements ReplicaSink {
 
   /** A member that leaves hands its keys over, and takes no further ones. */
   get isReady(): boolean {
-    return this.#feed.isReady && this.#parts.env.holds(this.#watch.prefix);
+    return this.#feed.isReady && this.#parts.env.holds.covers(this.#watch.prefix);
   }
 
   get isRefusing(): boolean {
@@ -254,7 +254,7 @@ export class Hold implements ReplicaSink {
   *restore(): SlicedWork {
     for (const { shown } of this.#views) {
       for (const [key, state] of shown.states()) {
-        if (this.#parts.env.holds(key) && lacks(this.context(key), state))
+        if (this.#parts.env.holds.covers(key) && lacks(this.context(key), state))
           this.#parts.entrance.enter(key, state, { way: 'view' });
         yield;
       }

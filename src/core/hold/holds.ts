@@ -61,6 +61,11 @@ export class Holds {
     this.#lasting = new LastingPrefixes(parts.env.limits);
   }
 
+  /** Whether this node holds a prefix of the key, whoever owns the key ([HOLD-1]). */
+  covers(key: string): boolean {
+    return this.prefixOf(key) !== undefined;
+  }
+
   /** A held prefix of the key, if there is one. */
   prefixOf(key: string): string | undefined {
     if (this.#releasesAll) return undefined;
@@ -162,7 +167,7 @@ export class Holds {
   /** Another node may have committed a write of this node's client. Its receipt also waits for this disk, unless that stalls. */
   wrote(key: string, write: KeyState<Version>, reply: () => void): void {
     const { env, loader, replica, entrance } = this.#parts;
-    if (!env.holds(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
+    if (!env.holds.covers(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
     const wait: Wait = { write: undefined, until: env.now + env.times.suspectAfter, reply };
     this.#waits.add(wait);
     loader.whenKnown(key, () => {
@@ -251,7 +256,7 @@ export class Holds {
   *#reassignAll(): SlicedWork {
     const { env, replica } = this.#parts;
     for (const key of [...replica.heldOnly]) {
-      const isDue = isChunk(key) ? this.#releasesAll : env.owns(env.partitionOf(key)) || !env.holds(key);
+      const isDue = isChunk(key) ? this.#releasesAll : env.placement.ownsKey(key) || !env.holds.covers(key);
       if (isDue && replica.heldOnly.has(key)) replica.setHintFor(key, []);
       yield;
     }

@@ -3,18 +3,19 @@
  * its key, and its next comparison finds what is still missing.
  * Scenarios: sim/scenarios/holds.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { Dot, NodeId } from '../ids.ts';
 import type { Outgoing } from '../line/outgoing.ts';
 
 export class Refills {
-  readonly #env: Pick<Environment, 'options' | 'out'>;
+  readonly #env: Needs<'out'>;
   readonly #outgoing: Pick<Outgoing, 'add' | 'has'>;
   /** The names of the refills that have not ended. */
   readonly #open = new Set<string>();
 
-  constructor(env: Pick<Environment, 'options' | 'out'>, outgoing: Pick<Outgoing, 'add' | 'has'>) {
+  constructor(env: Needs<'out'>, outgoing: Pick<Outgoing, 'add' | 'has'>) {
     this.#env = env;
     this.#outgoing = outgoing;
   }

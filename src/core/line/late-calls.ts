@@ -1,5 +1,5 @@
 /** Holds the hedges and deadlines of requests back while their lines still deliver ([NET-14]). */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { CallTimer } from '../timers.ts';
 import type { Lines } from './lines.ts';
@@ -8,7 +8,7 @@ import type { Lines } from './lines.ts';
 const LOOK_MS = 200;
 
 interface Parts {
-  readonly env: Pick<Environment, 'now' | 'times' | 'calls' | 'timers'>;
+  readonly env: Needs<'calls' | 'timers'>;
   readonly lines: Pick<Lines, 'isOverdue'>;
   readonly detector: { silentMs(peer: NodeId): number };
 }

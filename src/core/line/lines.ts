@@ -23,7 +23,7 @@ interface Parts {
     readonly now: number;
     readonly times: Times;
     readonly calls: Pick<Calls, 'nextId'>;
-    isReadable(node: NodeId): boolean;
+    readonly reach: { isReadable(node: NodeId): boolean };
   };
   /** The linked node that gets the messages for this one: itself, or a gateway in a crowd. */
   nextHop(node: NodeId): NodeId | undefined;
@@ -63,7 +63,7 @@ export class Lines {
   isOverdue(peer: NodeId, { id, dueAt, bytes = 0, isAck = false }: Wait): boolean {
     const { env, nextHop, knowsLines } = this.#parts;
     if (env.now < dueAt) return false;
-    if (!env.isReadable(peer) || env.now >= dueAt + LONGEST_DELAY_MS) return true;
+    if (!env.reach.isReadable(peer) || env.now >= dueAt + LONGEST_DELAY_MS) return true;
     const line = this.#lines.get(nextHop(peer) ?? peer);
     const unseenMs = knowsLines(peer) ? 0 : bytes / SLOWEST;
     const transitMs = id === undefined ? 0 : (line?.transitOf(id) ?? 0);

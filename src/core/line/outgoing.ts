@@ -10,7 +10,7 @@
  * Scenarios: sim/scenarios/slow-links.test.ts, sim/scenarios/large-values.test.ts.
  */
 import type { Answer, CallOwner } from '../calls.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { pagedBytes } from '../replica/paged-bytes.ts';
@@ -31,7 +31,7 @@ import { SHORT_BYTES } from './line.ts';
 import type { Lines } from './lines.ts';
 
 interface Parts {
-  readonly env: Pick<Environment, 'now' | 'times' | 'limits' | 'calls' | 'out' | 'isKept' | 'windowTo' | 'committed'>;
+  readonly env: Needs<'out' | 'calls' | 'placement' | 'reach' | 'unsynced'>;
   readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
   readonly values: Pick<ValueReader, 'read'>;
   readonly refusing: { refused(peer: NodeId): void };
@@ -101,9 +101,12 @@ export class Outgoing implements CallOwner {
     this.#hasChanged = false;
     const { env } = this.#parts;
     // All peers share this node's uplink, and a kept node passes long values on.
-    const feedsKeptNode = [...this.#queues].some(([peer, { hasLongCopies }]) => hasLongCopies && env.isKept(peer));
+    const feedsKeptNode = [...this.#queues].some(
+      ([peer, { hasLongCopies }]) => hasLongCopies && env.placement.isKept(peer),
+    );
     for (const [to, queue] of this.#queues) {
-      for (const copy of queue.take(env.windowTo(to), !feedsKeptNode || env.isKept(to))) this.#begin(to, queue, copy);
+      for (const copy of queue.take(env.reach.windowTo(to), !feedsKeptNode || env.placement.isKept(to)))
+        this.#begin(to, queue, copy);
     }
   }
 
@@ -180,7 +183,7 @@ export class Outgoing implements CallOwner {
     const { env, stateOf } = this.#parts;
     const { to, queue, copy, state, lacksValue } = transfer;
     const outcome = { kind: 'stored', state, lacksValue } as const;
-    if (!lacksValue) env.committed(to, copy.key, state.seen);
+    if (!lacksValue) env.unsynced.committed(to, copy.key, state.seen);
     const next = queue.waiting(copy.key);
     const isNeedless = next !== undefined && satisfies(copy, next) && merge(state, stateOf(copy.key)) === state;
     if (isNeedless) queue.remove(next);

@@ -5,7 +5,7 @@
  * The invariant: no other message waits. A peer that owes an answer is pinged and judged as on any link.
  * Scenarios: sim/scenarios/phone-at-rest.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 
@@ -13,7 +13,7 @@ import { keeperZone } from '../ring/kept.ts';
 const BEAT = 20;
 
 interface Parts {
-  readonly env: Pick<Environment, 'now' | 'self' | 'times' | 'ring' | 'crowd' | 'linked'>;
+  readonly env: Needs<'reach' | 'crowd'>;
   /** The relay of the link to this peer, if any. */
   via(peer: NodeId): NodeId | undefined;
   /** Whether the peer answers, and has this node's history. */
@@ -63,7 +63,7 @@ export class Rest {
 
   /** Whether that holds for all linked peers, so that no question about an absent member is repeated. */
   get defersAll(): boolean {
-    const peers = this.#parts.env.linked();
+    const peers = this.#parts.env.reach.linked();
     return peers.length > 0 && peers.every((peer) => this.defers(peer));
   }
 

@@ -6,8 +6,9 @@
  * wrong wall clock makes a node look gone.
  * Scenarios: sim/scenarios/short-visits.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import { spareMembers } from '../crowd/crowd.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Absence, Alive } from '../storage.ts';
@@ -22,7 +23,7 @@ const MISSED_LEAST = 3;
 const GONE_AFTER = { guest: 7 * DAY_MS, other: 30 * DAY_MS };
 
 export class Attendance {
-  readonly #env: Environment;
+  readonly #env: Needs<'reach'>;
   readonly #uptime: Uptime;
   #absences = new Map<NodeId, Absence>();
   /** Wall time of the last roll call, in this run or an earlier one. */
@@ -32,7 +33,7 @@ export class Attendance {
   /** The nodes that the last roll call of this meeting found gone, and for how many ms no voter may have heard of each. */
   #gone = new Map<NodeId, number>();
 
-  constructor(env: Environment, uptime: Uptime) {
+  constructor(env: Needs<'reach'>, uptime: Uptime) {
     this.#env = env;
     this.#uptime = uptime;
   }
@@ -67,7 +68,7 @@ export class Attendance {
     const { now, self, ring, times } = this.#env;
     const wall = this.#uptime.wall(now);
     if (wall === undefined || !ring.members.has(self)) return false;
-    const met = this.#env.linked().filter((node) => ring.known.has(node) && this.#env.isUsable(node));
+    const met = this.#env.reach.linked().filter((node) => ring.known.has(node) && this.#env.reach.isUsable(node));
     for (const node of met) {
       this.#absences.set(node, { node, metAt: wall, missed: 0, ms: 0 });
       this.#gone.delete(node);
@@ -99,7 +100,7 @@ export class Attendance {
       const met = metAt !== undefined && { metAt: Math.min(metAt, wall) };
       // An absence begins with the first roll call that the node misses.
       const absence = { missed: missed + 1, ms: missed > 0 ? ms + passedMs : 0 };
-      this.#absences.set(node, { node, ...met, ...(this.#env.isUsable(node) ? { missed: 0, ms: 0 } : absence) });
+      this.#absences.set(node, { node, ...met, ...(this.#env.reach.isUsable(node) ? { missed: 0, ms: 0 } : absence) });
     }
   }
 
@@ -111,7 +112,7 @@ export class Attendance {
     const surplus = new Set(guests.slice(ring.n + spareMembers));
     // A server has one keeper for a room. Any other one is from before the server lost its folder.
     const keepers = [...ring.members].flatMap(([node, { zone }]) => (zone === keeperZone ? [node] : []));
-    const hasKeeper = keepers.some((node) => this.#env.isUsable(node));
+    const hasKeeper = keepers.some((node) => this.#env.reach.isUsable(node));
     const gone = new Map<NodeId, number>();
     for (const absence of absent) {
       const isSurplus = surplus.has(absence) || (hasKeeper && keepers.includes(absence.node));

@@ -12,9 +12,11 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Message, MessageOf, MessageType } from '../message.ts';
+
+type Env = Needs<'out' | 'timers' | 'random' | 'reach' | 'crowd' | 'rest'>;
 
 type Verdict = 'up' | 'suspect' | 'unreachable';
 
@@ -104,7 +106,7 @@ interface Conditions {
 }
 
 export class Detector {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #conditions: Conditions;
   readonly #peers = new Map<NodeId, Peer>();
   #linked: readonly NodeId[] | undefined;
@@ -112,7 +114,7 @@ export class Detector {
   /** When any peer has last answered. */
   #answeredAt = Number.NEGATIVE_INFINITY;
 
-  constructor(env: Environment, conditions: Conditions) {
+  constructor(env: Env, conditions: Conditions) {
     this.#env = env;
     this.#conditions = conditions;
   }
@@ -308,7 +310,7 @@ export class Detector {
     if (crowd.isGuest(node)) return ticks(crowd.linksOf(self));
     if (crowd.isVisitor) return ticks(this.usable(node) ? crowd.linksOf(node) : 0);
     const isUnseen = this.#conditions.isHidden(self) && this.#conditions.isHidden(node) && this.usable(node);
-    return Math.min(TURN.most, ticks(this.#env.peers().length) * (isUnseen ? times.hiddenFactor : 1));
+    return Math.min(TURN.most, ticks(this.#env.reach.peers().length) * (isUnseen ? times.hiddenFactor : 1));
   }
 
   /** The verdict on a peer at rest may be as old as the last beat. */
@@ -403,7 +405,7 @@ export class Detector {
     peer.probedAt = now;
     if (peer.verdict === 'unreachable') peer.probes = Math.min(peer.probes + 1, MOST_DOUBLINGS);
     // In a crowd, only members ask, and only about each other.
-    const asked = crowd.isVisitor || crowd.isGuest(node) ? [] : this.#env.peers();
+    const asked = crowd.isVisitor || crowd.isGuest(node) ? [] : this.#env.reach.peers();
     const others = asked.filter((other) => other !== node && this.usable(other));
     for (const other of random.pick(others, PROBES)) out.send(other, { type: 'probe', target: node });
     timers.at(now + this.#env.times.probeTimeout, { kind: 'probe', peer: node });

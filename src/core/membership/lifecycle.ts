@@ -15,12 +15,15 @@
  */
 
 import { backoff } from '../backoff.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { type Crowd, sizeOf, spareMembers } from '../crowd/crowd.ts';
 import type { Gateways } from '../crowd/gateways.ts';
-import type { Environment } from '../environment.ts';
 import type { VisitorStatus } from '../message.ts';
 import { type Fact, hasRoomFor, type MembershipHistory } from '../ring/history.ts';
 import type { Membership } from './membership.ts';
+
+/** Only this part sets `leaves`. */
+type Env = Needs<'out' | 'timers' | 'random' | 'clocks' | 'placement' | 'reach'> & { leaves: boolean };
 
 type Phase =
   | { readonly kind: 'outside' }
@@ -48,7 +51,7 @@ const longestPause = 3_600_000;
 const regularsMax = 32;
 
 export class Lifecycle {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #membership: Membership;
   readonly #crowd: Crowd;
   readonly #gateways: Gateways;
@@ -73,7 +76,7 @@ export class Lifecycle {
   /** Whether this node is a member because it has founded a ring. */
   #hasFounded = false;
 
-  constructor(env: Environment, membership: Membership, crowd: Crowd, gateways: Gateways) {
+  constructor(env: Env, membership: Membership, crowd: Crowd, gateways: Gateways) {
     this.#env = env;
     this.#membership = membership;
     this.#crowd = crowd;
@@ -144,7 +147,7 @@ export class Lifecycle {
   #joining({ request, until }: Phase & { kind: 'joining' }): void {
     const { now, times } = this.#env;
     const { isMember, history } = this.#membership;
-    const linked = this.#env.linked();
+    const linked = this.#env.reach.linked();
     const isCrowd = this.#crowd.isOn;
     // A node without a history waits while a peer may bring one, or may found the ring.
     const mayHear = linked.some((peer) => !this.#membership.yields(peer)) || (isCrowd && linked.length === 0);
@@ -197,7 +200,8 @@ export class Lifecycle {
   }
 
   get #becomesRegular(): boolean {
-    const { self, options, hasReturned, ring } = this.#env;
+    const { self, options, ring } = this.#env;
+    const { hasReturned } = this.#env.clocks;
     return options.join === 'auto' && hasReturned && !ring.regulars.has(self) && ring.regulars.size < regularsMax;
   }
 
@@ -230,7 +234,7 @@ export class Lifecycle {
     const { now, options, ring, random, times } = this.#env;
     const { members, visitors } = sizeOf(this.#gateways.loads());
     if (members > 0) this.#crowdSize = Math.min(largestCrowd, members + visitors);
-    const usable = this.#env.linked().filter((node) => this.#env.isUsable(node));
+    const usable = this.#env.reach.linked().filter((node) => this.#env.reach.isUsable(node));
     const mayJoin = options.join !== 'visit' || ring.members.size === 0 || this.#isWithoutMembers();
     if (!mayJoin || usable.length === 0 || usable.some((node) => ring.members.has(node))) {
       this.#changesAt = undefined;
@@ -248,7 +252,7 @@ export class Lifecycle {
     // This node founded a ring only because it could not reach the crowd in time, and the crowd does not need it ([CROWD-11]).
     const isSpare = ring.members.get(self)?.onProbation && ring.members.size > ring.n + spareMembers;
     if (this.#hasFounded && isSpare && this.#crowd.guests().length === 0) return true;
-    const present = [...ring.members].filter(([node]) => this.#env.isUsable(node));
+    const present = [...ring.members].filter(([node]) => this.#env.reach.isUsable(node));
     const ranked = present.sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation));
     if (ranked.findIndex(([node]) => node === self) < this.#crowd.membersMax) {
       this.#changesAt = undefined;
@@ -267,8 +271,8 @@ export class Lifecycle {
   /** Whether this node has reached only visitors for `outAfter`. Without any link, it is most likely the one that is cut off. */
   #isWithoutMembers(): boolean {
     const { now, ring, times } = this.#env;
-    const reachesMember = [...ring.members.keys()].some((node) => this.#env.isUsable(node));
-    if (reachesMember || this.#env.linked().length === 0) this.#withoutMembersSince = undefined;
+    const reachesMember = [...ring.members.keys()].some((node) => this.#env.reach.isUsable(node));
+    if (reachesMember || this.#env.reach.linked().length === 0) this.#withoutMembersSince = undefined;
     else this.#withoutMembersSince ??= now;
     return times.outAfter > 0 && now - (this.#withoutMembersSince ?? now) >= times.outAfter;
   }
@@ -285,14 +289,14 @@ export class Lifecycle {
    */
   #isNeeded(patience: number, spare: number): boolean {
     const { now, self, ring, times } = this.#env;
-    const present = [...ring.members.keys()].filter((node) => this.#env.isUsable(node)).length;
+    const present = [...ring.members.keys()].filter((node) => this.#env.reach.isUsable(node)).length;
     const places = ring.n + spare - present;
     if (places <= 0 || !this.#isOfUse) {
       this.#fewSince = undefined;
       return false;
     }
     this.#fewSince ??= now;
-    const before = this.#env.linked().filter((peer) => !ring.members.has(peer) && peer < self).length;
+    const before = this.#env.reach.linked().filter((peer) => !ring.members.has(peer) && peer < self).length;
     return now - this.#fewSince >= patience + Math.max(0, before - places + 1) * turnIntervals * times.gossip;
   }
 
@@ -301,8 +305,9 @@ export class Lifecycle {
    * only a small ring takes it, and a somewhat larger one if it is likely to come back.
    */
   get #isOfUse(): boolean {
-    const { ring, hasReturned } = this.#env;
-    const meetsTab = this.#env.linked().some((peer) => !this.#env.isKept(peer));
+    const { ring } = this.#env;
+    const { hasReturned } = this.#env.clocks;
+    const meetsTab = this.#env.reach.linked().some((peer) => !this.#env.placement.isKept(peer));
     return meetsTab || ring.members.size < (hasReturned ? 2 * (ring.n + spareMembers) : ring.n);
   }
 
@@ -310,7 +315,7 @@ export class Lifecycle {
   #pause(): number {
     const { self, ring, times } = this.#env;
     // A kept node that paused would hand its data over, and drop it.
-    if (!ring.out.has(self) || this.#env.isKept(self)) return 0;
+    if (!ring.out.has(self) || this.#env.placement.isKept(self)) return 0;
     const outs = this.#membership.history.filter((event) => event.kind === 'out' && event.node === self).length;
     return outs < 2 ? 0 : backoff({ least: times.outAfter, most: longestPause }, outs - 2);
   }

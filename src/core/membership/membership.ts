@@ -4,8 +4,8 @@
  * Scenarios: sim/scenarios/membership.test.ts.
  */
 import type { Condition } from '../alarms.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { RingSettings } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { droppedFacts } from '../ring/dropped-events.ts';
@@ -16,6 +16,8 @@ import { movesBetween } from '../ring/preference.ts';
 import { DeltaLog, newIn } from './delta-log.ts';
 import { areIrreconcilable, hasExhaustedStamps, isHeldByMajority } from './irreconcilable.ts';
 import { PartitionHolders } from './partition-holders.ts';
+
+type Env = Needs<'out' | 'timers' | 'random' | 'clocks' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'rest'>;
 
 /** The last `status` of a linked peer. */
 interface Peer {
@@ -52,7 +54,7 @@ const emptyDigest = digestWith(foldHistory([]), []);
 
 export class Membership {
   readonly partitionHolders = new PartitionHolders();
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs'>;
   #history: MembershipHistory = [];
   #digest = emptyDigest;
@@ -76,7 +78,7 @@ export class Membership {
   joinTime = 0;
 
   /** `ofOthers`: the fields of a `status` that other parts of the node give. */
-  constructor(env: Environment, ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs'>) {
+  constructor(env: Env, ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs'>) {
     this.#env = env;
     this.#ofOthers = ofOthers;
   }
@@ -151,7 +153,7 @@ export class Membership {
       this.#persist();
       // Messages that waited for the refused write were not sent.
       this.#sent.clear();
-      for (const peer of this.#env.linked()) this.greet(peer);
+      for (const peer of this.#env.reach.linked()) this.greet(peer);
     }
     // A checkpoint does not tell a guest ring from another.
     const isLong = this.isWaiting ? this.#isHalfFull : this.#history.length > this.#env.limits.historyLength;
@@ -161,7 +163,7 @@ export class Membership {
   }
 
   #isEverywhere(): boolean {
-    const present = new Set(this.#env.linked());
+    const present = new Set(this.#env.reach.linked());
     return this.#toHaveIt.every((node) => this.#hasStored(node) && present.has(node));
   }
 
@@ -170,7 +172,7 @@ export class Membership {
    * the leaver as left, and a node that has not heard of the leave would wait for it ([XFER-3]).
    */
   get #isLeaverHere(): boolean {
-    const isLeaving = this.#env.leaves || this.#env.linked().some((node) => this.isLeaving(node));
+    const isLeaving = this.#env.leaves || this.#env.reach.linked().some((node) => this.isLeaving(node));
     return isLeaving && !this.#isHalfFull;
   }
 
@@ -179,7 +181,7 @@ export class Membership {
     const others = [...this.#ring.members.keys()].filter((node) => node !== this.#env.self);
     // The members of a room with regulars may never be there together ([RING-8]).
     const waitsInVain = this.#ring.regulars.size > 0 && this.#history.length > 2 * this.#env.limits.historyLength;
-    return this.#isHalfFull || waitsInVain ? others.filter((node) => this.#env.isUsable(node)) : others;
+    return this.#isHalfFull || waitsInVain ? others.filter((node) => this.#env.reach.isUsable(node)) : others;
   }
 
   get #isHalfFull(): boolean {
@@ -259,8 +261,8 @@ export class Membership {
   greet(peer: NodeId): void {
     const env = this.#env;
     // A node that still reads its storage may hold any partition.
-    const extras = env.isReading ? [...this.#ring.owners.keys()] : env.extras();
-    const hints = env.partitionsOutsideTrees();
+    const extras = env.inventory.isReading ? [...this.#ring.owners.keys()] : env.inventory.extras();
+    const hints = env.inventory.partitionsOutsideTrees();
     for (const partition of hints) this.#hinted.add(partition);
     this.#tell(peer, {
       type: 'status',
@@ -270,8 +272,8 @@ export class Membership {
       leaves: env.leaves,
       stored: this.#disk.kind !== 'refused',
       hints,
-      uptime: Math.round(env.uptime),
-      ...(env.hasManyKeys && { hasManyKeys: true }),
+      uptime: Math.round(env.clocks.uptime),
+      ...(env.inventory.hasManyKeys && { hasManyKeys: true }),
       ...(env.options.syncedBy && { zone: env.zone }),
       ...this.#ofOthers(peer),
     });
@@ -293,16 +295,16 @@ export class Membership {
    * of them leave as well, none may pass it on. Then each usable peer must have it ([XFER-8]).
    */
   get isTold(): boolean {
-    const told = this.#env.linked().filter((peer) => this.#hasStored(peer));
-    const isKept = told.some((peer) => this.#env.isKept(peer));
+    const told = this.#env.reach.linked().filter((peer) => this.#hasStored(peer));
+    const isKept = told.some((peer) => this.#env.placement.isKept(peer));
     if (!isKept && told.length < (this.ring.members.size > 1 ? 2 : 1)) return false;
-    const isUntold = (peer: NodeId): boolean => this.#env.isUsable(peer) && !this.agrees(peer);
-    return told.some((peer) => !this.isLeaving(peer)) || !this.#env.peers().some(isUntold);
+    const isUntold = (peer: NodeId): boolean => this.#env.reach.isUsable(peer) && !this.agrees(peer);
+    return told.some((peer) => !this.isLeaving(peer)) || !this.#env.reach.peers().some(isUntold);
   }
 
   /** Whether all linked peers have the same history as this node. */
   get agreesWithAll(): boolean {
-    return this.#env.peers().every((peer) => this.agrees(peer));
+    return this.#env.reach.peers().every((peer) => this.agrees(peer));
   }
 
   agrees(peer: NodeId): boolean {
@@ -315,16 +317,17 @@ export class Membership {
    * it holds the data until it says what it holds.
    */
   toTell(): readonly NodeId[] {
-    const peersUp = this.#env.peers();
+    const peersUp = this.#env.reach.peers();
     if (peersUp.length <= TOLD_AT_ONCE || this.#lostLately) return peersUp;
     return this.#env.random.pick(peersUp, FAN_OUT);
   }
 
   /** The larger a crowd, the less its visitors gossip ([CROWD-7]): their gateways make sure that they hear of each change. */
   gossip(): void {
-    const { home, crowd, random, rest } = this.#env;
+    const { crowd, random, rest } = this.#env;
+    const { home } = this.#env.reach;
     if (this.agreesWithAll && random.below(Math.max(ROUNDS_WHEN_AGREED, home ? crowd.linksOf(home) : 0)) > 0) return;
-    for (const peer of random.pick(this.#env.peers(), 1)) if (!rest.defers(peer)) this.greet(peer);
+    for (const peer of random.pick(this.#env.reach.peers(), 1)) if (!rest.defers(peer)) this.greet(peer);
   }
 
   receive(from: NodeId, message: MessageOf<'status' | 'history' | 'news'>): void {
@@ -414,9 +417,9 @@ export class Membership {
 
   /** Tells the linked peers about this node if anything has changed. Returns whether it has. */
   announce(hidden = this.#hidden): boolean {
-    const extras = this.#env.isReading ? [] : this.#env.extras();
+    const extras = this.#env.inventory.isReading ? [] : this.#env.inventory.extras();
     const { leaves } = this.#env;
-    const hints = new Set(this.#env.partitionsOutsideTrees());
+    const hints = new Set(this.#env.inventory.partitionsOutsideTrees());
     const isSame = hidden === this.#hidden && leaves === this.#leaves && extras.join() === this.#extras.join();
     // Until absent owners hear that these hints are gone, they do not trust a miss ([GET-7]).
     if (isSame && [...this.#hinted].every((partition) => hints.has(partition))) return false;
@@ -424,7 +427,7 @@ export class Membership {
     this.#extras = extras;
     this.#hidden = hidden;
     this.#leaves = leaves;
-    for (const peer of this.#env.peers()) this.greet(peer);
+    for (const peer of this.#env.reach.peers()) this.greet(peer);
     return true;
   }
 

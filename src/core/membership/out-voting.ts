@@ -16,14 +16,17 @@
  * In a long network partition, both sides declare each other out. The nodes join again when it ends.
  * Scenarios: sim/scenarios/out-voting.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import { spareMembers } from '../crowd/crowd.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { Fact } from '../ring/history.ts';
 import { keptNodesOf } from '../ring/kept.ts';
 import type { Attendance } from './attendance.ts';
 import type { Detector } from './detector.ts';
+
+type Env = Needs<'out' | 'clocks' | 'placement' | 'reach'>;
 
 /** A question under way about one node. */
 interface Question {
@@ -45,7 +48,7 @@ const SOONER = {
 const QUESTIONS_MAX = 100;
 
 export class OutVoting {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #detector: Detector;
   readonly #attendance: Attendance;
   /** Since when each member is out of reach. */
@@ -54,7 +57,7 @@ export class OutVoting {
   readonly #closed = new Set<NodeId>();
   readonly #questions = new Map<NodeId, Question>();
 
-  constructor(env: Environment, detector: Detector, attendance: Attendance) {
+  constructor(env: Env, detector: Detector, attendance: Attendance) {
     this.#env = env;
     this.#detector = detector;
     this.#attendance = attendance;
@@ -72,7 +75,7 @@ export class OutVoting {
 
   /** Whether its page was closed, and it has not come back. */
   hasSaidGoodbye(node: NodeId): boolean {
-    return this.#closed.has(node) && !this.#env.isUsable(node);
+    return this.#closed.has(node) && !this.#env.reach.isUsable(node);
   }
 
   /** Time has passed. Returns the facts on which all members within reach have agreed. */
@@ -80,9 +83,11 @@ export class OutVoting {
     const absent = this.#absent();
     this.#track(absent);
     this.#dropObsoleteQuestions(absent);
-    const members = [...this.#env.ring.members.keys()].filter((member) => this.#env.isUsable(member));
+    const members = [...this.#env.ring.members.keys()].filter((member) => this.#env.reach.isUsable(member));
     // A leaving node votes, too: it knows which nodes are silent, and it may be waiting for one of them to go out.
-    const leaving = this.#env.linked().filter((node) => this.#env.isLeaving(node) && this.#env.isUsable(node));
+    const leaving = this.#env.reach
+      .linked()
+      .filter((node) => this.#env.reach.isLeaving(node) && this.#env.reach.isUsable(node));
     const present = [...members, ...leaving];
     if (present.length < 2) {
       this.#questions.clear();
@@ -115,7 +120,7 @@ export class OutVoting {
     }
     for (const node of this.#closed) {
       const isKnown = ring.members.has(node) || ring.out.has(node);
-      if (this.#env.isUsable(node) || !isKnown) this.#closed.delete(node);
+      if (this.#env.reach.isUsable(node) || !isKnown) this.#closed.delete(node);
     }
   }
 
@@ -147,7 +152,7 @@ export class OutVoting {
     const { ring, times } = this.#env;
     if (ring.out.has(node) || this.#keepsPlace(node)) return 0;
     // The tabs of a short visit are no better owners than the absent member.
-    if (this.#isQuiet && this.#env.visitMs < times.outAfter) return 0;
+    if (this.#isQuiet && this.#env.clocks.visitMs < times.outAfter) return 0;
     if (this.#closed.has(node)) return times.outAfter / SOONER.closed;
     if (voters < ring.n) return times.outAfter / SOONER.few;
     return times.outAfter;
@@ -157,15 +162,20 @@ export class OutVoting {
   get #isQuiet(): boolean {
     const env = this.#env;
     const { members, regulars, n } = env.ring;
-    if (regulars.size === 0 || env.leaves || env.linked().some((node) => env.isLeaving(node))) return false;
-    return [...members.keys()].filter((node) => env.isUsable(node) && !env.isKept(node)).length < n + spareMembers;
+    if (regulars.size === 0 || env.leaves || env.reach.linked().some((node) => env.reach.isLeaving(node))) return false;
+    return (
+      [...members.keys()].filter((node) => env.reach.isUsable(node) && !env.placement.isKept(node)).length <
+      n + spareMembers
+    );
   }
 
   /** Whether an absent member is in no node's way: tabs that stay come before it in each preference list, or a kept node has all. */
   #keepsPlace(node: NodeId): boolean {
     const { ring } = this.#env;
     if (!this.#isQuiet) return false;
-    return ring.members.get(node)?.onProbation === true || keptNodesOf(ring).some((kept) => this.#env.isUsable(kept));
+    return (
+      ring.members.get(node)?.onProbation === true || keptNodesOf(ring).some((kept) => this.#env.reach.isUsable(kept))
+    );
   }
 
   #ask(node: NodeId, kind: Question['kind'], ms: number, present: readonly NodeId[]): void {

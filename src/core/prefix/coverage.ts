@@ -1,13 +1,16 @@
 /** How much of the ring the sources of a watch cover ([PREFIX-4]). */
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { primariesOf } from '../ring/preference.ts';
 import type { Source } from './source.ts';
 
+type Env = Needs<'placement' | 'reach'>;
+
 type Sources = ReadonlyMap<NodeId, Source>;
 
 /** Whether a partition has fewer owners within reach than a get needs. */
-export function lacksOwners(env: Environment, sources: Sources): boolean {
+export function lacksOwners(env: Env, sources: Sources): boolean {
   const home = homeOf(sources);
   if (home) return home.isSilent || statusAt(home) === 'offline';
   const isThere = (node: NodeId): boolean => sources.get(node)?.isSilent === false;
@@ -15,12 +18,12 @@ export function lacksOwners(env: Environment, sources: Sources): boolean {
 }
 
 /** Whether this small ring may be only a part of the room ([PUT-15]). */
-export function mayBeApart(env: Environment): boolean {
-  return env.mayBeApart || env.ring.members.size < Math.min(env.ring.r, env.copies);
+export function mayBeApart(env: Env): boolean {
+  return env.reach.mayBeApart || env.ring.members.size < Math.min(env.ring.r, env.reach.copies);
 }
 
 /** Whether a member, or a node that is out, may have data that no source has. */
-export function missesNodes({ ring }: Environment, sources: Sources): boolean {
+export function missesNodes({ ring }: Facts, sources: Sources): boolean {
   if (homeOf(sources)) return false;
   return ring.out.size > 0 || [...ring.members.keys()].some((node) => sources.get(node)?.isSilent !== false);
 }
@@ -29,7 +32,7 @@ export function missesNodes({ ring }: Environment, sources: Sources): boolean {
  * Whether the watcher has every key that a get would find. It has compared with all sources that answer, and each partition has
  * R owners among them that lack nothing. If all members are among them, one such owner is enough.
  */
-export function isComplete(env: Environment, sources: Sources): boolean {
+export function isComplete(env: Env, sources: Sources): boolean {
   const isDone = ({ node, isSynced, isSilent }: Source): boolean => isSynced || (isSilent && node !== env.self);
   if (![...sources.values()].every(isDone)) return false;
   const home = homeOf(sources);
@@ -48,7 +51,7 @@ export function isComplete(env: Environment, sources: Sources): boolean {
 }
 
 /** Whether a watcher that was complete stays so: one owner of each partition still sends it every change. */
-export function staysComplete(env: Environment, sources: Sources): boolean {
+export function staysComplete(env: Env, sources: Sources): boolean {
   const home = homeOf(sources);
   if (home) return isFollowed(home) && statusAt(home) === 'live';
   return primariesOf(env.ring).every((owners) => owners.some((node) => isFollowed(sources.get(node))));
@@ -57,8 +60,8 @@ export function staysComplete(env: Environment, sources: Sources): boolean {
 const isFollowed = (source: Source | undefined): boolean => source?.isSynced === true && !source.isSilent;
 
 /** R of the owners, or a kept node ([KEEP-3]). */
-const areEnough = (env: Environment, some: readonly NodeId[], owners: readonly NodeId[]): boolean =>
-  some.length >= Math.max(1, Math.min(env.ring.r, owners.length)) || some.some((node) => env.isKept(node));
+const areEnough = (env: Env, some: readonly NodeId[], owners: readonly NodeId[]): boolean =>
+  some.length >= Math.max(1, Math.min(env.ring.r, owners.length)) || some.some((node) => env.placement.isKept(node));
 
 const homeOf = (sources: Sources): Source | undefined => [...sources.values()].find(({ isHome }) => isHome);
 

@@ -3,14 +3,17 @@
  * has a watch of its own, since each has its own `known`. All share one budget ([PREFIX-9]).
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import type { KnownKey, PrefixRefusal, WatchPrefixRequest } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { PrefixStatus } from '../prefix-messages.ts';
 import type { ReapedSet } from '../replica/reaped-set.ts';
 import type { KeyState, Version } from '../version/state.ts';
 import type { PrefixWatches } from './prefix-watches.ts';
 import { areOverLimits, type ShownKeys } from './shown-keys.ts';
 import { WatchedKeys } from './watched-keys.ts';
+
+type Env = Needs<'out' | 'clocks'>;
 
 /** `reading`: the watcher does not yet have all that its node has on disk. */
 export type ViewStatus = PrefixStatus | 'reading';
@@ -41,14 +44,14 @@ interface Client {
 }
 
 export class PrefixClients {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #reaped: ReapedSet;
   readonly #watches: PrefixWatches;
   readonly #heldView: (prefix: string, listener: ViewListener, within?: string) => PrefixView;
   readonly #clients = new Map<number, Client>();
 
   constructor(
-    env: Environment,
+    env: Env,
     reaped: ReapedSet,
     watches: PrefixWatches,
     heldView: (prefix: string, listener: ViewListener, within?: string) => PrefixView,

@@ -10,7 +10,7 @@
  * Scenarios: sim/scenarios/prefix-watch.test.ts. docs/decisions/prefix-watch.md has the reasons.
  */
 
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { isChunk } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
@@ -24,6 +24,8 @@ import { isComplete, lacksOwners, mayBeApart, missesNodes, staysComplete } from 
 import { openingChecksums } from './first-page.ts';
 import type { Sink } from './sink.ts';
 import { Source } from './source.ts';
+
+type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'crowd' | 'lines' | 'rest'>;
 
 /** In ms. If a comparison has not removed a difference, as when a source is behind, the next one waits so long. */
 const EXAMINE_AGAIN_MS = 60_000;
@@ -50,7 +52,7 @@ export class PrefixWatch {
   status: PrefixStatus = 'loading';
   /** Whether the watch has compared with all its sources once, or has found that it lacks owners. */
   hasLoaded = false;
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #sink: Sink;
   readonly #options: WatchOptions;
   readonly #pause: () => void;
@@ -63,7 +65,7 @@ export class PrefixWatch {
   #shortSince: number | undefined;
 
   /** `pause`: calls `resume` in a later step. */
-  constructor(env: Environment, options: WatchOptions, pause: () => void) {
+  constructor(env: Env, options: WatchOptions, pause: () => void) {
     this.#env = env;
     this.#sink = options.sink;
     this.#options = options;
@@ -111,9 +113,9 @@ export class PrefixWatch {
   #chooseSources(): void {
     const env = this.#env;
     const { self, ring } = env;
-    const home = this.#options.isShared ? undefined : env.home;
-    const peers = [...ring.members.keys(), ...(env.crowd.isOn ? [] : env.linked())];
-    const nodes = new Set([self, ...(home === undefined ? peers.filter((node) => env.isUsable(node)) : [home])]);
+    const home = this.#options.isShared ? undefined : env.reach.home;
+    const peers = [...ring.members.keys(), ...(env.crowd.isOn ? [] : env.reach.linked())];
+    const nodes = new Set([self, ...(home === undefined ? peers.filter((node) => env.reach.isUsable(node)) : [home])]);
     for (const [node, source] of this.#sources) {
       if (nodes.has(node) && source.isHome === (node === home)) continue;
       source.end();
@@ -202,15 +204,15 @@ export class PrefixWatch {
   #refill(source: Source, key: string, theirs: KeyState<Told>): void {
     const sink = this.#sink;
     if (sink.kind !== 'replica' || (source.isHolder && !this.#env.leaves)) return;
-    if (isChunk(key) && !this.#env.isKept(source.node)) return;
+    if (isChunk(key) && !this.#env.placement.isKept(source.node)) return;
     // A new owner copies this node's partitions in pages, which is far cheaper than a refill of each key ([AE-7]).
-    const partition = this.#env.partitionOf(key);
-    if (this.#env.owns(partition) && source.isFilling(partition)) return;
+    const partition = this.#env.placement.partitionOf(key);
+    if (this.#env.placement.owns(partition) && source.isFilling(partition)) return;
     const own = sink.context(key);
     // A home's watch keeps fewer deletions than a replica, so only its versions count.
     const isLacking = source.isHome
       ? merge<Dotted>(theirs, own).live !== theirs.live
-      : this.#env.preferenceOf(key).primaries.includes(source.node) && lacks<Dotted>(theirs, own);
+      : this.#env.placement.preferenceOf(key).primaries.includes(source.node) && lacks<Dotted>(theirs, own);
     if (isLacking) sink.refill(source.node, key, theirs);
   }
 
@@ -230,7 +232,7 @@ export class PrefixWatch {
   #goOn(): void {
     this.#askSources();
     // A watch that is live is judged when time passes or nodes go, and not after each change.
-    if (this.status !== 'live' || this.#env.home !== undefined) this.#judge();
+    if (this.status !== 'live' || this.#env.reach.home !== undefined) this.#judge();
   }
 
   get #isIdle(): boolean {
@@ -337,7 +339,7 @@ export class PrefixWatch {
   /** Whether the peer may have keys that this watch has yet to get. A crowd's visitor gets them by way of its home. */
   awaits(peer: NodeId): boolean {
     if (!this.#sink.isReady) return true;
-    const source = this.#sources.get(this.#env.home ?? peer);
+    const source = this.#sources.get(this.#env.reach.home ?? peer);
     if (source === undefined) return false;
     return !source.isSynced || source.questions.lacksValues || (source.isHome && this.status !== 'live');
   }

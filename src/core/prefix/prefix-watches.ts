@@ -2,10 +2,12 @@
  * All prefix watches of this node: those of its clients, of its holds, and for its visitors. It passes them their messages and the
  * time. The invariant: after each piece of work of a watch, its owner is told.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { PrefixWatch, type WatchOptions } from './prefix-watch.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'crowd' | 'lines' | 'rest'>;
 
 interface WatchOwner {
   /** The sink or the status may have changed. */
@@ -15,12 +17,12 @@ interface WatchOwner {
 }
 
 export class PrefixWatches {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #owners = new Map<PrefixWatch, WatchOwner>();
   /** The work that goes on with the timer. */
   readonly #paused: (() => void)[] = [];
 
-  constructor(env: Environment) {
+  constructor(env: Env) {
     this.#env = env;
   }
 

@@ -3,7 +3,7 @@
  * The invariant: a feed shows only what is on disk ([PREFIX-2]).
  */
 
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Partition } from '../ids.ts';
 import type { Told } from '../message.ts';
 import type { Completeness, SourceSummary } from '../prefix-messages.ts';
@@ -21,6 +21,8 @@ import { Buckets } from './buckets.ts';
 import type { Feed, FeedListener, Feeds } from './feed.ts';
 import { allBuckets, ownedRanges } from './ranges.ts';
 import { hasValue } from './sink.ts';
+
+type Env = Needs<'slices' | 'holds'>;
 
 /** Indexing a key, and passing over a key of another prefix, cost this share of a key of other sliced work. */
 const INDEXED_COST = 1 / 4;
@@ -43,7 +45,7 @@ function tell({ listeners }: Index, keys: readonly string[] = [], held: readonly
 }
 
 export class ReplicaFeeds implements Feeds {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #values: ValueReader;
   readonly #loader: Pick<EntryLoader, 'whenAllKnown'>;
@@ -56,7 +58,7 @@ export class ReplicaFeeds implements Feeds {
 
   /** `isComplete`: whether this node has all that is left of a partition that it owns. */
   constructor(
-    env: Environment,
+    env: Env,
     replica: Replica,
     values: ValueReader,
     loader: Pick<EntryLoader, 'whenAllKnown'>,
@@ -108,7 +110,7 @@ export class ReplicaFeeds implements Feeds {
 
   #summaryOf({ prefix, buckets }: Index): SourceSummary {
     const owned = ownedRanges(this.#env.ring, this.#env.self);
-    const isHeld = this.#env.holds(prefix);
+    const isHeld = this.#env.holds.covers(prefix);
     return {
       checksum: buckets.checksum(owned),
       exact: buckets.checksum(isHeld ? allBuckets : owned, true),
@@ -173,7 +175,7 @@ export class ReplicaFeeds implements Feeds {
         const state = after ?? nothing;
         // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
         if (lacks(before, state)) (this.#isPushed(after) ? keys : held).push(key);
-        else if (state.live.length < before.live.length && this.#env.holds(key)) held.push(key);
+        else if (state.live.length < before.live.length && this.#env.holds.covers(key)) held.push(key);
       }
       if (keys.length + held.length > 0) tell(index, keys, held);
     }
@@ -189,7 +191,7 @@ export class ReplicaFeeds implements Feeds {
     if (!isSame) this.#completeness = { kind: 'replica', ring, partial };
     for (const index of this.#indexes.values()) {
       const wasHeld = index.isHeld;
-      index.isHeld = this.#env.holds(index.prefix);
+      index.isHeld = this.#env.holds.covers(index.prefix);
       if (!isSame || index.isHeld !== wasHeld) tell(index);
     }
   }

@@ -2,7 +2,7 @@
  * The watches that a gateway keeps for its visitors, one for each prefix, as feeds ([PREFIX-7]). They share one budget ([PREFIX-9]).
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Completeness } from '../prefix-messages.ts';
 import type { ReapedSet } from '../replica/reaped-set.ts';
 import { versionAt } from '../version/state.ts';
@@ -13,12 +13,12 @@ import { areOverLimits, type ShownKeys } from './shown-keys.ts';
 import { WatchedKeys } from './watched-keys.ts';
 
 export class SharedFeeds implements Feeds {
-  readonly #env: Environment;
+  readonly #env: Needs<'clocks'>;
   readonly #reaped: ReapedSet;
   readonly #watches: PrefixWatches;
   readonly #shown = new Set<ShownKeys>();
 
-  constructor(env: Environment, reaped: ReapedSet, watches: PrefixWatches) {
+  constructor(env: Needs<'clocks'>, reaped: ReapedSet, watches: PrefixWatches) {
     this.#env = env;
     this.#reaped = reaped;
     this.#watches = watches;

@@ -4,7 +4,8 @@
  * The invariants: a state is shown only with all its values. A version goes only when a state has seen and replaced it, never
  * because a source lacks it ([PREFIX-3]).
  */
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { sameDot } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { Told } from '../message.ts';
@@ -33,7 +34,7 @@ const WRITERS_FACTOR = 2;
 export type News = 'versions' | 'seen' | 'none';
 
 export class ShownKeys {
-  readonly #env: Environment;
+  readonly #env: Needs<'clocks'>;
   readonly #reaped: ReapedSet;
   readonly #changed: (key: string, news: News) => void;
   readonly #states = new Map<string, KeyState<Version>>();
@@ -42,7 +43,7 @@ export class ShownKeys {
   /** Bytes of the values. */
   bytes = 0;
 
-  constructor(env: Environment, reaped: ReapedSet, changed: (key: string, news: News) => void) {
+  constructor(env: Needs<'clocks'>, reaped: ReapedSet, changed: (key: string, news: News) => void) {
     this.#env = env;
     this.#reaped = reaped;
     this.#changed = changed;
@@ -77,7 +78,7 @@ export class ShownKeys {
   /** The merge of two states as a watcher makes it. A source may have been away for weeks, and lack the reaped set ([REAP-2]). */
   merged<T extends Dotted>(key: string, own: KeyState<T>, told: KeyState<T>): KeyState<T> {
     const merged = merge(this.#withoutOutnumbered(own, told.seen), told);
-    return this.#reaped.applyTo(key, merged, merged.live, this.#env.second);
+    return this.#reaped.applyTo(key, merged, merged.live, this.#env.clocks.second);
   }
 
   /**
@@ -128,7 +129,7 @@ export const haveSameDots = (a: readonly Dotted[], b: readonly Dotted[]): boolea
   a.length === b.length && a.every(({ dot }, at) => sameDot(dot, b[at]?.dot ?? dot));
 
 /** Whether these watches together have too many keys or bytes ([PREFIX-9]). */
-export function areOverLimits({ limits }: Environment, all: readonly ShownKeys[]): boolean {
+export function areOverLimits({ limits }: Facts, all: readonly ShownKeys[]): boolean {
   const keys = all.reduce((sum, { size }) => sum + size, 0);
   const values = all.reduce((sum, { bytes }) => sum + bytes, 0);
   return keys > limits.prefixKeys || values > limits.prefixBytes;

@@ -4,7 +4,7 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { BucketRange, PrefixQuery, SourceSummary } from '../prefix-messages.ts';
@@ -13,6 +13,8 @@ import type { Comparison } from './comparison.ts';
 import { KeyQuestions } from './key-questions.ts';
 import { allBuckets, outside, ownedRanges } from './ranges.ts';
 import type { Sink } from './sink.ts';
+
+type Env = Needs<'out' | 'calls' | 'crowd' | 'lines' | 'rest'>;
 
 /** A lease outlasts one lost renewal. */
 const LEASE_IN_PAUSES = 2.5;
@@ -51,7 +53,7 @@ export class Source {
   readonly questions: KeyQuestions;
   /** The writes under way that store its answers. */
   readonly unsaved = new Set<number>();
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #subscription: Pick<MessageOf<'prefix-watch'>, 'prefix' | 'shared' | 'holds'>;
   /** As in `prefix-changed`. */
   #since: number | undefined;
@@ -65,7 +67,7 @@ export class Source {
   #unansweredSince: number | undefined;
   #wasHeard = false;
 
-  constructor(env: Environment, { prefix, sink }: { prefix: string; sink: Sink }, node: NodeId, isHome: boolean) {
+  constructor(env: Env, { prefix, sink }: { prefix: string; sink: Sink }, node: NodeId, isHome: boolean) {
     this.#env = env;
     this.#subscription = { prefix, shared: isHome, holds: sink.kind === 'replica' };
     this.questions = new KeyQuestions(sink, node);
@@ -78,7 +80,7 @@ export class Source {
   get isSilent(): boolean {
     const { now, times } = this.#env;
     const dueAt = (this.#unansweredSince ?? now) + (this.#wasHeard ? times.watchLease : times.requestTimeout);
-    return this.#env.isOverdue(this.node, { id: this.id, dueAt });
+    return this.#env.lines.isOverdue(this.node, { id: this.id, dueAt });
   }
 
   /** Whether the source takes queries. */
@@ -162,7 +164,7 @@ export class Source {
     const call = this.#call;
     if (call === undefined || this.isSilent) return;
     const dueAt = call.sentAt + backoff({ least: times.requestTimeout }, call.repeats);
-    if (!this.#env.isOverdue(this.node, { id: this.id, dueAt, bytes: call.bytes })) return;
+    if (!this.#env.lines.isOverdue(this.node, { id: this.id, dueAt, bytes: call.bytes })) return;
     call.repeats++;
     call.sentAt = now;
     call.isLate = true;

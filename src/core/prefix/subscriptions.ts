@@ -5,7 +5,7 @@
  * The invariant: while a subscription keeps its `since`, each changed key is sent until the subscriber has confirmed it.
  * Scenarios: sim/scenarios/prefix-watch.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { SHORT_BYTES } from '../line/line.ts';
 import type { MessageOf } from '../message.ts';
@@ -16,6 +16,8 @@ import { addDifferences } from './first-page.ts';
 import { type Naming, Page } from './page.ts';
 import { answerQuery } from './queries.ts';
 import { outside, ownedRanges } from './ranges.ts';
+
+type Env = Needs<'out' | 'calls' | 'clocks' | 'placement' | 'reach' | 'lines' | 'holds'>;
 
 /** In ms. A feed without subscribers is kept for so long, since a tab that reloads soon asks for it again. */
 const LINGER_MS = 60_000;
@@ -65,14 +67,14 @@ const differs = (summary: SourceSummary, told: SourceSummary | undefined): boole
   summary.completeness !== told?.completeness || (summary.held === undefined) !== (told.held === undefined);
 
 export class Subscriptions {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Pick<Replica, 'reaped'>;
   readonly #feeds: { readonly own: Feeds; readonly shared: Feeds };
   readonly #topics = new Set<Topic>();
   /** By node and id. */
   readonly #subscribers = new Map<NodeId, Map<number, Subscriber>>();
 
-  constructor(env: Environment, replica: Pick<Replica, 'reaped'>, feeds: { own: Feeds; shared: Feeds }) {
+  constructor(env: Env, replica: Pick<Replica, 'reaped'>, feeds: { own: Feeds; shared: Feeds }) {
     this.#env = env;
     this.#replica = replica;
     this.#feeds = feeds;
@@ -185,7 +187,7 @@ export class Subscriptions {
     const isOwn = node === this.#env.self;
     if (isOwn && holds) return [];
     // If this node holds only a part of the watched prefix, no checksum covers the keys.
-    return isOwn || holds === undefined || !this.#env.holds(topic.prefix) ? [...keys, ...held] : keys;
+    return isOwn || holds === undefined || !this.#env.holds.covers(topic.prefix) ? [...keys, ...held] : keys;
   }
 
   #changed(subscriber: Subscriber, keys: readonly string[]): void {
@@ -205,7 +207,7 @@ export class Subscriptions {
   #hasSoonerSource({ node, topic }: Subscriber, key: string): boolean {
     const env = this.#env;
     if (topic.isShared || node === env.self) return false;
-    const owners = env.preferenceOf(key).primaries.filter((owner) => env.isUsable(owner));
+    const owners = env.placement.preferenceOf(key).primaries.filter((owner) => env.reach.isUsable(owner));
     return owners.includes(env.self) && (owners.includes(node) || owners[0] !== env.self);
   }
 
@@ -260,14 +262,15 @@ export class Subscriptions {
     const { checksums, topic } = subscriber;
     if (checksums === undefined || !topic.feed.isReady) return undefined;
     subscriber.checksums = undefined;
-    const hasAll = env.holds(topic.prefix) || outside(ownedRanges(env.ring, env.self)).length === 0;
+    const hasAll = env.holds.covers(topic.prefix) || outside(ownedRanges(env.ring, env.self)).length === 0;
     const page = this.#newPage(subscriber);
     return hasAll && addDifferences(page, topic.feed, checksums) ? page : undefined;
   }
 
   /** Puts and repairs bring values to a holder as well. It has those that have just crossed the link, such as its own. */
   #namingFor({ node, holds = false }: Subscriber): Naming {
-    const { limits, carried } = this.#env;
+    const { limits } = this.#env;
+    const { carried } = this.#env.lines;
     return {
       shortBytes: holds ? SHORT_BYTES : limits.answerBytes,
       spares: (key, version) => holds && carried.has(node, key, version),
@@ -275,7 +278,9 @@ export class Subscriptions {
   }
 
   #fetch(subscriber: Subscriber, { seq, query }: MessageOf<'prefix-fetch'>): void {
-    const { limits, second, out, carried } = this.#env;
+    const { limits, out } = this.#env;
+    const { second } = this.#env.clocks;
+    const { carried } = this.#env.lines;
     const { node, id, topic, holds } = subscriber;
     const { feed } = topic;
     if (!feed.isReady) return;
@@ -321,7 +326,7 @@ export class Subscriptions {
     const { now, times, out } = this.#env;
     if (typeof unconfirmed !== 'object') return;
     const { sentAt, bytes } = unconfirmed;
-    if (!this.#env.isOverdue(node, { id, dueAt: sentAt + times.requestTimeout, bytes, isAck: true })) return;
+    if (!this.#env.lines.isOverdue(node, { id, dueAt: sentAt + times.requestTimeout, bytes, isAck: true })) return;
     unconfirmed.sentAt = now;
     out.send(node, unconfirmed.message);
   }

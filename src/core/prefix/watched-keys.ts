@@ -2,8 +2,9 @@
  * The sink of a watch that holds nothing: the keys in memory, with their checksums. A key of the client's `known` counts in the
  * checksums, and is fetched only when a source has other versions ([PREFIX-5]). The invariant: no node stores anything of `known`.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import type { KnownKey } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { Told } from '../message.ts';
 import type { ReapedSet } from '../replica/reaped-set.ts';
 import { covers, type Seen } from '../version/seen.ts';
@@ -30,7 +31,7 @@ export class WatchedKeys implements MemorySink {
   readonly #seenByClient = new Map<string, Seen>();
 
   /** `isShared`: the watch serves visitors. These may have a deleted version that the watch has never shown. */
-  constructor(env: Environment, reaped: ReapedSet, known: readonly KnownKey[], isShared: boolean) {
+  constructor(env: Needs<'clocks'>, reaped: ReapedSet, known: readonly KnownKey[], isShared: boolean) {
     this.shown = new ShownKeys(env, reaped, (key, news) => this.#shownAnew(key, news));
     this.#toKnow = [...known];
     this.#isShared = isShared;

@@ -9,7 +9,7 @@
  * All messages leave in rounds, whose pauses bound the traffic ([PRES-5]). Without an open presence, a room sends nothing.
  * Scenarios: sim/scenarios/presence.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { MessageOf, PresenceEntry } from '../message.ts';
@@ -17,6 +17,8 @@ import type { OwnPresence } from '../ready.ts';
 import type { DirectLinks } from '../relay/direct-links.ts';
 import { bytesOfEntry, Subscriber } from './subscriber.ts';
 import { Subscription } from './subscription.ts';
+
+type Env = Needs<'out' | 'calls' | 'timers' | 'reach' | 'crowd' | 'rest'>;
 
 /** The pause after a round is the longest of these three. */
 const PACE = {
@@ -28,7 +30,7 @@ const PACE = {
 type Entries = ReadonlyMap<NodeId, PresenceEntry>;
 
 export class PresenceExchange {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #detector: Detector;
   readonly #direct: DirectLinks;
   readonly #subscriptions = new Map<NodeId, Subscription>();
@@ -47,7 +49,7 @@ export class PresenceExchange {
   #isScheduled = false;
   #pausedUntil = 0;
 
-  constructor(env: Environment, detector: Detector, direct: DirectLinks) {
+  constructor(env: Env, detector: Detector, direct: DirectLinks) {
     this.#env = env;
     this.#detector = detector;
     this.#direct = direct;
@@ -90,7 +92,7 @@ export class PresenceExchange {
   round(): void {
     const { now, out, crowd } = this.#env;
     this.#isScheduled = false;
-    const peers = this.#env.linked().filter((peer) => this.#talksWith(peer));
+    const peers = this.#env.reach.linked().filter((peer) => this.#talksWith(peer));
     this.#subscribe(peers);
     this.#makeOffers();
     let messages = 0;

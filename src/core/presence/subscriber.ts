@@ -4,7 +4,7 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
 import { RENEW_AFTER } from './subscription.ts';
@@ -22,7 +22,7 @@ export const bytesOfEntry = ([, , state]: PresenceEntry): number => state.length
 type Offer = ReadonlyMap<NodeId, PresenceEntry>;
 
 export class Subscriber {
-  readonly #env: Environment;
+  readonly #env: Needs<'calls'>;
   readonly #peer: NodeId;
   /** The versions that the peer has once it has taken `#last`. The node that was told longest ago is first. */
   readonly #told = new Map<NodeId, number>();
@@ -35,7 +35,7 @@ export class Subscriber {
   #repeatsAt = 0;
   #repeats = 0;
 
-  constructor(env: Environment, peer: NodeId) {
+  constructor(env: Needs<'calls'>, peer: NodeId) {
     this.#env = env;
     this.#peer = peer;
   }

@@ -4,7 +4,7 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { PresenceEntry, PresenceUpdate } from '../message.ts';
 
@@ -15,7 +15,7 @@ const PATIENCE = { least: 0.5, most: RENEW_AFTER / 2 };
 
 export class Subscription {
   readonly entries = new Map<NodeId, PresenceEntry>();
-  readonly #env: Environment;
+  readonly #env: Needs<'rest'>;
   readonly #peer: NodeId;
   /** The number of the last update that was taken; 0 before the first. */
   #has = 0;
@@ -24,7 +24,7 @@ export class Subscription {
   /** How often a request was due. */
   #asks = 0;
 
-  constructor(env: Environment, peer: NodeId) {
+  constructor(env: Needs<'rest'>, peer: NodeId) {
     this.#env = env;
     this.#peer = peer;
   }

@@ -1,5 +1,5 @@
 /** The peers to which the driver has a link. The detector cannot tell, since it also counts relayed links. */
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 import { type Feature, hasFeature } from '../protocol.ts';
 
@@ -9,10 +9,10 @@ interface DirectLink {
 }
 
 export class DirectLinks {
-  readonly #env: Environment;
+  readonly #env: Facts;
   readonly #links = new Map<NodeId, DirectLink>();
 
-  constructor(env: Environment) {
+  constructor(env: Facts) {
     this.#env = env;
   }
 

@@ -4,13 +4,13 @@
  * The invariant: each offer is the whole list, so a later one makes up for a lost one.
  * Scenarios: sim/scenarios/relays.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { isVisitorMessage, type Relayed } from '../message.ts';
 import type { DirectLinks } from './direct-links.ts';
 
 export class RelayRole {
-  readonly #env: Environment;
+  readonly #env: Needs<'out'>;
   readonly #direct: DirectLinks;
   /** The nodes that each peer has last asked for. */
   readonly #requests = new Map<NodeId, readonly NodeId[]>();
@@ -19,7 +19,7 @@ export class RelayRole {
   /** The peers that may have missed their last offer. */
   readonly #toRemind = new Set<NodeId>();
 
-  constructor(env: Environment, direct: DirectLinks) {
+  constructor(env: Needs<'out'>, direct: DirectLinks) {
     this.#env = env;
     this.#direct = direct;
   }

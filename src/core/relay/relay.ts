@@ -11,19 +11,21 @@
  * Scenarios: sim/scenarios/relays.test.ts, sim/scenarios/crowd.test.ts.
  */
 import { isAnswer } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Gateways } from '../crowd/gateways.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import { isRelayed, isVisitorMessage, type Relayed } from '../message.ts';
 import type { Send } from '../ready.ts';
 import type { RelayedLinks } from './relayed-links.ts';
 
+type Env = Needs<'out' | 'calls' | 'reach'>;
+
 /** In ms. For so long a node remembers the way back to a visitor. No request takes longer. */
 const BACK_MS = 60_000;
 
 export class Relay {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #gateways: Gateways;
   readonly #detector: Detector;
   readonly #links: RelayedLinks;
@@ -32,7 +34,7 @@ export class Relay {
   /** The relayed calls of this node that have no answer yet, by id and member. */
   readonly #open = new Map<string, { readonly id: number; readonly via: NodeId; readonly send: Send }>();
 
-  constructor(env: Environment, gateways: Gateways, detector: Detector, links: RelayedLinks) {
+  constructor(env: Env, gateways: Gateways, detector: Detector, links: RelayedLinks) {
     this.#env = env;
     this.#gateways = gateways;
     this.#detector = detector;
@@ -64,7 +66,7 @@ export class Relay {
 
   #relayOf(to: NodeId, message: Relayed): NodeId | undefined {
     if (this.#detector.usable(to) || !isVisitorMessage(message)) return this.#detector.via(to);
-    return this.via(to) ?? this.#back.get(to)?.via ?? this.#env.home;
+    return this.via(to) ?? this.#back.get(to)?.via ?? this.#env.reach.home;
   }
 
   /** A relay has brought a message of another node. Returns whether the relay may speak for that node. */
@@ -89,7 +91,7 @@ export class Relay {
       // A link whose only relay is suspected has no other way.
       if (isOpen && this.#detector.via(send.to) === via) continue;
       this.#open.delete(name);
-      if (isOpen && this.#env.isUsable(send.to)) this.#env.out.send(send.to, send.message);
+      if (isOpen && this.#env.reach.isUsable(send.to)) this.#env.out.send(send.to, send.message);
     }
   }
 

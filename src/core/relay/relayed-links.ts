@@ -12,11 +12,13 @@
  */
 
 import { backoff } from '../backoff.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { Gateways } from '../crowd/gateways.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId } from '../ids.ts';
 import type { Detector } from '../membership/detector.ts';
 import type { DirectLinks } from './direct-links.ts';
+
+type Env = Needs<'out' | 'random' | 'reach' | 'crowd' | 'rest'>;
 
 /** The most members that a node asks for a relay. */
 const ASKED_MAX = 16;
@@ -27,7 +29,7 @@ const PAUSE = {
 };
 
 export class RelayedLinks {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #direct: DirectLinks;
   readonly #detector: Detector;
   readonly #gateways: Gateways;
@@ -42,7 +44,7 @@ export class RelayedLinks {
   #repeatsAt = 0;
   #retries = 0;
 
-  constructor(env: Environment, direct: DirectLinks, detector: Detector, gateways: Gateways) {
+  constructor(env: Env, direct: DirectLinks, detector: Detector, gateways: Gateways) {
     this.#env = env;
     this.#direct = direct;
     this.#detector = detector;
@@ -144,7 +146,7 @@ export class RelayedLinks {
     const isHelped = needless.length === 0 && nodes.every((node) => this.#detector.usable(node));
     const repeats = !isHelped && now >= this.#repeatsAt && !rest.defersAll;
     const isRelay = (peer: NodeId): boolean => ring.members.has(peer) && this.#direct.knows(peer, 'relays');
-    const members = this.#env.peers().filter((peer) => isRelay(peer) && this.#detector.usableDirectly(peer));
+    const members = this.#env.reach.peers().filter((peer) => isRelay(peer) && this.#detector.usableDirectly(peer));
     let isNews = false;
     for (const member of new Set([...this.#requested.keys(), ...needless, ...members.slice(0, ASKED_MAX)])) {
       const isTold = (this.#requested.get(member) ?? '') === text;
@@ -170,7 +172,8 @@ export class RelayedLinks {
 
   /** The nodes to which this one would have links if the network allowed all ([MEM-5], [CROWD-2]). */
   #needed(): NodeId[] {
-    const { ring, crowd, introducedWithoutLink } = this.#env;
+    const { ring, crowd } = this.#env;
+    const { introducedWithoutLink } = this.#env.reach;
     const members = [...ring.members.keys()];
     if (!crowd.isOn) return [...members, ...introducedWithoutLink];
     if (!this.#gateways.linksToGatewaysOnly) return members;

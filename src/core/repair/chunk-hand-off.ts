@@ -5,7 +5,7 @@
  * The invariant: a node drops a chunk only when a node that keeps it has just committed its state.
  * Tests: src/files/visits.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { CopyOutcome } from '../line/copy-queue.ts';
 import type { Outgoing } from '../line/outgoing.ts';
@@ -14,10 +14,7 @@ import { keptNodesOf } from '../ring/kept.ts';
 import { lacks } from '../version/state.ts';
 
 interface Parts {
-  readonly env: Pick<
-    Environment,
-    'self' | 'ring' | 'limits' | 'leaves' | 'holds' | 'isKept' | 'isUsable' | 'isLeaving'
-  >;
+  readonly env: Needs<'placement' | 'reach' | 'holds'>;
   readonly replica: Replica;
   readonly outgoing: Pick<Outgoing, 'add' | 'has'>;
   awaitsKeeper(): boolean;
@@ -35,13 +32,13 @@ export class ChunkHandOff {
   /** The kept nodes do. In a room without one, all members do, since any two of them may be the only ones that meet. */
   storesAllFiles(node: NodeId): boolean {
     const { env, awaitsKeeper } = this.#parts;
-    if (awaitsKeeper() || keptNodesOf(env.ring).length > 0) return env.isKept(node);
+    if (awaitsKeeper() || keptNodesOf(env.ring).length > 0) return env.placement.isKept(node);
     return env.ring.members.has(node);
   }
 
   /** The chunks of the prefix go, unless the node holds them in another way. */
   release(prefix: string): void {
-    this.#owe((key) => key.startsWith(prefix) && !this.#parts.env.holds(key));
+    this.#owe((key) => key.startsWith(prefix) && !this.#parts.env.holds.covers(key));
   }
 
   /** Even a visitor must hand over its own uploads. */
@@ -58,7 +55,7 @@ export class ChunkHandOff {
     const { env, replica, outgoing, isUnsynced } = this.#parts;
     if (replica.index.owedChunks.size === 0 || !replica.isOpen) return;
     const takers = [...env.ring.members.keys()].filter((node) => this.#takes(node));
-    const taker = takers.find((node) => env.isKept(node)) ?? takers[0];
+    const taker = takers.find((node) => env.placement.isKept(node)) ?? takers[0];
     if (taker === undefined) return;
     const due = [...replica.index.owedChunks].filter((key) => env.leaves || !isUnsynced(key));
     for (const key of due.slice(0, env.limits.pageKeys)) {
@@ -72,13 +69,13 @@ export class ChunkHandOff {
   /** A node that leaves does not wait for the kept nodes: any member passes its chunks on. */
   #takes(peer: NodeId): boolean {
     const { env, isRefusing } = this.#parts;
-    if (peer === env.self || !env.isUsable(peer) || env.isLeaving(peer) || isRefusing(peer)) return false;
+    if (peer === env.self || !env.reach.isUsable(peer) || env.reach.isLeaving(peer) || isRefusing(peer)) return false;
     return env.leaves || (this.storesAllFiles(peer) && !this.storesAllFiles(env.self));
   }
 
   #ended(key: string, taker: NodeId, outcome: CopyOutcome): void {
     const { env, replica } = this.#parts;
     const hasAll = outcome.kind === 'stored' && !outcome.lacksValue && !lacks(outcome.state, replica.state(key));
-    if (hasAll && this.#takes(taker)) replica.drop(key, env.holds(key));
+    if (hasAll && this.#takes(taker)) replica.drop(key, env.holds.covers(key));
   }
 }

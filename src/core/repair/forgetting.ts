@@ -6,13 +6,15 @@
  * Scenarios: sim/scenarios/forgetting.test.ts.
  */
 
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import { hasFeature } from '../protocol.ts';
 import type { Replica } from '../replica/replica.ts';
 import { noJump } from '../replica/retention.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Sighting } from '../version/seen.ts';
+
+type Env = Needs<'slices' | 'clocks'>;
 
 /** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
@@ -21,7 +23,7 @@ const RECORDS_AT_ONCE = 2000;
 const EARLIER_WRITERS_MAX = 500;
 
 export class Forgetting {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #changed: (key: string) => void;
   /** The second before which this node has forgotten, or is about to. It moves each day, and with `reapMemory` ([CFG-1]). */
@@ -34,7 +36,7 @@ export class Forgetting {
   readonly #earlier = new Set<NodeId>();
 
   /** `changed`: tells the watchers of a key that it has lost a version. */
-  constructor(env: Environment, replica: Replica, changed: (key: string) => void) {
+  constructor(env: Env, replica: Replica, changed: (key: string) => void) {
     this.#env = env;
     this.#replica = replica;
     this.#changed = changed;
@@ -77,7 +79,8 @@ export class Forgetting {
 
   /** Begins to forget what is due today. Returns whether that is done. */
   catchUp(): boolean {
-    const { day, times, slices } = this.#env;
+    const { times, slices } = this.#env;
+    const { day } = this.#env.clocks;
     if (!this.#replica.isOpen) return false;
     const oldest = ((day - Math.ceil(times.reapMemory / times.day)) * times.day) / 1000;
     if (oldest !== this.#oldest) {
@@ -109,7 +112,7 @@ export class Forgetting {
       const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };
       let write: number | undefined;
       for (const key of this.#replica.names()) {
-        write = this.#replica.date(key, this.#env.second, inWholeSeconds) ?? write;
+        write = this.#replica.date(key, this.#env.clocks.second, inWholeSeconds) ?? write;
         yield;
       }
       if (write !== undefined) this.#dated = { ...jump, write };

@@ -22,12 +22,13 @@ function holder() {
   node.step(1, { type: 'opened', opened });
   const { replica } = parts;
   const handOff = new HandOff(parts.env, replica, parts.refusing);
-  const isForeign = (key: string) => !parts.env.preference(replica.place(key).partition).primaries.includes(self);
+  const isForeign = (key: string) =>
+    !parts.env.placement.preference(replica.place(key).partition).primaries.includes(self);
   const key = Array.from({ length: 50 }, (_, i) => `key${i}`).find(isForeign) ?? '';
   const { partition } = replica.place(key);
   const state = { seen: [['x', 0, [1, 1]]], live: [] } as const;
   replica.ended(replica.merge(key, state, asCopy) ?? 0, true, 0);
-  const { primaries } = parts.env.preference(partition);
+  const { primaries } = parts.env.placement.preference(partition);
   const cover = () => {
     for (const peer of primaries) handOff.cover(peer, partition, replica.revision(partition));
   };
@@ -68,7 +69,7 @@ function member(found: RingEvent) {
   const handOff = new HandOff(parts.env, replica, parts.refusing);
   handOff.ringChanged();
   const owned = () =>
-    Array.from({ length: 16 }, (_, p) => p).filter((p) => parts.env.preference(p).primaries.includes(self));
+    Array.from({ length: 16 }, (_, p) => p).filter((p) => parts.env.placement.preference(p).primaries.includes(self));
   return { node, parts, replica, handOff, owned, peers };
 }
 
@@ -120,12 +121,12 @@ test('[GET-13] a former owner says that it has all only until it drops the parti
   node.step(3, { type: 'peer-up', peer: successor });
   node.step(4, { type: 'message', from: successor, message: { type: 'history', events: [found, ...joins, join] } });
   handOff.ringChanged();
-  const lost = parts.env.extras();
+  const lost = parts.env.inventory.extras();
   expect(lost.length).toBeGreaterThan(0);
   expect(handOff.partial(lost)).toEqual({});
 
   for (const partition of lost) {
-    for (const peer of parts.env.preference(partition).primaries)
+    for (const peer of parts.env.placement.preference(partition).primaries)
       handOff.cover(peer, partition, replica.revision(partition));
   }
   handOff.dropHandedOver();

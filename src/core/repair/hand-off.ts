@@ -11,7 +11,7 @@
  * A kept node is whole once it has learnt all from the nodes within reach, and stays so while it is away ([KEEP-3]). It is in a
  * room for the time when its tabs are gone for good, so it does not wait for them.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Ring } from '../ring/fold.ts';
@@ -19,6 +19,8 @@ import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Alive } from '../storage.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
+
+type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'holds'>;
 
 type Completeness = Pick<Alive, 'ring' | 'partial'>;
 type OnLearnt = (from: NodeId, partition: Partition) => void;
@@ -33,7 +35,7 @@ interface Learnt {
 }
 
 export class HandOff {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #refusing: RefusingPeers;
   readonly #onLearnt: OnLearnt | undefined;
@@ -64,7 +66,7 @@ export class HandOff {
   /** The partition whose keys are being dropped, since it is handed over. */
   #dropping: Partition | undefined;
 
-  constructor(env: Environment, replica: Replica, refusing: RefusingPeers, onLearnt?: OnLearnt) {
+  constructor(env: Env, replica: Replica, refusing: RefusingPeers, onLearnt?: OnLearnt) {
     this.#env = env;
     this.#replica = replica;
     this.#refusing = refusing;
@@ -76,7 +78,7 @@ export class HandOff {
     this.#covered.clear();
     this.#wholeAt.clear();
     for (const known of [this.#learnt, this.#whole, this.#wereWhole, this.#had]) known.clear();
-    this.mayLack(this.#env.linked());
+    this.mayLack(this.#env.reach.linked());
     this.#dropping = undefined;
   }
 
@@ -112,15 +114,15 @@ export class HandOff {
    */
   ringChanged(): void {
     const { partitions } = this.#env.ring;
-    for (const partition of this.#env.extras())
+    for (const partition of this.#env.inventory.extras())
       if (this.#whole.has(partition)) this.#wereWhole.set(partition, this.#absentHolders(partition));
     for (const partition of this.#wereWhole.keys())
-      if (partitions !== this.#partitions || this.#env.owns(partition)) this.#wereWhole.delete(partition);
+      if (partitions !== this.#partitions || this.#env.placement.owns(partition)) this.#wereWhole.delete(partition);
     for (const known of [this.#learnt, this.#whole, this.#had, ...this.#wholeAt.values()]) {
       if (partitions !== this.#partitions) known.clear();
       // A kept node that is out joins again in the same step, with all its data.
       if (this.#isKept) continue;
-      for (const partition of known.keys()) if (!this.#env.owns(partition)) known.delete(partition);
+      for (const partition of known.keys()) if (!this.#env.placement.owns(partition)) known.delete(partition);
     }
     this.#partitions = partitions;
     this.#covered.clear();
@@ -134,7 +136,7 @@ export class HandOff {
 
   /** This node lacks nothing that the peer had of the partition. `isWhole`: the peer has said that it had all. */
   learnt(partition: Partition, from: NodeId, isWhole: boolean): void {
-    if (!this.#env.owns(partition)) return;
+    if (!this.#env.placement.owns(partition)) return;
     this.#onLearnt?.(from, partition);
     const losses = this.#replica.losses.of(partition);
     if (isWhole) this.#whole.add(partition);
@@ -189,17 +191,20 @@ export class HandOff {
 
   /** The nodes within reach that may have data of the partition: its other owners, and those that have to hand it over. */
   #sources(partition: Partition): NodeId[] {
-    const { primaries } = this.#env.preference(partition);
-    const owners = primaries.filter((node) => node !== this.#env.self && this.#env.isUsable(node));
-    return [...owners, ...this.#env.holders(partition)];
+    const { primaries } = this.#env.placement.preference(partition);
+    const owners = primaries.filter((node) => node !== this.#env.self && this.#env.reach.isUsable(node));
+    return [...owners, ...this.#env.inventory.holders(partition)];
   }
 
   /** Whether this node is whole, or is the only owner and lacks only what its own disk has lost: no node brings that back. */
   hasAllThatIsLeft(partition: Partition): boolean {
     if (this.isWhole(partition)) return true;
-    const isOnlyOwner = this.#env.owns(partition) && this.#env.preference(partition).primaries.length === 1;
+    const isOnlyOwner =
+      this.#env.placement.owns(partition) && this.#env.placement.preference(partition).primaries.length === 1;
     if (!isOnlyOwner || this.#replica.losses.of(partition) === 0) return false;
-    return this.#env.holders(partition).length === 0 && (this.#whole.has(partition) || !this.#isMissed(partition));
+    return (
+      this.#env.inventory.holders(partition).length === 0 && (this.#whole.has(partition) || !this.#isMissed(partition))
+    );
   }
 
   /**
@@ -208,20 +213,20 @@ export class HandOff {
    */
   coversWatch(partition: Partition): boolean {
     if (this.hasAllThatIsLeft(partition)) return true;
-    const expectsMember = this.#env.unlinked.some((node) => this.#env.ring.members.has(node));
+    const expectsMember = this.#env.reach.unlinked.some((node) => this.#env.ring.members.has(node));
     return this.#isKept && !expectsMember && this.#sources(partition).length === 0;
   }
 
   get #isKept(): boolean {
-    return this.#env.isKept(this.#env.self);
+    return this.#env.placement.isKept(this.#env.self);
   }
 
   /** Whether there may be acknowledged writes of the partition that only absent nodes have. */
   #isMissed(partition: Partition): boolean {
-    if (this.#isKept && this.#env.owns(partition) && this.#learnt.get(partition)?.isFromAll) return false;
+    if (this.#isKept && this.#env.placement.owns(partition) && this.#learnt.get(partition)?.isFromAll) return false;
     // A new owner may not know who had the partition before it came: any node may have, unless it has said otherwise.
-    if (!this.#had.has(partition)) return this.#env.missing(partition, true).length > 0;
-    const missing = this.#env.missing(partition, this.#partial.has(partition));
+    if (!this.#had.has(partition)) return this.#env.inventory.missing(partition, true).length > 0;
+    const missing = this.#env.inventory.missing(partition, this.#partial.has(partition));
     // Writes that were made while this node was away are at W others, and at no node that was out before.
     return missing.filter((node) => !this.#wereOut.has(node)).length >= this.#env.ring.w;
   }
@@ -232,7 +237,7 @@ export class HandOff {
    */
   partial(partitions = partitionsOf(this.#env.ring, this.#env.self)): { readonly partial?: readonly Partition[] } {
     const partial = partitions.filter((partition) =>
-      this.#env.owns(partition) ? !this.isWhole(partition) : !this.#handsOverAll(partition),
+      this.#env.placement.owns(partition) ? !this.isWhole(partition) : !this.#handsOverAll(partition),
     );
     return partial.length > 0 ? { partial } : {};
   }
@@ -245,7 +250,7 @@ export class HandOff {
   }
 
   #absentHolders(partition: Partition): NodeId[] {
-    return this.#env.missing(partition, true).filter((node) => !this.#env.isUsable(node));
+    return this.#env.inventory.missing(partition, true).filter((node) => !this.#env.reach.isUsable(node));
   }
 
   /**
@@ -253,7 +258,7 @@ export class HandOff {
    * which this node was closed.
    */
   isFilled(partition: Partition): boolean {
-    return this.#env.owns(partition) && (this.isWhole(partition) || this.#isAsStored(partition));
+    return this.#env.placement.owns(partition) && (this.isWhole(partition) || this.#isAsStored(partition));
   }
 
   /**
@@ -285,7 +290,7 @@ export class HandOff {
     if (learnt?.losses === losses && learnt.isFromAll) return true;
     const from = learnt?.losses === losses ? learnt.from : undefined;
     const { self, ring } = this.#env;
-    const others = this.#env.preference(partition).primaries.filter((node) => node !== self);
+    const others = this.#env.placement.preference(partition).primaries.filter((node) => node !== self);
     const sources = this.#sources(partition);
     if (others.length > 0 && sources.length === 0) return false;
     // A node that is alone lacks nothing of others. But if it has lost something itself, no node brings that back.
@@ -305,10 +310,10 @@ export class HandOff {
   toCompare(peer: NodeId): Partition[] {
     const { self, ring } = this.#env;
     // A kept node always begins: a peer of an earlier protocol does not know that it owns every partition.
-    const isFirst = this.#isKept === this.#env.isKept(peer) ? self < peer : this.#isKept;
+    const isFirst = this.#isKept === this.#env.placement.isKept(peer) ? self < peer : this.#isKept;
     const begins = this.#unaware.delete(peer) || isFirst;
     return partitionsOf(ring, peer).filter((partition) => {
-      if (this.#env.owns(partition)) return begins;
+      if (this.#env.placement.owns(partition)) return begins;
       // Also what the peer had already: its storage may have lost some of it since.
       return this.#replica.forest.has(partition) && this.#dropping !== partition;
     });
@@ -317,8 +322,8 @@ export class HandOff {
   /** The nodes that share a partition with this node, or are to take one over. */
   partners(): ReadonlySet<NodeId> {
     const { self, ring } = this.#env;
-    const partitions = [...partitionsOf(ring, self), ...this.#env.extras()];
-    const owners = partitions.flatMap((partition) => this.#env.preference(partition).primaries);
+    const partitions = [...partitionsOf(ring, self), ...this.#env.inventory.extras()];
+    const owners = partitions.flatMap((partition) => this.#env.placement.preference(partition).primaries);
     return new Set(owners);
   }
 
@@ -330,8 +335,8 @@ export class HandOff {
   /** The primaries that still have to take something over. */
   uncovered(): Set<NodeId> {
     const peers = new Set<NodeId>();
-    for (const partition of this.#env.extras()) {
-      for (const peer of this.#env.preference(partition).primaries) {
+    for (const partition of this.#env.inventory.extras()) {
+      for (const peer of this.#env.placement.preference(partition).primaries) {
         if (this.#isUncovered(peer, partition)) peers.add(peer);
       }
     }
@@ -345,7 +350,7 @@ export class HandOff {
   }
 
   *#drop(): SlicedWork {
-    for (const partition of this.#env.extras()) {
+    for (const partition of this.#env.inventory.extras()) {
       const keys = this.#handedOverKeys(partition);
       if (keys.length === 0 || keys.some((key) => this.#replica.uncommitted(key) !== undefined)) continue;
       const entries = keys.map((key) => [key, this.#replica.held(key)?.entry] as const);
@@ -355,7 +360,7 @@ export class HandOff {
       for (const [key, entry] of entries) {
         // If this node has learnt something meanwhile, the partition or the key may have changed: the rest is compared again.
         if (this.#dropping !== partition) break;
-        const isHeld = this.#env.holds(key);
+        const isHeld = this.#env.holds.covers(key);
         if (this.#replica.held(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
         yield;
       }
@@ -372,31 +377,31 @@ export class HandOff {
     const env = this.#env;
     const { forest } = this.#replica;
     if (this.#isHandedOver(partition)) return forest.allKeys(partition);
-    const present = env.preference(partition).primaries.filter((peer) => env.isUsable(peer));
+    const present = env.placement.preference(partition).primaries.filter((peer) => env.reach.isUsable(peer));
     if (present.length === 0 || present.some((peer) => this.#isUncovered(peer, partition))) return [];
     // With other keys, the partition stays as it is, so that this node can still vouch for all of it ([GET-13]).
     const keys = forest.allKeys(partition);
-    return keys.every((key) => env.holds(key)) ? keys : [];
+    return keys.every((key) => env.holds.covers(key)) ? keys : [];
   }
 
   /** Whether other nodes have all that is here, even if this node's disk refuses to delete it. */
   get hasHandedOverAll(): boolean {
     return (
-      this.#env.hasHandedOverHeld &&
-      this.#env.partitionsOutsideTrees().length === 0 &&
-      this.#env.extras().every((partition) => this.#isHandedOver(partition))
+      this.#env.holds.isHandedOver &&
+      this.#env.inventory.partitionsOutsideTrees().length === 0 &&
+      this.#env.inventory.extras().every((partition) => this.#isHandedOver(partition))
     );
   }
 
   #isHandedOver(partition: Partition): boolean {
     const { ring, leaves } = this.#env;
-    const { primaries } = this.#env.preference(partition);
+    const { primaries } = this.#env.placement.preference(partition);
     const missing = primaries.filter((peer) => this.#isUncovered(peer, partition));
     if (!leaves) return primaries.length > 0 && missing.length === 0;
     // A leaving node does not wait for dead peers: an acked write is promised W copies, or one that outlives all tabs ([XFER-11]).
-    const isKept = primaries.some((peer) => this.#env.isKept(peer) && !missing.includes(peer));
+    const isKept = primaries.some((peer) => this.#env.placement.isKept(peer) && !missing.includes(peer));
     const enough = isKept || primaries.length - missing.length >= Math.min(ring.w, primaries.length);
-    const takesNothing = (peer: NodeId) => !this.#env.isUsable(peer) || this.#refusing.isPaused(peer);
+    const takesNothing = (peer: NodeId) => !this.#env.reach.isUsable(peer) || this.#refusing.isPaused(peer);
     return primaries.length > 0 && enough && missing.every(takesNothing);
   }
 }

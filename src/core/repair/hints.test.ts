@@ -41,7 +41,7 @@ function setUp(hints: readonly { readonly key: string; readonly owner: string; r
   const replica = new CountingReplica(parts.env.out, limits);
   open(replica, opened);
   // Keys of which the other two are the owners.
-  const isForeign = (key: string) => !parts.env.preferenceOf(key).primaries.includes(self);
+  const isForeign = (key: string) => !parts.env.placement.preferenceOf(key).primaries.includes(self);
   for (const { key: name, owner, size } of hints) {
     const key = Array.from({ length: 100 }, (_, i) => `${name}.${i}`).find(isForeign) ?? '';
     const version = { dot: ['x', 1], size, time: 0, value: new Uint8Array(size) } as const;

@@ -9,7 +9,7 @@
  * least W nodes. So a write that W nodes had on disk reaches W owners, and a put that asked for more than W reaches most owners.
  * Scenarios: sim/scenarios/hints.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { CopyOutcome } from '../line/copy-queue.ts';
 import type { Outgoing } from '../line/outgoing.ts';
@@ -21,6 +21,8 @@ import type { Seen } from '../version/seen.ts';
 import { merge } from '../version/state.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
+type Env = Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'holds'>;
+
 /** Old hints that stay because too few other primaries are within reach, and their owners. */
 export interface Stranded {
   readonly count: number;
@@ -28,7 +30,7 @@ export interface Stranded {
 }
 
 export class Hints {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;
   readonly #refusing: RefusingPeers;
@@ -38,7 +40,7 @@ export class Hints {
   readonly #keptBy = new WeakMap<Seen, readonly NodeId[]>();
   stranded: Stranded = { count: 0, owners: new Set() };
 
-  constructor(env: Environment, replica: Replica, outgoing: Outgoing, refusing: RefusingPeers) {
+  constructor(env: Env, replica: Replica, outgoing: Outgoing, refusing: RefusingPeers) {
     this.#env = env;
     this.#replica = replica;
     this.#outgoing = outgoing;
@@ -48,7 +50,7 @@ export class Hints {
   /** The periodic scan: delivers the hints of each owner that can be used. */
   scan(): void {
     const owners = this.#replica.hints.owners();
-    this.#since = new Map(owners.map((owner) => [owner, this.#since.get(owner) ?? this.#env.awake]));
+    this.#since = new Map(owners.map((owner) => [owner, this.#since.get(owner) ?? this.#env.clocks.awake]));
     if (!this.#env.slices.isUnderWay('hints')) this.reassign();
     for (const owner of owners) this.deliver(owner);
   }
@@ -93,11 +95,11 @@ export class Hints {
 
   #delivered(key: string, owner: NodeId, { hintFor, seen }: Entry): void {
     this.#env.out.mark('hint-delivered');
-    if (this.#env.isKept(owner)) this.#keptBy.set(seen, [...(this.#keptBy.get(seen) ?? []), owner]);
+    if (this.#env.placement.isKept(owner)) this.#keptBy.set(seen, [...(this.#keptBy.get(seen) ?? []), owner]);
     this.#since.delete(owner);
     const rest = hintFor.filter((other) => other !== owner);
     if (rest.length > 0) this.#replica.setHintFor(key, rest);
-    else this.#replica.drop(key, this.#env.holds(key));
+    else this.#replica.drop(key, this.#env.holds.covers(key));
   }
 
   /**
@@ -129,7 +131,7 @@ export class Hints {
     const { hintFor, seen } = held.entry;
     const owners = this.#addressees(hintFor, held.partition);
     // A hold finds what a kept node lacks. A hint would be sent again at each visit.
-    const now = this.#env.holds(key) ? owners : this.#withKeptNodes(owners, seen);
+    const now = this.#env.holds.covers(key) ? owners : this.#withKeptNodes(owners, seen);
     if (now === hintFor) return false;
     this.#replica.setHintFor(key, now);
     return true;
@@ -145,7 +147,7 @@ export class Hints {
   /** None, if the hint is a plain copy. If one of its owners is late: all primaries that are there, if they are enough. */
   #addressees(hintFor: readonly NodeId[], partition: Partition): readonly NodeId[] {
     const { ring, self } = this.#env;
-    const { primaries } = this.#env.preference(partition);
+    const { primaries } = this.#env.placement.preference(partition);
     const isHint = !primaries.includes(self) && ring.members.has(self);
     if (!isHint || !hintFor.every((owner) => primaries.includes(owner))) return [];
     if (!hintFor.some((owner) => this.#isLate(owner))) return hintFor;
@@ -156,12 +158,13 @@ export class Hints {
   }
 
   #takes(owner: NodeId): boolean {
-    return this.#env.isUsable(owner) && !this.#refusing.isPaused(owner);
+    return this.#env.reach.isUsable(owner) && !this.#refusing.isPaused(owner);
   }
 
   /** Whether the owner has taken no hint for so long that its hints are old. */
   #isLate(owner: NodeId): boolean {
-    const { awake, times } = this.#env;
+    const { times } = this.#env;
+    const { awake } = this.#env.clocks;
     return !this.#takes(owner) && awake - (this.#since.get(owner) ?? awake) >= times.hintAge;
   }
 }

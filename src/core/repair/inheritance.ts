@@ -5,21 +5,21 @@
  * Tests: src/browser/heirs.test.ts.
  */
 
+import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest } from '../client-requests.ts';
-import type { Environment } from '../environment.ts';
 import type { Entrance } from '../replica/entrance.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Forgetting } from './forgetting.ts';
 
 export class Inheritance {
-  readonly #env: Environment;
+  readonly #env: Needs<'out'>;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
   readonly #entrance: Entrance;
   /** By request, the writes that it waits for. */
   readonly #waiting = new Map<number, Set<number>>();
 
-  constructor(env: Environment, replica: Replica, forgetting: Forgetting, entrance: Entrance) {
+  constructor(env: Needs<'out'>, replica: Replica, forgetting: Forgetting, entrance: Entrance) {
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;

@@ -3,7 +3,7 @@
  * The invariant: a page has at most `pageKeys` keys and `pageBytes`. A key that would not fit into an empty page is left out.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
 import { pagedBytes } from '../replica/paged-bytes.ts';
@@ -12,20 +12,22 @@ import type { ValueReader } from '../replica/value-reader.ts';
 import { firstOf } from '../sorted.ts';
 import { foundPartOf } from '../version/state.ts';
 
+type Env = Needs<'out' | 'lines'>;
+
 /** The keys of one page, and where the next page begins. */
 interface Selection extends Pick<MessageOf<'page'>, 'done' | 'after'> {
   readonly keys: readonly string[];
 }
 
 export class PullAnswers {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #values: ValueReader;
   readonly #knowsPages: (peer: NodeId) => boolean;
   /** Copies sent in pages. */
   sent = 0;
 
-  constructor(env: Environment, replica: Replica, values: ValueReader, knowsPages: (peer: NodeId) => boolean) {
+  constructor(env: Env, replica: Replica, values: ValueReader, knowsPages: (peer: NodeId) => boolean) {
     this.#env = env;
     this.#replica = replica;
     this.#values = values;
@@ -45,7 +47,7 @@ export class PullAnswers {
   #select(to: NodeId, { partitions, after: start, except = [] }: MessageOf<'pull'>): Selection {
     const { pageKeys, pageBytes } = this.#env.limits;
     const isCarried = (key: string) =>
-      this.#replica.state(key).live.some((version) => this.#env.carried.has(to, key, version));
+      this.#replica.state(key).live.some((version) => this.#env.lines.carried.has(to, key, version));
     const isWanted = (key: string): boolean => !isCarried(key) && !except.some((prefix) => key.startsWith(prefix));
     const keys: string[] = [];
     let looked = 0;

@@ -9,13 +9,15 @@
  * partition, or this node call it settled. So a pull may skip keys or break off. A partition is pulled once, and is not compared meanwhile.
  * Scenarios: sim/scenarios/pulls.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { Entrance } from '../replica/entrance.ts';
 import type { Replica } from '../replica/replica.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { HandOff } from './hand-off.ts';
+
+type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'inventory' | 'lines'>;
 
 /** Pages that are under way from one peer, on the link or to the disk. So the peer, the link and the disk all work at once. */
 export const STREAMS = 8;
@@ -57,7 +59,7 @@ interface Neighbours {
 }
 
 export class Pulls {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #handOff: HandOff;
   readonly #neighbours: Neighbours;
@@ -67,7 +69,7 @@ export class Pulls {
   /** The partitions that were pulled since this node became their owner. One that is still empty must be compared. */
   readonly #tried = new Set<Partition>();
 
-  constructor(env: Environment, replica: Replica, handOff: HandOff, neighbours: Neighbours) {
+  constructor(env: Env, replica: Replica, handOff: HandOff, neighbours: Neighbours) {
     this.#env = env;
     this.#replica = replica;
     this.#handOff = handOff;
@@ -103,7 +105,7 @@ export class Pulls {
   #isNew(partition: Partition): boolean {
     if (this.#replica.forest.has(partition) || this.#tried.has(partition) || this.isUnderWay(partition)) return false;
     // If the partition is whole, the peer's keys are most likely puts that are on their way here.
-    return this.#env.owns(partition) && !this.#handOff.isWhole(partition);
+    return this.#env.placement.owns(partition) && !this.#handOff.isWhole(partition);
   }
 
   #askForPages(peer: NodeId, pull: Pull): void {
@@ -135,7 +137,7 @@ export class Pulls {
     let write = 0;
     for (const { key, seen, live } of states) {
       // The ring may have changed since this node asked.
-      if (!this.#env.owns(this.#env.partitionOf(key))) continue;
+      if (!this.#env.placement.ownsKey(key)) continue;
       write = Math.max(write, this.#neighbours.entrance.enter(key, { seen, live }, { way: 'pull', from }) ?? 0);
     }
     // This stream's next page is asked for after the commit. Otherwise a slow disk would let pages pile up in memory.
@@ -169,7 +171,7 @@ export class Pulls {
   tick(): void {
     const { limits, times } = this.#env;
     for (const [peer, pull] of this.#pulls) {
-      if (this.#env.isOverdue(peer, { dueAt: pull.heardAt + times.requestTimeout, bytes: limits.pageBytes }))
+      if (this.#env.lines.isOverdue(peer, { dueAt: pull.heardAt + times.requestTimeout, bytes: limits.pageBytes }))
         this.forget(peer);
       else this.#askForPages(peer, pull);
     }
@@ -189,12 +191,12 @@ export class Pulls {
   ringChanged(withManyKeys: readonly NodeId[]): void {
     const env = this.#env;
     // A partition that this node gives away is new again if it comes back.
-    for (const partition of this.#tried) if (!env.owns(partition)) this.#tried.delete(partition);
+    for (const partition of this.#tried) if (!env.placement.owns(partition)) this.#tried.delete(partition);
     const empty = partitionsOf(env.ring, env.self).filter((partition) => !this.#replica.forest.has(partition));
     for (const peer of withManyKeys) {
       const isAtPeer = (partition: Partition): boolean =>
-        env.preference(partition).primaries.includes(peer) || env.holders(partition).includes(peer);
-      if (env.isUsable(peer)) this.offered(peer, empty.filter(isAtPeer));
+        env.placement.preference(partition).primaries.includes(peer) || env.inventory.holders(partition).includes(peer);
+      if (env.reach.isUsable(peer)) this.offered(peer, empty.filter(isAtPeer));
     }
   }
 

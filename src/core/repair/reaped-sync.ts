@@ -9,7 +9,7 @@
  * Scenarios: sim/scenarios/late-returns.test.ts.
  */
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Wait } from '../line/lines.ts';
 import type { MessageOf } from '../message.ts';
@@ -19,6 +19,8 @@ import type { Replica } from '../replica/replica.ts';
 import { REAPED_SHARDS } from '../storage.ts';
 import { digestOf } from '../version/seen.ts';
 import type { Forgetting } from './forgetting.ts';
+
+type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'lines'>;
 
 /** A range with more records is compared in sixteenths, and not sent whole ([REAP-6]). */
 const RANGE_RECORDS = 24;
@@ -50,7 +52,7 @@ interface Holders {
 }
 
 export class ReapedSync {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
   readonly #holders: Holders;
@@ -64,7 +66,7 @@ export class ReapedSync {
   /** Linked peers of an earlier build, which would never answer. */
   readonly #older = new Set<NodeId>();
 
-  constructor(env: Environment, replica: Replica, forgetting: Forgetting, holders: Holders) {
+  constructor(env: Env, replica: Replica, forgetting: Forgetting, holders: Holders) {
     this.#holders = holders;
     this.#env = env;
     this.#replica = replica;
@@ -93,10 +95,12 @@ export class ReapedSync {
   /** Offers the set to each receiver that may lack some of it, and has no offer to answer. */
   offer(): void {
     if (this.#replica.reaped.isEmpty) return;
-    const holders = this.#env.peers().filter((peer) => this.#holders.isHolder(peer) && this.#env.isUsable(peer));
+    const holders = this.#env.reach
+      .peers()
+      .filter((peer) => this.#holders.isHolder(peer) && this.#env.reach.isUsable(peer));
     for (const peer of new Set([...this.#receivers(), ...holders])) {
       const offer = this.#offers.get(peer);
-      const isWaiting = offer !== undefined && !this.#env.isOverdue(peer, offer);
+      const isWaiting = offer !== undefined && !this.#env.lines.isOverdue(peer, offer);
       const isPausing =
         !this.#env.leaves && this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);
       if (isWaiting || isPausing) continue;
@@ -114,8 +118,8 @@ export class ReapedSync {
   /** The members that stay. If a leaving node reaches none, other peers take the set, as they take its keys ([XFER-6]). */
   #receivers(): NodeId[] {
     const env = this.#env;
-    const peers = env.peers().filter((peer) => env.isUsable(peer) && !this.#older.has(peer));
-    const staying = peers.filter((peer) => env.isLeaving(peer) !== true);
+    const peers = env.reach.peers().filter((peer) => env.reach.isUsable(peer) && !this.#older.has(peer));
+    const staying = peers.filter((peer) => env.reach.isLeaving(peer) !== true);
     const members = staying.filter((peer) => env.ring.members.has(peer));
     if (members.length > 0 || !env.leaves) return members;
     return staying.length > 0 ? staying : peers;
@@ -162,7 +166,7 @@ export class ReapedSync {
     const differ = reaped.digests().flatMap((digest, shard) => (digest === digests[shard] ? [] : [shard]));
     const equal = ranges.flatMap(([range, digest]) => (digestOf(reaped.recordsIn(range)) === digest ? [range] : []));
     // The sender may be leaving, and then deletes its database.
-    const isLeaver = this.#env.isLeaving(from) === true;
+    const isLeaver = this.#env.reach.isLeaving(from) === true;
     const write = reaped.save(true) ?? (isLeaver ? this.#replica.flush() : undefined);
     this.#env.out.send(from, { type: 'reaped-ack', id, differ, equal }, write);
     if (isNews) this.#forgetting.purge();

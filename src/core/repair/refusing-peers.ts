@@ -4,7 +4,7 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 
 /** Milliseconds after the first refusal; each further one doubles it, up to the last. */
@@ -17,10 +17,10 @@ interface Pause {
 }
 
 export class RefusingPeers {
-  readonly #env: Pick<Environment, 'now'>;
+  readonly #env: Pick<Facts, 'now'>;
   readonly #pauses = new Map<NodeId, Pause>();
 
-  constructor(env: Pick<Environment, 'now'>) {
+  constructor(env: Pick<Facts, 'now'>) {
     this.#env = env;
   }
 

@@ -9,12 +9,14 @@
  * The invariant: a key is judged only if it has not changed since it was asked for, and has no write under way.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { IndexedKey } from '../replica/key-index.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import type { Entry, Found } from '../storage.ts';
 import { sizeOf, textOf, type VersionMetadata } from '../version/state.ts';
+
+type Env = Needs<'out' | 'random' | 'disk' | 'clocks'>;
 
 /** The most that one slice reads: keys, and bytes of values. One key is always read. */
 const SLICE_KEYS = 8;
@@ -23,7 +25,7 @@ const SLICE_BYTES = 1_048_576;
 const PASS_SLICES = 60;
 
 export class Scrub {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #values: ValueReader;
   /** The number of keys that storage was asked for, and has not answered yet. */
@@ -33,7 +35,7 @@ export class Scrub {
   #hasBegun = false;
   #nextPass = Number.NEGATIVE_INFINITY;
 
-  constructor(env: Environment, replica: Replica, values: ValueReader) {
+  constructor(env: Env, replica: Replica, values: ValueReader) {
     this.#env = env;
     this.#replica = replica;
     this.#values = values;
@@ -58,10 +60,10 @@ export class Scrub {
     const { now } = this.#env;
     const again = now + this.#env.times.scrub;
     if (!this.#replica.isOpen || this.#values.isReading || this.#reading > 0) return again;
-    if (!this.#hasBegun && this.#env.hasReturned) this.#beginAnywhere();
+    if (!this.#hasBegun && this.#env.clocks.hasReturned) this.#beginAnywhere();
     if (this.#left === undefined) {
       // In its first moment, a node does not know yet how long it was away.
-      if (now < this.#nextPass) return this.#env.visitMs === 0 ? again : this.#nextPass;
+      if (now < this.#nextPass) return this.#env.clocks.visitMs === 0 ? again : this.#nextPass;
       this.#hasBegun = true;
       this.#left = this.#replica.keys();
       this.#nextPass = now + PASS_SLICES * this.#env.times.scrub;
@@ -78,7 +80,7 @@ export class Scrub {
       if (this.#replica.uncommitted(key) !== undefined) continue;
       const dots = withValue(entry).map(({ dot }) => dot);
       this.#reading += 1;
-      this.#env.read({ key, dots, withEntry: true }, (found) => {
+      this.#env.disk.read({ key, dots, withEntry: true }, (found) => {
         this.#reading -= 1;
         const isAsItWas = this.#replica.held(key)?.entry === entry && this.#replica.uncommitted(key) === undefined;
         if (isAsItWas) this.#judge(key, entry, found);

@@ -3,8 +3,9 @@
  * comparison. The invariant: hashes cover what is on disk. Keys are listed even while a write is on its way there.
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
+
+import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Outgoing } from '../line/outgoing.ts';
 import type { Listed, MessageOf } from '../message.ts';
@@ -17,8 +18,10 @@ import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
 
+type Env = Needs<'out' | 'clocks' | 'placement'>;
+
 export class SyncAnswers {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;
   readonly #handOff: HandOff;
@@ -30,7 +33,7 @@ export class SyncAnswers {
   sent = 0;
 
   constructor(
-    env: Environment,
+    env: Env,
     replica: Replica,
     outgoing: Outgoing,
     handOff: HandOff,
@@ -85,7 +88,7 @@ export class SyncAnswers {
     const differ: { partition: Partition; branches: readonly string[] }[] = [];
     const foreign: Partition[] = [];
     for (const [partition, root] of roots) {
-      if (!this.#env.owns(partition) || !isOpen) foreign.push(partition);
+      if (!this.#env.placement.owns(partition) || !isOpen) foreign.push(partition);
       // The peer asks again for a foreign partition, and sends nothing of it meanwhile.
       else if (this.#pulls.isUnderWay(partition)) foreign.push(partition);
       else if (root === forest.root(partition)) this.#handOff.learnt(partition, from, !partial.includes(partition));
@@ -96,9 +99,13 @@ export class SyncAnswers {
       differ.map(({ partition }) => partition),
       partial,
     );
-    const isRelaxed = roots.some(([partition]) => this.#env.owns(partition) && !this.#replica.isDurable(partition));
+    const isRelaxed = roots.some(
+      ([partition]) => this.#env.placement.owns(partition) && !this.#replica.isDurable(partition),
+    );
     const write = strict && isRelaxed ? this.#replica.flush() : undefined;
-    const partialHere = this.#handOff.partial(roots.map(([partition]) => partition).filter((each) => env.owns(each)));
+    const partialHere = this.#handOff.partial(
+      roots.map(([partition]) => partition).filter((each) => env.placement.owns(each)),
+    );
     this.#env.out.send(
       from,
       { type: 'compared', id, differ, foreign, ...partialHere, ...(brief && { needsRoots: false }) },
@@ -108,7 +115,8 @@ export class SyncAnswers {
 
   /** The peer begins another comparison a little later. */
   #putOff(peer: NodeId, id: number): void {
-    const { out, uptime } = this.#env;
+    const { out } = this.#env;
+    const { uptime } = this.#env.clocks;
     out.send(peer, { type: 'compared', id, uptime, differ: [], foreign: [] });
   }
 

@@ -16,8 +16,8 @@
  */
 
 import { backoff } from '../backoff.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
-import type { Environment } from '../environment.ts';
 import { isChunk } from '../file-keys.ts';
 import type { Dot, NodeId, Partition } from '../ids.ts';
 import type { CopyOutcome } from '../line/copy-queue.ts';
@@ -43,6 +43,8 @@ import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
 import type { RefusingPeers } from './refusing-peers.ts';
 
+type Env = Needs<'out' | 'calls' | 'random' | 'clocks' | 'placement' | 'reach' | 'lines'>;
+
 /** Partitions that one session looks at side by side: a few keys of each fill the window. More begin when half are done. */
 const SIDE_BY_SIDE = 48;
 
@@ -50,7 +52,7 @@ const SIDE_BY_SIDE = 48;
 const FEW_ROOTS = 16;
 
 export class Sync {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #outgoing: Outgoing;
   readonly #handOff: HandOff;
@@ -68,7 +70,7 @@ export class Sync {
   sent = 0;
 
   constructor(
-    env: Environment,
+    env: Env,
     replica: Replica,
     outgoing: Outgoing,
     handOff: HandOff,
@@ -96,7 +98,7 @@ export class Sync {
   /** The partitions of a pull were left out of all comparisons. The other owners do not know that it is over, so this node begins. */
   pullEnded(): void {
     const partners = this.#handOff.partners();
-    const peers = this.#env.reached().filter((peer) => partners.has(peer));
+    const peers = this.#env.reach.reached().filter((peer) => partners.has(peer));
     this.#handOff.mayLack(peers);
     for (const peer of peers) this.due(peer);
   }
@@ -108,7 +110,7 @@ export class Sync {
     for (const peer of this.#handOff.uncovered()) if (!this.#refusing.isPaused(peer)) this.#due.set(peer, now);
     for (const peer of [...this.#due.keys()]) {
       // When a peer comes within reach again, it is due again.
-      if (this.#env.isUsable(peer)) this.#begin(peer);
+      if (this.#env.reach.isUsable(peer)) this.#begin(peer);
       else this.#due.delete(peer);
     }
   }
@@ -139,7 +141,7 @@ export class Sync {
   /** `isLikelyEqual`: the comparison may begin with a digest of the roots. */
   #begin(peer: NodeId, isLikelyEqual = !this.#busyRounds.has(peer)): void {
     const { now, out, calls } = this.#env;
-    if (this.#sessions.has(peer) || !this.#env.isUsable(peer) || !this.#replica.isOpen) return;
+    if (this.#sessions.has(peer) || !this.#env.reach.isUsable(peer) || !this.#replica.isOpen) return;
     if (now < (this.#due.get(peer) ?? Number.POSITIVE_INFINITY) || !this.#forgetting.catchUp()) return;
     if (this.#holders.isFillingReplica) return;
     this.#due.delete(peer);
@@ -156,7 +158,7 @@ export class Sync {
     out.send(peer, {
       type: 'compare',
       id: session.id,
-      uptime: this.#env.uptime,
+      uptime: this.#env.clocks.uptime,
       ...(isBrief ? { roots: [], brief: { partitions, digest: digestOfRoots(roots) } } : { roots }),
       strict,
       ...this.#handOff.partial(partitions),
@@ -165,7 +167,7 @@ export class Sync {
 
   /** Whether this node does not own the partition, and will drop what the peer has. */
   #handsOver(partition: Partition): boolean {
-    return !this.#env.owns(partition);
+    return !this.#env.placement.owns(partition);
   }
 
   /** If a peer is silent, its session is dropped, and begun again later. */
@@ -174,7 +176,8 @@ export class Sync {
     const { id, peer, heardAt } = session;
     // The outgoing queue reports a copy that is lost.
     if (exchangesOf(session).some(([, { pushing }]) => pushing > 0)) return;
-    if (!this.#env.isOverdue(peer, { id, dueAt: heardAt + times.requestTimeout, bytes: wantedBytes(session) })) return;
+    if (!this.#env.lines.isOverdue(peer, { id, dueAt: heardAt + times.requestTimeout, bytes: wantedBytes(session) }))
+      return;
     this.#interrupt(session);
   }
 
@@ -208,7 +211,7 @@ export class Sync {
     session.partial = new Set(partial);
     this.#handOff.doubts(partial);
     const open = new Set([...foreign, ...differ.map(({ partition }) => partition)]);
-    const asksAgain = !this.#due.has(session.peer) && foreign.some((partition) => this.#env.owns(partition));
+    const asksAgain = !this.#due.has(session.peer) && foreign.some((partition) => this.#env.placement.owns(partition));
     if (asksAgain) this.#due.set(session.peer, this.#env.now + this.#env.times.syncAgain);
     for (const partition of session.revisions.keys()) {
       if (open.has(partition)) continue;
@@ -313,7 +316,8 @@ export class Sync {
 
   #lacks(listed: Listed): boolean {
     // Only an earlier build has chunks in its trees.
-    if (isChunk(listed.key)) return this.#env.isKept(this.#env.self) && lacks(this.#replica.state(listed.key), listed);
+    if (isChunk(listed.key))
+      return this.#env.placement.isKept(this.#env.self) && lacks(this.#replica.state(listed.key), listed);
     return this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed);
   }
 
@@ -422,7 +426,7 @@ export class Sync {
   /** Keys that have come by another way make no partition whole. `keep()` waits for that, and a keeper's link is about to rest ([NET-19]). */
   #leavesKeptNodePartial({ peer, equal, partial }: Comparison): boolean {
     const env = this.#env;
-    if (env.isKept(peer) && equal.some((partition) => partial.has(partition))) return true;
-    return env.isKept(env.self) && equal.some((partition) => !this.#handOff.isWhole(partition));
+    if (env.placement.isKept(peer) && equal.some((partition) => partial.has(partition))) return true;
+    return env.placement.isKept(env.self) && equal.some((partition) => !this.#handOff.isWhole(partition));
   }
 }

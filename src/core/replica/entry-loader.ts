@@ -4,14 +4,14 @@
  * The invariant: the node neither answers for a key nor writes to it before it knows what storage holds of it.
  * Scenarios: sim/scenarios/opening.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Disk } from '../capabilities/disk.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Opened, OpenedEntry, StoredEntries } from '../storage.ts';
 import type { Entrance } from './entrance.ts';
 import type { Replica } from './replica.ts';
 
 export class EntryLoader {
-  readonly #env: Pick<Environment, 'read'>;
+  readonly #disk: Pick<Disk, 'read'>;
   readonly #replica: Replica;
   readonly #entrance: Pick<Entrance, 'enter'>;
   /** Parts that have come and are not loaded yet. `more`: further parts follow. */
@@ -27,9 +27,9 @@ export class EntryLoader {
   /** Counts the entries that have come from storage. */
   loaded = 0;
 
-  constructor(env: Pick<Environment, 'read'>, replica: Replica, entrance: Pick<Entrance, 'enter'>) {
+  constructor(disk: Pick<Disk, 'read'>, replica: Replica, entrance: Pick<Entrance, 'enter'>) {
     this.#entrance = entrance;
-    this.#env = env;
+    this.#disk = disk;
     this.#replica = replica;
   }
 
@@ -107,7 +107,7 @@ export class EntryLoader {
 
   #read(key: string, runs: (() => void)[]): void {
     this.#waiting.set(key, runs);
-    this.#env.read({ key, dots: [], withEntry: true }, ({ entry }) => {
+    this.#disk.read({ key, dots: [], withEntry: true }, ({ entry }) => {
       // The key has come with the other entries meanwhile, and may have been dropped again: this answer is outdated.
       if (this.#waiting.get(key) !== runs) return;
       const isKnown = this.isKnown(key);

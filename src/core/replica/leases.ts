@@ -2,17 +2,17 @@
  * The leases of watchers at this replica ([WATCH-1]): which nodes to tell of a key's new state,
  * and until when. The invariant: a watcher has at most as many leases as one store asks for.
  */
-import type { Environment } from '../environment.ts';
+import type { Facts } from '../capabilities/facts.ts';
 import type { NodeId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { SlicedWork } from '../slices.ts';
 
 export class Leases {
-  readonly #env: Pick<Environment, 'now'>;
+  readonly #env: Pick<Facts, 'now'>;
   /** When each lease ends, by watcher and key. The lease that was renewed last comes last. */
   readonly #leases = new Map<NodeId, Map<string, number>>();
 
-  constructor(env: Pick<Environment, 'now'>) {
+  constructor(env: Pick<Facts, 'now'>) {
     this.#env = env;
   }
 

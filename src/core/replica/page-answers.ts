@@ -3,7 +3,7 @@
  * all. Whatever needs an answer of its own is left to single requests, which replica-answers.ts handles.
  * Scenarios: sim/scenarios/pages.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
 import type { KeyedState } from '../prefix-messages.ts';
@@ -18,7 +18,7 @@ import { hasTooManySiblings } from './sibling-limit.ts';
 const refusalsKept = 256;
 
 export class PageAnswers {
-  readonly #env: Environment;
+  readonly #env: Needs<'out'>;
   readonly #replica: Replica;
   readonly #answers: ReplicaAnswers;
   readonly #entrance: Entrance;
@@ -27,7 +27,7 @@ export class PageAnswers {
   #refused: readonly string[] = [];
 
   constructor(
-    env: Environment,
+    env: Needs<'out'>,
     replica: Replica,
     answers: ReplicaAnswers,
     entrance: Entrance,

@@ -4,7 +4,7 @@
  * Scenarios: sim/scenarios/puts.test.ts.
  */
 
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { isChunk } from '../file-keys.ts';
 import { compareDots, type NodeId, type Partition, sameDot } from '../ids.ts';
 import type { MessageOf, Told } from '../message.ts';
@@ -16,6 +16,8 @@ import { Leases } from './leases.ts';
 import { partsOf, type Replica } from './replica.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';
 import type { ValueReader } from './value-reader.ts';
+
+type Env = Needs<'out' | 'slices' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'lines'>;
 
 type ReplicaRequest = MessageOf<'store' | 'fetch' | 'load' | 'watch'>;
 
@@ -41,7 +43,7 @@ interface Completeness {
 }
 
 export class ReplicaAnswers {
-  readonly #env: Environment;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #entrance: Entrance;
   readonly #values: ValueReader;
@@ -52,7 +54,7 @@ export class ReplicaAnswers {
   /** The last puts that were refused for too many siblings. Their clients were told that nothing is stored ([VER-6]). */
   #refusedForSiblings: readonly string[] = [];
 
-  constructor(env: Environment, replica: Replica, entrance: Entrance, values: ValueReader, completeness: Completeness) {
+  constructor(env: Env, replica: Replica, entrance: Entrance, values: ValueReader, completeness: Completeness) {
     this.#env = env;
     this.#replica = replica;
     this.#entrance = entrance;
@@ -79,7 +81,7 @@ export class ReplicaAnswers {
   #store(from: NodeId, message: MessageOf<'store'>): void {
     const { id, key, hintFor, reason, strict } = message;
     const { out } = this.#env;
-    const isMine = this.#env.owns(this.#replica.place(key).partition);
+    const isMine = this.#env.placement.owns(this.#replica.place(key).partition);
     // A node that acks a write must know all that the writer had seen ([VER-9]).
     const state = wholeOf(message, this.#replica.state(key).seen);
     if (state === undefined) {
@@ -147,14 +149,14 @@ export class ReplicaAnswers {
       // `isLost`: the disk has lost values of the key, and anti-entropy has not brought them back yet ([GET-8]). `isBehind`: the
       // disk has refused a write that may concern the key. In both cases a miss could be false, so the node refuses instead.
       const isLost = !settled && this.#replica.losses.has(key, partition);
-      const isBehind = this.#env.linked().length > 0 && this.#replica.lacksRefused(key, settled, this.#env.now);
+      const isBehind = this.#env.reach.linked().length > 0 && this.#replica.lacksRefused(key, settled, this.#env.now);
       if ((isLost || isBehind) && told.live.length === 0 && !brief)
         return this.#env.out.send(from, { type: 'refused', id });
       // An incomplete answer does not count towards R. But if no other owner can bring lost values back, what is left is complete.
       const isIncomplete = isBehind || (isLost && this.#isOneOfSeveral(partition));
       const { hintFor = [], heldOnly } = this.#replica.entryOf(key) ?? {};
       // An earlier build asks the ring's owners for a chunk.
-      const isNoOwner = isChunk(key) ? !this.#env.isKept(this.#env.self) : heldOnly;
+      const isNoOwner = isChunk(key) ? !this.#env.placement.isKept(this.#env.self) : heldOnly;
       this.#env.out.send(from, {
         type: 'fetched',
         id,
@@ -163,7 +165,7 @@ export class ReplicaAnswers {
         settled,
         ...((isIncomplete || isNoOwner) && { lost: true }),
         ...(hintFor.length > 0 && { hintFor }),
-        ...(!settled && this.#env.crowd.isGuest(from) && { holders: this.#env.holders(partition) }),
+        ...(!settled && this.#env.crowd.isGuest(from) && { holders: this.#env.inventory.holders(partition) }),
       });
     });
   }
@@ -189,7 +191,8 @@ export class ReplicaAnswers {
   }
 
   #load(from: NodeId, { id, key, dots, stores }: MessageOf<'load'>): void {
-    const { out, carried } = this.#env;
+    const { out } = this.#env;
+    const { carried } = this.#env.lines;
     const isAsked = ({ dot }: { dot: readonly [string, number] }): boolean => dots.some((other) => sameDot(other, dot));
     const state = this.#replica.state(key);
     const asked = state.live.filter(isAsked);
@@ -213,8 +216,8 @@ export class ReplicaAnswers {
   /** Whether this node is an owner, and another owner can be asked. */
   #isOneOfSeveral(partition: Partition): boolean {
     const { self } = this.#env;
-    const { primaries } = this.#env.preference(partition);
-    return primaries.includes(self) && primaries.some((node) => node !== self && this.#env.isUsable(node));
+    const { primaries } = this.#env.placement.preference(partition);
+    return primaries.includes(self) && primaries.some((node) => node !== self && this.#env.reach.isUsable(node));
   }
 
   #watch(from: NodeId, { key, told, lease }: MessageOf<'watch'>): void {

@@ -3,20 +3,22 @@
  * too. The invariant: a value counts as lost only if storage lacks it while its version is held, and no write under way may bring it.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { type Dot, dotName } from '../ids.ts';
 import type { Version, VersionMetadata } from '../version/state.ts';
 import type { EntryLoader } from './entry-loader.ts';
 import type { Replica } from './replica.ts';
 
+type Env = Needs<'out' | 'disk'>;
+
 export class ValueReader {
-  readonly #env: Pick<Environment, 'out' | 'read'>;
+  readonly #env: Env;
   readonly #replica: Replica;
   readonly #loader: Pick<EntryLoader, 'whenKnown'>;
   /** Answers that storage owes. */
   #owed = 0;
 
-  constructor(env: Pick<Environment, 'out' | 'read'>, replica: Replica, loader: Pick<EntryLoader, 'whenKnown'>) {
+  constructor(env: Env, replica: Replica, loader: Pick<EntryLoader, 'whenKnown'>) {
     this.#env = env;
     this.#replica = replica;
     this.#loader = loader;
@@ -39,7 +41,7 @@ export class ValueReader {
     if (missing.length === 0) return then(withValues(versions, values));
     this.#owed += 1;
     this.#env.out.mark('read-from-disk');
-    this.#env.read({ key, dots: missing.map(({ dot }) => dot), withEntry: false }, (found) => {
+    this.#env.disk.read({ key, dots: missing.map(({ dot }) => dot), withEntry: false }, (found) => {
       this.#owed -= 1;
       // If storage was opened again meanwhile, the answer comes from the new one, whose entry may not be loaded yet.
       this.#loader.whenKnown(key, () => {

@@ -9,7 +9,7 @@
  */
 
 import { backoff } from '../backoff.ts';
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { fileOf, isChunk } from '../file-keys.ts';
 import type { Dot, NodeId } from '../ids.ts';
 import { SHORT_BYTES } from '../line/line.ts';
@@ -37,7 +37,7 @@ const FEW_EDITS = 32;
 const KEYS_UNDER_WAY = 16;
 
 interface Parts {
-  readonly env: Environment;
+  readonly env: Needs<'out' | 'timers' | 'placement' | 'reach' | 'crowd'>;
   readonly replica: Replica;
   readonly loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly devices: Devices;
@@ -89,7 +89,7 @@ export class Confirmations {
   /** A question would cost a round trip, and a visit may end before that ([AE-14]). */
   #sendFewEdits(peer: NodeId): void {
     const { env, devices, replica, unsynced } = this.#parts;
-    if (unsynced.keys.size > FEW_KEYS || !env.isUsable(peer) || !devices.isWitness(peer)) return;
+    if (unsynced.keys.size > FEW_KEYS || !env.reach.isUsable(peer) || !devices.isWitness(peer)) return;
     let room = env.limits.answerBytes;
     for (const [key, { isDoubted }] of unsynced.keys) {
       const bytes = sizeOf(replica.state(key).live);
@@ -109,7 +109,7 @@ export class Confirmations {
   #takes(witness: NodeId, key: string): boolean {
     const { env, unsynced, takesFiles } = this.#parts;
     if (fileOf(key) !== undefined && takesFiles(witness)) return !unsynced.files.isAt(witness, key);
-    return !isChunk(key) && env.preferenceOf(key).primaries.includes(witness);
+    return !isChunk(key) && env.placement.preferenceOf(key).primaries.includes(witness);
   }
 
   #sendFiles(witness: NodeId, asking: Asking): void {
@@ -144,7 +144,7 @@ export class Confirmations {
     const { env, devices, unsynced } = this.#parts;
     const { grown, confirmed } = unsynced.news;
     this.#askAt = Number.POSITIVE_INFINITY;
-    for (const peer of env.reached()) {
+    for (const peer of env.reach.reached()) {
       if (!this.#isAsked(peer)) continue;
       const isTab = devices.isHere(peer);
       for (let at = 0; isTab && at < confirmed.length; at += env.limits.pageKeys)
@@ -161,7 +161,7 @@ export class Confirmations {
 
   #isAsked(peer: NodeId): boolean {
     const { env, devices } = this.#parts;
-    if (!env.isUsable(peer)) return false;
+    if (!env.reach.isUsable(peer)) return false;
     if (devices.isHere(peer)) return devices.answers(peer);
     return devices.isWitness(peer) && !env.crowd.isGuest(peer) && (devices.answers(peer) || devices.neverAnswers(peer));
   }
@@ -204,7 +204,7 @@ export class Confirmations {
       const known = unsynced.keys.get(key);
       if (known === undefined) continue;
       // A third tab would count a copy that may be synced.
-      if (isTab && known.copyOf !== undefined && known.copyOf !== peer && env.isUsable(known.copyOf)) continue;
+      if (isTab && known.copyOf !== undefined && known.copyOf !== peer && env.reach.isUsable(known.copyOf)) continue;
       known.isShared ||= isTab;
       if (known.copyOf === peer) known.askedAsCopy = peer;
       else if (known.askedAsCopy === peer) known.askedAsCopy = undefined;
@@ -263,7 +263,7 @@ export class Confirmations {
     const { env, replica, isPulling } = this.#parts;
     return states.flatMap(({ key, seen }): WantedKey[] => {
       if (includes(replica.state(key).seen, seen) || this.#isStored({ key, seen })) return [];
-      if (isChunk(key) || !env.owns(env.partitionOf(key)) || (states.length > FEW_EDITS && isPulling(key))) return [];
+      if (isChunk(key) || !env.placement.ownsKey(key) || (states.length > FEW_EDITS && isPulling(key))) return [];
       return [[key, replica.storedEntry(key)?.live.map(({ dot }) => dot) ?? []]];
     });
   }

@@ -2,7 +2,7 @@
  * Which nodes are on this device, and which ones are *witnesses*: nodes whose commit makes a write synced ([SYNC-3]). A device is a zone.
  * The invariant: a node of unknown zone is no witness.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { keeperZone, keptNodesOf } from '../ring/kept.ts';
@@ -10,7 +10,7 @@ import type { SyncedBy, SyncGrounds } from '../sync-note.ts';
 import { TrustedRuns } from './keeper-runs.ts';
 
 export class Devices {
-  readonly #env: Environment;
+  readonly #env: Needs<'reach'>;
   /** The zone in the last `status` of each linked peer. An earlier build names none. */
   readonly #said = new Map<NodeId, string | undefined>();
   /** A keeper that is still in the ring, though its server no longer has the room. */
@@ -19,7 +19,7 @@ export class Devices {
   by: SyncedBy = 'devices';
   readonly runs = new TrustedRuns();
 
-  constructor(env: Environment) {
+  constructor(env: Needs<'reach'>) {
     this.#env = env;
     this.#wantsKeeper = env.options.syncedBy === 'keeper';
   }
@@ -49,7 +49,7 @@ export class Devices {
 
   /** Whether a linked peer has yet to send its first `status`. */
   awaitsStatus(peer: NodeId): boolean {
-    return !this.#said.has(peer) && this.#env.linked().includes(peer);
+    return !this.#said.has(peer) && this.#env.reach.linked().includes(peer);
   }
 
   keeperLost(isWanted: boolean): void {
@@ -70,7 +70,7 @@ export class Devices {
   /** Whether the witness never will: it is of an earlier build, or the keeper behind a gateway. */
   neverAnswers(witness: NodeId): boolean {
     if (this.#said.has(witness)) return !this.answers(witness);
-    return witness === this.by && !this.#env.linked().includes(witness);
+    return witness === this.by && !this.#env.reach.linked().includes(witness);
   }
 
   isHere(node: NodeId): boolean {
@@ -80,7 +80,7 @@ export class Devices {
   /** The first messages of a new tab may overtake its `status`. */
   mayBeHere(node: NodeId): boolean {
     if (this.zoneOf(node) !== undefined) return this.isHere(node);
-    return !this.#said.has(node) && this.#env.isUsable(node);
+    return !this.#said.has(node) && this.#env.reach.isUsable(node);
   }
 
   isWitness(node: NodeId): boolean {
@@ -99,7 +99,7 @@ export class Devices {
     const env = this.#env;
     const { members, out } = env.ring;
     const keepers = [...keptNodesOf(env.ring), ...this.#said.keys()].filter((node) => this.zoneOf(node) === keeperZone);
-    const reached = keepers.filter((node) => env.isUsable(node));
+    const reached = keepers.filter((node) => env.reach.isUsable(node));
     if (reached.includes(this.by)) return this.by;
     const known = members.has(this.by) || out.has(this.by) ? [this.by, ...keepers] : keepers;
     const keeper = reached[0] ?? known.find((node) => node !== this.#lostKeeper);

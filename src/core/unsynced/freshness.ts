@@ -7,17 +7,14 @@
  * The invariant: a node is current only by comparisons that have ended since its contact with each source was last broken.
  * Tests: src/sync/freshness.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { Alive } from '../storage.ts';
 import type { Devices } from './devices.ts';
 
 interface Parts {
-  readonly env: Pick<
-    Environment,
-    'now' | 'self' | 'ring' | 'times' | 'out' | 'owns' | 'reached' | 'isUsable' | 'isReading'
-  >;
+  readonly env: Needs<'out' | 'placement' | 'reach' | 'inventory'>;
   readonly isOn: boolean;
   readonly devices: Pick<Devices, 'keeper' | 'mayBeHere' | 'awaitsStatus'>;
   readonly membership: { readonly isWaiting: boolean; isHidden(node: NodeId): boolean };
@@ -99,9 +96,10 @@ export class Freshness {
     if (!this.#isDue) return;
     const { env, wall, lastMessageAt, note } = this.#parts;
     const before = this.state;
-    const sources = env.reached().filter((peer) => this.#isSource(peer));
+    const sources = env.reach.reached().filter((peer) => this.#isSource(peer));
     if (sources.length === 0) this.state = 'stale';
-    else this.state = !env.isReading && sources.every((peer) => this.#hasAllOf(peer)) ? 'current' : 'receiving';
+    else
+      this.state = !env.inventory.isReading && sources.every((peer) => this.#hasAllOf(peer)) ? 'current' : 'receiving';
     this.#isDue = this.state === 'receiving';
     if (this.state === 'receiving') for (const peer of sources) this.#compareIfResumed(peer);
     if (this.state === 'current') this.heardAt = wall(Math.max(...sources.map(lastMessageAt))) ?? this.heardAt;
@@ -114,7 +112,7 @@ export class Freshness {
   /** A visitor that stores nothing cannot say what is new. Nor can a device that waits for the room as this one does. */
   #isSource(peer: NodeId): boolean {
     const { env, devices, membership, watches } = this.#parts;
-    if (!env.isUsable(peer) || membership.isWaiting) return false;
+    if (!env.reach.isUsable(peer) || membership.isWaiting) return false;
     if (devices.keeper !== undefined) return peer === devices.keeper;
     return !devices.mayBeHere(peer) && (env.ring.members.has(peer) || watches.isHolder(peer));
   }
@@ -123,7 +121,9 @@ export class Freshness {
     const { env, devices, watches, lastMessageAt } = this.#parts;
     const { since = 0, compared } = this.#contacts.get(peer) ?? {};
     if (devices.awaitsStatus(peer) || lastMessageAt(peer) < since || watches.awaits(peer)) return false;
-    return partitionsOf(env.ring, peer).every((partition) => compared?.has(partition) || !env.owns(partition));
+    return partitionsOf(env.ring, peer).every(
+      (partition) => compared?.has(partition) || !env.placement.owns(partition),
+    );
   }
 
   /** A hidden page stalls all the time, and waits for the next regular comparison. */

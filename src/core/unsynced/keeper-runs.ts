@@ -5,7 +5,7 @@
  * The invariant: if a disk names a run, it has all that the keeper has confirmed in that run. A backup from before or during the run does not.
  * Tests: src/sync/restored-keeper.test.ts.
  */
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import { keeperZone } from '../ring/kept.ts';
@@ -17,14 +17,14 @@ const UNNAMED = [''];
 
 /** The keeper's side. In any other node, it does nothing. */
 export class OwnRuns {
-  readonly #env: Pick<Environment, 'zone' | 'random' | 'options'>;
+  readonly #env: Needs<'random'>;
   /** The latest first. */
   #ended: readonly string[] = [];
   #present: string | undefined;
   /** The peers that have got the ended runs. */
   readonly #told = new Set<NodeId>();
 
-  constructor(env: Pick<Environment, 'zone' | 'random' | 'options'>) {
+  constructor(env: Needs<'random'>) {
     this.#env = env;
   }
 

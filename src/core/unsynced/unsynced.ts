@@ -8,7 +8,7 @@
  * Scenarios: sim/scenarios/unsynced.test.ts. docs/decisions/sync-state.md has the reasons.
  */
 
-import type { Environment } from '../environment.ts';
+import type { Needs } from '../capabilities/needs.ts';
 import { allRecords, fileOf } from '../file-keys.ts';
 import type { NodeId } from '../ids.ts';
 import type { SeenKey } from '../message.ts';
@@ -46,7 +46,7 @@ export interface UnsyncedKey {
 }
 
 interface Parts {
-  readonly env: Environment;
+  readonly env: Needs<'out' | 'reach' | 'holds'>;
   readonly replica: Replica;
   readonly devices: Devices;
   /** Writes the node's note, with `toStore`. Returns the write, unless the node cannot write a note yet. */
@@ -232,7 +232,7 @@ export class Unsynced implements Serials {
   needsCopy(key: string, acks: readonly NodeId[]): boolean {
     const { env, devices } = this.#parts;
     if (!this.isOn || devices.by === 'devices' || env.options.join === 'visit' || env.leaves) return false;
-    return !env.holds(key) && !acks.some((node) => devices.isWitness(node) || devices.isHere(node));
+    return !env.holds.covers(key) && !acks.some((node) => devices.isWitness(node) || devices.isHere(node));
   }
 
   #grow(key: string, seen: Seen, copyOf: NodeId | undefined): UnsyncedKey {
@@ -339,7 +339,7 @@ export class Unsynced implements Serials {
   mayBeInStep(): void {
     const { env, devices, replica, wall } = this.#parts;
     if (!this.isOn || this.#keys.size > 0 || !replica.isOpen) return;
-    if (env.reached().some((peer) => env.isUsable(peer) && devices.isWitness(peer))) this.syncedAt = wall();
+    if (env.reach.reached().some((peer) => env.reach.isUsable(peer) && devices.isWitness(peer))) this.syncedAt = wall();
   }
 
   #tell(key: string, isUnsynced: boolean): void {

@@ -1,0 +1,55 @@
+/** The room's time, and the time of this node's visit, as of the running step. */
+import type { Uptime } from '../uptime.ts';
+import type { Facts } from './facts.ts';
+import type { Placement } from './placement.ts';
+
+export class Clocks {
+  readonly #facts: Facts;
+  readonly #placement: Pick<Placement, 'isKept'>;
+  readonly #uptime: Uptime;
+
+  constructor(facts: Facts, placement: Pick<Placement, 'isKept'>, uptime: Uptime) {
+    this.#facts = facts;
+    this.#placement = placement;
+    this.#uptime = uptime;
+  }
+
+  /** Milliseconds that the room has run, as far as this node knows. */
+  get uptime(): number {
+    return this.#uptime.at(this.#facts.now);
+  }
+
+  /** The room's time in seconds, by which writes, replacements and deletions are dated ([DEL-2]): rather too late than too early. */
+  get second(): number {
+    return Math.floor(this.#uptime.atMost(this.#facts.now, this.#facts.times.reapMemory) / 1000);
+  }
+
+  /** The room's day: each new day, nodes forget what has had its time. */
+  get day(): number {
+    return this.dayOf(this.uptime);
+  }
+
+  dayOf(uptime: number): number {
+    return Math.floor(uptime / this.#facts.options.times.day);
+  }
+
+  /** Like `now`, without the time in which this node stood still. */
+  get awake(): number {
+    return this.#uptime.awake(this.#facts.now);
+  }
+
+  /** For how many ms this node has run without a break. */
+  get visitMs(): number {
+    return this.#uptime.visitMs(this.#facts.now);
+  }
+
+  /** Whether this node has come back after a break ([MEM-32]). */
+  get hasReturned(): boolean {
+    return this.#uptime.hasReturned;
+  }
+
+  /** Whether this run may last only seconds. A node that joins at once means to stay, but the keeper's nodes close with their tabs. */
+  get mayCloseSoon(): boolean {
+    return this.#facts.options.join !== 'now' || this.#placement.isKept(this.#facts.self) || this.hasReturned;
+  }
+}

@@ -1,0 +1,85 @@
+/** Where the data of a partition really is: on this node, and on peers as they have reported. placement.ts says where it belongs. */
+import type { NodeId, Partition } from '../ids.ts';
+import type { Facts } from './facts.ts';
+import type { Placement } from './placement.ts';
+import type { Reach } from './reach.ts';
+
+export interface InventorySources {
+  readonly membership: {
+    readonly partitionHolders: {
+      mayHold(node: NodeId, partition: Partition): boolean;
+      isClear(node: NodeId, partition: Partition): boolean;
+    };
+  };
+  readonly replica: {
+    readonly isOpen: boolean;
+    readonly size: number;
+    readonly forest: { has(partition: Partition): boolean; partitions(): readonly Partition[] };
+    partitionsOutsideTrees(): Iterable<Partition>;
+  };
+}
+
+export class Inventory {
+  readonly #facts: Facts;
+  readonly #placement: Placement;
+  readonly #reach: Reach;
+  readonly #sources: InventorySources;
+
+  constructor(facts: Facts, placement: Placement, reach: Reach, sources: InventorySources) {
+    this.#facts = facts;
+    this.#placement = placement;
+    this.#reach = reach;
+    this.#sources = sources;
+  }
+
+  /** Whether some entries of the storage are not loaded yet: they may be of any partition ([STO-7]). */
+  get isReading(): boolean {
+    return !this.#sources.replica.isOpen;
+  }
+
+  /** Whether this node has more keys than one page of a pull takes ([AE-7]). */
+  get hasManyKeys(): boolean {
+    return this.#sources.replica.size > this.#facts.limits.pageKeys;
+  }
+
+  /** The partitions of which this node holds plain copies without being a primary. */
+  extras(): readonly Partition[] {
+    return this.#sources.replica.forest.partitions().filter((partition) => !this.#placement.owns(partition));
+  }
+
+  /** The partitions of others of which this node has hints, or keys on their way to the disk. */
+  partitionsOutsideTrees(): readonly Partition[] {
+    return [...this.#sources.replica.partitionsOutsideTrees()].filter((partition) => !this.#placement.owns(partition));
+  }
+
+  /** Usable nodes that are no primaries of the partition but may hold data of it ([GET-9]). */
+  holders(partition: Partition): readonly NodeId[] {
+    const { primaries } = this.#placement.preference(partition);
+    return [this.#facts.self, ...this.#reach.linked()].filter(
+      (node) => !primaries.includes(node) && this.#mayHold(node, partition) && this.#reach.isUsable(node),
+    );
+  }
+
+  /**
+   * The nodes that may hold data of the partition that no reachable node has: its absent owners and former owners.
+   *
+   * With `isInDoubt`, it adds each member, each node that is out and each linked node, unless that node has reported that
+   * it holds nothing of the partition. Linked nodes count because one may be a member that this node does not know yet.
+   */
+  missing(partition: Partition, isInDoubt: boolean): NodeId[] {
+    const { partitionHolders } = this.#sources.membership;
+    const { primaries } = this.#placement.preference(partition);
+    const others = new Set([...this.#facts.ring.members.keys(), ...this.#facts.ring.out, ...this.#reach.linked()]);
+    return [...others].filter((node) => {
+      if (node === this.#facts.self) return false;
+      if (isInDoubt && !partitionHolders.isClear(node, partition)) return true;
+      return !this.#reach.isUsable(node) && (primaries.includes(node) || this.#mayHold(node, partition));
+    });
+  }
+
+  #mayHold(node: NodeId, partition: Partition): boolean {
+    const { membership, replica } = this.#sources;
+    if (node !== this.#facts.self) return membership.partitionHolders.mayHold(node, partition);
+    return this.isReading || replica.forest.has(partition);
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * The capabilities that the parts of a node share. Each part names those that it uses, as in `Needs<'out' | 'reach'>`, and the
+ * compiler denies it the others. So a part without `out` sends nothing by itself, and one without `timers` sets no timer.
+ */
+import type { Calls } from '../calls.ts';
+import type { NodeId } from '../ids.ts';
+import type { Lines } from '../line/lines.ts';
+import type { Outbox } from '../outbox.ts';
+import type { Random } from '../random.ts';
+import type { Slices } from '../slices.ts';
+import type { Timers } from '../timers.ts';
+import type { Seen } from '../version/seen.ts';
+import type { Clocks } from './clocks.ts';
+import type { Disk } from './disk.ts';
+import type { Facts } from './facts.ts';
+import type { Inventory } from './inventory.ts';
+import type { Placement } from './placement.ts';
+import type { Reach } from './reach.ts';
+
+/** Capabilities that change something. */
+interface Effects {
+  /** Sends, writes and replies. */
+  readonly out: Outbox;
+  readonly calls: Calls;
+  readonly timers: Timers;
+  readonly slices: Slices;
+  readonly random: Random;
+  readonly disk: Disk;
+}
+
+/** Capabilities that only answer questions, from the state of several parts. */
+interface Queries {
+  readonly clocks: Clocks;
+  readonly placement: Placement;
+  readonly reach: Reach;
+  readonly inventory: Inventory;
+}
+
+/** Narrow views of the few parts that many others ask. A part gets any other part by its constructor. */
+export interface SharedParts {
+  readonly crowd: {
+    readonly isOn: boolean;
+    readonly isVisitor: boolean;
+    isGuest(peer: NodeId): boolean;
+    linksOf(member: NodeId): number;
+  };
+  readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;
+  readonly rest: { defers(peer: NodeId): boolean; readonly defersAll: boolean; extraLease(peer: NodeId): number };
+  readonly holds: {
+    covers(key: string): boolean;
+    prefixOf(key: string): string | undefined;
+    readonly isHandedOver: boolean;
+  };
+  readonly unsynced: {
+    /** A node has acked these writes of the key, which may make them synced ([SYNC-4]). */
+    committed(node: NodeId, key: string, seen: Seen): void;
+    /** A write of this device has these acks. A client's copy of an earlier write counts as one ([SYNC-1]). */
+    acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void;
+  };
+}
+
+type Capabilities = Effects & Queries & SharedParts;
+
+export type Needs<Name extends keyof Capabilities> = Facts & Pick<Capabilities, Name>;

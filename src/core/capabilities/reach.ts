@@ -1,0 +1,98 @@
+/** The nodes that this one can talk to, by a link, a relay or a gateway, and those of the room that it cannot. */
+import type { NodeId } from '../ids.ts';
+import type { Facts } from './facts.ts';
+
+export interface ReachSources {
+  readonly membership: { readonly isWaiting: boolean; isLeaving(peer: NodeId): boolean | undefined };
+  readonly detector: {
+    usable(node: NodeId): boolean;
+    via(node: NodeId): NodeId | undefined;
+    linked(): readonly NodeId[];
+  };
+  readonly crowd: { readonly isOn: boolean; readonly isVisitor: boolean; isGuest(peer: NodeId): boolean };
+  readonly gateways: { readonly usable: readonly NodeId[]; readonly routes: ReadonlyMap<NodeId, NodeId> };
+}
+
+export class Reach {
+  /** The nodes that the introducer lists in the room, and to which the driver has no link. */
+  introducedWithoutLink: readonly NodeId[] = [];
+  /** Whether the introducer has said who is in the room, at any time since this node's start ([PUT-15]). */
+  isIntroduced = true;
+  readonly #facts: Facts;
+  readonly #sources: ReachSources;
+
+  constructor(facts: Facts, sources: ReachSources) {
+    this.#facts = facts;
+    this.#sources = sources;
+  }
+
+  /** Whether a request sent now will likely be answered. */
+  isUsable(node: NodeId): boolean {
+    const { detector, gateways } = this.#sources;
+    return node === this.#facts.self || detector.usable(node) || gateways.routes.has(node);
+  }
+
+  /** A visitor of a crowd also reads from former members: they have links to all gateways while they hand their data over. */
+  isReadable(node: NodeId): boolean {
+    const { known, members } = this.#facts.ring;
+    return this.isUsable(node) || (this.#sources.crowd.isVisitor && known.has(node) && !members.has(node));
+  }
+
+  /** The peers with a link, direct or relayed, suspected or not. */
+  linked(): readonly NodeId[] {
+    return this.#sources.detector.linked();
+  }
+
+  /** The linked peers without this member's visitors in a crowd, which are too many to tell of each change. */
+  peers(): readonly NodeId[] {
+    const { crowd } = this.#sources;
+    return crowd.isOn ? this.linked().filter((peer) => !crowd.isGuest(peer)) : this.linked();
+  }
+
+  /** The peers with a link, and the members that a gateway reaches ([CROWD-3]). */
+  reached(): readonly NodeId[] {
+    const { routes } = this.#sources.gateways;
+    return routes.size > 0 ? [...new Set([...this.linked(), ...routes.keys()])] : this.linked();
+  }
+
+  /** The gateway that watches for this node, if it is a visitor in a crowd ([CROWD-4]). */
+  get home(): NodeId | undefined {
+    return this.#sources.gateways.usable[0];
+  }
+
+  /** Whether a peer is leaving the ring, and so takes nothing over. Undefined if it has not said. */
+  isLeaving(peer: NodeId): boolean | undefined {
+    return this.#sources.membership.isLeaving(peer);
+  }
+
+  /** The bytes of states that may be under way to a peer. Behind a relay, all senders share one link, and so one window. */
+  windowTo(peer: NodeId): number {
+    const isRelayed = this.#sources.detector.via(peer) !== undefined;
+    return this.#facts.limits.windowBytes / (isRelayed ? Math.max(1, this.peers().length) : 1);
+  }
+
+  /** The nodes in the room that no link reaches, not even a relayed one. */
+  get unlinked(): readonly NodeId[] {
+    const { detector } = this.#sources;
+    return this.introducedWithoutLink.filter((node) => detector.via(node) === undefined || !detector.usable(node));
+  }
+
+  /**
+   * N, or the number of nodes in the room if it has fewer: members, and nodes that no
+   * link reaches. So a node that is cut off does not call a single copy enough ([PUT-12]).
+   */
+  get copies(): number {
+    const { members, n } = this.#facts.ring;
+    if (members.size >= n || this.mayBeApart) return n;
+    return Math.max(1, Math.min(n, new Set([...members.keys(), ...this.unlinked]).size));
+  }
+
+  /**
+   * Whether this ring may be only a part of the room. Without the introducer, a node of a small ring cannot tell that it is alone
+   * ([PUT-15]). A guest knows that it is not ([INV-3]).
+   */
+  get mayBeApart(): boolean {
+    const { members, n } = this.#facts.ring;
+    return this.#sources.membership.isWaiting || (!this.isIntroduced && members.size < n);
+  }
+}
