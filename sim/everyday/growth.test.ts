@@ -12,14 +12,14 @@ test.each([
   ['left', 1, []],
   ['unreachable', 2, []],
 ])('many lost nodes that are %s after %i openings each violate %j', (status, openings, violated) => {
-  const { world, hosts } = strangers(bounds.guests + 2);
-  const [regular, ...guests] = hosts;
+  const { world, hosts } = strangers(bounds.oneTimers + 2);
+  const [regular, ...oneTimers] = hosts;
   const checker = new MembersChecker(world);
-  for (const guest of guests) {
-    for (let opening = 0; opening < openings; opening++) checker.started(guest);
-    world.destroy(guest, 'removed');
+  for (const oneTimer of oneTimers) {
+    for (let opening = 0; opening < openings; opening++) checker.started(oneTimer);
+    world.destroy(oneTimer, 'removed');
   }
-  const members = guests.map(({ id }) => ({ id, status }));
+  const members = oneTimers.map(({ id }) => ({ id, status }));
   checker.judge(regular, members);
   expect(found(world)).toEqual(violated);
 });

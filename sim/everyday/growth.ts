@@ -1,6 +1,6 @@
 /**
  * What must not grow with the age of a room.
- * - `members`: a ring keeps only a few guests. A *guest* is a node that was opened once, and whose storage is gone.
+ * - `members`: a ring keeps only a few one-timers. A *one-timer* is a node that was opened once, and whose storage is gone.
  * - `metadata`: an item and the writers of its key grow only with the nodes that have edited it.
  * - `traffic`: the bytes of an occasion depend on its nodes, its length, and the keys that differed. sent-once.ts judges the photos.
  */
@@ -18,7 +18,7 @@ import { dayOf } from './editors.ts';
 import { photoPrefix } from './photos.ts';
 
 export const bounds = {
-  guests: 12,
+  oneTimers: 12,
   /** Above `writersMax`: each node that edits apart from the others can have so many writers within the grace ([VER-26]). */
   writersPerEditor: 32,
   itemBytes: { fixed: 3000, perEditor: 600 },
@@ -45,11 +45,13 @@ export class MembersChecker implements Observer {
 
   judge(host: Host, members: readonly { readonly id: NodeId; readonly status: string }[]): void {
     const world = this.#world;
-    const isGuest = (id: NodeId): boolean => this.#openings.get(id) === 1 && world.host(id)?.state === 'gone';
-    const guests = members.filter(({ id, status }) => status !== 'left' && isGuest(id)).map(({ id }) => shortName(id));
-    if (guests.length <= bounds.guests) return;
-    const ring = `the ring of node ${shortName(host.id)} still has ${guests.length} guests that are gone`;
-    world.report('members', `${dayOf(world)}: ${ring} (at most ${bounds.guests}): ${guests.join(' ')}`);
+    const isOneTimer = (id: NodeId): boolean => this.#openings.get(id) === 1 && world.host(id)?.state === 'gone';
+    const oneTimers = members
+      .filter(({ id, status }) => status !== 'left' && isOneTimer(id))
+      .map(({ id }) => shortName(id));
+    if (oneTimers.length <= bounds.oneTimers) return;
+    const ring = `the ring of node ${shortName(host.id)} still has ${oneTimers.length} one-timers that are gone`;
+    world.report('members', `${dayOf(world)}: ${ring} (at most ${bounds.oneTimers}): ${oneTimers.join(' ')}`);
   }
 }
 

@@ -54,7 +54,7 @@ const changes: readonly Change[] = [
     name: 'in a crowd, a member tells its visitors only once whom it reaches',
     file: 'crowd/gateway-role.ts',
     find: 'reminds && this.#isBehind(peer)',
-    replace: 'reminds && !this.#crowd.isGuest(peer) && this.#isBehind(peer)',
+    replace: 'reminds && !this.#crowd.isOwnVisitor(peer) && this.#isBehind(peer)',
   },
   {
     name: 'in a crowd, members call all visitors that have stayed',

@@ -42,7 +42,7 @@ const inTest: readonly Mutant[] = [
     replace: 'states.filter(({ live }) => live.length > 0).map(',
   },
   {
-    name: 'everyday: no guest is ever removed',
+    name: 'everyday: no one-timer is ever removed',
     file: 'membership/attendance.ts',
     find: 'this.#gone = this.#findGone();',
     replace: '',

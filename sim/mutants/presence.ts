@@ -17,8 +17,8 @@ const changes: readonly Change[] = [
   {
     name: 'members pass on the presence that other members have passed on',
     file: 'presence/presence-exchange.ts',
-    find: 'crowd.isGuest(node) && this.#firstHand(node) !== undefined',
-    replace: 'crowd.isGuest(node)',
+    find: 'crowd.isOwnVisitor(node) && this.#firstHand(node) !== undefined',
+    replace: 'crowd.isOwnVisitor(node)',
   },
 ];
 

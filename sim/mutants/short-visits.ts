@@ -3,7 +3,7 @@ import type { Change, Mutant } from './mutant.ts';
 
 const changes: readonly Change[] = [
   {
-    name: 'a guest that is alone with the keeper joins',
+    name: 'a one-timer that is alone with the keeper joins',
     file: 'membership/lifecycle.ts',
     find: ' || !this.#isOfUse',
     replace: '',
@@ -51,7 +51,7 @@ const changes: readonly Change[] = [
     replace: 'Math.min(Infinity, ',
   },
   {
-    name: 'roll calls let any number of guests stay',
+    name: 'roll calls let any number of one-timers stay',
     file: 'membership/attendance.ts',
     find: 'surplus.has(absence)',
     replace: 'false',
@@ -63,7 +63,7 @@ const changes: readonly Change[] = [
     replace: '',
   },
   {
-    name: 'a guest does not stand in for its own write',
+    name: 'a one-timer does not stand in for its own write',
     file: 'coordinator/put.ts',
     find: ' && this.#isLastStandIn',
     replace: ' && false',

@@ -34,7 +34,7 @@ test('[COLL-7] [COLL-9] a counter is exact and small after 200 visits of three d
   expect(coverage['lists compared']).toBeGreaterThan(0);
 });
 
-test('[MEM-34] guests who each meet one regular do not pile up in its ring', { timeout: 120_000 }, () => {
+test('[MEM-34] one-timers who each meet one regular do not pile up in its ring', { timeout: 120_000 }, () => {
   const occasions = Array.from({ length: 25 }, () => counting([0, 'private'], 8000));
   const { violations, coverage } = run(occasions);
   expect(violations).toEqual([]);

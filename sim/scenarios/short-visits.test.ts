@@ -65,23 +65,23 @@ class Family extends Cluster {
 describe('in a kept room whose members are away', () => {
   function keptRoom() {
     const room = new Family(5);
-    return { room, keeper: room.keep(), guest: room.world.addHost() };
+    return { room, keeper: room.keep(), oneTimer: room.world.addHost() };
   }
 
-  test('[MEM-31] [MEM-32] a guest leaves no event, and joins when it comes back', () => {
-    const { room, keeper, guest } = keptRoom();
+  test('[MEM-31] [MEM-32] a one-timer leaves no event, and joins when it comes back', () => {
+    const { room, keeper, oneTimer } = keptRoom();
     const { history } = keeper.disk;
-    room.visit([guest], 30_000);
+    room.visit([oneTimer], 30_000);
     expect(keeper.disk.history).toEqual(history);
-    room.visit([guest]);
-    expect(foldHistory(keeper.disk.history).regulars).toContain(guest.id);
+    room.visit([oneTimer]);
+    expect(foldHistory(keeper.disk.history).regulars).toContain(oneTimer.id);
   });
 
-  test('[PUT-13] the first put of a guest is met by its own disk and the keeper', () => {
-    const { room, keeper, guest } = keptRoom();
-    room.open(guest);
-    const { quorum, acks } = room.put(guest, 'key', 'value');
-    expect([quorum, new Set(acks)]).toEqual(['met', new Set([guest.id, keeper.id])]);
+  test('[PUT-13] the first put of a one-timer is met by its own disk and the keeper', () => {
+    const { room, keeper, oneTimer } = keptRoom();
+    room.open(oneTimer);
+    const { quorum, acks } = room.put(oneTimer, 'key', 'value');
+    expect([quorum, new Set(acks)]).toEqual(['met', new Set([oneTimer.id, keeper.id])]);
   });
 
   test('[KEEP-13] a put of a tab that has just opened waits for its link to the keeper', () => {
@@ -104,9 +104,9 @@ describe('in a kept room whose members are away', () => {
   });
 
   test('[KEEP-12] a prefix watch is live, though the keeper has met only one member', () => {
-    const { room, guest } = keptRoom();
-    room.open(guest);
-    const { replies } = room.ask(guest, { kind: 'watch-prefix', prefix: 'list/', known: [] });
+    const { room, oneTimer } = keptRoom();
+    room.open(oneTimer);
+    const { replies } = room.ask(oneTimer, { kind: 'watch-prefix', prefix: 'list/', known: [] });
     room.wait(3000);
     expect(replies.at(-1)).toMatchObject({ status: 'live' });
   });
@@ -165,7 +165,7 @@ describe('regulars', () => {
 });
 
 describe('roll calls', () => {
-  test('[MEM-34] [RING-8] bound the members and the history, however many guests meet a regular', () => {
+  test('[MEM-34] [RING-8] bound the members and the history, however many one-timers meet a regular', () => {
     const room = new Family(2, { limits: { historyLength: 8 } });
     const regulars = [...room.hosts];
     room.visit(regulars);
@@ -177,9 +177,9 @@ describe('roll calls', () => {
     expect(room.host(0).disk.history.length).toBeLessThanOrEqual(17);
   });
 
-  test('[MEM-34] remove a guest after a week of use, and a regular after a month, unless the keeper has met it', () => {
+  test('[MEM-34] remove a one-timer after a week of use, and a regular after a month, unless the keeper has met it', () => {
     const room = new Family(4);
-    const [ada, ben, lost, guest] = [room.host(0), room.host(1), room.host(2), room.host(3)];
+    const [ada, ben, lost, oneTimer] = [room.host(0), room.host(1), room.host(2), room.host(3)];
     room.keep();
     room.visit([ada, ben, lost]);
     const pass = (days: number): void => {
@@ -188,9 +188,9 @@ describe('roll calls', () => {
     pass(6);
     expect(room.dismissed).toEqual([]);
     pass(22);
-    expect(room.dismissed).toEqual([guest.id]);
+    expect(room.dismissed).toEqual([oneTimer.id]);
     pass(6);
-    expect(room.dismissed).toEqual([guest.id, lost.id]);
+    expect(room.dismissed).toEqual([oneTimer.id, lost.id]);
     room.visit([ada, lost], 10_000);
     expect(room.ring.regulars).toContain(lost.id);
   });

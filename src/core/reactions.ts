@@ -146,7 +146,7 @@ export class Reactions {
     env.out.notice({ kind: 'membership' });
     this.#parts.presence.check();
     this.#parts.confirmations.peerChanged(peer);
-    if (env.crowd.isGuest(peer)) return;
+    if (env.crowd.isOwnVisitor(peer)) return;
     this.#linksMayHaveChanged();
     this.#parts.reapedSync.offer();
     this.#parts.puts.peerUsable(peer);
@@ -212,13 +212,13 @@ export class Reactions {
   /** A link has gone, or has carried no answer for long. A visitor may still reach the peer through a gateway. */
   #peerSuspected(peer: NodeId): void {
     const { env, watches } = this.#parts;
-    const isGuest = env.crowd.isGuest(peer);
+    const isOwnVisitor = env.crowd.isOwnVisitor(peer);
     this.#parts.rest.stir();
     this.#parts.presence.check();
-    if (!isGuest) this.#linksMayHaveChanged();
+    if (!isOwnVisitor) this.#linksMayHaveChanged();
     this.#outOfReach(peer);
-    if (!isGuest) watches.renew();
-    if (!isGuest) this.#parts.prefixWatches.update();
+    if (!isOwnVisitor) watches.renew();
+    if (!isOwnVisitor) this.#parts.prefixWatches.update();
   }
 
   #outOfReach(peer: NodeId): void {
@@ -241,7 +241,7 @@ export class Reactions {
     const { env, links } = this.#parts;
     if (this.#parts.unsynced.isOn || status.zone !== undefined) this.#deviceSaid(from, status);
     links.receive(from, status);
-    if (!env.crowd.isGuest(from)) this.#linksMayHaveChanged();
+    if (!env.crowd.isOwnVisitor(from)) this.#linksMayHaveChanged();
     links.confirm(from, status);
   }
 

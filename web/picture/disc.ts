@@ -66,7 +66,7 @@ export function crowd(visitors: number, angle: number): SVGTemplateResult[] {
     const radius = 26 + 5 * row;
     // From the middle of the row to both sides.
     const turn = angle + ((place % 2 === 0 ? place : -place - 1) * 2.6) / radius;
-    return svg`<rect class="guest" x=${radius * Math.sin(turn) - 1.75} y=${-radius * Math.cos(turn) - 1.75} width="3.5" height="3.5"/>`;
+    return svg`<rect class="crowd-visitor" x=${radius * Math.sin(turn) - 1.75} y=${-radius * Math.cos(turn) - 1.75} width="3.5" height="3.5"/>`;
   });
 }
 

@@ -4,7 +4,16 @@ import type { Flight } from './scene.ts';
 import { seatingOf } from './seats.ts';
 
 const seating = seatingOf(
-  ['a', 'b', 'c'].map((id) => ({ id, name: id, note: '', side: 0, share: 0, reach: 1, isSelf: false, isGuest: false })),
+  ['a', 'b', 'c'].map((id) => ({
+    id,
+    name: id,
+    note: '',
+    side: 0,
+    share: 0,
+    reach: 1,
+    isSelf: false,
+    hasNoShare: false,
+  })),
   { width: 560, height: 560, widthOf: ({ length }) => length },
 );
 const seat = (id: string) => seating.seats.get(id) ?? { x: 0, y: 0 };

@@ -74,7 +74,7 @@ export const pictureStyles = css`
   .badge[data-tone='bad'] { --tone: var(--tb-bad); }
   .kept circle { fill: var(--tb-ink); stroke: var(--tb-card); stroke-width: 1.5; }
   .kept path { fill: var(--tb-card); }
-  .guest { fill: var(--node); }
+  .crowd-visitor { fill: var(--node); }
   .served rect { fill: var(--tb-card); stroke: var(--tb-line-strong); }
   .served text { fill: var(--tb-ink); font-size: 10px; font-weight: 700; text-anchor: middle; dominant-baseline: central; }
   .signs .stop circle { fill: var(--tb-ink); }

@@ -205,7 +205,7 @@ export class Picture extends LitElement {
         share: owners.filter((owner) => owner === node.id).length / Math.max(1, owners.length),
         reach: reachOf(node),
         isSelf: node.isSelf === true,
-        isGuest: node.state === 'visitor' || node.state === 'out' || node.isKept === true,
+        hasNoShare: node.state === 'visitor' || node.state === 'out' || node.isKept === true,
       }),
     );
     const inputs = JSON.stringify([seated, size, taken]);

@@ -12,7 +12,7 @@ const nodes = (count: number, sideOf: (at: number) => number = () => 0, note = '
     share: 1 / count,
     reach: at === 0 ? 1.32 : 1.2,
     isSelf: at === 0,
-    isGuest: false,
+    hasNoShare: false,
   }));
 
 /** A wide font. */
@@ -85,7 +85,7 @@ test('the arcs keep the ratio of their shares, also if one tab of twenty is cut 
 });
 
 test('visitors sit between the owners', () => {
-  const all = nodes(6).map((node, at) => ({ ...node, isGuest: at >= 3, share: at < 3 ? 1 / 3 : 0 }));
+  const all = nodes(6).map((node, at) => ({ ...node, hasNoShare: at >= 3, share: at < 3 ? 1 / 3 : 0 }));
   expect([...laidOut(all, 560, 400).seats.keys()]).toEqual(['n0', 'n3', 'n1', 'n4', 'n2', 'n5']);
 });
 

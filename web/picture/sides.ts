@@ -9,8 +9,8 @@ export interface Sitter {
   readonly side: number;
   /** Its part of the partitions, from 0 to 1. */
   readonly share: number;
-  /** Guests have no share. They sit evenly between the owners, so that each owner stays near its arc. */
-  readonly isGuest: boolean;
+  /** Nodes without a share sit evenly between the owners, so that each owner stays near its arc. */
+  readonly hasNoShare: boolean;
 }
 
 export interface Place<T> {
@@ -75,9 +75,9 @@ function neighbours<T extends Sitter>(nodes: readonly T[], side: number): T[] {
 
 function spread<T extends Sitter>(nodes: readonly T[]): T[] {
   const ranked = (some: readonly T[]) => some.map((node, at) => ({ node, rank: (at + 0.5) / some.length }));
-  const owners = ranked(nodes.filter(({ isGuest }) => !isGuest));
-  const guests = ranked(nodes.filter(({ isGuest }) => isGuest));
-  return [...owners, ...guests].toSorted((a, b) => a.rank - b.rank).map(({ node }) => node);
+  const owners = ranked(nodes.filter(({ hasNoShare }) => !hasNoShare));
+  const others = ranked(nodes.filter(({ hasNoShare }) => hasNoShare));
+  return [...owners, ...others].toSorted((a, b) => a.rank - b.rank).map(({ node }) => node);
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, number) => all + number, 0);

@@ -150,7 +150,7 @@ export class Members extends LitElement {
     const { crowd, self } = view;
     const visitors = model.visitors.tabs.filter(({ isYou }) => !isYou);
     const others = crowd ? '' : listed(visitors.map(({ name }) => name));
-    const guests = countedVisitors(model);
+    const crowdSize = countedVisitors(model);
     const gateways = listed(crowd?.gateways.map((id) => names(id).name) ?? []);
     const probation = duration(config.probationMs);
     const closed = (who: string, seconds: number) =>
@@ -161,7 +161,7 @@ export class Members extends LitElement {
         : msg(str`${who} was closed. Another tab of this browser is handing its data over.`);
     return html`${
       crowd
-        ? html`<p class="small" data-testid="crowd">${msg(str`${guests} read and write through these tabs, and store no data.`)}
+        ? html`<p class="small" data-testid="crowd">${msg(str`${crowdSize} read and write through these tabs, and store no data.`)}
         ${gateways ? msg(str`This tab is a visitor, linked to ${gateways}.`) : nothing}</p>`
         : nothing
     }

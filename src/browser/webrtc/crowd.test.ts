@@ -76,7 +76,7 @@ class Tab {
   readonly ups: string[] = [];
   readonly goodbyes: string[] = [];
   isIntroduced = false;
-  /** The members that a guest needs. It learns of them by its first link. */
+  /** The members that a visitor needs. It learns of them by its first link. */
   contacts: readonly string[] = [];
 
   constructor(at: number) {
@@ -102,7 +102,7 @@ class Tab {
 
   needs(contacts: readonly string[]): void {
     const others = this.linked.filter((peer) => !contacts.includes(peer));
-    // As the core does, a guest keeps a link until it has one that it wants.
+    // As the core does, a visitor keeps a link until it has one that it wants.
     const hangUp = contacts.length > 0 && others.length === this.linked.length ? [] : others;
     this.transport.dial(contacts, { isMember: false, hangUp });
   }
@@ -175,21 +175,21 @@ test('a tab without any link takes one with a peer that it did not need before',
 });
 
 /** Opens a ring of five members, and then so many visitors, one after the other. They learn of their contacts by their first link. */
-async function openHall(visitors: number): Promise<{ members: Tab[]; guests: Tab[] }> {
+async function openHall(count: number): Promise<{ members: Tab[]; visitors: Tab[] }> {
   const members = open(5);
   const ids = members.map(({ id }) => id);
   await vi.advanceTimersByTimeAsync(2000);
   for (const { transport } of members) transport.dial(ids, { isMember: true, hangUp: [] });
-  const guests: Tab[] = [];
-  for (let at = 0; at < visitors; at++) {
-    const [guest] = open(1);
-    if (!guest) throw new Error('it was opened');
-    guests.push(guest);
-    guest.contacts = [...ids, ...ids].slice(at % ids.length).slice(0, 2);
+  const visitors: Tab[] = [];
+  for (let at = 0; at < count; at++) {
+    const [visitor] = open(1);
+    if (!visitor) throw new Error('it was opened');
+    visitors.push(visitor);
+    visitor.contacts = [...ids, ...ids].slice(at % ids.length).slice(0, 2);
     await vi.advanceTimersByTimeAsync(1000);
   }
   await vi.advanceTimersByTimeAsync(5000);
-  return { members, guests };
+  return { members, visitors };
 }
 
 test.each([
@@ -197,15 +197,15 @@ test.each([
   ['of one browser', FakeChannel],
 ])('[SIG-13] in a crowd, tabs %s link only to those that they dial', async (_, channel) => {
   vi.stubGlobal('BroadcastChannel', channel);
-  const { members, guests } = await openHall(25);
+  const { members, visitors } = await openHall(25);
   const ids = members.map(({ id }) => id);
-  for (const guest of guests.slice(12)) {
-    expect([guest.isIntroduced, guest.linked.length, guest.linked.filter((id) => !ids.includes(id))]).toEqual([
+  for (const visitor of visitors.slice(12)) {
+    expect([visitor.isIntroduced, visitor.linked.length, visitor.linked.filter((id) => !ids.includes(id))]).toEqual([
       true,
       2,
       [],
     ]);
-    expect(guest.ups.length).toBeLessThanOrEqual(8);
+    expect(visitor.ups.length).toBeLessThanOrEqual(8);
   }
   // The tabs have new sockets meanwhile, with other names in their welcome.
   const before = tabs.map(({ ups }) => ups.length);
@@ -214,9 +214,9 @@ test.each([
 });
 
 test('[SIG-13] members of two rings in one crowd meet', async () => {
-  const { members, guests } = await openHall(15);
-  const [one, other] = guests.slice(-2);
-  if (!one || !other) throw new Error('there are guests');
+  const { members, visitors } = await openHall(15);
+  const [one, other] = visitors.slice(-2);
+  if (!one || !other) throw new Error('there are visitors');
   for (const tab of [one, other]) {
     tab.contacts = [];
     tab.needs([]);
@@ -226,30 +226,30 @@ test('[SIG-13] members of two rings in one crowd meet', async () => {
   expect(one.linked).toEqual(expect.arrayContaining(members.map(({ id }) => id)));
 });
 
-test('[SIG-13] a guest whose contact is a new page load now links to it again', async () => {
-  const { members, guests } = await openHall(15);
+test('[SIG-13] a visitor whose contact is a new page load now links to it again', async () => {
+  const { members, visitors } = await openHall(15);
   const [contact] = members;
-  const guest = guests.findLast(({ linked }) => contact && linked.includes(contact.id));
-  if (!contact || !guest) throw new Error('one of them has it');
+  const visitor = visitors.findLast(({ linked }) => contact && linked.includes(contact.id));
+  if (!contact || !visitor) throw new Error('one of them has it');
   contact.transport.stop();
   await vi.advanceTimersByTimeAsync(3000);
-  expect(guest.linked).not.toContain(contact.id);
+  expect(visitor.linked).not.toContain(contact.id);
   const reloaded = new Tab(0);
   tabs.push(reloaded);
   await vi.advanceTimersByTimeAsync(15_000);
-  expect(guest.linked).toContain(contact.id);
+  expect(visitor.linked).toContain(contact.id);
 });
 
-test('[CROWD-8] a guest whose contacts are all gone asks the introducer for other names', async () => {
-  const { members, guests } = await openHall(20);
-  const guest = guests.at(-1);
-  if (!guest) throw new Error('there are guests');
-  const gone = members.filter(({ id }) => guest.linked.includes(id));
-  guest.contacts = [];
+test('[CROWD-8] a visitor whose contacts are all gone asks the introducer for other names', async () => {
+  const { members, visitors } = await openHall(20);
+  const visitor = visitors.at(-1);
+  if (!visitor) throw new Error('there are visitors');
+  const gone = members.filter(({ id }) => visitor.linked.includes(id));
+  visitor.contacts = [];
   // Its last welcome has named just these two, and the next one is most of a minute away.
   for (const { transport } of gone) transport.stop();
   await vi.advanceTimersByTimeAsync(15_000);
-  expect(members.filter((tab) => !gone.includes(tab) && guest.linked.includes(tab.id))).not.toEqual([]);
+  expect(members.filter((tab) => !gone.includes(tab) && visitor.linked.includes(tab.id))).not.toEqual([]);
 });
 
 test('[CROWD-12] a newcomer that reaches none of the named members asks for other names', async () => {

@@ -41,7 +41,7 @@ export interface SharedParts {
   readonly crowd: {
     readonly isOn: boolean;
     readonly isVisitor: boolean;
-    isGuest(peer: NodeId): boolean;
+    isOwnVisitor(peer: NodeId): boolean;
     linksOf(member: NodeId): number;
   };
   readonly lines: Pick<Lines, 'isOverdue' | 'carried'>;

@@ -9,7 +9,7 @@ export interface ReachSources {
     via(node: NodeId): NodeId | undefined;
     linked(): readonly NodeId[];
   };
-  readonly crowd: { readonly isOn: boolean; readonly isVisitor: boolean; isGuest(peer: NodeId): boolean };
+  readonly crowd: { readonly isOn: boolean; readonly isVisitor: boolean; isOwnVisitor(peer: NodeId): boolean };
   readonly gateways: { readonly usable: readonly NodeId[]; readonly routes: ReadonlyMap<NodeId, NodeId> };
 }
 
@@ -46,7 +46,7 @@ export class Reach {
   /** The linked peers without this member's visitors in a crowd, which are too many to tell of each change. */
   peers(): readonly NodeId[] {
     const { crowd } = this.#sources;
-    return crowd.isOn ? this.linked().filter((peer) => !crowd.isGuest(peer)) : this.linked();
+    return crowd.isOn ? this.linked().filter((peer) => !crowd.isOwnVisitor(peer)) : this.linked();
   }
 
   /** The peers with a link, and the members that a gateway reaches ([CROWD-3]). */

@@ -102,7 +102,7 @@ export class Crowd {
   }
 
   /** Whether the peer is one of the many visitors of this member. */
-  isGuest(peer: NodeId): boolean {
+  isOwnVisitor(peer: NodeId): boolean {
     const { ring, self } = this.#env;
     return this.isOn && ring.members.has(self) && !ring.members.has(peer);
   }
@@ -113,17 +113,17 @@ export class Crowd {
   }
 
   /** The usable visitors whose gateway this member is. */
-  guests(): NodeId[] {
+  usableVisitors(): NodeId[] {
     const isMine = (node: NodeId) => this.visitorReports.get(node)?.gateways.includes(this.#env.self);
     return this.#env.reach
       .linked()
-      .filter((node) => isMine(node) && this.isGuest(node) && this.#env.reach.isUsable(node));
+      .filter((node) => isMine(node) && this.isOwnVisitor(node) && this.#env.reach.isUsable(node));
   }
 
   /** The loads of this member and of the gateways that it reaches, in the order of their ids. */
   loads(): GatewayLoad[] {
     const { self, ring } = this.#env;
-    const served = this.guests().filter((node) => this.visitorReports.get(node)?.gateways[0] === self);
+    const served = this.usableVisitors().filter((node) => this.visitorReports.get(node)?.gateways[0] === self);
     return [...ring.members.keys()].flatMap((node): GatewayLoad[] => {
       if (node === self) return [[self, this.linksOf(self), served.length]];
       const row = this.#env.reach.isUsable(node) && this.#loadOf.get(node);

@@ -73,9 +73,9 @@ export class GatewayRole {
     if (!this.#isGateway) return undefined;
     if (this.#loads.length === 0) this.#loads = this.#crowd.loads();
     this.#told.add(peer);
-    const confirm = this.#crowd.isGuest(peer) && this.#isBehind(peer) && { confirm: this.#version };
+    const confirm = this.#crowd.isOwnVisitor(peer) && this.#isBehind(peer) && { confirm: this.#version };
     const relayed = this.#relayed();
-    const empty = this.#crowd.isGuest(peer) ? [] : this.#emptyVisitors();
+    const empty = this.#crowd.isOwnVisitor(peer) ? [] : this.#emptyVisitors();
     return {
       members: this.#loads,
       ...(relayed.length > 0 && { relayed }),
@@ -104,7 +104,7 @@ export class GatewayRole {
   /** Whether the peer may have missed a `status`. */
   #isBehind(peer: NodeId): boolean {
     const { gatewayReports, visitorReports } = this.#crowd;
-    if (this.#crowd.isGuest(peer))
+    if (this.#crowd.isOwnVisitor(peer))
       return visitorReports.get(peer)?.confirms !== this.#version || !this.#membership.agrees(peer);
     return (
       this.#env.reach.isUsable(peer) && !gatewayReports.get(peer)?.members.some(([node]) => node === this.#env.self)
@@ -126,7 +126,7 @@ export class GatewayRole {
     const isSilent = (peer: NodeId) => now - (this.#detector.heardAt(peer) ?? 0) > WAIT.silent * times.gossip;
     return this.#env.reach
       .linked()
-      .filter((peer) => this.#crowd.isGuest(peer) && !this.#env.reach.isUsable(peer) && isSilent(peer));
+      .filter((peer) => this.#crowd.isOwnVisitor(peer) && !this.#env.reach.isUsable(peer) && isSilent(peer));
   }
 
   /**
@@ -156,7 +156,7 @@ export class GatewayRole {
     const empty = this.#emptyVisitors().join();
     const members = ownLoad(loads) === ownLoad(before) && empty === this.#toldEmpty ? [] : this.#env.reach.peers();
     this.#toldEmpty = empty;
-    const untold = linked.filter((peer) => this.#crowd.isGuest(peer) && !this.#told.has(peer));
+    const untold = linked.filter((peer) => this.#crowd.isOwnVisitor(peer) && !this.#told.has(peer));
     this.#greet([...new Set([...behind, ...members, ...random.pick(untold, TOLD_AT_ONCE)])]);
   }
 
@@ -204,7 +204,7 @@ export class GatewayRole {
     const { visitors } = sizeOf(this.#loads);
     const wanted = Math.min(membersMax, Math.max(ring.n + spareMembers, Math.ceil(visitors / limits.visitorsEach)));
     // A hidden tab would be a slow member.
-    const shown = this.#crowd.guests().filter((node) => !this.#membership.isHidden(node));
+    const shown = this.#crowd.usableVisitors().filter((node) => !this.#membership.isHidden(node));
     const stayed = shown.filter((node) => visitorReports.get(node)?.joins === 'stayed');
     const early = shown.filter((node) => visitorReports.get(node)?.joins === 'early');
     const needed = wanted - this.#present();

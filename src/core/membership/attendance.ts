@@ -20,7 +20,7 @@ const ROLL_CALL_MS = 600_000;
 /** A node that has missed fewer roll calls is never gone. */
 const MISSED_LEAST = 3;
 /** After so many ms of absence a node is gone: a member on probation that never came back, and any other node. */
-const GONE_AFTER = { guest: 7 * DAY_MS, other: 30 * DAY_MS };
+const GONE_AFTER = { oneTimer: 7 * DAY_MS, other: 30 * DAY_MS };
 
 export class Attendance {
   readonly #env: Needs<'reach'>;
@@ -107,9 +107,9 @@ export class Attendance {
   #findGone(): Map<NodeId, number> {
     const { ring, times } = this.#env;
     const absent = [...this.#absences.values()].filter(({ missed }) => missed > 0).sort((a, b) => a.missed - b.missed);
-    // The ring waits for only so many guests: those that were there last.
-    const guests = absent.filter(({ node }) => this.#isGuest(node) || ring.out.has(node));
-    const surplus = new Set(guests.slice(ring.n + spareMembers));
+    // The ring waits for only so many one-timers: those that were there last.
+    const oneTimers = absent.filter(({ node }) => this.#isOneTimer(node) || ring.out.has(node));
+    const surplus = new Set(oneTimers.slice(ring.n + spareMembers));
     // A server has one keeper for a room. Any other one is from before the server lost its folder.
     const keepers = [...ring.members].flatMap(([node, { zone }]) => (zone === keeperZone ? [node] : []));
     const hasKeeper = keepers.some((node) => this.#env.reach.isUsable(node));
@@ -127,10 +127,10 @@ export class Attendance {
     const { outAfter } = this.#env.times;
     if (outAfter === 0) return Number.POSITIVE_INFINITY;
     if (isSurplus) return outAfter + BREAK_MS;
-    return outAfter + (this.#isGuest(node) ? GONE_AFTER.guest : GONE_AFTER.other);
+    return outAfter + (this.#isOneTimer(node) ? GONE_AFTER.oneTimer : GONE_AFTER.other);
   }
 
-  #isGuest(node: NodeId): boolean {
+  #isOneTimer(node: NodeId): boolean {
     const { members, regulars } = this.#env.ring;
     return members.get(node)?.onProbation === true && !regulars.has(node);
   }

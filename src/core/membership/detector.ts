@@ -307,7 +307,7 @@ export class Detector {
   #turnTicks(node: NodeId): number {
     const { crowd, self, times } = this.#env;
     const ticks = (links: number): number => Math.max(TURN.least, Math.ceil(links * TURN.perLink));
-    if (crowd.isGuest(node)) return ticks(crowd.linksOf(self));
+    if (crowd.isOwnVisitor(node)) return ticks(crowd.linksOf(self));
     if (crowd.isVisitor) return ticks(this.usable(node) ? crowd.linksOf(node) : 0);
     const isUnseen = this.#conditions.isHidden(self) && this.#conditions.isHidden(node) && this.usable(node);
     return Math.min(TURN.most, ticks(this.#env.reach.peers().length) * (isUnseen ? times.hiddenFactor : 1));
@@ -405,7 +405,7 @@ export class Detector {
     peer.probedAt = now;
     if (peer.verdict === 'unreachable') peer.probes = Math.min(peer.probes + 1, MOST_DOUBLINGS);
     // In a crowd, only members ask, and only about each other.
-    const asked = crowd.isVisitor || crowd.isGuest(node) ? [] : this.#env.reach.peers();
+    const asked = crowd.isVisitor || crowd.isOwnVisitor(node) ? [] : this.#env.reach.peers();
     const others = asked.filter((other) => other !== node && this.usable(other));
     for (const other of random.pick(others, PROBES)) out.send(other, { type: 'probe', target: node });
     timers.at(now + this.#env.times.probeTimeout, { kind: 'probe', peer: node });

@@ -251,7 +251,7 @@ export class Lifecycle {
     if (!this.#isInCrowd) return false;
     // This node founded a ring only because it could not reach the crowd in time, and the crowd does not need it ([CROWD-11]).
     const isSpare = ring.members.get(self)?.onProbation && ring.members.size > ring.n + spareMembers;
-    if (this.#hasFounded && isSpare && this.#crowd.guests().length === 0) return true;
+    if (this.#hasFounded && isSpare && this.#crowd.usableVisitors().length === 0) return true;
     const present = [...ring.members].filter(([node]) => this.#env.reach.isUsable(node));
     const ranked = present.sort(([, a], [, b]) => Number(!b.onProbation) - Number(!a.onProbation));
     if (ranked.findIndex(([node]) => node === self) < this.#crowd.membersMax) {

@@ -39,7 +39,7 @@ export class PresenceExchange {
   #own: PresenceEntry | undefined;
   #version = 0;
   /** This node's offers: to its visitors in a crowd, and to all other peers. Each change makes new maps. */
-  #offers: { readonly guests: Entries; readonly peers: Entries } = { guests: new Map(), peers: new Map() };
+  #offers: { readonly visitors: Entries; readonly peers: Entries } = { visitors: new Map(), peers: new Map() };
   /** The states of other nodes, as the client was last told. */
   #shown: Entries = new Map();
   /** Whether the offers must be made again. */
@@ -98,7 +98,7 @@ export class PresenceExchange {
     let messages = 0;
     let bytes = 0;
     for (const peer of peers) {
-      const offer = crowd.isGuest(peer) ? this.#offers.guests : this.#offers.peers;
+      const offer = crowd.isOwnVisitor(peer) ? this.#offers.visitors : this.#offers.peers;
       const update = this.#subscribers.get(peer)?.next(offer);
       const subscription = this.#subscriptions.get(peer);
       if (update === undefined && !subscription?.isDue) continue;
@@ -119,9 +119,9 @@ export class PresenceExchange {
   #subscribe(peers: readonly NodeId[]): void {
     const { crowd } = this.#env;
     for (const [peer, subscriber] of this.#subscribers) if (subscriber.hasExpired) this.#subscribers.delete(peer);
-    const guests = peers.filter((peer) => crowd.isGuest(peer) && this.#subscribers.has(peer));
-    const others = this.#isOpen || guests.length > 0 ? peers.filter((peer) => !crowd.isGuest(peer)) : [];
-    const needed = new Set([...guests, ...others]);
+    const visitors = peers.filter((peer) => crowd.isOwnVisitor(peer) && this.#subscribers.has(peer));
+    const others = this.#isOpen || visitors.length > 0 ? peers.filter((peer) => !crowd.isOwnVisitor(peer)) : [];
+    const needed = new Set([...visitors, ...others]);
     for (const peer of this.#subscriptions.keys()) {
       if (needed.has(peer)) continue;
       this.#subscriptions.delete(peer);
@@ -141,8 +141,8 @@ export class PresenceExchange {
     this.#roles = roles;
     const known = this.#known();
     const own = this.#own ? [[self, this.#own] as const] : [];
-    const ofGuests = [...known].filter(([node]) => crowd.isGuest(node) && this.#firstHand(node) !== undefined);
-    this.#offers = { guests: new Map([...own, ...known]), peers: new Map([...own, ...ofGuests]) };
+    const ofVisitors = [...known].filter(([node]) => crowd.isOwnVisitor(node) && this.#firstHand(node) !== undefined);
+    this.#offers = { visitors: new Map([...own, ...known]), peers: new Map([...own, ...ofVisitors]) };
     if (this.#isOpen) this.#show(known);
   }
 

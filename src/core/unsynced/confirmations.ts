@@ -163,7 +163,9 @@ export class Confirmations {
     const { env, devices } = this.#parts;
     if (!env.reach.isUsable(peer)) return false;
     if (devices.isHere(peer)) return devices.answers(peer);
-    return devices.isWitness(peer) && !env.crowd.isGuest(peer) && (devices.answers(peer) || devices.neverAnswers(peer));
+    return (
+      devices.isWitness(peer) && !env.crowd.isOwnVisitor(peer) && (devices.answers(peer) || devices.neverAnswers(peer))
+    );
   }
 
   #ask(peer: NodeId, asking: Asking): void {
