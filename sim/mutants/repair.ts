@@ -177,7 +177,7 @@ export const repair: readonly Mutant[] = [
     name: 'a comparison asks only for keys that are missing',
     file: 'repair/sync.ts',
     find: 'listed.stored && this.#lacks(listed)',
-    replace: 'listed.stored && this.#replica.held(listed.key) === undefined',
+    replace: 'listed.stored && this.#replica.indexed(listed.key) === undefined',
     seed: 2,
   },
   {

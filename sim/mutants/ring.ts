@@ -80,7 +80,7 @@ export const ring: readonly Mutant[] = [
   {
     name: 'a node that has believed a liar never stops',
     file: 'membership/membership.ts',
-    find: 'if (!isHeldByMajority(events, this.#peers.values())) return false;',
+    find: 'if (!isSharedByMajority(events, this.#peers.values())) return false;',
     replace: 'if (this.#history.length > 0) return false;',
     test: 'sim/scenarios/wrong-histories.test.ts',
   },

@@ -20,7 +20,7 @@ function opened(entry: Entry, members: readonly string[], times: ManyKeys['times
   const most: Most = { looks: 0, writes: 0, loaded: 0 };
   const run = manyKeys({ entry, keys, members, n, times, limits: { sliceKeys } }, (step, { replica }) => {
     const before = replica.size;
-    const looks = vi.isMockFunction(replica.held) ? vi.mocked(replica.held) : vi.spyOn(replica, 'held');
+    const looks = vi.isMockFunction(replica.indexed) ? vi.mocked(replica.indexed) : vi.spyOn(replica, 'indexed');
     looks.mockClear();
     const ready = step();
     most.looks = Math.max(most.looks, looks.mock.calls.length);

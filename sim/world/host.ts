@@ -7,12 +7,12 @@ import { Batcher, type Released } from '../../src/core/batching/batcher.ts';
 import { ClientLoad, isBatchable } from '../../src/core/batching/client-load.ts';
 import type { ClientReply, ClientRequest } from '../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../src/core/config.ts';
-import { HeldSends } from '../../src/core/held-sends.ts';
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { RingNode } from '../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../src/core/ready.ts';
 import type { Found, Opened, Read, StoredEntries, WriteBatch } from '../../src/core/storage.ts';
+import { WaitingSends } from '../../src/core/waiting-sends.ts';
 import type { Lane } from '../../src/wire/lanes.ts';
 import { soundEntry } from '../../src/wire/stored.ts';
 import { soundHistory } from '../../src/wire/valid-history.ts';
@@ -73,7 +73,7 @@ export class Host {
   #backlog: (() => void)[] = [];
   #stepMs = 0;
   #draining = false;
-  readonly #held = new HeldSends();
+  readonly #waitingSends = new WaitingSends();
   readonly #isAlwaysBusy: boolean;
   readonly #isBulk: boolean;
   /** The requests in bulk that have not reached the core yet. */
@@ -133,7 +133,7 @@ export class Host {
 
   /** Messages and answers that wait for the end of a write, and inputs that wait for the host. */
   get waiting(): number {
-    return this.#backlog.length + this.#reads.size + this.#held.size + this.#batcher.size;
+    return this.#backlog.length + this.#reads.size + this.#waitingSends.size + this.#batcher.size;
   }
 
   /** Mean ms from an input to its step, for a slow processor. 0: at once. */
@@ -179,7 +179,7 @@ export class Host {
     this.#core = undefined;
     this.#backlog = [];
     this.#draining = false;
-    this.#held.clear();
+    this.#waitingSends.clear();
     this.#load = new ClientLoad();
     this.#underWay.clear();
     this.#bulk = [];
@@ -256,7 +256,7 @@ export class Host {
   loseDisk(loss: 'closed' | 'vanished' | 'wiped', awayMs = 0): void {
     // Parts of the lost database are void.
     this.#openings += 1;
-    const writes = this.#held.writes();
+    const writes = this.#waitingSends.writes();
     if (loss === 'wiped') this.disk.wipe();
     else this.disk.crash();
     if (loss === 'vanished') this.disk.vanish();
@@ -264,7 +264,7 @@ export class Host {
     const reopen = this.#later(() => {
       // All requests to the lost database end before the next one is open.
       this.#batcher.takeWrites();
-      for (const id of this.#held.writes()) this.#ended(id, false, true);
+      for (const id of this.#waitingSends.writes()) this.#ended(id, false, true);
       this.#step(this.#inParts(this.#open()));
       for (const read of [...this.#reads.values()]) this.#read(read);
     });
@@ -354,7 +354,7 @@ export class Host {
 
   #perform(input: Input, ready: Ready): void {
     const { writes, reads } = ready;
-    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#held.take(ready) }), reads);
+    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#waitingSends.take(ready) }), reads);
     if (ready.dial !== undefined) {
       this.dial = new Set(ready.dial);
       const { isMember = false, hangUp = [] } = ready.links ?? {};
@@ -402,9 +402,9 @@ export class Host {
 
   /** The core hears first that a write has ended. Then the messages that waited for it leave. */
   #ended(id: number, ok: boolean, isClosed = false): void {
-    if (!this.#held.isUnderWay(id)) return;
+    if (!this.#waitingSends.isUnderWay(id)) return;
     this.#step(ok ? { type: 'written', id } : { type: 'write-failed', id, isClosed });
-    this.#release(this.#batcher.ended(this.localNow, id, this.#held.release(id, ok)));
+    this.#release(this.#batcher.ended(this.localNow, id, this.#waitingSends.release(id, ok)));
     this.#scheduleBatch();
   }
 

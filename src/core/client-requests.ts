@@ -132,7 +132,7 @@ export type ClientReply =
   | { readonly kind: 'put'; readonly outcome: PutOutcome }
   | { readonly kind: 'inspect'; readonly replicas: readonly ReplicaVersions[] }
   | ({ readonly kind: 'keys' } & KeysOutcome)
-  /** `isSettled`: all holders of the key agree on this. A version that was told earlier and is not here is gone. */
+  /** `isSettled`: all nodes that have the key agree on this. A version that was told earlier and is not here is gone. */
   | { readonly kind: 'watch'; readonly outcome: GetOutcome; readonly isSettled: boolean }
   /** The keys of a watched prefix that have changed since the last reply. */
   | {

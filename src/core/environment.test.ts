@@ -58,7 +58,7 @@ test('[CFG-1] the ring’s times hold if it has set any, else the node’s own',
 test('[XFER-1] a node that announces copies of others’ partitions may hold some of their keys', () => {
   const { env, node } = environment();
   const partition = Array.from({ length: 16 }, (_, i) => i).find((i) => env.placement.owns(i)) ?? 0;
-  expect(env.inventory.holders(partition)).toEqual([]);
+  expect(env.inventory.nonOwnersWith(partition)).toEqual([]);
   const status = {
     type: 'status',
     digest: 'other',
@@ -70,7 +70,7 @@ test('[XFER-1] a node that announces copies of others’ partitions may hold som
     uptime: 0,
   } as const;
   node.step(3, { type: 'message', from: near, message: status });
-  expect(env.inventory.holders(partition)).toEqual([near]);
+  expect(env.inventory.nonOwnersWith(partition)).toEqual([near]);
 });
 
 test('[XFER-1] a node that had the ring before this one has said already what it holds', () => {
@@ -87,7 +87,7 @@ test('[XFER-1] a node that had the ring before this one has said already what it
     // One event after the other: by the first alone the peer is ahead, and may hold what it lost.
     node.step(4, history(joins));
     node.step(5, history(another));
-    return Array.from({ length: 16 }, (_, partition) => env.inventory.holders(partition)).filter((some) =>
+    return Array.from({ length: 16 }, (_, partition) => env.inventory.nonOwnersWith(partition)).filter((some) =>
       some.includes(near),
     ).length;
   };

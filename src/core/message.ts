@@ -76,7 +76,7 @@ export interface GatewayStatus {
   readonly members: readonly GatewayLoad[];
   /** Those of them that it reaches through a relay. It cannot pass a visitor's messages on to them ([RELAY-5]). */
   readonly relayed?: readonly (readonly [member: NodeId, via: NodeId])[];
-  /** For members: the sender's visitors that are out, and have reported that they hold nothing ([CROWD-14]). */
+  /** For members: the sender's visitors that are out, and have reported that they have nothing ([CROWD-14]). */
   readonly empty?: readonly NodeId[];
   /** Asks a visitor for a `status` that confirms this number. */
   readonly confirm?: number;
@@ -201,7 +201,7 @@ export type Relayed =
       /** As in `store`. */
       readonly all?: string;
       readonly live: readonly Told[];
-      /** False while this node may lack what other holders have ([GET-7]). */
+      /** False while this node may lack what other nodes have ([GET-7]). */
       readonly settled: boolean;
       /** Set if the answer does not count towards R: the sender has lost some of the key, or only holds it ([HOLD-4]). */
       readonly lost?: true;
@@ -275,7 +275,7 @@ export type Relayed =
       readonly digest: string;
       /** Whether that history is on the sender's disk. */
       readonly stored: boolean;
-      /** Partitions of which the sender holds data without being a primary. */
+      /** Partitions of which the sender has data without being a primary. */
       readonly extras: readonly Partition[];
       /** Partitions of others of which the sender has hints, or writes that are not on its disk yet. */
       readonly hints: readonly Partition[];

@@ -12,7 +12,7 @@ import type { NodeOptions } from './config.ts';
 import { putLocally } from './coordinator/local-puts.ts';
 import { isChunk } from './file-keys.ts';
 import type { NodeId, Partition } from './ids.ts';
-import { holdBack } from './line/late-calls.ts';
+import { postponeCall } from './line/late-calls.ts';
 import type { Message, MessageOf, Relayed } from './message.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
@@ -304,7 +304,7 @@ export class RingNode {
   }
 
   #timer(timer: Timer): void {
-    if ('id' in timer && holdBack(this.#parts, timer)) return;
+    if ('id' in timer && postponeCall(this.#parts, timer)) return;
     const { env, detector, membership, watches, hints, scrub, gateways } = this.#parts;
     const { puts: put, gets: get, inspections: inspect, listings: list, loads: load } = this.#parts;
     const { putPages, getPages, searches: search } = this.#parts;
@@ -432,7 +432,7 @@ export class RingNode {
     return hints.owners().map((owner) => ({ for: owner, held: hints.of(owner).size }));
   }
 
-  /** The state of a key, in whatever role this node holds it. For checkers. */
+  /** The state of a key, in whatever role this node has it. For checkers. */
   state(key: string): KeyState {
     return this.#parts.replica.state(key);
   }

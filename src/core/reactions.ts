@@ -99,7 +99,7 @@ export class Reactions {
     if (!env.slices.isUnderWay('load')) env.slices.begin('load', this.#load());
   }
 
-  /** Until all entries are loaded, this node does not announce what it holds, and compares nothing. */
+  /** Until all entries are loaded, this node does not announce what it has, and compares nothing. */
   *#load(): SlicedWork {
     const { loader, replica } = this.#parts;
     while (loader.isBehind) {
@@ -320,7 +320,7 @@ export class Reactions {
     this.#linksMayHaveChanged();
     hints.reassign();
     this.#parts.holds.reassign();
-    // Peers are told what this node holds by the new ring, and nothing by the old one.
+    // Peers are told what this node has by the new ring, and nothing by the old one.
     const toTell = new Set(membership.announce() ? [] : membership.toTell());
     const partners = handOff.partners();
     for (const peer of env.reach.reached()) {

@@ -59,7 +59,7 @@ export interface CoreView {
   readonly hints: { readonly held: number; readonly bytes: number };
   readonly repair: { readonly rounds: number; readonly sent: number };
   readonly keys: number;
-  /** Partitions of which this node holds data without being a primary. */
+  /** Partitions of which this node has data without being a primary. */
   readonly extras: readonly Partition[];
   readonly alarms: readonly Alarm[];
 }

@@ -12,7 +12,6 @@ import type { Alarm, AlarmCode } from '../core/alarms.ts';
 import { Batcher, type Released } from '../core/batching/batcher.ts';
 import { ClientLoad, isBatchable, isLongPut } from '../core/batching/client-load.ts';
 import type { ClientReply, ClientRequest, WatchPrefixRequest } from '../core/client-requests.ts';
-import { HeldSends } from '../core/held-sends.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Message } from '../core/message.ts';
 import type { RingNode } from '../core/node.ts';
@@ -20,6 +19,7 @@ import { isPrefixMessage } from '../core/prefix-messages.ts';
 import { hasFeature } from '../core/protocol.ts';
 import type { Input, Notice, OwnPresence, Ready, Send } from '../core/ready.ts';
 import type { WriteBatch } from '../core/storage.ts';
+import { WaitingSends } from '../core/waiting-sends.ts';
 import { decode, encode, isSendable } from '../wire/codec.ts';
 import { laneOf } from '../wire/lanes.ts';
 import { protocols } from '../wire/version.ts';
@@ -72,7 +72,7 @@ export class Driver {
   /** The id of a new node, if the host has named it. */
   readonly #newNode: NodeId | undefined;
   readonly #inputs: InputQueue;
-  readonly #held = new HeldSends();
+  readonly #waitingSends = new WaitingSends();
   readonly #load = new ClientLoad();
   readonly #batcher = new Batcher();
   /** The last message: it is encoded once for all its receivers. */
@@ -334,7 +334,7 @@ export class Driver {
     this.#inputs.close();
     this.requests.close(reason);
     this.#transport.stop();
-    this.#held.clear();
+    this.#waitingSends.clear();
     this.deadlines.stop();
     await this.#disk.close();
   }
@@ -396,7 +396,7 @@ export class Driver {
     this.#perform(input, ready);
     if (input.type === 'written' || input.type === 'write-failed') {
       // The messages that waited for this write leave if it is complete, and are dropped if it has failed.
-      const acks = this.#held.release(input.id, input.type === 'written');
+      const acks = this.#waitingSends.release(input.id, input.type === 'written');
       this.#release(this.#batcher.ended(now, input.id, acks));
     }
     return ready.wakeAt;
@@ -404,7 +404,7 @@ export class Driver {
 
   #perform(input: Input, ready: Ready): void {
     const { writes, reads } = ready;
-    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#held.take(ready) }));
+    this.#release(this.#batcher.take(input, { writes, reads, sends: this.#waitingSends.take(ready) }));
     for (const read of ready.reads) this.#disk.read(read);
     if (ready.dial !== undefined) this.#transport.dial(ready.dial, ready.links);
     for (const { id, reply } of ready.replies) this.#reply(id, reply);

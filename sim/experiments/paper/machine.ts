@@ -6,13 +6,13 @@
 
 import type { ClientReply } from '../../../src/core/client-requests.ts';
 import type { NodeOptions } from '../../../src/core/config.ts';
-import { HeldSends } from '../../../src/core/held-sends.ts';
 import type { NodeId } from '../../../src/core/ids.ts';
 import type { Message } from '../../../src/core/message.ts';
 import { RingNode } from '../../../src/core/node.ts';
 import type { Input, Ready, Send } from '../../../src/core/ready.ts';
 import type { MembershipHistory } from '../../../src/core/ring/history.ts';
 import type { Opened } from '../../../src/core/storage.ts';
+import { WaitingSends } from '../../../src/core/waiting-sends.ts';
 import { type DiskTimes, TimedDisk } from './timed-disk.ts';
 
 export interface MachineEvents {
@@ -27,7 +27,7 @@ export class Machine {
   readonly core: RingNode;
   readonly #disk: TimedDisk;
   readonly #events: MachineEvents;
-  readonly #held = new HeldSends();
+  readonly #waitingSends = new WaitingSends();
   #wakeAt = Number.POSITIVE_INFINITY;
   #pausedUntil = 0;
 
@@ -64,7 +64,7 @@ export class Machine {
 
   #perform(ready: Ready): void {
     const { writes, reads, replies } = ready;
-    const leaving = this.#held.take(ready);
+    const leaving = this.#waitingSends.take(ready);
     if (writes !== undefined) {
       this.#disk.write(writes, () => this.#whenAwake(() => this.#written(writes.id)));
     }
@@ -76,7 +76,7 @@ export class Machine {
   /** The core hears first that a write has ended. Then the messages that waited for it leave. */
   #written(id: number): void {
     this.#step({ type: 'written', id });
-    for (const send of this.#held.release(id, true)) this.#send(send);
+    for (const send of this.#waitingSends.release(id, true)) this.#send(send);
   }
 
   #send({ to, message }: Send): void {

@@ -6,8 +6,8 @@ import type { Reach } from './reach.ts';
 
 export interface InventorySources {
   readonly membership: {
-    readonly partitionHolders: {
-      mayHold(node: NodeId, partition: Partition): boolean;
+    readonly partitionReports: {
+      mayHave(node: NodeId, partition: Partition): boolean;
       isClear(node: NodeId, partition: Partition): boolean;
     };
   };
@@ -42,7 +42,7 @@ export class Inventory {
     return this.#sources.replica.size > this.#facts.limits.pageKeys;
   }
 
-  /** The partitions of which this node holds plain copies without being a primary. */
+  /** The partitions of which this node has plain copies without being a primary. */
   extras(): readonly Partition[] {
     return this.#sources.replica.forest.partitions().filter((partition) => !this.#placement.owns(partition));
   }
@@ -52,34 +52,34 @@ export class Inventory {
     return [...this.#sources.replica.partitionsOutsideTrees()].filter((partition) => !this.#placement.owns(partition));
   }
 
-  /** Usable nodes that are no primaries of the partition but may hold data of it ([GET-9]). */
-  holders(partition: Partition): readonly NodeId[] {
+  /** Usable nodes that are no primaries of the partition but may have data of it ([GET-9]). */
+  nonOwnersWith(partition: Partition): readonly NodeId[] {
     const { primaries } = this.#placement.preference(partition);
     return [this.#facts.self, ...this.#reach.linked()].filter(
-      (node) => !primaries.includes(node) && this.#mayHold(node, partition) && this.#reach.isUsable(node),
+      (node) => !primaries.includes(node) && this.#mayHave(node, partition) && this.#reach.isUsable(node),
     );
   }
 
   /**
-   * The nodes that may hold data of the partition that no reachable node has: its absent owners and former owners.
+   * The nodes that may have data of the partition that no reachable node has: its absent owners and former owners.
    *
    * With `isInDoubt`, it adds each member, each node that is out and each linked node, unless that node has reported that
-   * it holds nothing of the partition. Linked nodes count because one may be a member that this node does not know yet.
+   * it has nothing of the partition. Linked nodes count because one may be a member that this node does not know yet.
    */
   missing(partition: Partition, isInDoubt: boolean): NodeId[] {
-    const { partitionHolders } = this.#sources.membership;
+    const { partitionReports } = this.#sources.membership;
     const { primaries } = this.#placement.preference(partition);
     const others = new Set([...this.#facts.ring.members.keys(), ...this.#facts.ring.out, ...this.#reach.linked()]);
     return [...others].filter((node) => {
       if (node === this.#facts.self) return false;
-      if (isInDoubt && !partitionHolders.isClear(node, partition)) return true;
-      return !this.#reach.isUsable(node) && (primaries.includes(node) || this.#mayHold(node, partition));
+      if (isInDoubt && !partitionReports.isClear(node, partition)) return true;
+      return !this.#reach.isUsable(node) && (primaries.includes(node) || this.#mayHave(node, partition));
     });
   }
 
-  #mayHold(node: NodeId, partition: Partition): boolean {
+  #mayHave(node: NodeId, partition: Partition): boolean {
     const { membership, replica } = this.#sources;
-    if (node !== this.#facts.self) return membership.partitionHolders.mayHold(node, partition);
+    if (node !== this.#facts.self) return membership.partitionReports.mayHave(node, partition);
     return this.isReading || replica.forest.has(partition);
   }
 }

@@ -49,5 +49,5 @@ test('[GET-4] a replaced version is shown only while no answer has the replaceme
   expect(answers.shown.seen).toEqual(finding(['a']).seen);
   answers.add('q', finding(['a', 'b'], told('b')));
   expect([shown(answers), answers.coversSession]).toEqual([['b'], true]);
-  expect(answers.holdersOf(told('b'))).toEqual(['q']);
+  expect(answers.nodesWith(told('b'))).toEqual(['q']);
 });

@@ -107,7 +107,7 @@ export class Answers {
   }
 
   /** The nodes that have named the version. */
-  holdersOf({ dot }: Told): NodeId[] {
+  nodesWith({ dot }: Told): NodeId[] {
     return [...this.found].flatMap(([node, { live }]) => (versionAt(live, dot) ? [node] : []));
   }
 }

@@ -48,7 +48,7 @@ export class Fanout {
     while (absent.length > 0) {
       const [node, ...others] = this.#standIns();
       if (node === undefined) break;
-      // If no owner is within reach, the last stand-in holds the write for all owners that are left ([HINT-1]).
+      // If no owner is within reach, the last stand-in keeps the write for all owners that are left ([HINT-1]).
       const last = noOwner && others.length === 0;
       this.#ask({ node, primary: false, hintFor: absent.splice(0, last ? absent.length : 1) });
     }
@@ -130,18 +130,18 @@ export class Fanout {
     return this.#ask(target);
   }
 
-  /** Which node holds the write for which owner, among the nodes that have committed it. */
+  /** Which node keeps the write for which owner, among the nodes that have committed it. */
   hinted(acks: readonly NodeId[]): readonly Hinted[] {
     return this.#asked
       .filter(({ node }) => acks.includes(node))
       .flatMap(({ node, hintFor }) => hintFor.map((owner): Hinted => ({ for: owner, by: node })));
   }
 
-  /** Makes this stand-in hold the write also for the owners that neither have it nor have a stand-in. Returns those owners. */
+  /** Makes this stand-in keep the write also for the owners that neither have it nor have a stand-in. Returns those owners. */
   holdForRest(node: NodeId, acks: readonly NodeId[]): readonly NodeId[] {
     const own = this.#askedOf(node);
-    const held = [...(own?.hintFor ?? []), ...this.hinted(acks).map(({ for: owner }) => owner), ...acks];
-    const rest = this.#preference.primaries.filter((owner) => !held.includes(owner));
+    const served = [...(own?.hintFor ?? []), ...this.hinted(acks).map(({ for: owner }) => owner), ...acks];
+    const rest = this.#preference.primaries.filter((owner) => !served.includes(owner));
     if (own) own.hintFor = [...own.hintFor, ...rest];
     return rest;
   }
@@ -193,7 +193,7 @@ export function readersOf(env: Needs<'placement' | 'reach' | 'inventory' | 'hold
   const isKeeper = !env.ring.members.has(env.self) && env.inventory.partitionsOutsideTrees().includes(partition);
   // A hold rests in a visitor of a crowd, and may have values that were deleted long ago. The home has the present ones.
   const isHolder = env.holds.covers(key) && env.reach.home === undefined;
-  const former = [...env.inventory.holders(partition), ...(isKeeper || isHolder ? [env.self] : [])];
+  const former = [...env.inventory.nonOwnersWith(partition), ...(isKeeper || isHolder ? [env.self] : [])];
   for (const node of former) fanout.add({ node, primary: false, hintFor: [], isFormer: true });
   return fanout;
 }

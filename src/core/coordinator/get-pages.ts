@@ -74,8 +74,8 @@ export class GetPages implements CallOwner {
     const { self, ring } = env;
     const partition = env.placement.partitionOf(key);
     const { primaries } = env.placement.preference(partition);
-    const holdsForOthers = !primaries.includes(self) && this.#replica.ringEntry(key) !== undefined;
-    if (holdsForOthers || env.inventory.holders(partition).length > 0) return undefined;
+    const keepsForOthers = !primaries.includes(self) && this.#replica.ringEntry(key) !== undefined;
+    if (keepsForOthers || env.inventory.nonOwnersWith(partition).length > 0) return undefined;
     const isReady = (node: NodeId): boolean => this.#takesPages(node) && !this.#gets.latencies.isLate(node);
     const owners = primaries.slice(0, ring.n).filter(isReady);
     const needed = Math.min(r || ring.r, env.reach.copies);

@@ -1,4 +1,4 @@
-/** For people who look on: what each node of a key's preference list holds of it right now ([MON-4]). It repairs nothing. */
+/** For people who look on: what each node of a key's preference list has of it right now ([MON-4]). It repairs nothing. */
 import type { Answer, CallOwner } from '../calls.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import type { ClientRequest, ReplicaVersions } from '../client-requests.ts';

@@ -125,10 +125,10 @@ export class Loads implements CallOwner {
   }
 
   /** The nodes that have the version: this one too, even if the get has not asked it. A kept node most likely has a better line than a tab. */
-  #holdersOf(key: string, answers: Answers, version: VersionMetadata): NodeId[] {
+  #nodesWith(key: string, answers: Answers, version: VersionMetadata): NodeId[] {
     const rank = (node: NodeId): number => (node === this.#env.self ? 0 : this.#env.placement.isKept(node) ? 1 : 2);
     const own = this.#own.has(key, version) ? [this.#env.self] : [];
-    return [...own, ...answers.holdersOf(version)].sort((a, b) => rank(a) - rank(b));
+    return [...own, ...answers.nodesWith(version)].sort((a, b) => rank(a) - rank(b));
   }
 
   /** Chooses a node for each missing value, among those not asked for it yet. Values beyond `readBytes` are left out ([VER-18]). */
@@ -140,13 +140,13 @@ export class Loads implements CallOwner {
     for (const version of missing) {
       const name = dotName(version.dot);
       const before = tried.get(name) ?? [];
-      const holder = this.#holdersOf(key, answers, version).find(
+      const source = this.#nodesWith(key, answers, version).find(
         (node) => !before.includes(node) && this.#env.reach.isReadable(node),
       );
       bytes += version.size;
-      if (holder === undefined || bytes > readBytes) continue;
-      tried.set(name, [...before, holder]);
-      asks.set(holder, [...(asks.get(holder) ?? []), version]);
+      if (source === undefined || bytes > readBytes) continue;
+      tried.set(name, [...before, source]);
+      asks.set(source, [...(asks.get(source) ?? []), version]);
     }
     return [...asks].flatMap(([node, versions]) => partsOf(versions, partBytes).map((batch) => [node, batch] as const));
   }

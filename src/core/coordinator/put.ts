@@ -183,7 +183,7 @@ export class Puts implements CallOwner {
     this.#acknowledged(key, write, outcome.acks, () => this.#reply(client, outcome));
   }
 
-  /** A visitor is in no preference list, but stands in for its own writes, unless it is to hold no data ([PUT-13]). */
+  /** A visitor is in no preference list, but stands in for its own writes, unless it is to store no data ([PUT-13]). */
   get #isLastStandIn(): boolean {
     return this.#env.options.join === 'auto';
   }
@@ -313,7 +313,7 @@ export class Puts implements CallOwner {
     if (!put.isReplied) this.#conclude(put);
   }
 
-  /** If no owner has the write, one of its holders keeps it also for the owners that have no stand-in. */
+  /** If no owner has the write, one of the nodes that have it keeps it also for the owners that have no stand-in. */
   #keepForRest(put: Put): void {
     const { key, write, fanout, tally } = put;
     const { calls, out, options } = this.#env;

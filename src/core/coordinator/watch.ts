@@ -208,9 +208,9 @@ export class Watches {
     const lacking = isTooLarge ? [] : answers.missing;
     const isOutdated = watch.shows !== loading.shows;
     if (lacking.length === 0 && !isOutdated) this.#tell(key, watch, answers);
-    // The state of a holder that has gone would hold up all later states. The holder sends it again when it is back.
+    // The state of a node that has gone would hold up all later states. The node sends it again when it is back.
     const gone = lacking
-      .flatMap((version) => answers.holdersOf(version))
+      .flatMap((version) => answers.nodesWith(version))
       .filter((node) => !this.#env.reach.isReadable(node));
     for (const node of gone) watch.told.delete(node);
     if (gone.length > 0) watch.isQuiet = false;

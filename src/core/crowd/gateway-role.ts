@@ -1,7 +1,7 @@
 /**
  * A member's duties in a crowd. It tells its visitors which members it reaches, until each has confirmed that ([CROWD-3]). It sends
  * visitors on to members with fewer links ([CROWD-5]), and calls visitors to join if members are missing ([CROWD-6]).
- * It tells the other members which of its visitors are out and hold nothing ([CROWD-14]).
+ * It tells the other members which of its visitors are out and have nothing ([CROWD-14]).
  * The invariant: while nothing changes, it sends nothing.
  * Scenarios: sim/scenarios/crowd.test.ts.
  */
@@ -85,11 +85,11 @@ export class GatewayRole {
     };
   }
 
-  /** The linked nodes that are out and hold nothing. Without this news, owners that have no link to them would doubt their misses. */
+  /** The linked nodes that are out and have nothing. Without this news, owners that have no link to them would doubt their misses. */
   #emptyVisitors(): NodeId[] {
-    const { partitionHolders, digest } = this.#membership;
+    const { partitionReports, digest } = this.#membership;
     return [...this.#env.ring.out].filter(
-      (node) => partitionHolders.isEmpty(node, digest) && this.#env.reach.isUsable(node),
+      (node) => partitionReports.isEmpty(node, digest) && this.#env.reach.isUsable(node),
     );
   }
 

@@ -1,10 +1,10 @@
-/** Holds the hedges and deadlines of requests back while their lines still deliver ([NET-14]). */
+/** Postpones the hedges and deadlines of requests while their lines still deliver ([NET-14]). */
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { CallTimer } from '../timers.ts';
 import type { Lines } from './lines.ts';
 
-/** In ms, between two looks at a timer that is held back. */
+/** In ms, between two looks at a timer that is postponed. */
 const LOOK_MS = 200;
 
 interface Parts {
@@ -14,12 +14,12 @@ interface Parts {
 }
 
 /** Sets a timer that has fired again if an answer may still be on its way. Returns whether it has. */
-export function holdBack({ env, lines, detector }: Parts, timer: CallTimer): boolean {
+export function postponeCall({ env, lines, detector }: Parts, timer: CallTimer): boolean {
   const { id, of, kind, dueAt = env.now } = timer;
   const wait = { id, dueAt, isAck: of === 'put' || of === 'put-page' };
   // A busy link has more time before its peer is suspected. A hedge does not wait for that.
   const delivers = (peer: NodeId): boolean => kind === 'end' || detector.silentMs(peer) < env.times.suspectAfter;
-  const isHeld = env.calls.awaited(id).some((peer) => delivers(peer) && !lines.isOverdue(peer, wait));
-  if (isHeld) env.timers.at(env.now + LOOK_MS, { ...timer, dueAt });
-  return isHeld;
+  const isPostponed = env.calls.awaited(id).some((peer) => delivers(peer) && !lines.isOverdue(peer, wait));
+  if (isPostponed) env.timers.at(env.now + LOOK_MS, { ...timer, dueAt });
+  return isPostponed;
 }

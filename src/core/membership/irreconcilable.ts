@@ -23,7 +23,7 @@ export function areIrreconcilable(a: MembershipHistory, b: MembershipHistory): b
 export const hasExhaustedStamps = (history: MembershipHistory): boolean => headOf(history) > highestAccepted;
 
 /** Whether more than half of these peers have this history. */
-export function isHeldByMajority(history: MembershipHistory, peers: Iterable<{ readonly digest: string }>): boolean {
+export function isSharedByMajority(history: MembershipHistory, peers: Iterable<{ readonly digest: string }>): boolean {
   const digest = digestOf(history);
   const all = [...peers];
   const agreeing = all.filter((peer) => peer.digest.startsWith(digest));

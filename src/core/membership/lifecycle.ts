@@ -245,7 +245,7 @@ export class Lifecycle {
     return now >= this.#changesAt;
   }
 
-  /** Whether this member has been above the bound for a while. Members on probation go first, since they hold no data. */
+  /** Whether this member has been above the bound for a while. Members on probation go first, since they have no data. */
   #stepsDown(): boolean {
     const { now, self, ring, times } = this.#env;
     if (!this.#isInCrowd) return false;

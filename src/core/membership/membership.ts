@@ -14,8 +14,8 @@ import { isGuestRing } from '../ring/guest-ring.ts';
 import { digestOf, type Fact, hasRoomFor, type MembershipHistory, nextStamp, unite } from '../ring/history.ts';
 import { movesBetween } from '../ring/preference.ts';
 import { DeltaLog, newIn } from './delta-log.ts';
-import { areIrreconcilable, hasExhaustedStamps, isHeldByMajority } from './irreconcilable.ts';
-import { PartitionHolders } from './partition-holders.ts';
+import { areIrreconcilable, hasExhaustedStamps, isSharedByMajority } from './irreconcilable.ts';
+import { PartitionReports } from './partition-reports.ts';
 
 type Env = Needs<'out' | 'timers' | 'random' | 'clocks' | 'placement' | 'reach' | 'inventory' | 'crowd' | 'rest'>;
 
@@ -53,7 +53,7 @@ const digestWith = (ring: Ring, history: MembershipHistory): string => digestOf(
 const emptyDigest = digestWith(foldHistory([]), []);
 
 export class Membership {
-  readonly partitionHolders = new PartitionHolders();
+  readonly partitionReports = new PartitionReports();
   readonly #env: Env;
   readonly #ofOthers: (peer: NodeId) => Pick<MessageOf<'status'>, 'census' | 'visit' | 'runs'>;
   #history: MembershipHistory = [];
@@ -68,9 +68,9 @@ export class Membership {
   readonly #sent = new Map<NodeId, { readonly history: MembershipHistory; readonly at: number }>();
   /** Whether the last change of the ring took a partition from this node. */
   #lostLately = false;
-  /** The partitions that this node has last announced to hold without owning them. */
+  /** The partitions that this node has last announced to have without owning them. */
   #extras: readonly Partition[] = [];
-  /** Partitions of which this node has told a peer that it holds hints. */
+  /** Partitions of which this node has told a peer that it has hints. */
   readonly #hinted = new Set<Partition>();
   #hidden = false;
   #leaves = false;
@@ -257,10 +257,10 @@ export class Membership {
     this.#learn(history);
   }
 
-  /** Tells a peer the digest of this node's history, and what the node holds. The peer answers if its own digest differs. */
+  /** Tells a peer the digest of this node's history, and what the node has. The peer answers if its own digest differs. */
   greet(peer: NodeId): void {
     const env = this.#env;
-    // A node that still reads its storage may hold any partition.
+    // A node that still reads its storage may have any partition.
     const extras = env.inventory.isReading ? [...this.#ring.owners.keys()] : env.inventory.extras();
     const hints = env.inventory.partitionsOutsideTrees();
     for (const partition of hints) this.#hinted.add(partition);
@@ -287,7 +287,7 @@ export class Membership {
   lost(peer: NodeId): void {
     this.#peers.delete(peer);
     this.#sent.delete(peer);
-    this.partitionHolders.lost(peer, this.#ring.members.has(peer) || this.#ring.out.has(peer));
+    this.partitionReports.lost(peer, this.#ring.members.has(peer) || this.#ring.out.has(peer));
   }
 
   /**
@@ -314,7 +314,7 @@ export class Membership {
   /**
    * The peers that hear of a change at once. In a large ring, the node tells only a few, which tell others, so the news
    * takes a logarithmic number of hops. But a node that has lost a partition tells all peers, because they presume that
-   * it holds the data until it says what it holds.
+   * it has the data until it says what it has.
    */
   toTell(): readonly NodeId[] {
     const peersUp = this.#env.reach.peers();
@@ -339,7 +339,7 @@ export class Membership {
   #status(from: NodeId, message: MessageOf<'status'>): void {
     const { digest, stored, hidden, leaves } = message;
     this.#peers.set(from, { digest, stored, hidden, leaves, hasManyKeys: message.hasManyKeys === true });
-    this.partitionHolders.reported(from, message, this.#digest);
+    this.partitionReports.reported(from, message, this.#digest);
     if (digest === this.#digest) return;
     if (digest === emptyDigest || this.#history.length === 0) {
       this.#sent.delete(from);
@@ -374,7 +374,8 @@ export class Membership {
   /** Takes a peer's history, and tells the peer what it lacks. */
   #reconcile(from: NodeId, events: MembershipHistory): void {
     this.#take(events);
-    const isToTell = !areIrreconcilable(events, this.#history) || isHeldByMajority(this.#history, this.#peers.values());
+    const isToTell =
+      !areIrreconcilable(events, this.#history) || isSharedByMajority(this.#history, this.#peers.values());
     if (isToTell && unite(events, this.#history) !== events) this.#tellAll(from);
   }
 
@@ -396,7 +397,7 @@ export class Membership {
     if (hasExhaustedStamps(events)) return false;
     if (areIrreconcilable(events, this.#history)) {
       // No merge is possible: this node gives up its own history if most peers have the other one.
-      if (!isHeldByMajority(events, this.#peers.values())) return false;
+      if (!isSharedByMajority(events, this.#peers.values())) return false;
       return this.#learn(events);
     }
     const own = this.#history;
@@ -449,7 +450,7 @@ export class Membership {
     this.#deltaLog.add(before.digest, before.history, history);
     const moves = movesBetween(before.ring, this.#ring);
     this.#lostLately = moves.has(this.#env.self);
-    this.partitionHolders.ringChanged(moves, this.#ring, this.#digest);
+    this.partitionReports.ringChanged(moves, this.#ring, this.#digest);
     this.#env.out.notice({ kind: 'membership' });
     return true;
   }

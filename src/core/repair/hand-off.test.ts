@@ -78,7 +78,7 @@ test('[XFER-1] a single owner has all again once the node that brought its data 
   const { parts, replica, handOff, owned, peers } = member(found);
   // A new owner trusts itself only after every peer has said that it holds nothing of others.
   const report = { digest: 'the same', extras: [], hints: [] };
-  for (const peer of peers) parts.membership.partitionHolders.reported(peer, report, report.digest);
+  for (const peer of peers) parts.membership.partitionReports.reported(peer, report, report.digest);
   const [partition = 0] = owned();
   expect(handOff.isWhole(partition)).toBe(true);
   replica.losses.add('key', partition);

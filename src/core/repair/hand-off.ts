@@ -41,7 +41,7 @@ export class HandOff {
   readonly #onLearnt: OnLearnt | undefined;
   readonly #covered = new Map<NodeId, Map<Partition, number>>();
   readonly #learnt = new Map<Partition, Learnt>();
-  /** Partitions of which this node had all when no holder was missing, or has learnt all from a node that had. */
+  /** Partitions of which this node had all when no node with their data was missing, or has learnt all from a node that had. */
   readonly #whole = new Set<Partition>();
   /**
    * Partitions that were not complete when this node's last run ended, or at another owner. A node with the rest may have been away since.
@@ -115,7 +115,7 @@ export class HandOff {
   ringChanged(): void {
     const { partitions } = this.#env.ring;
     for (const partition of this.#env.inventory.extras())
-      if (this.#whole.has(partition)) this.#wereWhole.set(partition, this.#absentHolders(partition));
+      if (this.#whole.has(partition)) this.#wereWhole.set(partition, this.#absentWithData(partition));
     for (const partition of this.#wereWhole.keys())
       if (partitions !== this.#partitions || this.#env.placement.owns(partition)) this.#wereWhole.delete(partition);
     for (const known of [this.#learnt, this.#whole, this.#had, ...this.#wholeAt.values()]) {
@@ -167,7 +167,7 @@ export class HandOff {
     for (const partition of partitions) this.#onLearnt?.(peer, partition);
   }
 
-  /** Another owner may lack something of these. So may this node, which may know of fewer former holders. */
+  /** Another owner may lack something of these. So may this node, which may know of fewer former owners. */
   doubts(partitions: readonly Partition[]): void {
     for (const partition of partitions) if (!this.#whole.has(partition)) this.#partial.add(partition);
   }
@@ -193,7 +193,7 @@ export class HandOff {
   #sources(partition: Partition): NodeId[] {
     const { primaries } = this.#env.placement.preference(partition);
     const owners = primaries.filter((node) => node !== this.#env.self && this.#env.reach.isUsable(node));
-    return [...owners, ...this.#env.inventory.holders(partition)];
+    return [...owners, ...this.#env.inventory.nonOwnersWith(partition)];
   }
 
   /** Whether this node is whole, or is the only owner and lacks only what its own disk has lost: no node brings that back. */
@@ -203,7 +203,8 @@ export class HandOff {
       this.#env.placement.owns(partition) && this.#env.placement.preference(partition).primaries.length === 1;
     if (!isOnlyOwner || this.#replica.losses.of(partition) === 0) return false;
     return (
-      this.#env.inventory.holders(partition).length === 0 && (this.#whole.has(partition) || !this.#isMissed(partition))
+      this.#env.inventory.nonOwnersWith(partition).length === 0 &&
+      (this.#whole.has(partition) || !this.#isMissed(partition))
     );
   }
 
@@ -246,10 +247,10 @@ export class HandOff {
   #handsOverAll(partition: Partition): boolean {
     const wereAbsent = this.#wereWhole.get(partition);
     if (wereAbsent === undefined) return false;
-    return this.#absentHolders(partition).filter((node) => !wereAbsent.includes(node)).length < this.#env.ring.w;
+    return this.#absentWithData(partition).filter((node) => !wereAbsent.includes(node)).length < this.#env.ring.w;
   }
 
-  #absentHolders(partition: Partition): NodeId[] {
+  #absentWithData(partition: Partition): NodeId[] {
     return this.#env.inventory.missing(partition, true).filter((node) => !this.#env.reach.isUsable(node));
   }
 
@@ -353,7 +354,7 @@ export class HandOff {
     for (const partition of this.#env.inventory.extras()) {
       const keys = this.#handedOverKeys(partition);
       if (keys.length === 0 || keys.some((key) => this.#replica.uncommitted(key) !== undefined)) continue;
-      const entries = keys.map((key) => [key, this.#replica.held(key)?.entry] as const);
+      const entries = keys.map((key) => [key, this.#replica.indexed(key)?.entry] as const);
       const isHandedOver = this.#isHandedOver(partition);
       this.#dropping = partition;
       this.#wereWhole.delete(partition);
@@ -361,7 +362,7 @@ export class HandOff {
         // If this node has learnt something meanwhile, the partition or the key may have changed: the rest is compared again.
         if (this.#dropping !== partition) break;
         const isHeld = this.#env.holds.covers(key);
-        if (this.#replica.held(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
+        if (this.#replica.indexed(key)?.entry === entry && (isHandedOver || isHeld)) this.#replica.drop(key, isHeld);
         yield;
       }
       if (this.#dropping === partition) this.#env.out.mark('transfer-done');

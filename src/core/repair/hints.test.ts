@@ -18,9 +18,9 @@ const back = 'cccccccccccc';
 class CountingReplica extends Replica {
   looks = 0;
 
-  override held(key: string) {
+  override indexed(key: string) {
     this.looks += 1;
-    return super.held(key);
+    return super.indexed(key);
   }
 }
 

@@ -73,7 +73,7 @@ export class Hints {
   /** The key's entry, if it is still a hint for this owner. */
   #hintFor(owner: NodeId, key: string): Entry | undefined {
     this.#reassign(key);
-    const entry = this.#replica.held(key)?.entry;
+    const entry = this.#replica.indexed(key)?.entry;
     return entry?.hintFor.includes(owner) ? entry : undefined;
   }
 
@@ -116,7 +116,7 @@ export class Hints {
     let count = 0;
     for (const key of this.#replica.hints.keys()) {
       this.#reassign(key);
-      const late = this.#replica.held(key)?.entry.hintFor.filter((owner) => this.#isLate(owner)) ?? [];
+      const late = this.#replica.indexed(key)?.entry.hintFor.filter((owner) => this.#isLate(owner)) ?? [];
       if (late.length > 0) count += 1;
       for (const owner of late) owners.add(owner);
       yield;
@@ -126,10 +126,10 @@ export class Hints {
 
   /** Returns whether the hint is for other nodes than before. */
   #reassign(key: string): boolean {
-    const held = this.#replica.held(key);
-    if (held === undefined || held.entry.hintFor.length === 0) return false;
-    const { hintFor, seen } = held.entry;
-    const owners = this.#addressees(hintFor, held.partition);
+    const indexed = this.#replica.indexed(key);
+    if (indexed === undefined || indexed.entry.hintFor.length === 0) return false;
+    const { hintFor, seen } = indexed.entry;
+    const owners = this.#addressees(hintFor, indexed.partition);
     // A hold finds what a kept node lacks. A hint would be sent again at each visit.
     const now = this.#env.holds.covers(key) ? owners : this.#withKeptNodes(owners, seen);
     if (now === hintFor) return false;

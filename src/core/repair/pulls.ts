@@ -195,7 +195,8 @@ export class Pulls {
     const empty = partitionsOf(env.ring, env.self).filter((partition) => !this.#replica.forest.has(partition));
     for (const peer of withManyKeys) {
       const isAtPeer = (partition: Partition): boolean =>
-        env.placement.preference(partition).primaries.includes(peer) || env.inventory.holders(partition).includes(peer);
+        env.placement.preference(partition).primaries.includes(peer) ||
+        env.inventory.nonOwnersWith(partition).includes(peer);
       if (env.reach.isUsable(peer)) this.offered(peer, empty.filter(isAtPeer));
     }
   }

@@ -82,7 +82,7 @@ export class Scrub {
       this.#reading += 1;
       this.#env.disk.read({ key, dots, withEntry: true }, (found) => {
         this.#reading -= 1;
-        const isAsItWas = this.#replica.held(key)?.entry === entry && this.#replica.uncommitted(key) === undefined;
+        const isAsItWas = this.#replica.indexed(key)?.entry === entry && this.#replica.uncommitted(key) === undefined;
         if (isAsItWas) this.#judge(key, entry, found);
       });
       bytes += sizeOf(entry.live);

@@ -1,5 +1,5 @@
 /**
- * The side of anti-entropy that is asked ([AE-1]). It answers with what it holds, and does not follow the steps of the
+ * The side of anti-entropy that is asked ([AE-1]). It answers with what it has, and does not follow the steps of the
  * comparison. The invariant: hashes cover what is on disk. Keys are listed even while a write is on its way there.
  * Scenarios: sim/scenarios/anti-entropy.test.ts.
  */
@@ -128,10 +128,10 @@ export class SyncAnswers {
   #list(from: NodeId, { id, partition, leaves, after, strict, prefix, runs }: MessageOf<'list'>): void {
     if (prefix === undefined && this.#holders.isFillingReplica) return this.#putOff(from, id);
     const fresh = [...this.#replica.underWay()].filter((key) => {
-      const held = this.#replica.held(key);
+      const indexed = this.#replica.indexed(key);
       return (
-        held?.partition === partition &&
-        leaves.includes(held.leaf) &&
+        indexed?.partition === partition &&
+        leaves.includes(indexed.leaf) &&
         this.#replica.ringEntry(key)?.hintFor.length === 0
       );
     });

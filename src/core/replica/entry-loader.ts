@@ -1,7 +1,7 @@
 /**
  * Loads the entries of the storage while the node already works ([STO-7]): some come with the opening, the
  * rest in parts after it. The prefixes of lists come first, and a key that a request needs is read out of turn.
- * The invariant: the node neither answers for a key nor writes to it before it knows what storage holds of it.
+ * The invariant: the node neither answers for a key nor writes to it before it knows what storage has of it.
  * Scenarios: sim/scenarios/opening.test.ts.
  */
 import type { Disk } from '../capabilities/disk.ts';
@@ -91,7 +91,7 @@ export class EntryLoader {
     return this.#replica.isLoaded(key);
   }
 
-  /** Runs this at once, or when the node knows what storage holds of the key. */
+  /** Runs this at once, or when the node knows what storage has of the key. */
   whenKnown(key: string, run: () => void): void {
     const waiting = this.#waiting.get(key);
     if (waiting) waiting.push(run);

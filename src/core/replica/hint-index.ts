@@ -1,5 +1,5 @@
 /**
- * The keys held only for absent owners ([HINT-1]), by owner and by partition, so that
+ * The keys kept only for absent owners ([HINT-1]), by owner and by partition, so that
  * no search goes through all of them. The invariant: the index agrees with the entries.
  * Scenarios: sim/scenarios/hints.test.ts.
  */
@@ -29,7 +29,7 @@ export class HintIndex {
     return [...this.#ofOwner.keys()];
   }
 
-  /** The keys held for this owner. A walk through them also meets keys that are added meanwhile. */
+  /** The keys kept for this owner. A walk through them also meets keys that are added meanwhile. */
   of(owner: NodeId): ReadonlySet<string> {
     return this.#ofOwner.get(owner) ?? NONE;
   }

@@ -21,7 +21,7 @@ export interface IndexedKey extends Place {
 }
 
 export class KeyIndex {
-  /** Keys held only for absent owners ([HINT-1]). */
+  /** Keys kept only for absent owners ([HINT-1]). */
   readonly hints = new HintIndex();
   /** The keys whose entries are `heldOnly` ([HOLD-4]). */
   readonly heldOnly = new Set<string>();

@@ -1,5 +1,5 @@
 /**
- * Merkle trees, one per partition, over the keys that this node holds and their canonical versions
+ * Merkle trees, one per partition, over the keys that this node has and their canonical versions
  * ([AE-1]). Equal contents give equal roots, whatever the order of insertion.
  *
  *   partition ── root ── 16 branches ── 256 leaves (last byte of the key's position) ── keys

@@ -1,6 +1,6 @@
 /**
  * The reaped set ([REAP-1]): fingerprints of the replaced and deleted writes that the entries have forgotten. A node that returns
- * after weeks may still hold such a write, or may be the only one that knows of its replacement.
+ * after weeks may still have such a write, or may be the only one that knows of its replacement.
  *
  * The invariant: the set has only writes that were replaced or deleted. So a version is dropped on proof alone, and never because
  * other nodes lack it. The set covers the whole room, whoever owns the keys, and two sets join by union (repair/reaped-sync.ts).
@@ -163,13 +163,13 @@ export class ReapedSet {
 
   /**
    * A client's copy of a write that only this set knows becomes a new write ([REAP-5]). The client could not read that the write
-   * was deleted, so its receipt would be for a value that vanishes. All owners derive the same name. `held`: the key's entry.
+   * was deleted, so its receipt would be for a value that vanishes. All owners derive the same name. `stored`: the key's entry.
    */
-  renamed<T extends Dotted>(key: string, copy: KeyState<T>, held: KeyState): KeyState<T> {
+  renamed<T extends Dotted>(key: string, copy: KeyState<T>, stored: KeyState): KeyState<T> {
     const [version] = copy.live;
-    if (version === undefined || !this.#has(key, version.dot) || covers(held.seen, version.dot)) return copy;
+    if (version === undefined || !this.#has(key, version.dot) || covers(stored.seen, version.dot)) return copy;
     const isObsolete = (dot: Dot): boolean =>
-      this.#has(key, dot) || (covers(held.seen, dot) && versionAt(held.live, dot) === undefined);
+      this.#has(key, dot) || (covers(stored.seen, dot) && versionAt(stored.live, dot) === undefined);
     // An earlier import of the same copy may have been deleted, too. The set and the entry are finite, so this ends.
     let { dot } = version;
     while (isObsolete(dot)) dot = renamedDot(dot);

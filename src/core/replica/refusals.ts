@@ -1,7 +1,7 @@
 /** The states that this disk has refused lately, and that other nodes may have ([STO-12]). */
 import { includes, type Seen } from '../version/seen.ts';
 
-/** In ms. Longer than a holder pauses before it sends a refused state again. */
+/** In ms. Longer than a node pauses before it sends a refused state again. */
 export const refusalMs = 60_000;
 
 export class Refusals {

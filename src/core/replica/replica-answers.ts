@@ -165,7 +165,8 @@ export class ReplicaAnswers {
         settled,
         ...((isIncomplete || isNoOwner) && { lost: true }),
         ...(hintFor.length > 0 && { hintFor }),
-        ...(!settled && this.#env.crowd.isOwnVisitor(from) && { holders: this.#env.inventory.holders(partition) }),
+        ...(!settled &&
+          this.#env.crowd.isOwnVisitor(from) && { holders: this.#env.inventory.nonOwnersWith(partition) }),
       });
     });
   }

@@ -122,7 +122,7 @@ describe('a state that comes', () => {
 
   test('[HINT-1] for more owners is kept for all of them; a plain copy ends the hint', () => {
     const state = versions(version('x', 1));
-    const owners = () => replica.held('cart')?.entry.hintFor;
+    const owners = () => replica.indexed('cart')?.entry.hintFor;
     store(state, ['a']);
     store(state, ['b']);
     expect(owners()).toEqual(['a', 'b']);
@@ -197,7 +197,7 @@ describe('a replaced or deleted write', () => {
     expect(replica.state('cart').seen.map(([actor]) => actor)).toEqual(['b']);
     replica.retention.oldest = 25;
     replica.forget('cart');
-    expect(replica.held('cart')).toBeUndefined();
+    expect(replica.indexed('cart')).toBeUndefined();
   });
 
   test('[STO-1] [REAP-1] is acknowledged only by a write with the entry, if it comes beside a write that is under way', () => {
@@ -213,7 +213,7 @@ describe('a replaced or deleted write', () => {
     store(deleted('a', 10));
     replica.retention.oldest = 15;
     store(deleted('b', 11));
-    expect(replica.held('cart')).toBeUndefined();
+    expect(replica.indexed('cart')).toBeUndefined();
   });
 
   test('[DEL-2] is taken however old it is while its writer has a version here', () => {

@@ -392,7 +392,7 @@ export class Replica {
     return this.retention.stalled();
   }
 
-  held(key: string): IndexedKey | undefined {
+  indexed(key: string): IndexedKey | undefined {
     const entry = this.entryOf(key);
     return entry && { entry, ...this.place(key) };
   }

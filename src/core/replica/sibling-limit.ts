@@ -8,11 +8,11 @@ import { covers } from '../version/seen.ts';
 import type { KeyState } from '../version/state.ts';
 import { bytesOf } from './replica.ts';
 
-export function hasTooManySiblings(held: KeyState, put: KeyState, limits: Limits): boolean {
+export function hasTooManySiblings(stored: KeyState, put: KeyState, limits: Limits): boolean {
   const [version] = put.live;
   // A delete adds no sibling.
   if (version === undefined) return false;
-  const siblings = held.live.filter(({ dot }) => !covers(put.seen, dot));
+  const siblings = stored.live.filter(({ dot }) => !covers(put.seen, dot));
   const bytes = bytesOf(siblings);
   // A writer that reads before it writes has seen its own last version, however many other tabs write meanwhile.
   const isPilingUp = siblings.some(({ dot }) => dot[0] === version.dot[0]);

@@ -1,6 +1,6 @@
 /**
- * Reads the values of versions held here, from memory or from storage ([STO-3]). All reads go through here, so losses are found here,
- * too. The invariant: a value counts as lost only if storage lacks it while its version is held, and no write under way may bring it.
+ * Reads the values of versions stored here, from memory or from storage ([STO-3]). All reads go through here, so losses are found here,
+ * too. The invariant: a value counts as lost only if storage lacks it while its version is live, and no write under way may bring it.
  * Scenarios: sim/scenarios/storage.test.ts.
  */
 import type { Needs } from '../capabilities/needs.ts';
@@ -66,11 +66,11 @@ export class ValueReader {
     for (const [at, version] of missing.entries()) {
       const value = found[at];
       // A version that was replaced meanwhile is neither cached nor missed.
-      const isHeld = live.includes(version);
+      const isLive = live.includes(version);
       if (value?.length === version.size) {
         values.set(dotName(version.dot), value);
-        if (isHeld) this.#replica.writes.cache(key, version.dot, value);
-      } else if (isHeld) {
+        if (isLive) this.#replica.writes.cache(key, version.dot, value);
+      } else if (isLive) {
         lost.push(version.dot);
       }
     }

@@ -16,7 +16,7 @@ export interface Dotted {
   readonly time?: number;
 }
 
-/** A version without its value; kept in memory for every key that the node holds. */
+/** A version without its value; kept in memory for every key that the node has. */
 export interface VersionMetadata extends Dotted {
   /** Bytes of the value. */
   readonly size: number;

@@ -41,9 +41,9 @@ export const dateAfter = (seen: Seen, isNewWriter = false): number =>
   Math.min(nthNewestDate(seen, NEWEST_FEW) + (isNewWriter ? NEW_WRITER_STEP : 1), Number.MAX_SAFE_INTEGER);
 
 /** Merges a state into that of a replica, and corrects the dates by which the key would forget its newest writes first. */
-export function mergeDated<T extends Dotted>(held: KeyState<T>, incoming: KeyState<T>, most: number): KeyState<T> {
-  const merged = withReplacementsDated(held, merge(held, incoming));
-  return withNewsDated(held.seen, incoming.seen, merged, most);
+export function mergeDated<T extends Dotted>(stored: KeyState<T>, incoming: KeyState<T>, most: number): KeyState<T> {
+  const merged = withReplacementsDated(stored, merge(stored, incoming));
+  return withNewsDated(stored.seen, incoming.seen, merged, most);
 }
 
 /**

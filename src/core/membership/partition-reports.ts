@@ -1,14 +1,14 @@
 /**
- * Which peers hold data of partitions that they do not own ([GET-9]). Each peer reports that in its `status`. After a
- * change of the ring, a former owner is presumed to hold its old partitions until it reports again.
+ * Which peers have data of partitions that they do not own ([GET-9]). Each peer reports that in its `status`. After a
+ * change of the ring, a former owner is presumed to have its old partitions until it reports again.
  *
  * A report leaves out what the peer owns by its own ring, so it counts only once both nodes have the same ring. The report
  * of an absent member is kept, since the member may come back with data that others lack.
  *
- * In a crowd, a node that is out may be back as a visitor, which reports to its gateways only. If it holds nothing, they pass that
+ * In a crowd, a node that is out may be back as a visitor, which reports to its gateways only. If it has nothing, they pass that
  * on to the other members ([CROWD-14]).
  *
- * The invariant: a node that has not reported may hold anything.
+ * The invariant: a node that has not reported may have anything.
  * Scenarios: sim/scenarios/former-owners.test.ts.
  */
 import type { NodeId, Partition } from '../ids.ts';
@@ -25,16 +25,16 @@ interface Report {
   readonly extras: ReadonlySet<Partition>;
   /** The partitions of which it has hints, or writes that are not on its disk yet. */
   readonly hints: ReadonlySet<Partition>;
-  /** The peer's visitors that are out, and have reported with the same digest that they hold nothing. */
+  /** The peer's visitors that are out, and have reported with the same digest that they have nothing. */
   readonly emptyVisitors: readonly NodeId[];
 }
 
-export class PartitionHolders {
+export class PartitionReports {
   /** The last report of each linked node, whatever its ring was. */
   readonly #latest = new Map<NodeId, Report>();
   /** The last report that each node made with a ring that this node has had as well. */
   readonly #confirmed = new Map<NodeId, Report>();
-  /** The partitions that former primaries likely hold. */
+  /** The partitions that former primaries likely have. */
   readonly #presumed = new Map<NodeId, Set<Partition>>();
 
   /** Takes the report of a peer. `ownDigest`: of this node's history. */
@@ -54,13 +54,13 @@ export class PartitionHolders {
     }
   }
 
-  /** Whether a linked node has reported, with this digest, that it holds nothing at all. */
+  /** Whether a linked node has reported, with this digest, that it has nothing at all. */
   isEmpty(node: NodeId, digest: string): boolean {
     const report = this.#latest.get(node);
     return report?.digest === digest && report.extras.size + report.hints.size === 0;
   }
 
-  /** A former primary of a partition likely still holds it, unless it has had this ring already. */
+  /** A former primary of a partition likely still has it, unless it has had this ring already. */
   ringChanged(moves: Moves, { members, out, known }: Ring, digest: string): void {
     for (const node of this.#confirmed.keys()) {
       if (!members.has(node) && !out.has(node)) this.#confirmed.delete(node);
@@ -83,11 +83,11 @@ export class PartitionHolders {
     if (!isKept) this.#confirmed.delete(node);
   }
 
-  mayHold(node: NodeId, partition: Partition): boolean {
+  mayHave(node: NodeId, partition: Partition): boolean {
     return this.#latest.get(node)?.extras.has(partition) || this.#presumed.get(node)?.has(partition) || false;
   }
 
-  /** Whether the node has reported that it holds nothing of the partition. */
+  /** Whether the node has reported that it has nothing of the partition. */
   isClear(node: NodeId, partition: Partition): boolean {
     const report = this.#confirmed.get(node);
     return report !== undefined && !report.extras.has(partition) && !report.hints.has(partition);
