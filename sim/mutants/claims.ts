@@ -24,7 +24,7 @@ export const claims: readonly Mutant[] = [
     test: 'src/store/keys.test.ts',
   },
   {
-    name: 'stand-ins tell a watcher that its key was never written',
+    name: 'fallback nodes tell a watcher that its key was never written',
     file: 'coordinator/watch-quorum.ts',
     find: '&& owners.length >= neededBy(env)',
     replace: '',

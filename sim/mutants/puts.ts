@@ -79,7 +79,7 @@ export const puts: readonly Mutant[] = [
     seed: 32,
   },
   {
-    name: 'a put ends with the copy of a stand-in while owners are about to have it',
+    name: 'a put ends with the copy of a fallback node while owners are about to have it',
     file: 'coordinator/put.ts',
     find: 'tally.met && !this.#awaitsOwners(put)',
     replace: 'tally.met',

@@ -65,7 +65,7 @@ const changes: readonly Change[] = [
   {
     name: 'a one-timer does not stand in for its own write',
     file: 'coordinator/put.ts',
-    find: ' && this.#isLastStandIn',
+    find: ' && this.#isLastFallback',
     replace: ' && false',
   },
   {

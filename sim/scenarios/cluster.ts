@@ -175,7 +175,7 @@ export class Cluster {
     return rings.size === 1 && hosts.every((a) => hosts.every((b) => a === b || isLinked(a, b)));
   }
 
-  /** The roles in the walk of a key: three owners, the first stand-in and the last one. Needs five nodes. */
+  /** The roles in the walk of a key: three owners, the first fallback node and the last one. Needs five nodes. */
   roles(key: string): { first: Host; second: Host; third: Host; spare: Host; outsider: Host } {
     const of = (nodes: readonly Host[], at: number) => must(nodes.at(at), `a ring of five for ${key}`);
     const owners = this.owners(key);

@@ -115,7 +115,7 @@ describe('requests of a visitor', () => {
   });
 
   test.each([700, 1100, 1500])(
-    '[CROWD-3] go to a stand-in at once, even if the news of a lost owner was cut off for %d ms',
+    '[CROWD-3] go to a fallback node at once, even if the news of a lost owner was cut off for %d ms',
     (cutMs) => {
       const crowd = new SmallCrowd();
       const { visitor } = crowd;

@@ -148,7 +148,7 @@ describe('a deleted value does not come back', () => {
     expectGone(cluster);
   });
 
-  test('[DEL-2] [HINT-1] with a stand-in that kept the value for an owner', () => {
+  test('[DEL-2] [HINT-1] with a fallback node that kept the value for an owner', () => {
     const cluster = new Cluster(5, { times: { outAfter: 0 } });
     const { first, third, spare } = cluster.roles('cart');
     cluster.crash(third);

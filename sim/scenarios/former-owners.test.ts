@@ -249,23 +249,26 @@ test('[GET-13] a new owner that stored the ring, but not what it lacks, does not
 });
 
 describe('an owner that was complete does not vouch for the writes of its absent successor', () => {
-  test.each([0, 60])('[GET-13] after it has handed over its %i keys, and has got others as a stand-in', (count) => {
-    const cluster = new Cluster(1, { replication: one, times: { outAfter: 20_000 } });
-    for (const key of many.slice(0, count)) cluster.put(cluster.host(0), `old ${key}`, 'plum');
-    const [, successor] = [cluster.join(), cluster.join()];
-    const keys = many.filter((key) => cluster.owners(key)[0] === successor);
-    for (const key of keys) cluster.put(successor, key, 'apple');
-    cluster.settle();
-    cluster.crash(successor);
-    cluster.cut([cluster.host(0)], [cluster.host(1)], 'wall');
-    cluster.wait(5000);
-    for (const key of many) cluster.put(cluster.host(0), `new ${key}`, 'pear');
-    cluster.heal();
-    cluster.until(() => cluster.status(cluster.host(1), successor) === 'out', 'the successor to be out');
-    cluster.wait(20_000);
-    expect(keys.length).toBeGreaterThan(0);
-    for (const key of keys) expect(cluster.get(cluster.host(1), key)).toMatchObject(missed);
-  });
+  test.each([0, 60])(
+    '[GET-13] after it has handed over its %i keys, and has got others as a fallback node',
+    (count) => {
+      const cluster = new Cluster(1, { replication: one, times: { outAfter: 20_000 } });
+      for (const key of many.slice(0, count)) cluster.put(cluster.host(0), `old ${key}`, 'plum');
+      const [, successor] = [cluster.join(), cluster.join()];
+      const keys = many.filter((key) => cluster.owners(key)[0] === successor);
+      for (const key of keys) cluster.put(successor, key, 'apple');
+      cluster.settle();
+      cluster.crash(successor);
+      cluster.cut([cluster.host(0)], [cluster.host(1)], 'wall');
+      cluster.wait(5000);
+      for (const key of many) cluster.put(cluster.host(0), `new ${key}`, 'pear');
+      cluster.heal();
+      cluster.until(() => cluster.status(cluster.host(1), successor) === 'out', 'the successor to be out');
+      cluster.wait(20_000);
+      expect(keys.length).toBeGreaterThan(0);
+      for (const key of keys) expect(cluster.get(cluster.host(1), key)).toMatchObject(missed);
+    },
+  );
 
   test('[GET-13] if the successor went away before it had the old keys', () => {
     const cluster = new Cluster(1, { replication: one, times: { outAfter: 0 } });

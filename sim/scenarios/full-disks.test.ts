@@ -32,7 +32,7 @@ test('[STO-2] [GET-1] owners whose disks have refused a delete do not count for 
 test.each([
   ['a value', 'pear'],
   ['a delete', undefined],
-])('[STO-2] [GET-1] nor do all owners while only stand-ins have taken %s', (_, value) => {
+])('[STO-2] [GET-1] nor do all owners while only fallback nodes have taken %s', (_, value) => {
   const cluster = new Cluster(6);
   const owners = cluster.owners('cart') as [Host, ...Host[]];
   const asker = cluster.others('cart').at(-1) as Host;

@@ -60,7 +60,7 @@ describe('the answer to a get', () => {
     expect(third.lives).toBe(true);
   });
 
-  test('[GET-6] the miss of a stand-in does not count for R while an owner may have the key', () => {
+  test('[GET-6] the miss of a fallback node does not count for R while an owner may have the key', () => {
     const cluster = new Cluster(5, { limits: { cacheBytes: 0 }, replication: { n: 2, r: 1, w: 2 } });
     const [first, second] = cluster.owners('cart');
     const [asker] = cluster.others('cart');
@@ -129,21 +129,21 @@ describe('the answer to a get', () => {
     }
   });
 
-  test('[GET-1] a stand-in whose disk once refused the key answers with what it stored later', () => {
+  test('[GET-1] a fallback node whose disk once refused the key answers with what it stored later', () => {
     const cluster = new Cluster(5, { times: { outAfter: 0 } });
     const { first, second, third, spare, outsider } = cluster.roles('cart');
-    const standIns = [spare, outsider];
+    const fallbacks = [spare, outsider];
     cluster.put(first, 'cart', 'apple', { w: 3 });
     cluster.settle();
     cluster.crash(third);
-    for (const host of standIns) host.disk.full = true;
+    for (const host of fallbacks) host.disk.full = true;
     cluster.put(first, 'cart', 'pear', cluster.get(first, 'cart'));
-    for (const host of standIns) host.disk.full = false;
+    for (const host of fallbacks) host.disk.full = false;
     cluster.wait(40_000);
     cluster.crash(second);
     first.disk.full = true;
     cluster.put(spare, 'cart', 'plum', cluster.get(spare, 'cart'));
-    for (const host of [first, ...standIns]) expect(cluster.read(host, 'cart')).toEqual(['plum']);
+    for (const host of [first, ...fallbacks]) expect(cluster.read(host, 'cart')).toEqual(['plum']);
   });
 
   test('[GET-1] a get waits for R answers', () => {
@@ -157,7 +157,7 @@ describe('the answer to a get', () => {
     cluster.until(() => asked.replies.length > 0, 'the second answer', 400);
   });
 
-  test('[GET-1] a get finds the value though stand-ins miss it before late owners answer', () => {
+  test('[GET-1] a get finds the value though fallback nodes miss it before late owners answer', () => {
     const { cluster, first, second, third } = oneOwnerLacksIt();
     for (const slow of [first, second]) cluster.world.network.slow(slow.id, third.id, 900);
     expect(cluster.read(third, 'cart')).toEqual(['apple']);
@@ -263,7 +263,7 @@ describe('repair and late replicas', () => {
     expect(cluster.world.now - since).toBeLessThan(3000);
   });
 
-  test('[GET-3] a stand-in with a hint answers for a silent owner', () => {
+  test('[GET-3] a fallback node with a hint answers for a silent owner', () => {
     const cluster = new Cluster(5);
     const { first, second, third, spare } = cluster.roles('cart');
     cluster.crash(second);

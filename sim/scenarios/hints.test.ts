@@ -3,7 +3,7 @@ import type { Times } from '../../src/core/config.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must } from './cluster.ts';
 
-/** The third owner is down, and its stand-in holds a write for it. */
+/** The third owner is down, and its fallback node holds a write for it. */
 function hintHeld(times: Partial<Times> = {}) {
   const cluster = new Cluster(5, { times: { syncInterval: 1e9, ...times } });
   const roles = cluster.roles('cart');
@@ -270,7 +270,7 @@ describe('an old hint', () => {
 });
 
 describe('what is held for absent owners', () => {
-  /** The third owner is down. Its stand-in has room for about four hints. */
+  /** The third owner is down. Its fallback node has room for about four hints. */
   function withManyHints() {
     const cluster = new Cluster(6, { limits: { hintBytes: 1500 }, times: { syncInterval: 1e9 } });
     const away = cluster.host(5);
@@ -284,7 +284,7 @@ describe('what is held for absent owners', () => {
     return values + held * 256;
   };
 
-  test('[HINT-3] is bounded in bytes: a full stand-in refuses, and the coordinator asks the next one', () => {
+  test('[HINT-3] is bounded in bytes: a full fallback node refuses, and the coordinator asks the next one', () => {
     const { cluster, keys } = withManyHints();
     for (const key of keys.slice(0, 12)) {
       const [owner] = cluster.owners(key).filter(({ state }) => state === 'up');
@@ -292,8 +292,8 @@ describe('what is held for absent owners', () => {
       for (const host of cluster.world.live()) expect(bytes(cluster, host)).toBeLessThanOrEqual(1500);
     }
     expect(cluster.mark('hint-refused')).toBeGreaterThan(0);
-    const standIns = cluster.world.live().filter((host) => cluster.view(host).hints.held > 0);
-    expect(standIns.length).toBeGreaterThan(1);
+    const fallbacks = cluster.world.live().filter((host) => cluster.view(host).hints.held > 0);
+    expect(fallbacks.length).toBeGreaterThan(1);
     const asked = cluster.sends('refused').map(({ message }) => message.id);
     const again = cluster
       .sends('store')
@@ -348,7 +348,7 @@ test.each(['filter', 'wall'] as const)('[HINT-1] an owner has hinted writes with
   }
 });
 
-test('[XFER-1] a stand-in that has handed over its hints tells all others at once', () => {
+test('[XFER-1] a fallback node that has handed over its hints tells all others at once', () => {
   const cluster = new Cluster(5);
   const { first, second, spare } = cluster.roles('cart');
   cluster.crash(first);

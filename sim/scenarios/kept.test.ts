@@ -100,18 +100,18 @@ test('[KEEP-1] a kept node joins a full crowd, and has the writes of its visitor
 
 test('[KEEP-1] a hint for an absent owner reaches the kept node, which the writer could not reach', () => {
   const { cluster, kept, key, owners } = roomOf(7, { times: { outAfter: 0 } });
-  const standIn = must(cluster.others(key)[0], 'a stand-in');
+  const fallback = must(cluster.others(key)[0], 'a fallback node');
   for (const host of [kept, ...owners]) cluster.crash(host);
-  cluster.put(standIn, key, 'apple');
-  // This stand-in alone stays, and its hint is for a tab.
-  expect(standIn.disk.entry(key)?.hintFor).not.toContain(kept.id);
-  for (const host of cluster.world.live()) if (host !== standIn) cluster.world.stop(host, 'crash');
+  cluster.put(fallback, key, 'apple');
+  // This fallback node alone stays, and its hint is for a tab.
+  expect(fallback.disk.entry(key)?.hintFor).not.toContain(kept.id);
+  for (const host of cluster.world.live()) if (host !== fallback) cluster.world.stop(host, 'crash');
   cluster.restart(kept);
   untilKept(cluster, kept, [key]);
   cluster.wait(3000);
   const since = cluster.world.now;
   cluster.wait(10_000);
-  expect([cluster.role(standIn, key), cluster.sends('store', since)]).toEqual(['hint', []]);
+  expect([cluster.role(fallback, key), cluster.sends('store', since)]).toEqual(['hint', []]);
 });
 
 test('[KEEP-1] a kept node compares with every tab by itself, as tabs of earlier protocols need', () => {
@@ -143,7 +143,7 @@ test('[KEEP-2] a kept node does not take the place of one of the W owners', () =
   expect(owners.filter(({ id }) => acks.includes(id)).length).toBeGreaterThanOrEqual(2);
 });
 
-test('[KEEP-2] a receipt names the kept node as a stand-in if W is met only with it', () => {
+test('[KEEP-2] a receipt names the kept node as a fallback node if W is met only with it', () => {
   const { cluster, kept, key, owners, other } = roomOf(5);
   expect(cluster.put(other, key, 'apple').hinted).toEqual([]);
   const late = owners.slice(1);

@@ -170,23 +170,23 @@ test.each([
   expect(new Set(ends)).toEqual(new Set(['apple,pear']));
 });
 
-test('[STO-4] a client does not replace a lost sibling that it was not shown, and that only a stand-in has', () => {
+test('[STO-4] a client does not replace a lost sibling that it was not shown, and that only a fallback node has', () => {
   const ends = seeds.flatMap((seed) => {
     const cluster = new Cluster(4, { seed, limits: { cacheBytes: 0 }, replication: { n: 1, r: 1, w: 1 }, times });
     const [owner] = cluster.owners('cart') as [Host];
-    const [standIn] = cluster.others('cart') as [Host];
+    const [fallback] = cluster.others('cart') as [Host];
     cluster.wait(5000);
     owner.disk.latency = 1500;
     const { acks } = cluster.put(owner, 'cart', 'apple');
     owner.disk.latency = 2;
-    if (!acks.includes(standIn.id)) return [];
-    cluster.world.stop(standIn, 'crash');
+    if (!acks.includes(fallback.id)) return [];
+    cluster.world.stop(fallback, 'crash');
     cluster.wait(8000);
     cluster.put(owner, 'cart', 'pear');
     cluster.wait(5000);
     if (!losesFirst(cluster, owner)) return [];
     cluster.put(owner, 'cart', 'plum', cluster.get(owner, 'cart'));
-    cluster.restart(standIn);
+    cluster.restart(fallback);
     cluster.wait(20_000);
     return [cluster.read(owner, 'cart').toSorted().join()];
   });

@@ -75,7 +75,7 @@ test.each<[string, (cluster: Cluster, owner: Host) => void]>([
   ['has a full disk', (_, { disk }) => void Object.assign(disk, { full: true })],
   ['has a silent disk', (cluster, owner) => cluster.freeze(owner)],
   ['is cut off', (cluster, owner) => cluster.isolate(owner)],
-])('[PAGE-2] if an owner %s, stand-ins get its share of a page', (_, harm) => {
+])('[PAGE-2] if an owner %s, fallback nodes get its share of a page', (_, harm) => {
   const cluster = ring(5);
   const owner = cluster.host(1);
   const owned = keys.filter((key) => cluster.owners(key).includes(owner)).slice(0, 8);

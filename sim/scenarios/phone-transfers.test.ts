@@ -184,7 +184,7 @@ test('[MEM-2] a peer that names many outdated digests gets the history once', ()
   expect(room.sent.slice(since).filter(({ message }) => message.type === 'history')).toHaveLength(1);
 });
 
-test('[NET-18] a stand-in that keeps a long value for further owners gets it once', () => {
+test('[NET-18] a fallback node that keeps a long value for further owners gets it once', () => {
   const cluster = new Cluster(5);
   const { first, second, third, spare, outsider } = cluster.roles('photo');
   for (const owner of [first, second, third]) cluster.crash(owner);

@@ -64,7 +64,7 @@ describe('the watcher of a prefix', () => {
     watcher.shows(['todo/a=tea'], 6000);
   });
 
-  test('[PREFIX-1] gets writes that only stand-ins have, from before and after it began', () => {
+  test('[PREFIX-1] gets writes that only fallback nodes have, from before and after it began', () => {
     const cluster = new Cluster(5);
     const { first, second, third, spare, outsider } = cluster.roles(key);
     for (const owner of [first, second, third]) cluster.crash(owner);

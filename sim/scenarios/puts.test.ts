@@ -32,7 +32,7 @@ describe('a put', () => {
     expect(cluster.read(first, 'cart', 3)).toEqual(['apple']);
   });
 
-  test('[PUT-1] whose answers are lost is stored once, by stand-ins and owners together', () => {
+  test('[PUT-1] whose answers are lost is stored once, by fallback nodes and owners together', () => {
     const cluster = new Cluster(6);
     const { first, second, third, outsider } = cluster.roles('cart');
     cluster.cut([first, second, third], [outsider], 'filter', true);
@@ -144,7 +144,7 @@ describe('the quorum of a put', () => {
     expect(cluster.outcome(put)).toMatchObject({ quorum: 'under' });
   });
 
-  test('[PUT-3] counts the hints of stand-ins, which the receipt names and does not call durable', () => {
+  test('[PUT-3] counts the hints of fallback nodes, which the receipt names and does not call durable', () => {
     const cluster = new Cluster(5);
     const { first, second, third, spare, outsider } = cluster.roles('cart');
     cluster.crash(second);
@@ -164,14 +164,14 @@ describe('the quorum of a put', () => {
   test.each([
     [1, 0],
     [2, 1],
-  ])('[PUT-8] with %i of 3 owners late and W = 2 takes %i stand-ins', (late, standIns) => {
+  ])('[PUT-8] with %i of 3 owners late and W = 2 takes %i fallback nodes', (late, fallbacks) => {
     const cluster = new Cluster(6);
     const { first, second, third } = cluster.roles('cart');
     for (const owner of [second, third].slice(0, late)) cluster.world.network.slow(owner.id, first.id, 900);
     expect(cluster.put(first, 'cart', 'apple').quorum).toBe('met');
     cluster.wait(1500);
     const hints = cluster.sends('store').filter(({ message }) => message.hintFor.length > 0);
-    expect(new Set(hints.map(({ to }) => to)).size).toBe(standIns);
+    expect(new Set(hints.map(({ to }) => to)).size).toBe(fallbacks);
     cluster.settle();
   });
 
@@ -179,7 +179,7 @@ describe('the quorum of a put', () => {
     [100, 2],
     [2000, 1],
   ])(
-    '[PUT-9] waits for an owner that takes %i ms, so that %i copies are durable, although a stand-in was faster',
+    '[PUT-9] waits for an owner that takes %i ms, so that %i copies are durable, although a fallback node was faster',
     (ms, durable) => {
       const cluster = new Cluster(5);
       const { first, second, third } = cluster.roles('cart');

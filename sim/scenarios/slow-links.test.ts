@@ -8,7 +8,7 @@ import { Cluster } from './cluster.ts';
 
 const photo = 'x'.repeat(1_000_000);
 
-/** The only owner was away for a put. It is back, on a link of so many bytes per ms from the stand-in. */
+/** The only owner was away for a put. It is back, on a link of so many bytes per ms from the fallback node. */
 function withHint(bytesPerMs: number) {
   const cluster = new Cluster(2, { replication: { n: 1, r: 1, w: 1 } });
   const [owner] = cluster.owners('photo') as [Host];

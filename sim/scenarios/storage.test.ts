@@ -95,7 +95,7 @@ describe('a disk that refuses', () => {
     third.disk.full = true;
     const since = cluster.world.now;
     cluster.put(first, 'cart', 'apple', { w: 3 });
-    // No stand-in waits for a silent owner here.
+    // No fallback node waits for a silent owner here.
     expect(cluster.world.now - since).toBeLessThan(300);
     expect(cluster.sends('refused', since).map(({ from }) => from)).toContain(third.id);
     const pushes = () =>
@@ -103,7 +103,7 @@ describe('a disk that refuses', () => {
     cluster.wait(60_000);
     const early = pushes().length;
     cluster.wait(60_000);
-    // By now, two neighbours and a stand-in each ask every half a minute, and not at every round or scan.
+    // By now, two neighbours and a fallback node each ask every half a minute, and not at every round or scan.
     expect(pushes().length - early).toBeGreaterThan(0);
     expect(pushes().length - early).toBeLessThanOrEqual(9);
     third.disk.full = false;

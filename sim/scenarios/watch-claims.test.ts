@@ -48,7 +48,7 @@ describe('if the node that has named a long value closes before it has sent it',
   });
 });
 
-test('[WATCH-5] stand-ins that know nothing of a key do not say that it has no value', () => {
+test('[WATCH-5] fallback nodes that know nothing of a key do not say that it has no value', () => {
   const cluster = new Cluster(5, { times: { outAfter: 0 } });
   const { first, second, third, outsider } = cluster.roles('cart');
   cluster.put(first, 'cart', 'apple', { w: 3 });

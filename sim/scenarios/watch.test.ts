@@ -58,17 +58,17 @@ describe('a watcher', () => {
     });
   }
 
-  test('[WATCH-1] is told a write that only stand-ins have', () => {
+  test('[WATCH-1] is told a write that only fallback nodes have', () => {
     const cluster = new Cluster(5);
     const { first, second, third, spare, outsider } = cluster.roles('cart');
     const watching = cluster.watch(outsider, 'cart');
     cluster.wait(100);
     for (const owner of [first, second, third]) cluster.crash(owner);
     cluster.put(spare, 'cart', 'apple');
-    cluster.until(() => watching.latest()?.join() === 'apple', 'the write to the stand-ins', 1000);
+    cluster.until(() => watching.latest()?.join() === 'apple', 'the write to the fallback nodes', 1000);
   });
 
-  test('[WATCH-1] turns to stand-ins as soon as the owners have said goodbye', () => {
+  test('[WATCH-1] turns to fallback nodes as soon as the owners have said goodbye', () => {
     const cluster = new Cluster(5);
     const { first, second, third, spare, outsider } = cluster.roles('cart');
     const watching = cluster.watch(outsider, 'cart');
@@ -82,7 +82,7 @@ describe('a watcher', () => {
       );
     }
     cluster.put(spare, 'cart', 'apple');
-    cluster.until(() => watching.latest()?.join() === 'apple', 'the write to the stand-ins');
+    cluster.until(() => watching.latest()?.join() === 'apple', 'the write to the fallback nodes');
     expect(cluster.world.now - since).toBeLessThan(1000);
   });
 

@@ -34,7 +34,7 @@ export type PutOutcome =
 /** `unknown`: a node that was asked has not answered, and no node has said that the write is stored. */
 export type PutError = 'quorum' | 'storage' | 'siblings' | 'closed' | 'unknown';
 
-/** An absent owner, and the stand-in that keeps a copy for it. */
+/** An absent owner, and the fallback node that keeps a copy for it. */
 export interface Hinted {
   readonly for: NodeId;
   readonly by: NodeId;

@@ -4,16 +4,16 @@ import { idOf, isolate, nobody, primariesOf, ring, until, within } from './store
 test('[MON-3] the view of another node has its links both ways, its keys and its hints', async () => {
   const { opened, a } = await ring(4);
   const gone = opened.find((store) => store !== a && primariesOf(a, 'k').includes(idOf(store))) ?? nobody();
-  const standIn = opened.find((store) => !primariesOf(a, 'k').includes(idOf(store))) ?? nobody();
+  const fallback = opened.find((store) => !primariesOf(a, 'k').includes(idOf(store))) ?? nobody();
   isolate(opened, gone);
   await until(() => a.view().members.some(({ id, status }) => id === idOf(gone) && status === 'unreachable'));
   await within(a.put('k', ['tea'], { w: 3 }));
-  const digest = await within(a.ask(idOf(standIn)));
-  expect(digest).toMatchObject({ node: idOf(standIn), keys: 1, hints: [{ for: idOf(gone), held: 1 }] });
+  const digest = await within(a.ask(idOf(fallback)));
+  expect(digest).toMatchObject({ node: idOf(fallback), keys: 1, hints: [{ for: idOf(gone), held: 1 }] });
   expect(digest.members.map(({ id }) => id).toSorted()).toEqual(
     opened
       .map(idOf)
-      .filter((id) => id !== idOf(standIn))
+      .filter((id) => id !== idOf(fallback))
       .toSorted(),
   );
   expect(digest.members).toContainEqual({ id: idOf(gone), status: 'unreachable', to: 'cut', from: 'cut' });

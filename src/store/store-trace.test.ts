@@ -104,7 +104,7 @@ test('[MON-2] [MON-4] a trace tells an inspection from a read', async () => {
   expect(about(there)).toEqual(['received inspect', 'sent inspected', 'received fetch', 'sent fetched']);
 });
 
-test('[MON-2] [HINT-1] a trace names the same stand-ins as the receipt', async () => {
+test('[MON-2] [HINT-1] a trace names the same fallback nodes as the receipt', async () => {
   const { opened, a } = await ring(4);
   const key = ['k1', 'k2', 'k3', 'k4', 'k5', 'k6'].find((key) => primariesOf(a, key).includes(idOf(a))) ?? nobody();
   const gone = opened.find((store) => store !== a && primariesOf(a, key).includes(idOf(store))) ?? nobody();
@@ -112,9 +112,9 @@ test('[MON-2] [HINT-1] a trace names the same stand-ins as the receipt', async (
   await until(() => a.view().members.some(({ id, status }) => id === idOf(gone) && status === 'unreachable'));
   const { events } = overhear(a);
   const receipt = await within(a.put(key, ['tea'], { w: 3 }));
-  const standIn = stranger(opened, key);
-  expect(receipt.hinted).toEqual([{ for: idOf(gone), by: idOf(standIn) }]);
-  const copy = ofRequest(events, 'put').find(({ name, to }) => name === 'store' && to === idOf(standIn));
+  const fallback = stranger(opened, key);
+  expect(receipt.hinted).toEqual([{ for: idOf(gone), by: idOf(fallback) }]);
+  const copy = ofRequest(events, 'put').find(({ name, to }) => name === 'store' && to === idOf(fallback));
   expect(copy).toMatchObject({ kind: 'sent', hintFor: [idOf(gone)], reason: 'put' });
   expect(ackedBy(ofRequest(events, 'put')).toSorted()).toEqual(receipt.acks.toSorted());
   expect(events).toContainEqual(expect.objectContaining({ kind: 'mark', name: 'sloppy-write' }));

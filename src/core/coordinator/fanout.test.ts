@@ -12,7 +12,7 @@ describe('the nodes that a request asks', () => {
     expect(asked(fanout('b', 'c', 'd'))).toEqual(['a', 'e for b', 'f for c']);
   });
 
-  test('[PUT-4] if no owner is within reach, the last stand-in holds for all that are left', () => {
+  test('[PUT-4] if no owner is within reach, the last fallback node holds for all that are left', () => {
     expect(asked(fanout('a', 'b', 'c', 'e', 'f'))).toEqual(['d for a for b for c']);
     expect(asked(fanout('a', 'b', 'c', 'd'))).toEqual(['e for a', 'f for b for c']);
     // An owner within reach gets the write anyway, so it stands in for no other owner.
@@ -32,7 +32,7 @@ describe('the nodes that a request asks', () => {
     expect(asked(of)).toEqual(['a', 'b', 'c', 'd for b', 'e for c']);
   });
 
-  test('[GET-3] a stand-in that fails is followed by the next one, for the same owner', () => {
+  test('[GET-3] a fallback node that fails is followed by the next one, for the same owner', () => {
     const of = fanout();
     expect(of.failed('b')).toMatchObject({ node: 'd', hintFor: ['b'] });
     expect(of.failed('d')).toMatchObject({ node: 'e', hintFor: ['b'] });

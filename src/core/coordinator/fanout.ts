@@ -26,7 +26,7 @@ interface Asked extends Target {
   hintFor: readonly NodeId[];
   state: State;
   /** The node that is asked in its place. */
-  standIn: NodeId | undefined;
+  substitute: NodeId | undefined;
 }
 
 export class Fanout {
@@ -46,22 +46,22 @@ export class Fanout {
     }
     const noOwner = absent.length === preference.primaries.length;
     while (absent.length > 0) {
-      const [node, ...others] = this.#standIns();
+      const [node, ...others] = this.#fallbacksLeft();
       if (node === undefined) break;
-      // If no owner is within reach, the last stand-in keeps the write for all owners that are left ([HINT-1]).
+      // If no owner is within reach, the last fallback node keeps the write for all owners that are left ([HINT-1]).
       const last = noOwner && others.length === 0;
       this.#ask({ node, primary: false, hintFor: absent.splice(0, last ? absent.length : 1) });
     }
   }
 
   /** The fallbacks that are within reach, not asked yet, and no spares. */
-  #standIns(): NodeId[] {
+  #fallbacksLeft(): NodeId[] {
     const isSpare = (node: NodeId): boolean => this.#spares.some((spare) => spare.node === node);
     return this.#preference.fallbacks.filter((node) => !this.asks(node) && !isSpare(node) && this.#isUsable(node));
   }
 
   #ask(target: Target): Target {
-    const asked: Asked = { ...target, state: 'waiting', standIn: undefined };
+    const asked: Asked = { ...target, state: 'waiting', substitute: undefined };
     this.#asked.push(asked);
     return asked;
   }
@@ -93,10 +93,10 @@ export class Fanout {
     return added;
   }
 
-  /** The next spare, or a stand-in if that spare has become unusable. */
+  /** The next spare, or a fallback node if that spare has become unusable. */
   #nextSpare(): Target | undefined {
     for (let spare = this.#spares.shift(); spare; spare = this.#spares.shift()) {
-      const next = this.#isUsable(spare.node) ? spare : this.#standInOf(spare);
+      const next = this.#isUsable(spare.node) ? spare : this.#fallbackFor(spare);
       if (next) return next;
     }
     return undefined;
@@ -106,8 +106,8 @@ export class Fanout {
    * The next fallback that is usable now, not at the start of the request: a node that has gone since would never answer,
    * and nothing would report that.
    */
-  #standInOf({ node, primary, hintFor }: Target): Target | undefined {
-    const [next] = this.#standIns();
+  #fallbackFor({ node, primary, hintFor }: Target): Target | undefined {
+    const [next] = this.#fallbacksLeft();
     return next === undefined ? undefined : { node: next, primary: false, hintFor: primary ? [node] : hintFor };
   }
 
@@ -137,7 +137,7 @@ export class Fanout {
       .flatMap(({ node, hintFor }) => hintFor.map((owner): Hinted => ({ for: owner, by: node })));
   }
 
-  /** Makes this stand-in keep the write also for the owners that neither have it nor have a stand-in. Returns those owners. */
+  /** Makes this fallback node keep the write also for the owners that neither have it nor have a fallback node. Returns those owners. */
   holdForRest(node: NodeId, acks: readonly NodeId[]): readonly NodeId[] {
     const own = this.#askedOf(node);
     const served = [...(own?.hintFor ?? []), ...this.hinted(acks).map(({ for: owner }) => owner), ...acks];
@@ -154,7 +154,7 @@ export class Fanout {
     return asked;
   }
 
-  /** The node will not answer. Returns the stand-in to ask in its place, if there is one. */
+  /** The node will not answer. Returns the spare or fallback node to ask in its place, if there is one. */
   failed(node: NodeId): Target | undefined {
     const asked = this.#askedOf(node);
     if (asked?.state !== 'waiting') return undefined;
@@ -167,13 +167,13 @@ export class Fanout {
     for (const asked of this.#asked) if (asked.state === 'waiting') asked.state = 'failed';
   }
 
-  /** The stand-in to ask beside a silent node, which may still answer. */
+  /** The spare or fallback node to ask beside a silent node, which may still answer. */
   late(node: NodeId): Target | undefined {
     const asked = this.#askedOf(node);
-    if (asked === undefined || asked.isFormer || asked.state === 'answered' || asked.standIn) return undefined;
-    const standIn = this.#nextSpare() ?? this.#standInOf(asked);
-    asked.standIn = standIn?.node;
-    return standIn && this.#ask(standIn);
+    if (asked === undefined || asked.isFormer || asked.state === 'answered' || asked.substitute) return undefined;
+    const substitute = this.#nextSpare() ?? this.#fallbackFor(asked);
+    asked.substitute = substitute?.node;
+    return substitute && this.#ask(substitute);
   }
 }
 

@@ -112,7 +112,7 @@ export class Gets implements CallOwner {
     this.#settle(get);
   }
 
-  /** The order in which nodes are asked: this node if it is an owner, the other owners, stand-ins, and last the late nodes ([GET-11]). */
+  /** The order in which nodes are asked: this node if it is an owner, the other owners, fallback nodes, and last the late nodes ([GET-11]). */
   #rank({ node, primary }: Target, beyondN: readonly NodeId[]): number {
     if (this.latencies.isLate(node)) return 3;
     if (!primary || beyondN.includes(node)) return 2;
@@ -144,8 +144,8 @@ export class Gets implements CallOwner {
     get.answers.add(from, finding);
     this.#writer.hears(get.key, state.seen);
     this.latencies.answered(from, Math.max(0, now - (get.askedAt.get(from) ?? now)));
-    const isStandIn = !target.primary && !target.isFormer;
-    if (isStandIn && state.seen.length > 0) out.mark('fallback-read');
+    const isFallback = !target.primary && !target.isFormer;
+    if (isFallback && state.seen.length > 0) out.mark('fallback-read');
     if (target.primary && !answer.settled) {
       get.isUnsettled = true;
       this.#askSpares(get);
@@ -165,8 +165,8 @@ export class Gets implements CallOwner {
   }
 
   #failed(get: Get, node: NodeId): void {
-    const standIn = get.fanout.failed(node);
-    if (standIn) this.#ask(get, standIn);
+    const substitute = get.fanout.failed(node);
+    if (substitute) this.#ask(get, substitute);
     this.#settle(get);
   }
 
@@ -185,11 +185,11 @@ export class Gets implements CallOwner {
       if (waitedMs < this.latencies.patience([node])) continue;
       this.latencies.missed(node);
       if (this.#budget.isSpent) continue;
-      const standIn = get.fanout.late(node);
-      if (standIn === undefined) continue;
-      this.#budget.spend(id, standIn.node);
+      const substitute = get.fanout.late(node);
+      if (substitute === undefined) continue;
+      this.#budget.spend(id, substitute.node);
       out.mark('hedge');
-      this.#ask(get, standIn);
+      this.#ask(get, substitute);
     }
     // The further nodes may be late, too.
     this.#hedgeLater(get);

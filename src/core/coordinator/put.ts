@@ -2,7 +2,7 @@
  * Puts and deletes ([PUT-1] to [PUT-4]). The node whose client writes is the coordinator.
  *
  *   request ─► the write gets its name ─► to the first N reachable nodes at once ─► W acks: reply ─► all have answered: end
- *                                            └ refused, suspected or late: a stand-in gets it as a hint
+ *                                            └ refused, suspected or late: a fallback node gets it as a hint
  *
  * The invariant: a client gets one reply, and it names only nodes that have committed the write.
  * Scenarios: sim/scenarios/puts.test.ts.
@@ -47,7 +47,7 @@ interface Put {
   /** Whether the nodes may gather this put with others, until it is late ([BATCH-2]). */
   readonly mayWait: boolean;
   isReplied: boolean;
-  /** Whether the owners have had their time. From then on, an ack of a stand-in counts as much as an owner's. */
+  /** Whether the owners have had their time. From then on, an ack of a fallback node counts as much as an owner's. */
   isLate: boolean;
   /** Whether a node has not answered, and may have stored the write. */
   isDoubtful: boolean;
@@ -103,7 +103,7 @@ export class Puts implements CallOwner {
       return;
     }
     const needed = Math.min(w || env.ring.w, env.reach.copies);
-    if (fanout.targets.length < needed && this.#isLastStandIn) this.#keepHere(key, fanout);
+    if (fanout.targets.length < needed && this.#isLastFallback) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
     const write = stored ?? this.begin(client, request);
     // If an owner asked for the rest, a long value would be sent twice.
@@ -184,7 +184,7 @@ export class Puts implements CallOwner {
   }
 
   /** A visitor is in no preference list, but stands in for its own writes, unless it is to store no data ([PUT-13]). */
-  get #isLastStandIn(): boolean {
+  get #isLastFallback(): boolean {
     return this.#env.options.join === 'auto';
   }
 
@@ -204,7 +204,7 @@ export class Puts implements CallOwner {
     const patience = put.mayWait && !put.isLate ? { mayWait: true as const } : {};
     for (const { node, hintFor } of targets) {
       const strict = mustBeStrict(options, strictAt === node);
-      // A stand-in knows nothing of the key.
+      // A fallback node knows nothing of the key.
       const isNews = !tellsAll && node !== self && hintFor.length === 0;
       if (isNews) toldNews.add(node);
       const told = `${strict} ${hintFor.join()} ${isNews}`;
@@ -216,13 +216,13 @@ export class Puts implements CallOwner {
     }
   }
 
-  /** A stand-in that holds the key may have fetched a long value since the put began. It then gets an offer ([NET-18]). */
-  #shipToStandIn(put: Put, standIn: Target): void {
-    const offer = this.#offerOf(put, standIn, put.id);
-    if (offer === undefined) return this.#ship(put, [standIn]);
-    put.toldNews.add(standIn.node);
-    this.#env.calls.asked(put.id, standIn.node);
-    this.#env.out.sendBehind(standIn.node, offer);
+  /** A fallback node that holds the key may have fetched a long value since the put began. It then gets an offer ([NET-18]). */
+  #shipToFallback(put: Put, fallback: Target): void {
+    const offer = this.#offerOf(put, fallback, put.id);
+    if (offer === undefined) return this.#ship(put, [fallback]);
+    put.toldNews.add(fallback.node);
+    this.#env.calls.asked(put.id, fallback.node);
+    this.#env.out.sendBehind(fallback.node, offer);
   }
 
   /** The write without its value, if that is long and has just crossed the link. */
@@ -268,12 +268,12 @@ export class Puts implements CallOwner {
   }
 
   #failed(put: Put, node: NodeId): void {
-    const standIn = put.fanout.failed(node);
-    if (standIn) this.#shipToStandIn(put, standIn);
+    const fallback = put.fanout.failed(node);
+    if (fallback) this.#shipToFallback(put, fallback);
     this.#settle(put);
   }
 
-  /** Nodes are late: asks as many stand-ins as W lacks acks. If W is met, a late owner has its copy already, or gets it by [AE-1]. */
+  /** Nodes are late: asks as many fallback nodes as W lacks acks. If W is met, a late owner has its copy already, or gets it by [AE-1]. */
   hedge(id: number): void {
     const put = this.#puts.get(id);
     if (put === undefined) return;
@@ -282,11 +282,11 @@ export class Puts implements CallOwner {
     let missing = put.tally.needed - put.tally.acks.length;
     for (const { node } of put.fanout.waiting) {
       if (missing <= 0 || this.#budget.isSpent) break;
-      const standIn = put.fanout.late(node);
-      if (standIn === undefined) continue;
-      this.#budget.spend(id, standIn.node);
+      const fallback = put.fanout.late(node);
+      if (fallback === undefined) continue;
+      this.#budget.spend(id, fallback.node);
       this.#env.out.mark('put-hedged');
-      this.#shipToStandIn(put, standIn);
+      this.#shipToFallback(put, fallback);
       missing -= 1;
     }
     this.#hedgeLater(put);
@@ -313,7 +313,7 @@ export class Puts implements CallOwner {
     if (!put.isReplied) this.#conclude(put);
   }
 
-  /** If no owner has the write, one of the nodes that have it keeps it also for the owners that have no stand-in. */
+  /** If no owner has the write, one of the nodes that have it keeps it also for the owners that have no fallback node. */
   #keepForRest(put: Put): void {
     const { key, write, fanout, tally } = put;
     const { calls, out, options } = this.#env;
@@ -364,7 +364,7 @@ export class Puts implements CallOwner {
     }
   }
 
-  /** Whether a kept node may soon have the write ([KEEP-2]), or W owners, though stand-ins were faster. */
+  /** Whether a kept node may soon have the write ([KEEP-2]), or W owners, though fallback nodes were faster. */
   #awaitsOwners(put: Put): boolean {
     const { isLate, tally, fanout } = put;
     if (isLate) return false;
@@ -378,7 +378,7 @@ export class Puts implements CallOwner {
   }
 
   /**
-   * The copies that count in place of an owner's. If W needs the ack of a kept node beyond the N, that node is a stand-in like any
+   * The copies that count in place of an owner's. If W needs the ack of a kept node beyond the N, that node is a fallback node like any
    * other: a get from R owners may miss the write until the owner has it ([KEEP-2]).
    */
   #hinted(put: Put): readonly Hinted[] {

@@ -1,6 +1,6 @@
 /**
  * The vote by which members declare a silent member out ([MEM-6]), or after a longer time remove it ([MEM-11]). Down is
- * not out, as in Ceph: stand-ins replace a silent member at once, but its copies are made again only when it is out.
+ * not out, as in Ceph: fallback nodes replace a silent member at once, but its copies are made again only when it is out.
  *
  *   unreachable here for so long ──▶ all members within reach are asked ──all have heard nothing either──▶ out, or removed
  *                                                                    └──one has heard of it────────▶ the time begins again

@@ -11,7 +11,7 @@ export class Losses {
   readonly #counts = new Map<Partition, number>();
   #count = 0;
 
-  /** A lost value has no `until`. A refused write has one: a stand-in that has taken the write delivers it by then. */
+  /** A lost value has no `until`. A refused write has one: a fallback node that has taken the write delivers it by then. */
   add(key: string, partition: Partition, until = Number.POSITIVE_INFINITY): void {
     const keys = this.#keys.get(partition) ?? new Map<string, number>();
     keys.set(key, Math.max(until, keys.get(key) ?? until));

@@ -16,7 +16,7 @@ export interface WalkStep {
   readonly reason?: string;
 }
 
-/** The nodes of a partition: owners, then stand-ins. */
+/** The nodes of a partition: owners, then fallback nodes. */
 export interface Preference {
   /** The first N of the walk, then the kept nodes that are not among them. */
   readonly primaries: readonly NodeId[];
