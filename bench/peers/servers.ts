@@ -1,4 +1,4 @@
-/** The servers of the contest, all on loopback: pages, introducers, and a line before these that can be cut. */
+/** The servers of the contest, all on loopback: pages, signaling servers, and a line before these that can be cut. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type AddressInfo, connect, createServer as createLine, type Server, type Socket } from 'node:net';

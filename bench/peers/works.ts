@@ -121,13 +121,13 @@ async function untilEqual(pages: readonly Page[], keys: number): Promise<number>
 }
 
 const heal =
-  (row: string, cutsIntroducer: boolean) =>
+  (row: string, cutsServer: boolean) =>
   async ({ devices, port }: Entrant): Promise<Rows> => {
     using line = await lineTo(port);
     const pages = await devices.linked(newRoom(line.port), 4);
     await untilEqual(pages, 1);
     const over = sleep(cutMs);
-    line.cut(cutsIntroducer);
+    line.cut(cutsServer);
     await Promise.all(pages.map((page) => page.evaluate(() => wires.cut())));
     await sleep(500);
     await Promise.all(

@@ -1,13 +1,13 @@
-/** Faults of the introducer ([SIG-1]), which nodes need only for first contact. */
-import type { IntroducerMood } from '../world/introducer.ts';
+/** Faults of the signaling server ([SIG-1]), which nodes need only for first contact. */
+import type { ServerMood } from '../world/signaling-server.ts';
 import type { Fault, Kind } from './kind.ts';
 
 const signaling =
-  (mood: IntroducerMood): Fault =>
+  (mood: ServerMood): Fault =>
   (world) => {
-    world.introducer.mood = mood;
+    world.signalingServer.mood = mood;
     return () => {
-      world.introducer.mood = 'honest';
+      world.signalingServer.mood = 'honest';
     };
   };
 

@@ -108,7 +108,7 @@ export const claims: readonly Mutant[] = [
     test: 'sim/scenarios/former-owners.test.ts',
   },
   {
-    name: 'a node without the introducer believes that it is alone',
+    name: 'a node without the signaling server believes that it is alone',
     file: 'capabilities/reach.ts',
     find: '(!this.isIntroduced &&',
     replace: '(false &&',

@@ -3,7 +3,7 @@ import type { Change, Mutant } from './mutant.ts';
 
 const changes: readonly Change[] = [
   {
-    name: 'in a crowd, newcomers do not believe the introducer',
+    name: 'in a crowd, newcomers do not believe the signaling server',
     file: 'crowd/crowd.ts',
     find: 'this.isOn ||= isCrowd',
     replace: 'this.isOn &&= isCrowd',

@@ -134,9 +134,9 @@ export class Story implements Observer {
       case 'peer-down':
         return `link to ${this.#words.node(input.peer)} is ${input.type === 'peer-up' ? 'up' : 'down'}`;
       case 'unlinked':
-        return `there are ${this.#words.nodes(input.peers)}, says the introducer, and no link`;
+        return `there are ${this.#words.nodes(input.peers)}, says the signaling server, and no link`;
       case 'crowd':
-        return `the room is ${input.isCrowd ? 'a' : 'no'} crowd, says the introducer`;
+        return `the room is ${input.isCrowd ? 'a' : 'no'} crowd, says the signaling server`;
       case 'presence':
         return input.own ? 'sets its presence' : 'closes its presence';
       case 'hidden':

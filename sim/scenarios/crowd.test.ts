@@ -27,7 +27,7 @@ describe('links', () => {
     crowd.until(() => crowd.agreed(), 'all links', 5000);
   });
 
-  test('[CROWD-1] a newcomer knows of the crowd from the introducer, before it has a link', () => {
+  test('[CROWD-1] a newcomer knows of the crowd from the signaling server, before it has a link', () => {
     const crowd = new SmallCrowd();
     const newcomer = crowd.world.addHost();
     for (const host of crowd.members) host.pause();
@@ -339,18 +339,18 @@ describe('members', () => {
     expect(crowd.hosts.filter((host) => crowd.view(host).crowd?.gateways.length === 2)).toHaveLength(36);
   });
 
-  test('[CROWD-11] tabs that founded rings while the introducer was away become visitors when they meet the crowd', () => {
+  test('[CROWD-11] tabs that founded rings while the signaling server was away become visitors when they meet the crowd', () => {
     const crowd = new SmallCrowd(0, { limits: { membersMax: 16 } });
     crowd.keepVisiting();
     crowd.arrive(8);
     const before = crowd.members.length;
-    crowd.world.introducer.mood = 'gone';
+    crowd.world.signalingServer.mood = 'gone';
     const strays = [1, 2, 3].map(() => crowd.world.addHost());
     for (const host of strays) crowd.world.start(host);
     crowd.wait(500);
     for (const [at, host] of strays.entries()) crowd.put(host, `key${at}`, 'tea');
     expect(crowd.members).toHaveLength(before + 3);
-    crowd.world.introducer.mood = 'honest';
+    crowd.world.signalingServer.mood = 'honest';
     crowd.until(() => strays.every((host) => !host.isMember && crowd.linksOf(host).length === 2), 'gateways', 20_000);
     expect(strays.map((_, at) => crowd.read(crowd.host(0), `key${at}`))).toEqual([['tea'], ['tea'], ['tea']]);
   });

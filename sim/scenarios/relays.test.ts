@@ -92,7 +92,7 @@ describe('a star of tabs around a kept node', () => {
     star.expectMet(star.tab(1), 'tea');
     star.until(() => watches.every(({ latest }) => latest()?.join() === 'tea'), 'the watches', 500);
     star.expectMet(tab, 'milk');
-    // A list asks other visitors, too. The simulated introducer names them only when the tab has opened.
+    // A list asks other visitors, too. The simulated signaling server names them only when the tab has opened.
     star.wait(2000);
     const listing = star.answer(tab, { kind: 'keys', prefix: 'key', after: '' });
     expect(listing).toMatchObject({ unreached: [], coverage: 1 });
@@ -268,7 +268,7 @@ test('[MEM-27] a new tab says when relays reach the last member that is present'
   });
   star.world.start(newcomer);
   star.until(() => newcomer.core?.env.ring.members.size === 3, 'the history');
-  // A browser tells its node at once whom the introducer lists. The simulator does so only when the node joins.
+  // A browser tells its node at once whom the signaling server lists. The simulator does so only when the node joins.
   newcomer.feed({ type: 'unlinked', peers: members.map(({ id }) => id) });
   star.until(() => statuses.length > 0, 'the notice', 3000);
   star.wait(3000);

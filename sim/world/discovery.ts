@@ -16,7 +16,7 @@ interface Hall {
   readonly network: Pick<Network, 'meet' | 'linksOf'>;
   readonly plan: { readonly node: { readonly limits: { readonly crowdAbove: number } } };
   readonly mesh: { readonly kept: ReadonlySet<NodeId> };
-  readonly introducer: { readonly answers: boolean };
+  readonly signalingServer: { readonly answers: boolean };
   live(): readonly Host[];
   after(delay: number, run: () => void): void;
 }
@@ -66,7 +66,7 @@ export class Discovery {
   }
 
   #announce(host: Host, namesAgain: boolean): void {
-    if (this.#announced.has(host) || !this.#hall.introducer.answers) return;
+    if (this.#announced.has(host) || !this.#hall.signalingServer.answers) return;
     this.#announced.add(host);
     if (namesAgain) this.#name(host);
     host.feed({ type: 'crowd', isCrowd: true });

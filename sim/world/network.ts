@@ -32,9 +32,9 @@ export interface NetworkEvents {
   lives(node: NodeId): boolean;
   /** Whether the process also runs, and is not paused. */
   awake(node: NodeId): boolean;
-  /** Whether one of them dials the other, or the introducer has them meet. */
+  /** Whether one of them dials the other, or the signaling server has them meet. */
   wanted(a: NodeId, b: NodeId): boolean;
-  /** Whether the two can link at all, and their offers and answers arrive: by the introducer, or by a peer of both. */
+  /** Whether the two can link at all, and their offers and answers arrive: by the signaling server, or by a peer of both. */
   introduced(a: NodeId, b: NodeId): boolean;
   up(node: NodeId, peer: NodeId): void;
   down(node: NodeId, peer: NodeId, saidGoodbye: boolean): void;

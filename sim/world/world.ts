@@ -12,7 +12,6 @@ import { Discovery } from './discovery.ts';
 import type { Backup } from './disk.ts';
 import { EventHeap } from './events.ts';
 import { type CreateCore, Host } from './host.ts';
-import { Introducer } from './introducer.ts';
 import { Lies } from './lies.ts';
 import { Mesh } from './mesh.ts';
 import { nodeName, shortName } from './names.ts';
@@ -21,6 +20,7 @@ import type { Loss, Observer } from './observer.ts';
 import { OperationLog } from './operation-log.ts';
 import type { Plan } from './plan.ts';
 import { SeededRandom } from './random.ts';
+import { SignalingServer } from './signaling-server.ts';
 import { describeInput, describeReady, TraceHash } from './trace.ts';
 import { Wire } from './wire.ts';
 
@@ -55,7 +55,7 @@ export class World {
   frail: Host | undefined;
   /** A link that carries nothing from the first node to the second, for good. */
   oneWay: readonly [NodeId, NodeId] | undefined;
-  readonly introducer = new Introducer(this);
+  readonly signalingServer = new SignalingServer(this);
   readonly discovery = new Discovery(this);
   readonly lies = new Lies();
   readonly #heap = new EventHeap();
@@ -81,7 +81,7 @@ export class World {
       lives: (node) => this.host(node)?.lives ?? false,
       awake: (node) => this.host(node)?.state === 'up',
       wanted: (a, b) => this.#wanted(a, b),
-      introduced: (a, b) => this.mesh.allows(a, b) && this.introducer.introduces(a, b),
+      introduced: (a, b) => this.mesh.allows(a, b) && this.signalingServer.introduces(a, b),
       up: (node, peer) => this.#up(node, peer),
       down: (node, peer, saidGoodbye) => this.host(node)?.feed({ type: 'peer-down', peer, saidGoodbye }),
       deliver: (to, from, message) => {
@@ -244,7 +244,7 @@ export class World {
           this.network.hangUp(dialling.id, peer);
         }
         if (hasJoined) this.discovery.turned(dialling);
-        this.introducer.dialled(dialling);
+        this.signalingServer.dialled(dialling);
       },
       gathered: () => this.mark('gathered'),
       replied: (asked, id, reply) => this.#replied(asked, id, reply),
@@ -260,7 +260,7 @@ export class World {
   start(host: Host): void {
     this.note(`start ${shortName(host.id)}`);
     const opened = this.#open(host);
-    this.introducer.enter(host, opened.history.length > 0);
+    this.signalingServer.enter(host, opened.history.length > 0);
   }
 
   /** Another tab of the profile opens the data of a closed one, only to leave the ring with it ([ID-2]). */
@@ -287,7 +287,7 @@ export class World {
     if (how === 'close') host.feed({ type: 'hidden', hidden: true });
     host.stop('down');
     this.discovery.leave(host);
-    this.introducer.left(host.id);
+    this.signalingServer.left(host.id);
     if (how === 'power-cut') {
       this.#losing(host, 'power-cut', () => {
         if (host.disk.powerCut()) this.mark('power cut lost something');
@@ -310,7 +310,7 @@ export class World {
     this.network.stop(host.id, true);
     host.stop('gone');
     this.discovery.leave(host);
-    this.introducer.left(host.id);
+    this.signalingServer.left(host.id);
     this.#losing(host, loss, () => host.disk.wipe());
     this.tell((observer) => observer.stopped?.(host));
   }
@@ -390,15 +390,15 @@ export class World {
   #up(node: NodeId, peer: NodeId): void {
     const host = this.host(node);
     host?.feed({ type: 'peer-up', peer });
-    if (host) this.introducer.linked(host, peer);
+    if (host) this.signalingServer.linked(host, peer);
   }
 
-  /** Nodes link if one dials the other, or while the introducer answers and has them meet. */
+  /** Nodes link if one dials the other, or while the signaling server answers and has them meet. */
   #wanted(a: NodeId, b: NodeId): boolean {
     const left = this.host(a);
     const right = this.host(b);
     if (left === undefined || right === undefined || !left.lives || !right.lives) return false;
     if (left.dial.has(b) || right.dial.has(a)) return true;
-    return this.introducer.answers && (this.discovery.seeks(left, right) || this.discovery.seeks(right, left));
+    return this.signalingServer.answers && (this.discovery.seeks(left, right) || this.discovery.seeks(right, left));
   }
 }

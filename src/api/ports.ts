@@ -37,7 +37,7 @@ export interface TransportPort {
   start(self: NodeId, handlers: TransportHandlers): void;
   /**
    * Resolves when it is known who else is in the room: the ids of present peers (empty: nobody). While the
-   * introducer is away, these are the peers that can be met without it ([SIG-7]). Rejects with SignalingError if it is
+   * signaling server is away, these are the peers that can be met without it ([SIG-7]). Rejects with SignalingError if it is
    * there, and goes on refusing this tab ([SIG-9]).
    */
   introduced(): Promise<readonly NodeId[]>;
@@ -64,16 +64,16 @@ export interface TransportPort {
   /** Every peer ever dialled or met, with the state of its link. */
   links(): readonly KnownLink[];
   /**
-   * 'open' once the introducer has said who is in the room. Until that first happens, a node alone meets no quorum ([PUT-15]).
-   * 'off' if the room has no introducer, and so no peers but those that the transport meets by itself ([SIG-30]).
+   * 'open' once the signaling server has said who is in the room. Until that first happens, a node alone meets no quorum ([PUT-15]).
+   * 'off' if the room has no signaling server, and so no peers but those that the transport meets by itself ([SIG-30]).
    */
   signaling(): 'open' | 'connecting' | 'closed' | 'off';
-  /** Those of whom the introducer says that they are in the room, and to whom there is no link ([PUT-12]). */
+  /** Those of whom the signaling server says that they are in the room, and to whom there is no link ([PUT-12]). */
   unlinked?(): readonly NodeId[];
-  /** Whether the room has so many tabs that the introducer names only some ([SIG-13]). */
+  /** Whether the room has so many tabs that the signaling server names only some ([SIG-13]). */
   isCrowd?(): boolean;
   /**
-   * The transport's present problems, in words. Each is an alarm while it lasts: an introducer that can be reached refuses this
+   * The transport's present problems, in words. Each is an alarm while it lasts: a signaling server that can be reached refuses this
    * tab ([SIG-9]), no link opens though other tabs are there ([NET-11]), or the keeper says that the secret was replaced ([KEEP-20]).
    */
   troubles?(): {

@@ -40,7 +40,7 @@ class FakeWorker extends EventTarget {
   }
 }
 
-/** An introducer that welcomes each tab to an empty room. */
+/** A signaling server that welcomes each tab to an empty room. */
 class FakeSocket extends EventTarget {
   static readonly OPEN = 1;
   readyState = 0;
@@ -186,7 +186,7 @@ test.each(['Web Locks', 'none'])(
       expect({ k, at, left }).toEqual({ k, at, left: nothing });
       if (at === undefined) break;
       moments.push(at);
-      // Before the introducer's welcome, no other node can know of this one, so its database is deleted.
+      // Before the signaling server's welcome, no other node can know of this one, so its database is deleted.
       if (outcome !== 'open' && !moments.includes('welcome')) expect({ at, databases }).toEqual({ at, databases: 0 });
     }
     for (const what of [

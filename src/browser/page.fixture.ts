@@ -1,5 +1,5 @@
 /**
- * A page with one browser profile, for stores with the browser's own edges. The introducer welcomes each page to an
+ * A page with one browser profile, for stores with the browser's own edges. The signaling server welcomes each page to an
  * empty room.
  */
 import 'fake-indexeddb/auto';

@@ -55,7 +55,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
   const resumeHere = (): void => {
     if (claimed) remember(browserApis.session, room.namespace.prefix, claimed.node);
   };
-  // The disk is asked first, since it takes longest. Meanwhile the transport calls the introducer, and the clock's worker starts.
+  // The disk is asked first, since it takes longest. Meanwhile the transport calls the signaling server, and the clock's worker starts.
   const claiming = claimNode(namespace, browserApis, survey);
   let transport: TransportPort | undefined;
   const { clock, random } = clockAndRandom(given);

@@ -62,7 +62,7 @@ test('[STO-6] [SEC-3] after site data was deleted in a room with a new secret, a
   await again.close();
 });
 
-test('[SIG-4] a tab with its own storage shows the introducer the same token after a reload', async () => {
+test('[SIG-4] a tab with its own storage shows the signaling server the same token after a reload', async () => {
   const disk = new MemoryDisk();
   for (let load = 1; load <= 2; load++) {
     const store = await openStore({ room: 'own', signaling, ports: { storage: new MemoryStorage(disk) } });
@@ -102,7 +102,7 @@ test('[API-11] a prerendered page is in no room, and opens its store when it is 
 test('[SIG-3] a tab whose database opens slowly does not count as refused', async () => {
   vi.useFakeTimers();
   const { SignalingClient } = await import('./signaling/client.ts');
-  /** Like the real introducer, it closes a socket that has not joined within 5 s. */
+  /** Like the real signaling server, it closes a socket that has not joined within 5 s. */
   class Impatient extends EventTarget {
     static readonly OPEN = 1;
     readyState = 0;

@@ -22,7 +22,7 @@ export type AlarmCode =
   | 'storage-lost'
   | 'records-lost'
   | 'history-mended'
-  // Other tabs, the introducer and the network.
+  // Other tabs, the signaling server and the network.
   | 'other-version'
   | 'history-unsound'
   | 'message-unsent'

@@ -83,7 +83,7 @@ export const limits = {
   lamportMax: 281_474_976_710_656,
   weightMin: 0.1,
   weightMax: 100,
-  /** Characters of a zone, and of a room's name as the introducer takes it ([SIG-1]). */
+  /** Characters of a zone, and of a room's name as the signaling server takes it ([SIG-1]). */
   zoneLength: 256,
   roomLength: 128,
   /** The longest time that may be configured, ten years in ms ([CFG-2]). */

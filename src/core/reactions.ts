@@ -230,7 +230,7 @@ export class Reactions {
     for (const part of [sync, outgoing, handOff, gets, pulls]) part.forget(peer);
   }
 
-  /** The introducer has said whether the room is a crowd. */
+  /** The signaling server has said whether the room is a crowd. */
   announced(isCrowd: boolean): void {
     this.#parts.links.announced(isCrowd);
     this.#linksMayHaveChanged();

@@ -50,11 +50,11 @@ export type Input =
   /** `saidGoodbye`: the peer's page was closed, which ended the link. */
   | { readonly type: 'peer-down'; readonly peer: NodeId; readonly saidGoodbye?: boolean }
   /**
-   * The nodes that the introducer lists in the room, and that no link reaches ([PUT-12]).
-   * `isUnknown`: the introducer has not answered since this node's start, so there may be any ([PUT-15]).
+   * The nodes that the signaling server lists in the room, and that no link reaches ([PUT-12]).
+   * `isUnknown`: the signaling server has not answered since this node's start, so there may be any ([PUT-15]).
    */
   | { readonly type: 'unlinked'; readonly peers: readonly NodeId[]; readonly isUnknown?: boolean }
-  /** The introducer has said whether the room is a crowd ([SIG-13]). */
+  /** The signaling server has said whether the room is a crowd ([SIG-13]). */
   | { readonly type: 'crowd'; readonly isCrowd: boolean }
   /** The client's presence; undefined if it has closed it ([PRES-1]). */
   | { readonly type: 'presence'; readonly own: OwnPresence | undefined }

@@ -14,7 +14,7 @@ test('a new node meets peers while its storage opens, and hears them after the o
   storage.opened();
   await start;
   await turn();
-  // The last input says that the introducer has not answered ([PUT-15]).
+  // The last input says that the signaling server has not answered ([PUT-15]).
   expect(inputs.map(({ type }) => type)).toEqual(['opened', 'peer-up', 'message', 'unlinked']);
 });
 

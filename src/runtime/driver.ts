@@ -80,7 +80,7 @@ export class Driver {
   #node: Pick<RingNode, 'step'> | undefined;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
-  /** Whether the core takes the introducer to have answered since the start ([PUT-15]). */
+  /** Whether the core takes the signaling server to have answered since the start ([PUT-15]). */
   #isIntroduced = true;
   #isCrowd = false;
   /** The inputs `opened` that wait in the queue. Until the core has taken them, its writes are meant for a lost database. */
@@ -206,7 +206,7 @@ export class Driver {
     const name = `introduction ${this.#waits++}`;
     const over = new Promise<void>((resolve) => {
       this.deadlines.set(name, until, resolve);
-      // If the introducer refuses this tab, an alarm says so, and the node works with the links that it has.
+      // If the signaling server refuses this tab, an alarm says so, and the node works with the links that it has.
       const end = (): void => resolve();
       this.introduced().then(end, end);
     });
@@ -230,7 +230,7 @@ export class Driver {
    * `isBulk`: the request is one of many that are sent together, so it shares a page with them ([PAGE-1]), and waits for no batch ([BATCH-1]).
    */
   request(request: ClientRequest, signal?: AbortSignal, atTurn = () => request, isBulk = false): Promise<ClientReply> {
-    // A transport need not call `changed` when its introducer answers for the first time.
+    // A transport need not call `changed` when its signaling server answers for the first time.
     if (!this.#isIntroduced) this.#reportUnlinked();
     const { underWay } = this.requests.load;
     const mayWait =
@@ -359,10 +359,10 @@ export class Driver {
     this.#events.linksChanged();
   }
 
-  /** Tells the core what has changed in the introducer's list of the room. */
+  /** Tells the core what has changed in the signaling server's list of the room. */
   #reportUnlinked(): void {
     const peers = this.#transport.unlinked?.() ?? [];
-    // The introducer of a replaced link lists only those who were left behind ([KEEP-20]).
+    // The signaling server of a replaced link lists only those who were left behind ([KEEP-20]).
     const isReplaced = this.alarms().some(({ code }) => code === 'link-replaced');
     const isIntroduced = !isReplaced && (this.#isIntroduced || reachesRoom(this.#transport));
     if (isIntroduced === this.#isIntroduced && peers.join() === this.#unlinked.join()) return;

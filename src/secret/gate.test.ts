@@ -23,7 +23,7 @@ describe('[SEC-1] the name of a page load in a closed room', () => {
     }
   });
 
-  test('suits any introducer, and is another one after each load', () => {
+  test('suits any signaling server, and is another one after each load', () => {
     const join = { type: 'join', room: keys.room, ...a.self };
     expect(parseClientMessage(JSON.stringify(join))).toEqual(join);
     expect(gateOf(ids[0], keys).self.instance).not.toBe(a.self.instance);
@@ -40,7 +40,7 @@ describe('[SEC-4] signals of a closed room', () => {
     }
   });
 
-  test('travel together, as the client of the introducer puts them', () => {
+  test('travel together, as the client of the signaling server puts them', () => {
     const two = [signal, { ...signal, data: '[{"type":"candidate"}]' }];
     const boxes = two.flatMap((each) => JSON.parse(a.seal(ids[1], each).data));
     expect(b.open(a.self, { ...signal, data: JSON.stringify(boxes) })).toEqual(two);

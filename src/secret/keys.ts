@@ -1,6 +1,6 @@
 /**
  * The keys that a tab derives from the secret of its room ([SEC-1]). The invariant: each key is for one secret, application,
- * room and use, and tells nothing of another. So the introducer, which sees `room`, learns neither the secret nor the room's name.
+ * room and use, and tells nothing of another. So the signaling server, which sees `room`, learns neither the secret nor the room's name.
  *
  *   HKDF-SHA-256 (RFC 5869): salt 'tabring/1', info: the list [use, app, room]
  */
@@ -10,7 +10,7 @@ import { deriveKey, randomBytes } from './derive.ts';
 import { admissionOf, isSealed } from './sealed-secret.ts';
 
 export interface RoomKeys {
-  /** The room's name at the introducer, 22 characters. */
+  /** The room's name at the signaling server, 22 characters. */
   readonly room: string;
   /** Proves that a page load may be in the room. */
   readonly presence: Uint8Array;

@@ -19,9 +19,9 @@ const keepRequest = v.object({
 const clientMessage = v.variant('type', [
   /**
    * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
-   * by it, the introducer recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
+   * by it, the signaling server recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
    * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). `answersPings`: whether it knows the
-   * introducer's `ping`. Earlier builds have none of these.
+   * signaling server's `ping`. Earlier builds have none of these.
    */
   v.object({
     type: v.literal('join'),

@@ -21,7 +21,7 @@ describe('[SIG-1] the signaling protocol', () => {
     { type: 'joined', peer },
     { type: 'left', peer },
     { type: 'signal', from: peer, payload },
-  ])('lets the introducer say $type', (message) => {
+  ])('lets the signaling server say $type', (message) => {
     expect(parseServerMessage(JSON.stringify(message))).toEqual(message);
   });
 

@@ -1,13 +1,13 @@
 /**
- * The messages between a tab and the introducer ([SIG-1]), as JSON text frames. The introducer relays `signal` within a room and
+ * The messages between a tab and the signaling server ([SIG-1]), as JSON text frames. The signaling server relays `signal` within a room and
  * knows nothing else. It sets `from` itself. Introductions come before any greeting, so all builds must understand each other
  * here. The invariant: a message has all the fields it must have, and unknown ones, of later builds, are left out ([NET-10]).
- * client-messages.ts has those that only the introducer reads.
+ * client-messages.ts has those that only the signaling server reads.
  */
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
 
-/** Close codes of the introducer that a tab understands. */
+/** Close codes of the signaling server that a tab understands. */
 export const closeCodes = {
   /** The same page has come on another socket, and does not listen to this one. */
   replaced: 4001,
@@ -38,7 +38,7 @@ const signal = v.object({
   data: v.pipe(v.string(), v.maxLength(49_152)),
 });
 
-/** A signal on its way to the introducer, or to a peer that passes it on ([SIG-8]). */
+/** A signal on its way to the signaling server, or to a peer that passes it on ([SIG-8]). */
 export const addressedSignal = v.object({ type: v.literal('signal'), to: id, payload: signal });
 
 /** Without a `refusal`, the room is kept. `overflows`: how often its node has refused a write because of the room's limit. */
@@ -87,13 +87,13 @@ const serverMessage = v.variant('type', [
   v.object({ type: v.literal('left'), peer: peerName }),
   v.object({ type: v.literal('signal'), from: peerName, payload: signal }),
   v.object({ type: v.literal('pong') }),
-  /** Asks for a `pong`. An introducer that cannot send the pings of the WebSocket protocol sends this ([EDGE-4]). */
+  /** Asks for a `pong`. A signaling server that cannot send the pings of the WebSocket protocol sends this ([EDGE-4]). */
   v.object({ type: v.literal('ping') }),
   v.object({ type: v.literal('keep-answer'), id: requestId, ...keepAnswer.entries }),
 ]);
 
 /**
- * Messages between the tabs of one browser, without an introducer ([SIG-7]). To all:
+ * Messages between the tabs of one browser, without a signaling server ([SIG-7]). To all:
  * this tab is here, and wants an answer. To one: the same, with a step if there is one.
  */
 const tabMessage = v.object({ from: peerName, to: v.optional(id), payload: v.optional(signal) });
@@ -108,7 +108,7 @@ export type KeeperWelcome = v.InferOutput<typeof keeperWelcome>;
 export type ServerMessage = v.InferOutput<typeof serverMessage>;
 export type TabMessage = v.InferOutput<typeof tabMessage>;
 
-/** Undefined if the text is no message of the introducer. */
+/** Undefined if the text is no message of the signaling server. */
 export const parseServerMessage = (text: string): ServerMessage | undefined => parseJson(serverMessage, text);
 
 /** Undefined if the text is no signal that is to be passed on. */

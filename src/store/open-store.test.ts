@@ -6,9 +6,9 @@ import { MemoryHub } from '../testing/memory-transport.ts';
 import { openStore } from './open-store.ts';
 import { newDisk, open, optionsOn, until, within } from './store.fixture.ts';
 
-const full = new SignalingError('full', 'the introducer has no place');
+const full = new SignalingError('full', 'the signaling server has no place');
 
-test('[SIG-9] an introducer that refuses this tab ends the opening, with a named error', async () => {
+test('[SIG-9] a signaling server that refuses this tab ends the opening, with a named error', async () => {
   const hub = new MemoryHub();
   const transport = hub.transport();
   transport.introduced = () => Promise.reject(full);
@@ -17,7 +17,7 @@ test('[SIG-9] an introducer that refuses this tab ends the opening, with a named
   expect(transport.signaling()).toBe('closed');
 });
 
-test('[SIG-3] an introducer that refuses an open store is an alarm, for as long as it lasts', async () => {
+test('[SIG-3] a signaling server that refuses an open store is an alarm, for as long as it lasts', async () => {
   const hub = new MemoryHub();
   const transport = hub.transport();
   const store = await open(hub, undefined, { ports: { transport, storage: new MemoryStorage(newDisk()) } });
@@ -56,7 +56,7 @@ test('[API-4] storage that never opens is a StorageError after 20 s, with what t
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test('[API-4] a room that no introducer takes is refused at once', async () => {
+test('[API-4] a room that no signaling server takes is refused at once', async () => {
   const hub = new MemoryHub();
   await expect(openStore({ ...optionsOn(hub), room: 'r'.repeat(129) })).rejects.toThrow(
     /room must be well-formed text of 1 to 128/,

@@ -48,7 +48,7 @@ test.each([
   expect(() => settled({ ...good, ...change })).toThrow(name);
 });
 
-test('the introducer is the root of the server that the page came from, unless another is named', () => {
+test('the signaling server is the root of the server that the page came from, unless another is named', () => {
   expect(() => asGiven({ room: 'r' })).toThrow('signaling');
   for (const [origin, signaling] of [
     ['https://shop.example', 'wss://shop.example/'],
@@ -65,7 +65,7 @@ test('the introducer is the root of the server that the page came from, unless a
   vi.unstubAllGlobals();
 });
 
-test('with a transport and a storage of its own a store needs no introducer; the page’s storage is named after it', () => {
+test('with a transport and a storage of its own a store needs no signaling server; the page’s storage is named after it', () => {
   const ports = { transport: new MemoryHub().transport(), storage: new MemoryStorage() };
   expect(() => settled({ room: 'r', signaling: '', ports })).not.toThrow();
   expect(() => settled({ room: 'r', signaling: '', ports: { transport: ports.transport } })).toThrow('signaling');
@@ -102,10 +102,13 @@ test.each([
   [JSON.parse('{"iceTransportPolicy":"none"}'), /iceTransportPolicy/],
   [JSON.parse('{"join":"later"}'), /join/],
   [JSON.parse('{"signal":{}}'), /signal/],
-])('[API-1] what the introducer, the browser or a peer would refuse later is a TypeError now: %j', (change, name) => {
-  expect(() => settled({ ...good, ...change })).toThrow(TypeError);
-  expect(() => settled({ ...good, ...change })).toThrow(name);
-});
+])(
+  '[API-1] what the signaling server, the browser or a peer would refuse later is a TypeError now: %j',
+  (change, name) => {
+    expect(() => settled({ ...good, ...change })).toThrow(TypeError);
+    expect(() => settled({ ...good, ...change })).toThrow(name);
+  },
+);
 
 test.each([
   [{ secert: createSecret() }, 'openStore: options must not have "secert": did you mean secret?'],
@@ -116,7 +119,7 @@ test.each([
   expect(() => asGiven(Object.assign(more, good))).toThrow(new TypeError(message));
 });
 
-test('[API-1] [SIG-1] a room has a name that the introducer takes, and no other', () => {
+test('[API-1] [SIG-1] a room has a name that the signaling server takes, and no other', () => {
   const join = (room: string) =>
     parseClientMessage(JSON.stringify({ type: 'join', room, id: 'aaaaaaaaaaaa', instance: 'i' }));
   for (const room of ['r', 'r'.repeat(128), '💡', '']) {

@@ -73,7 +73,7 @@ const { weightMin, weightMax, roomLength, zoneLength } = limits;
 const rules: Readonly<Record<keyof StoreOptions<unknown>, Rule>> = {
   room: text(1, roomLength),
   app: text(0, roomLength),
-  // The page's own storage is named after the introducer.
+  // The page's own storage is named after the signaling server.
   signaling: [
     (given, { ports }) =>
       (ports?.transport && ports.storage) !== undefined || given === false || isSocketAddress(given),

@@ -86,7 +86,7 @@ import { watchValues } from './watch-values.ts';
 
 type WriteOptions = RequestOptions & { context?: Context; w?: number };
 
-/** How long an opening waits for the introducer, in ms, if its node was the only member. */
+/** How long an opening waits for the signaling server, in ms, if its node was the only member. */
 const aloneWaitMs = 1000;
 
 /**
@@ -207,7 +207,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     await this.#host.copies?.moveTo((prefix, states) =>
       this[holdPort]({ kind: 'hold', prefix, states, was: 'watched' }),
     );
-    // A node that was alone needs no links, but its answers are `under` until the introducer has confirmed that ([PUT-16]).
+    // A node that was alone needs no links, but its answers are `under` until the signaling server has confirmed that ([PUT-16]).
     if (stored === 'history' && this.#requireNode().env.ring.members.size === 1)
       await this.#driver.introducedWithin(aloneWaitMs);
     this.closed.throwIfAborted();

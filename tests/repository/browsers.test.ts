@@ -59,7 +59,7 @@ const notMissed = {
   reportError: 'the console is told',
   'Navigator.permissions': 'such a browser has no Local Network Access either',
   'Permissions.query': 'as above',
-  BroadcastChannel: 'tabs meet through the introducer alone',
+  BroadcastChannel: 'tabs meet through the signaling server alone',
   'BroadcastChannel.close': 'as above',
   'BroadcastChannel.postMessage': 'as above',
   Lock: 'a database takes its place',

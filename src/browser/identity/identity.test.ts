@@ -4,7 +4,7 @@ import { claimNode, type IdentityApis, isHistoryFree } from './identity.ts';
 import { namespaceOf } from './namespace.ts';
 import { FakeLocks, fakeProfile, fakeStorage } from './profile.fixture.ts';
 
-const namespaceNamed = (room: string, app = '') => namespaceOf({ room, app, signaling: 'ws://introducer.example/' });
+const namespaceNamed = (room: string, app = '') => namespaceOf({ room, app, signaling: 'ws://signaling.example/' });
 const prefixOf = (room: string): string => namespaceNamed(room).prefix;
 
 let locks: FakeLocks;

@@ -31,7 +31,7 @@ export interface ClaimedNode {
   readonly zone: string;
   /** Notes the profile again, after site data was deleted. */
   remember(): void;
-  /** By this, an introducer recognizes the node ([SIG-4]): the same in every tab of this profile, and nowhere else. */
+  /** By this, a signaling server recognizes the node ([SIG-4]): the same in every tab of this profile, and nowhere else. */
   readonly token: string;
   /** Lets other tabs have the node. The browser does so when the tab ends. */
   release(): void;
@@ -333,7 +333,7 @@ export async function profileOf(
   const isNoted = noteProfile(profile, apis);
   return {
     zone: isOnDisk || isNoted ? profile.zone : nodeOf(database),
-    // Each node has another token, so that an introducer cannot pass for this profile at another one.
+    // Each node has another token, so that a signaling server cannot pass for this profile at another one.
     token: bytesToHex(hmac(sha256, utf8Of(profile.secret), utf8Of(database))),
     remember: () => {
       noteProfile(profile, apis);

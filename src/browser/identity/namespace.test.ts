@@ -6,7 +6,7 @@ import { addressOf, namespaceOf } from './namespace.ts';
 const plain = { room: 'kitchen', signaling: 'ws://a.example/' };
 
 describe('[ID-1] the names of a room', () => {
-  test('each application, introducer and room has databases of its own', () => {
+  test('each application, signaling server and room has databases of its own', () => {
     const namespaces = [
       plain,
       { ...plain, app: 'shop' },
@@ -45,7 +45,7 @@ describe('[ID-1] the names of a room', () => {
       { ...plain, secret: createSecret() },
     ].map(namespaceOf);
     expect(new Set(namespaces.map(({ prefix }) => prefix)).size).toBe(namespaces.length);
-    // The introducer knows the room's derived name. No address with this name may open a database of the room.
+    // The signaling server knows the room's derived name. No address with this name may open a database of the room.
     const [, host = ''] = /:(.*?)\//.exec(namespace.prefix) ?? [];
     for (const named of [room, `/${room}`, `${host}/${room}`, namespace.prefix]) {
       for (const app of ['', host, '+secret:']) {
@@ -54,7 +54,7 @@ describe('[ID-1] the names of a room', () => {
     }
   });
 
-  test('[SIG-1] rooms of applications do not meet at the introducer', () => {
+  test('[SIG-1] rooms of applications do not meet at the signaling server', () => {
     expect(namespaceOf(plain).room).toBe('kitchen');
     const [shop, mail] = ['shop', 'mail'].map((app) => namespaceOf({ ...plain, app }).room);
     expect(shop).not.toBe(mail);
@@ -62,7 +62,7 @@ describe('[ID-1] the names of a room', () => {
   });
 });
 
-describe('[SIG-6] the address by which a room calls its introducer', () => {
+describe('[SIG-6] the address by which a room calls its signaling server', () => {
   const labelOf = (room: string) => addressOf({ signaling: 'ws://a.example', room }).search;
 
   test.each([

@@ -1,7 +1,7 @@
 /**
- * The names of a room, on this device and at the introducer ([ID-1], [SIG-1]). The invariant: two rooms that differ
- * in application, introducer or name share no database that this build makes, and no lock. Two applications do not
- * meet at one introducer because their rooms have the same name. A room's name may come with a link from anywhere, so
+ * The names of a room, on this device and at the signaling server ([ID-1], [SIG-1]). The invariant: two rooms that differ
+ * in application, signaling server or name share no database that this build makes, and no lock. Two applications do not
+ * meet at one signaling server because their rooms have the same name. A room's name may come with a link from anywhere, so
  * no name, of this build or of 0.1.0, can be written in another's place. A room with a secret is named after its keys
  * ([SEC-4]), in a form that no other room has: with that name alone, it cannot be opened as a room without a secret.
  *
@@ -14,7 +14,7 @@ import { jsonBytes, utf8Of } from '../../core/utf8.ts';
 import { keysOf } from '../../secret/keys.ts';
 
 export interface Namespace {
-  /** The room's name at the introducer. */
+  /** The room's name at the signaling server. */
   readonly room: string;
   /** The prefix of the name of a new node's database. */
   readonly prefix: string;
@@ -22,7 +22,7 @@ export interface Namespace {
   readonly prefixes: readonly string[];
 }
 
-/** The same introducer with and without TLS, and with other parameters, is the same one. Empty only for a room without one. */
+/** The same signaling server with and without TLS, and with other parameters, is the same one. Empty only for a room without one. */
 export function serverNameOf(signaling: string | URL | false): string {
   if (signaling === false) return '';
   const { host, pathname } = new URL(signaling);
@@ -54,7 +54,7 @@ export function namespaceOf({
 }
 
 /**
- * The address at which a tab calls the introducer. A proxy may spread rooms over several servers by the label
+ * The address at which a tab calls the signaling server. A proxy may spread rooms over several servers by the label
  * ([SIG-6]). It is one of 4,096, so that the logs of proxies, which have addresses, do not reveal a room's name.
  */
 export function addressOf({ signaling, room }: { readonly signaling: string | URL } & Pick<Namespace, 'room'>): URL {

@@ -5,7 +5,7 @@ import { namespaceOf } from './namespace.ts';
 import { abandoned, inherit } from './orphans.ts';
 import { FakeLocks, fakeProfile, fakeStorage } from './profile.fixture.ts';
 
-const namespaceNamed = (room: string, app = '') => namespaceOf({ room, app, signaling: 'ws://introducer.example/' });
+const namespaceNamed = (room: string, app = '') => namespaceOf({ room, app, signaling: 'ws://signaling.example/' });
 const prefixOf = (room: string): string => namespaceNamed(room).prefix;
 
 const [first, second] = ['aaaaaaaaaaaa', 'bbbbbbbbbbbb'] as const;

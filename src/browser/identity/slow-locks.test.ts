@@ -47,7 +47,7 @@ test('[ID-3] a lock that the browser closes under a tab is taken again, even if 
 });
 
 test('[ID-1] [ID-2] [ID-3] two tabs are two nodes, even if the first lock took 3 s', async () => {
-  const namespace = namespaceOf({ room: 'room', signaling: 'ws://introducer.example/' });
+  const namespace = namespaceOf({ room: 'room', signaling: 'ws://signaling.example/' });
   const local = fakeStorage();
   const tab = () => {
     const session = fakeStorage();

@@ -211,7 +211,7 @@ describe('[SIG-1] the signaling client', () => {
   });
 
   test.each([1000, 1006])(
-    '[SIG-3] does not take a server for an introducer that ends each connection without a message (%d)',
+    '[SIG-3] does not take a server for a signaling server that ends each connection without a message (%d)',
     async (code) => {
       const { signaling } = client();
       for (let waited = 0; waited < 30_000; waited += 100) {
@@ -480,7 +480,7 @@ describe('[SIG-3] a socket without a close event', () => {
   });
 });
 
-describe('[SIG-3] an introducer that refuses this tab', () => {
+describe('[SIG-3] a signaling server that refuses this tab', () => {
   const refuse: Record<string, () => void> = {
     'closes with a code': () => {
       last().opens();

@@ -1,12 +1,12 @@
 /**
- * The client of the introducer ([SIG-1]): one WebSocket, which reconnects until `stop`. A heartbeat finds a dead socket. If
+ * The client of the signaling server ([SIG-1]): one WebSocket, which reconnects until `stop`. A heartbeat finds a dead socket. If
  * connecting fails, the client finds out whether the server is away or refuses this tab ([SIG-9]).
  *
  * The invariant: every period of being `open` begins with `welcome`, and no peer is reported outside of such a period.
  *
  * A proxy may spread rooms over several servers, and moves a room when a server fails or is back ([SIG-6]). So the client
  * makes a new socket every minute, and leaves the old one when the new one is welcomed. If a socket closes and the next one
- * is welcomed at the first try, the state stays `open`. An introducer whose rooms never move names a longer time ([EDGE-3]).
+ * is welcomed at the first try, the state stays `open`. A signaling server whose rooms never move names a longer time ([EDGE-3]).
  */
 import type { SignalingError } from '../../api/errors.ts';
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
@@ -40,10 +40,10 @@ export interface SignalingEvents {
   rejected(reason: string): void;
 }
 
-/** The joining node. `token`: by this, the introducer recognizes a node that comes back ([SIG-4]). */
+/** The joining node. `token`: by this, the signaling server recognizes a node that comes back ([SIG-4]). */
 type Joining = Omit<Extract<ClientMessage, { type: 'join' }>, 'type'>;
 
-/** In ms. An introducer that has not welcomed this tab by then is as good as gone. */
+/** In ms. A signaling server that has not welcomed this tab by then is as good as gone. */
 const welcomeMs = 8000;
 /** In ms. A socket that takes longer to open may open yet, but the tab does not wait for it. */
 const openMs = 4000;
@@ -59,7 +59,7 @@ const hurriedOpening = 4;
 export const openState = 1;
 /** In ms. A tab that was opened while the server of its room was away finds the others after this time at the latest. */
 const renewMs = 60_000;
-/** In ms. The longest time that an introducer can name instead: credentials for TURN last a day. */
+/** In ms. The longest time that a signaling server can name instead: credentials for TURN last a day. */
 const renewMaxMs = 12 * 3_600_000;
 /** Below the limit of the server (20 a second after a burst of 60). */
 const burst = 50;
@@ -92,7 +92,7 @@ export class SignalingClient {
   #isMember = false;
   /** The value of `isMember` in the last join. */
   #joinedAsMember = false;
-  /** After how many ms the introducer wants a new socket. */
+  /** After how many ms the signaling server wants a new socket. */
   #renewalMs = renewMs;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #drainTimer: ReturnType<typeof setTimeout> | undefined;
@@ -102,7 +102,7 @@ export class SignalingClient {
   #welcomedAt = 0;
   /** When a link was lost. */
   #linkLostAt = Number.NEGATIVE_INFINITY;
-  /** Why the introducer refuses this tab, or the browser blocks it. Undefined while it is merely away. */
+  /** Why the signaling server refuses this tab, or the browser blocks it. Undefined while it is merely away. */
   #trouble: SignalingError | undefined;
   #refusals = { count: 0, since: 0 };
   #isAway = false;
@@ -128,7 +128,7 @@ export class SignalingClient {
     transmit(this.#next, { type: 'join', ...joining, isMember: this.#isMember, answersPings: true });
   }
 
-  /** Tells the introducer whether the node is a member of its ring. */
+  /** Tells the signaling server whether the node is a member of its ring. */
   setMember(isMember: boolean): void {
     if (isMember === this.#isMember) return;
     this.#isMember = isMember;
@@ -144,7 +144,7 @@ export class SignalingClient {
     return this.#isAway;
   }
 
-  /** Whether the introducer has refused this tab so often that waiting is no use. The client tries again all the same. */
+  /** Whether the signaling server has refused this tab so often that waiting is no use. The client tries again all the same. */
   get refused(): boolean {
     const { count, since } = this.#refusals;
     if (this.#isForbidden) return true;
@@ -180,7 +180,7 @@ export class SignalingClient {
     this.#connect(this.#events.offer?.());
   }
 
-  /** A link was lost, and may need the introducer to be made again: the client tries more often for a while. */
+  /** A link was lost, and may need the signaling server to be made again: the client tries more often for a while. */
   hurry(): void {
     this.#linkLostAt = performance.now();
     this.check();

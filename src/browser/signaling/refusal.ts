@@ -1,5 +1,5 @@
 /**
- * Explains why an introducer that can be reached refuses this tab ([SIG-9]). A page learns little of that:
+ * Explains why a signaling server that can be reached refuses this tab ([SIG-9]). A page learns little of that:
  * the code with which a socket was closed, and, if none was opened, whether a server answers there at all.
  */
 import { SignalingError } from '../../api/errors.ts';
@@ -25,10 +25,10 @@ const passing: ReadonlySet<number> = new Set([1001, 1012]);
 const wordless: ReadonlySet<number> = new Set([1000, 1005, 1006]);
 const answerMs = 3000;
 
-/** Undefined if the introducer has refused nothing, and is away. */
+/** Undefined if the signaling server has refused nothing, and is away. */
 export async function refusalOf(failure: Failure, url: URL): Promise<SignalingError | undefined> {
   const refusal = (reason: SignalingError['reason'], why: string): SignalingError =>
-    new SignalingError(reason, `the introducer at ${url.host} ${why}`);
+    new SignalingError(reason, `the signaling server at ${url.host} ${why}`);
   if (failure.kind === 'unopened') {
     const answer = await answerOf(url);
     if (answer === undefined) return undefined;
@@ -53,21 +53,21 @@ const isOfOtherServer = ({ type, status, headers }: Response): boolean =>
   type !== 'opaque' && !undecided.has(status) && headers.get('Cross-Origin-Resource-Policy') !== 'cross-origin';
 
 /**
- * For an introducer that seems to be away: whether the browser itself may be the reason ([SIG-17]). That is no refusal,
+ * For a signaling server that seems to be away: whether the browser itself may be the reason ([SIG-17]). That is no refusal,
  * since the server may really be away, so the tab goes on without it.
  */
 export async function blockedByBrowser(url: URL): Promise<SignalingError | undefined> {
   if (!(await lacksLocalNetworkAccess(url))) return undefined;
   return new SignalingError(
     'refused',
-    `this browser most likely keeps the page from the introducer at ${url.host}, which is in a private network: allow ` +
-      "Local Network Access in the site's settings, which needs https, or give the introducer a public address",
+    `this browser most likely keeps the page from the signaling server at ${url.host}, which is in a private network: allow ` +
+      "Local Network Access in the site's settings, which needs https, or give the signaling server a public address",
   );
 }
 
 const otherVersion = 'reload the page, its server may be of another version';
 
-const silent = 'takes connections, and does not welcome this tab: restart it, and see whether it is an introducer';
+const silent = 'takes connections, and does not welcome this tab: restart it, and see whether it is a signaling server';
 
 const full = 'has no place: the room is full, or the server is. Close other tabs of the room, or try again later';
 
@@ -101,7 +101,7 @@ function notOpened({ protocol, host, hostname }: URL): string {
   return (
     `answers, but takes no socket of this page. Either it does not know pages from ${origin} (its TABRING_HOSTS and ` +
     'TABRING_ORIGINS say which it takes), or it has as many connections as it takes, ' +
-    `${isSecure ? 'or this browser does not trust its certificate, ' : ''}or it is no introducer: check the address`
+    `${isSecure ? 'or this browser does not trust its certificate, ' : ''}or it is no signaling server: check the address`
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * Carries signals between nodes that have no link yet ([SIG-1], [SIG-7], [SIG-8]): straight, through the introducer or this browser, or one
+ * Carries signals between nodes that have no link yet ([SIG-1], [SIG-7], [SIG-8]): straight, through the signaling server or this browser, or one
  * hop through a peer that has links to both. The invariant: a relayed signal is never relayed again, and the relay sets
  * `from`, never the sender. Payloads of a later build may have unknown fields or types: both are left out ([NET-10]).
  *

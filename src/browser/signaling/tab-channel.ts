@@ -1,6 +1,6 @@
 /**
  * Introduces the tabs of one browser profile to each other without a server ([SIG-7]), over a BroadcastChannel of the
- * room. Each tab names itself when it comes, and all tabs there answer. Steps travel as they would through the introducer.
+ * room. Each tab names itself when it comes, and all tabs there answer. Steps travel as they would through the signaling server.
  */
 import { type PeerName, parseTabMessage, type Signal, type TabMessage } from '../../signaling/protocol.ts';
 
@@ -19,7 +19,7 @@ const answerMs = 200;
 const stallMs = 1500;
 
 export class TabChannel {
-  /** Undefined if the browser has none: the tabs then meet through the introducer alone. */
+  /** Undefined if the browser has none: the tabs then meet through the signaling server alone. */
   readonly #channel: BroadcastChannel | undefined;
   readonly #self: PeerName;
   readonly #timer: ReturnType<typeof setTimeout>;

@@ -22,7 +22,7 @@ export interface Contacts {
 const introductionMs = 4000;
 /**
  * In ms. Without any link, a tab waits for the peers in the room, since it would otherwise found a second ring. This is longer
- * than three attempts with a living peer take, and shorter than the introducer may list a dead one. After that, the tab works alone.
+ * than three attempts with a living peer take, and shorter than the signaling server may list a dead one. After that, the tab works alone.
  */
 const aloneMs = 15_000;
 
@@ -33,7 +33,7 @@ export class Bootstrap {
   #enough = Number.POSITIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #resolve: (peers: readonly NodeId[]) => void = () => {};
-  /** Called if the introducer goes on refusing this tab. */
+  /** Called if the signaling server goes on refusing this tab. */
   refuse: (error: SignalingError) => void = () => {};
 
   constructor(contacts: () => Contacts) {
@@ -53,7 +53,7 @@ export class Bootstrap {
     if ((isKnown && missing === 0) || links >= this.#enough) this.#resolve(peers);
   }
 
-  /** The tab has a link to each present peer, as its keeper has said. It need not wait for the introducer's list. */
+  /** The tab has a link to each present peer, as its keeper has said. It need not wait for the signaling server's list. */
   finish(): void {
     this.#resolve(this.#contacts().peers);
   }

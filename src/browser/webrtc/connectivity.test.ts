@@ -66,7 +66,7 @@ describe('[NET-11] if others are there and no link opens, an alarm names the lik
     expect(connectivity.alarm).toMatch(words);
   });
 
-  test('a page without ICE servers uses the introducer’s, and ignores an invalid list', async () => {
+  test('a page without ICE servers uses the signaling server’s, and ignores an invalid list', async () => {
     const offered = [{ ...turn[0], urls: ['turn:other.example'] }];
     const [own, none, open] = [{ iceServers: turn }, { iceServers: [] }, {}].map(
       (options) => new Connectivity(options, () => undefined),
@@ -144,7 +144,7 @@ describe('[NET-16] hosted TURN', () => {
     expect(iceServers).toHaveBeenCalledTimes(2);
   });
 
-  test('while the function fails, attempts use its last answer and the servers of the introducer', async () => {
+  test('while the function fails, attempts use its last answer and the servers of the signaling server', async () => {
     const iceServers = vi.fn(async (): Promise<RTCIceServer[]> => Promise.reject(new Error('no token')));
     const connectivity = connectivityWith({ iceServers, iceTransportPolicy: 'relay' });
     expect(await connectivity.ice()).toEqual({ iceServers: stun, iceTransportPolicy: 'relay' });

@@ -1,6 +1,6 @@
 /**
- * Gives connections the ICE servers of the page, or else the introducer's. Raises the
- * alarm if the introducer lists other tabs, and no link to any of them opens ([NET-11]).
+ * Gives connections the ICE servers of the page, or else the signaling server's. Raises the
+ * alarm if the signaling server lists other tabs, and no link to any of them opens ([NET-11]).
  */
 
 import type { StoreOptions } from '../../api/api.ts';
@@ -25,7 +25,7 @@ export class Connectivity {
   #config: RTCConfiguration = {};
   /** The types of the candidates that were exchanged since this tab is alone. */
   readonly #candidates = { own: new Set<string>(), peers: new Set<string>() };
-  /** The introducer's servers, for a page that names none. */
+  /** The signaling server's servers, for a page that names none. */
   #offered: RTCIceServer[] = [];
   /** Whether any peer in the room has said something since this tab is alone. */
   #hasHeard = false;
@@ -36,7 +36,7 @@ export class Connectivity {
     if (typeof options.iceServers === 'function') this.#fetched = new FetchedServers(options.iceServers);
   }
 
-  /** Takes the introducer's servers. The last sound list counts, since its credentials are the newest. */
+  /** Takes the signaling server's servers. The last sound list counts, since its credentials are the newest. */
   offer(servers: unknown): void {
     if (isIceServers(servers)) this.#offered = servers;
   }
@@ -51,7 +51,7 @@ export class Connectivity {
     return this.#config;
   }
 
-  /** `present`: how many peers the introducer lists that are not cut off on purpose. `open`: how many links are open. */
+  /** `present`: how many peers the signaling server lists that are not cut off on purpose. `open`: how many links are open. */
   update(present: number, open: number): void {
     this.#present = present;
     if (present === 0 || open > 0) return this.stop();
@@ -66,7 +66,7 @@ export class Connectivity {
     for (const type of candidateTypesIn(data)) this.#candidates.own.add(type);
   }
 
-  /** A signal with this data has come: a peer in the room is awake, and can be reached through the introducer. */
+  /** A signal with this data has come: a peer in the room is awake, and can be reached through the signaling server. */
   heard(data: string): void {
     this.#hasHeard = true;
     for (const type of candidateTypesIn(data)) this.#candidates.peers.add(type);

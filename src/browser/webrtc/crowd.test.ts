@@ -141,7 +141,7 @@ test('[NET-12] two tabs that need no link stay apart, though both see each other
   await vi.advanceTimersByTimeAsync(2000);
   expect(a.linked).toEqual([b.id, c.id]);
   a.transport.dial([c.id], { isMember: false, hangUp: [b.id] });
-  // The tabs have new sockets meanwhile, whose introducer names all of them again.
+  // The tabs have new sockets meanwhile, whose signaling server names all of them again.
   await vi.advanceTimersByTimeAsync(130_000);
   expect([a.linked, b.linked, a.ups, b.goodbyes]).toEqual([[c.id], [c.id], [b.id, c.id], []]);
   expect(a.transport.unlinked?.()).toEqual([]);
@@ -240,7 +240,7 @@ test('[SIG-13] a visitor whose contact is a new page load now links to it again'
   expect(visitor.linked).toContain(contact.id);
 });
 
-test('[CROWD-8] a visitor whose contacts are all gone asks the introducer for other names', async () => {
+test('[CROWD-8] a visitor whose contacts are all gone asks the signaling server for other names', async () => {
   const { members, visitors } = await openHall(20);
   const visitor = visitors.at(-1);
   if (!visitor) throw new Error('there are visitors');

@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { PeerName, Signal } from '../../signaling/protocol.ts';
 import type { Connection, MakeConnection } from './connection.ts';
 
-/** A path for signals that needs no link: the channel between this browser's tabs, or the room at the introducer. */
+/** A path for signals that needs no link: the channel between this browser's tabs, or the room at the signaling server. */
 export type DirectPath = 'browser' | 'room';
 
 /** A direct path, or the id of a linked peer that relays the signals. */

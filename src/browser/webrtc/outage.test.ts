@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { cut, heal, type IntroducerState, network, RoomSocket } from './room.fixture.ts';
+import { cut, heal, network, RoomSocket, type ServerState } from './room.fixture.ts';
 import { WebRtcTransport } from './transport.ts';
 
 vi.mock('./connection.ts', async () => {
@@ -36,7 +36,7 @@ function open(id: string): WebRtcTransport {
   return transport;
 }
 
-test('[NET-8] tabs that have their links do not ask an absent introducer more often', async () => {
+test('[NET-8] tabs that have their links do not ask an absent signaling server more often', async () => {
   const transports = tabs.map(open);
   await untilLinked(transports);
   const { tried } = network;
@@ -46,7 +46,7 @@ test('[NET-8] tabs that have their links do not ask an absent introducer more of
   for (const transport of transports) transport.stop();
 });
 
-test('[NET-21] a tab stops asking its peers for a member that the introducer does not list', async () => {
+test('[NET-21] a tab stops asking its peers for a member that the signaling server does not list', async () => {
   const transports = tabs.slice(1).map(open);
   await vi.advanceTimersByTimeAsync(10_000);
   const sends = [...network.links.values()].map((link) => vi.spyOn(link, 'sendPayload'));
@@ -69,22 +69,22 @@ async function untilLinked(transports: readonly WebRtcTransport[]): Promise<numb
   return performance.now() - since;
 }
 
-test.each<[string, IntroducerState, number, number]>([
-  ['their introducer is there', 'there', 6000, 1800],
-  ['their introducer is there', 'there', 25_000, 2500],
+test.each<[string, ServerState, number, number]>([
+  ['their signaling server is there', 'there', 6000, 1800],
+  ['their signaling server is there', 'there', 25_000, 2500],
   ['no socket opens', 'refused', 6000, 1000],
   ['no socket opens', 'refused', 60_000, 2500],
   ['no packet passes', 'silent', 25_000, 5000],
 ])(
   '[NET-8] tabs in two halves, and %s (%s): after %i ms all are linked again within %i ms',
-  async (_, introducer, cutMs, withinMs) => {
+  async (_, signalingServer, cutMs, withinMs) => {
     const took: number[] = [];
     for (let round = 0; round < rounds; round++) {
       const transports = tabs.map(open);
       await untilLinked(transports);
       // Each round has its cut at another moment between the tabs' repeated messages.
       await vi.advanceTimersByTimeAsync(6000 + 137 * round);
-      cut((a, b) => a < 'c' === b < 'c', introducer);
+      cut((a, b) => a < 'c' === b < 'c', signalingServer);
       await vi.advanceTimersByTimeAsync(cutMs);
       heal();
       took.push(await untilLinked(transports));

@@ -2,7 +2,7 @@
  * The instances of one peer ([SIG-4]). A node keeps its id across reloads, and each page load is a new *instance* of it.
  *
  * The invariant: only the current instance speaks for the peer. Late signals of a replaced instance are ignored, unless the
- * introducer lists that instance again.
+ * signaling server lists that instance again.
  */
 
 /** How many replaced instances are remembered. */
@@ -11,7 +11,7 @@ const replacedMax = 16;
 export class PeerInstances {
   #current = '';
   #replaced: readonly string[] = [];
-  /** Whether the current instance has sent anything. The introducer may also list a page that is frozen or gone. */
+  /** Whether the current instance has sent anything. The signaling server may also list a page that is frozen or gone. */
   isHeard = false;
 
   /** Empty while no instance is known. */

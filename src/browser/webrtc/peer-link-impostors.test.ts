@@ -8,7 +8,7 @@ import { ask, exchange, large, offer, open, Side, small } from './peer-link.fixt
 describe('[SIG-4] a claim never ends a link that answers', () => {
   const stranger: PeerName = { id: large.id, instance: 'a stranger' };
   const claims: Record<string, (a: Side) => void> = {
-    'by the introducer': (a) => a.link.introduced(stranger.instance),
+    'by the signaling server': (a) => a.link.introduced(stranger.instance),
     'by an ask': (a) => a.hear(stranger, [ask(0), ask(1), ask(99)]),
     'by an offer': (a) => a.hear(stranger, [offer(99)], 'cccccccccccc'),
   };
@@ -44,7 +44,7 @@ describe('[SIG-4] a claim never ends a link that answers', () => {
     expect([b.log, b.link.instance]).toEqual([['up', 'down'], 'fourth']);
   });
 
-  test('a claimant does not wait for a link that has been silent since the introducer missed the peer', async () => {
+  test('a claimant does not wait for a link that has been silent since the signaling server missed the peer', async () => {
     const [a, b] = await open();
     for (const { link } of [a, b]) link.leftRoom();
     b.last.events.payload(pong);

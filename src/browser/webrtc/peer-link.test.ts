@@ -159,7 +159,7 @@ describe('[NET-2] a cut during which the link has died', () => {
   }
 
   /**
-   * The peer answers after this many ms, since the introducer is not cut off, but no connection opens. Returns how many
+   * The peer answers after this many ms, since the signaling server is not cut off, but no connection opens. Returns how many
    * ms the attempt lasted after the answer.
    */
   async function answeredAfter(ms: number): Promise<number> {
@@ -238,7 +238,7 @@ describe('[NET-1] never a ghost', () => {
     expect(a.link.instance).toBe('third');
   });
 
-  test('[SIG-1] a made-up instance ends with the introducer’s next honest message', async () => {
+  test('[SIG-1] a made-up instance ends with the signaling server’s next honest message', async () => {
     const [a, b] = await open();
     a.link.introduced('never');
     await vi.advanceTimersByTimeAsync(timings.silent);
@@ -289,7 +289,7 @@ describe('[NET-1] never a ghost', () => {
   });
 });
 
-describe('away from the introducer', () => {
+describe('away from the signaling server', () => {
   test('[SIG-1] no connection is set up before the peer has answered', async () => {
     const [a, b] = [new Side(small, large), new Side(large, small)];
     a.paths = ['cccccccccccc', 'dddddddddddd'];

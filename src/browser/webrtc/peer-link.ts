@@ -82,9 +82,9 @@ export class PeerLink {
     else if (this.#state === queued) this.#enter(idle);
   }
 
-  /** The introducer lists this instance of the peer, or the instance has announced itself in this browser (`isHeard`). */
+  /** The signaling server lists this instance of the peer, or the instance has announced itself in this browser (`isHeard`). */
   introduced(instance: string, isHeard = false): void {
-    // Each new socket to the introducer lists the peers again.
+    // Each new socket to the signaling server lists the peers again.
     if (instance === this.instance && this.#isRelayEnough) return;
     if (!this.admits(instance)) return;
     this.#instances.isHeard ||= isHeard;
@@ -449,7 +449,7 @@ export class PeerLink {
     return true;
   }
 
-  /** The introducer has lost sight of the peer, which may have crashed. A ping now spares its next instance the wait for one. */
+  /** The signaling server has lost sight of the peer, which may have crashed. A ping now spares its next instance the wait for one. */
   leftRoom(): void {
     this.#probe.ping();
   }

@@ -1,5 +1,5 @@
 /**
- * Where a node meets peers to which it has no link: the room at the introducer, and the channel between the tabs of this browser.
+ * Where a node meets peers to which it has no link: the room at the signaling server, and the channel between the tabs of this browser.
  * Both say who is present, and carry signals.
  */
 import { NoSignalingServer } from '../../api/no-signaling-server.ts';
@@ -31,7 +31,7 @@ export interface Retirement {
 export interface RendezvousOptions extends Pick<Namespace, 'room'> {
   /** ws:// or wss://, or false for a room without a server. */
   readonly signaling?: string | URL | false;
-  /** The node's own token, which it shows the introducer again after a reload ([SIG-4]); made up if there is none. */
+  /** The node's own token, which it shows the signaling server again after a reload ([SIG-4]); made up if there is none. */
   readonly token?: (() => string | undefined) | undefined;
   /** The room as the application has named it, for a keeper ([KEEP-4]). */
   readonly named?: Omit<KeepRequest, 'token'>;
@@ -45,8 +45,8 @@ interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected' 
   joined(peer: PeerName, path: DirectPath): void;
   left(peer: NodeId, path: DirectPath): void;
   signal(from: PeerName, signal: Signal, path: DirectPath): void;
-  /** The socket to the introducer has another state. */
-  introducerChanged(): void;
+  /** The socket to the signaling server has another state. */
+  signalingChanged(): void;
   /** From now on, the node meets only the tabs of this browser. */
   retired(): void;
   /** The other tabs of this browser have had their time to answer. */
@@ -54,7 +54,7 @@ interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected' 
 }
 
 /**
- * How often a node in a crowd that has no link asks the introducer for other peers, in ms. A newcomer waits longer:
+ * How often a node in a crowd that has no link asks the signaling server for other peers, in ms. A newcomer waits longer:
  * while hundreds arrive, links are slow, and a new list ends the attempts that are under way.
  */
 const askAgainMs = { known: 8000, newcomer: 20_000 };
@@ -67,7 +67,7 @@ export class Rendezvous {
   #askAgainTimer: ReturnType<typeof setInterval> | undefined;
   #isInRoom = true;
   #isRetired: boolean;
-  #introducer: SignalingClient | undefined;
+  #signalingClient: SignalingClient | undefined;
   #tabs: TabChannel | undefined;
 
   constructor(options: RendezvousOptions, roster: Roster, events: RendezvousEvents) {
@@ -84,7 +84,8 @@ export class Rendezvous {
 
   /** As `isRetired`, after a look at what the keeper and the other tabs of this browser have said. */
   checkRetired(): boolean {
-    if (!this.#isRetired && (this.#introducer?.keeper.isReplaced || this.#options.retirement?.isNoted())) this.retire();
+    if (!this.#isRetired && (this.#signalingClient?.keeper.isReplaced || this.#options.retirement?.isNoted()))
+      this.retire();
     return this.#isRetired;
   }
 
@@ -95,8 +96,8 @@ export class Rendezvous {
   }
 
   /** Undefined in a room without a server, and while this tab is not in the room. */
-  get introducer(): SignalingClient | undefined {
-    return this.#introducer;
+  get signalingClient(): SignalingClient | undefined {
+    return this.#signalingClient;
   }
 
   /** False from `leaveRoom` until the next `joinRoom`. */
@@ -114,30 +115,30 @@ export class Rendezvous {
 
   get state(): ReturnType<TransportPort['signaling']> {
     if (!this.hasServer && this.#isInRoom) return 'off';
-    return this.#introducer?.state ?? 'closed';
+    return this.#signalingClient?.state ?? 'closed';
   }
 
-  /** Whether the roster has all peers that can be met. While the introducer is away, those are the tabs of this browser. */
+  /** Whether the roster has all peers that can be met. While the signaling server is away, those are the tabs of this browser. */
   get isRosterKnown(): boolean {
-    const isOnItsOwn = !this.hasServer || this.#introducer?.isAway;
+    const isOnItsOwn = !this.hasServer || this.#signalingClient?.isAway;
     return this.state === 'open' || Boolean(isOnItsOwn && this.#tabs?.isAnswered);
   }
 
-  /** Opens the socket to the introducer, unless there is one. */
+  /** Opens the socket to the signaling server, unless there is one. */
   connect(): void {
     const { signaling = '', room, natives } = this.#options;
     if (signaling === false) return;
-    const { welcome, joined, left, signal, introducerChanged, rejected } = this.#events;
+    const { welcome, joined, left, signal, signalingChanged, rejected } = this.#events;
     const events: SignalingEvents = {
       welcome: (peers, iceServers, isSample) => {
-        const { lineage = [] } = this.#introducer?.keeper ?? {};
+        const { lineage = [] } = this.#signalingClient?.keeper ?? {};
         if (lineage.length > 0) this.#options.lineage?.heard(lineage);
         if (this.checkRetired()) welcome([], iceServers, false);
         else welcome(peers, iceServers, isSample);
       },
       joined: (peer) => {
         // Another tab may have asked for the keeper.
-        if (peer.takesSockets && this.#introducer) this.#introducer.keeper.state = 'kept';
+        if (peer.takesSockets && this.#signalingClient) this.#signalingClient.keeper.state = 'kept';
         if (!this.checkRetired()) joined(peer, 'room');
       },
       left: ({ id, instance }) => {
@@ -149,24 +150,24 @@ export class Rendezvous {
       offer: () => (this.#isRetired ? undefined : this.#events.offer?.()),
       changed: () => {
         this.checkRetired();
-        introducerChanged();
+        signalingChanged();
       },
       rejected,
     };
-    this.#introducer ??= new SignalingClient(addressOf({ signaling, room }), events, natives);
+    this.#signalingClient ??= new SignalingClient(addressOf({ signaling, room }), events, natives);
   }
 
   joinRoom(self: PeerName, isMember: boolean): void {
     const { room, natives } = this.#options;
     this.#isInRoom = true;
     this.connect();
-    this.#introducer?.setMember(isMember);
-    this.#introducer?.join({ room, ...self, token: this.token, ...(natives && { isKept: true }) });
+    this.#signalingClient?.setMember(isMember);
+    this.#signalingClient?.join({ room, ...self, token: this.token, ...(natives && { isKept: true }) });
   }
 
   joinTabs(self: PeerName): void {
     const { room, signaling = '', natives } = this.#options;
-    // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the introducer.
+    // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the signaling server.
     if (natives !== undefined) return;
     this.#tabs ??= new TabChannel(JSON.stringify(['tabring', serverNameOf(signaling), room]), self, {
       joined: (peer) => {
@@ -179,12 +180,12 @@ export class Rendezvous {
   }
 
   send(path: DirectPath, to: NodeId, signal: Signal): void {
-    (path === 'room' ? this.#introducer : this.#tabs)?.send(to, signal);
+    (path === 'room' ? this.#signalingClient : this.#tabs)?.send(to, signal);
   }
 
-  /** Asks the introducer for other peers at intervals, until `stopAsking`. */
+  /** Asks the signaling server for other peers at intervals, until `stopAsking`. */
   keepAsking(node: keyof typeof askAgainMs): void {
-    this.#askAgainTimer ??= setInterval(() => this.#introducer?.renew(), askAgainMs[node]);
+    this.#askAgainTimer ??= setInterval(() => this.#signalingClient?.renew(), askAgainMs[node]);
   }
 
   stopAsking(): void {
@@ -194,7 +195,7 @@ export class Rendezvous {
 
   keeper(): KeeperLink | undefined {
     const { named } = this.#options;
-    const client = this.#introducer;
+    const client = this.#signalingClient;
     if (named === undefined || !this.hasServer || client?.trouble instanceof NoSignalingServer) return undefined;
     return {
       state: client?.keeper.state ?? 'unknown',
@@ -205,7 +206,7 @@ export class Rendezvous {
   /** Gives the new secret to the server only if that has the old one. Resolves with undefined if the server has not answered. */
   async revokeAtKeeper(successor: string): Promise<KeepAnswer | undefined> {
     const { named } = this.#options;
-    const keeper = this.#introducer?.keeper;
+    const keeper = this.#signalingClient?.keeper;
     if (this.hasServer && this.state !== 'open') return undefined;
     const hasSecret = keeper !== undefined && (keeper.state === 'kept' || keeper.isReplaced);
     return named && hasSecret ? keeper.ask({ ...named, successor }) : { isRevoked: true };
@@ -218,9 +219,9 @@ export class Rendezvous {
   }
 
   leaveRoom(): void {
-    const introducer = this.#introducer;
-    this.#introducer = undefined;
+    const signalingClient = this.#signalingClient;
+    this.#signalingClient = undefined;
     this.#isInRoom = false;
-    introducer?.stop();
+    signalingClient?.stop();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Tabs of several browsers with their introducer, in a network that a test cuts. Only the connections are made up. Each
+ * Tabs of several browsers with their signaling server, in a network that a test cuts. Only the connections are made up. Each
  * needs an offer, an answer and a moment more. As in browsers, a connection fails if the network is cut while it is
  * being made.
  */
@@ -7,14 +7,14 @@ import type { NodeId } from '../../core/ids.ts';
 import type { PeerName } from '../../signaling/protocol.ts';
 import type { Connection, ConnectionEvents, MakeConnection } from './connection.ts';
 
-/** Milliseconds of each step: to the introducer, from it, or over a link. */
+/** Milliseconds of each step: to the signaling server, from it, or over a link. */
 const stepMs = 10;
 
 /** `refused`: each socket ends at once. `silent`: no message passes, and neither end is told. */
-export type IntroducerState = 'there' | 'refused' | 'silent';
+export type ServerState = 'there' | 'refused' | 'silent';
 
 export const network = {
-  introducer: 'there' as IntroducerState,
+  signalingServer: 'there' as ServerState,
   /** Whether these two can reach each other. */
   reaches: (_a: NodeId, _b: NodeId): boolean => true,
   sockets: new Set<RoomSocket>(),
@@ -24,10 +24,10 @@ export const network = {
 };
 
 /** Cuts the links. A message that is on its way is lost. */
-export function cut(reaches: typeof network.reaches, introducer: IntroducerState): void {
-  Object.assign(network, { reaches, introducer });
+export function cut(reaches: typeof network.reaches, signalingServer: ServerState): void {
+  Object.assign(network, { reaches, signalingServer });
   for (const link of network.links.values()) link.cut();
-  if (introducer === 'refused') for (const socket of [...network.sockets]) socket.ends();
+  if (signalingServer === 'refused') for (const socket of [...network.sockets]) socket.ends();
 }
 
 export const heal = (): void => cut(() => true, 'there');
@@ -41,8 +41,8 @@ export class RoomSocket extends EventTarget {
     network.tried++;
     network.sockets.add(this);
     setTimeout(() => {
-      if (network.introducer === 'silent') return;
-      if (network.introducer === 'refused') return this.ends();
+      if (network.signalingServer === 'silent') return;
+      if (network.signalingServer === 'refused') return this.ends();
       this.readyState = 1;
       this.dispatchEvent(new Event('open'));
     }, stepMs);
@@ -53,7 +53,7 @@ export class RoomSocket extends EventTarget {
   }
 
   #hear(message: { type: string; to: NodeId; payload: unknown } & PeerName): void {
-    if (!network.sockets.has(this) || network.introducer === 'silent') return;
+    if (!network.sockets.has(this) || network.signalingServer === 'silent') return;
     const others = [...network.sockets].filter((other) => other !== this && other.name !== undefined);
     if (message.type === 'join') {
       this.name = { id: message.id, instance: message.instance };

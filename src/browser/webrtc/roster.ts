@@ -1,6 +1,6 @@
 /**
  * The peers that are in the room, and which of them to link merely because they are there. In a small room, that is all of them.
- * In a crowd ([SIG-13]), a member links the peers that the introducer names, and a newcomer a few until it knows the members.
+ * In a crowd ([SIG-13]), a member links the peers that the signaling server names, and a newcomer a few until it knows the members.
  */
 import type { NodeId } from '../../core/ids.ts';
 import { limits } from '../../core/limits.ts';
@@ -20,16 +20,16 @@ export interface Chooser {
 export class Roster {
   /** The instance of each tab of this browser that has announced itself. */
   readonly browser = new Map<NodeId, string>();
-  /** The instance of each peer that the introducer lists. It is empty while the introducer is away. */
+  /** The instance of each peer that the signaling server lists. It is empty while the signaling server is away. */
   readonly room = new Map<NodeId, string>();
-  /** Whether the introducer lists only some peers, because the room is a crowd. */
+  /** Whether the signaling server lists only some peers, because the room is a crowd. */
   isSample = false;
 
   get all(): readonly NodeId[] {
     return [...new Set([...this.browser.keys(), ...this.room.keys()])];
   }
 
-  /** The tabs of this browser may be a crowd, whatever the introducer says. */
+  /** The tabs of this browser may be a crowd, whatever the signaling server says. */
   get isCrowd(): boolean {
     return this.isSample || this.browser.size >= limits.crowdAbove;
   }
@@ -45,7 +45,7 @@ export class Roster {
     if (!this.isCrowd) return new Set(candidates);
     if (this.isSample && isMember) return new Set(candidates.filter((peer) => this.room.has(peer)));
     if (knowsMembers) return new Set();
-    // A newcomer prefers peers that have failed least. Then come those that the introducer names, since it spreads newcomers
+    // A newcomer prefers peers that have failed least. Then come those that the signaling server names, since it spreads newcomers
     // over the members. Among the tabs of this browser, each prefers those whose ids follow its own.
     const order = (peer: NodeId): number =>
       4 * (link(peer)?.failures ?? 0) + (this.room.has(peer) ? 0 : 2) + (peer > self ? 0 : 1);

@@ -11,17 +11,17 @@ const linkMs = 50;
 class Rooms {
   readonly #present = new Map<string, FakeTransport[]>();
   /** While it connects, no transport finds another one. */
-  introducer: 'open' | 'connecting' = 'open';
+  signalingServer: 'open' | 'connecting' = 'open';
 
   enter(transport: FakeTransport): void {
     const others = this.#present.get(transport.secret) ?? [];
     this.#present.set(transport.secret, [...others, transport]);
-    for (const other of this.introducer === 'open' ? others : []) setTimeout(() => transport.link(other), linkMs);
+    for (const other of this.signalingServer === 'open' ? others : []) setTimeout(() => transport.link(other), linkMs);
   }
 
-  /** The introducer also links the transports that entered while it was away. */
+  /** The signaling server also links the transports that entered while it was away. */
   isBack(): void {
-    this.introducer = 'open';
+    this.signalingServer = 'open';
     for (const [secret, present] of this.#present) {
       // Transports with the first secret have their links already.
       if (secret === 'a') continue;
@@ -91,7 +91,7 @@ class FakeTransport implements SecretTransport {
     ...[...this.linked.keys()].map((peer) => ({ peer, state: 'open' as const })),
     ...this.cuts.map((peer) => ({ peer, state: 'cut' as const })),
   ];
-  signaling = () => this.#rooms.introducer;
+  signaling = () => this.#rooms.signalingServer;
   cuts: readonly NodeId[] = [];
   cut = vi.fn((peers: readonly NodeId[]) => {
     this.cuts = peers;
@@ -187,11 +187,11 @@ describe('[SEC-3] links of a room whose secret is replaced', () => {
     expect(deaf.secrets).toEqual([]);
   });
 
-  test('stay while the introducer is away, and rotate() does not wait for them', async () => {
+  test('stay while the signaling server is away, and rotate() does not wait for them', async () => {
     const rooms = new Rooms();
     const [x] = [tab(rooms, 'x'), tab(rooms, 'y')];
     vi.advanceTimersByTime(linkMs);
-    rooms.introducer = 'connecting';
+    rooms.signalingServer = 'connecting';
     const rotated = x.transport.rotate('b');
     vi.advanceTimersByTime(10_000);
     await rotated;
@@ -227,19 +227,22 @@ describe('[SEC-3] links of a room whose secret is replaced', () => {
     expect([y.secrets.at(-1), x.transport.links()]).toEqual([`b${count - 1}`, [{ peer: 'y', state: 'open' }]]);
   });
 
-  test.each([1, 2, 6])('lead all tabs to the last of %i, too, made while the introducer was away', async (count) => {
-    const rooms = new Rooms();
-    const [x, y] = [tab(rooms, 'x'), tab(rooms, 'y')];
-    vi.advanceTimersByTime(linkMs);
-    rooms.introducer = 'connecting';
-    for (let at = 0; at < count; at++) {
-      void x.transport.rotate(`b${at}`);
-      await vi.advanceTimersByTimeAsync(10_000);
-    }
-    rooms.isBack();
-    await vi.advanceTimersByTimeAsync(60_000);
-    expect([y.secrets.at(-1), x.transport.links()]).toEqual([`b${count - 1}`, [{ peer: 'y', state: 'open' }]]);
-  });
+  test.each([1, 2, 6])(
+    'lead all tabs to the last of %i, too, made while the signaling server was away',
+    async (count) => {
+      const rooms = new Rooms();
+      const [x, y] = [tab(rooms, 'x'), tab(rooms, 'y')];
+      vi.advanceTimersByTime(linkMs);
+      rooms.signalingServer = 'connecting';
+      for (let at = 0; at < count; at++) {
+        void x.transport.rotate(`b${at}`);
+        await vi.advanceTimersByTimeAsync(10_000);
+      }
+      rooms.isBack();
+      await vi.advanceTimersByTimeAsync(60_000);
+      expect([y.secrets.at(-1), x.transport.links()]).toEqual([`b${count - 1}`, [{ peer: 'y', state: 'open' }]]);
+    },
+  );
 
   test('lead all tabs to a secret that a member makes as soon as it is told of another', async () => {
     const rooms = new Rooms();

@@ -46,7 +46,7 @@ interface Stage<T = SecretTransport> {
   successor: string | undefined;
 }
 
-/** In ms. A tab that has no link with the new secret after this long, while the introducer is there, must be invited again. */
+/** In ms. A tab that has no link with the new secret after this long, while the signaling server is there, must be invited again. */
 const graceMs = 10_000;
 
 /** Transports at a time: a faulty member may make new secrets without end. */
@@ -69,8 +69,8 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
   #dialled: Parameters<TransportPort['dial']> = [[]];
   readonly #rejected = new Map<string, number>();
   #graceTimer: ReturnType<typeof setTimeout> | undefined;
-  /** Whether the introducer was away at the last check: right after its return, tabs have not found each other yet. */
-  #isIntroducerAway = false;
+  /** Whether the signaling server was away at the last check: right after its return, tabs have not found each other yet. */
+  #isServerAway = false;
   #rotationWaiters: (() => void)[] = [];
 
   constructor(secret: string, make: MakeSecretTransport<T>, hooks: RotationHooks) {
@@ -271,11 +271,11 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
     this.#endOld();
   }
 
-  /** Without the introducer, no tab can have found another one yet: the old links stay, and `rotate` does not wait for them. */
+  /** Without the signaling server, no tab can have found another one yet: the old links stay, and `rotate` does not wait for them. */
   #graceOver(): void {
-    const wasAway = this.#isIntroducerAway;
-    this.#isIntroducerAway = !reachesRoom(this);
-    if (!this.#isIntroducerAway && !wasAway) {
+    const wasAway = this.#isServerAway;
+    this.#isServerAway = !reachesRoom(this);
+    if (!this.#isServerAway && !wasAway) {
       this.#endOld(true);
       return;
     }

@@ -57,15 +57,15 @@ export class SignalExchange {
   }
 
   /**
-   * The paths on which to try the peer next. If the introducer lists all peers, and not this one, one try through relays is enough
-   * ([NET-21]): the peer is closed, or it lacks the introducer and dials by itself.
+   * The paths on which to try the peer next. If the signaling server lists all peers, and not this one, one try through relays is enough
+   * ([NET-21]): the peer is closed, or it lacks the signaling server and dials by itself.
    */
   paths(peer: NodeId, failures: number): readonly Path[] {
     const isAbsent = this.#host.rendezvous.state === 'open' && this.directPaths(peer).length === 0;
     return isAbsent && failures > 0 ? [] : this.router.paths(peer, failures);
   }
 
-  /** The quickest first. In a crowd, the introducer also passes signals to peers that it has not listed. */
+  /** The quickest first. In a crowd, the signaling server also passes signals to peers that it has not listed. */
   directPaths(peer: NodeId): readonly DirectPath[] {
     const { roster, links, rendezvous } = this.#host;
     const paths = roster.pathsTo(peer);

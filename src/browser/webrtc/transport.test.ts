@@ -21,7 +21,7 @@ vi.mock('./connection.ts', () => ({
 
 const silent = { id: 'bbbbbbbbbbbb', instance: 'theirs' };
 
-/** An introducer that welcomes each tab to a room whose tabs never answer. */
+/** A signaling server that welcomes each tab to a room whose tabs never answer. */
 class Socket extends EventTarget {
   static readonly OPEN = 1;
   static peers = [silent];
@@ -54,7 +54,7 @@ afterEach(() => {
 });
 
 test.each([false, true])(
-  '[MEM-28] a tab that sees others, and has no link, is alone after 15 s; its introducer gone: %s',
+  '[MEM-28] a tab that sees others, and has no link, is alone after 15 s; its signaling server gone: %s',
   async (isGone) => {
     vi.useFakeTimers();
     vi.stubGlobal('WebSocket', Socket);
@@ -64,7 +64,7 @@ test.each([false, true])(
     const introduced = vi.fn();
     void transport.introduced().then(introduced);
     await vi.advanceTimersByTimeAsync(1000);
-    // From now on, the introducer can be reached, but says nothing.
+    // From now on, the signaling server can be reached, but says nothing.
     vi.spyOn(Socket.prototype, 'send').mockReturnValue();
     if (isGone) Socket.last?.dispatchEvent(Object.assign(new Event('close'), { code: 1006, reason: '' }));
     await vi.advanceTimersByTimeAsync(13_900);
@@ -133,7 +133,7 @@ test('[SIG-4] a node without a token joins with one of its own, which other tabs
   transport.stop();
 });
 
-/** A socket to an introducer that is away: it breaks at once, or never opens. */
+/** A socket to a signaling server that is away: it breaks at once, or never opens. */
 const away = (breaks: boolean) =>
   class extends EventTarget {
     constructor() {
@@ -157,7 +157,7 @@ test.each([
   ['away', true, false, 1000, []],
   ['away, and nothing says so', false, false, 4500, []],
   ['there, and takes no socket of this page', true, true, 12_000, expect.objectContaining({ reason: 'refused' })],
-])('[SIG-7] the introducer is %s', async (_, breaks, answers, withinMs, outcome) => {
+])('[SIG-7] the signaling server is %s', async (_, breaks, answers, withinMs, outcome) => {
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', away(breaks));
   vi.stubGlobal('fetch', async () => (answers ? { type: 'opaque' } : Promise.reject(new TypeError('nobody there'))));
@@ -200,7 +200,7 @@ test.each([
   },
 );
 
-test('[SIG-7] a new node outside of a browser waits for an introducer that is away', async () => {
+test('[SIG-7] a new node outside of a browser waits for a signaling server that is away', async () => {
   vi.useFakeTimers();
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('nobody there')));
   const { transport, introduced } = tabOf('a', { natives: { WebSocket: away(true) } });
@@ -210,7 +210,7 @@ test('[SIG-7] a new node outside of a browser waits for an introducer that is aw
   transport.stop();
 });
 
-test('[SIG-7] while the introducer is away, the tabs of one browser have one link a pair, and none with another room', async () => {
+test('[SIG-7] while the signaling server is away, the tabs of one browser have one link a pair, and none with another room', async () => {
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', away(false));
   vi.stubGlobal('BroadcastChannel', FakeChannel);

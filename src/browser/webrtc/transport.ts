@@ -6,7 +6,8 @@
  *       ▲                                           │
  *       └───── signals ──► SignalExchange ◄──► a PeerLink per peer ──► Connection
  *
- * The connection to a keeper is a WebSocket (../socket). A room without a server has no introducer, and its connections are BroadcastChannels (channel-connection.ts).
+ * The connection to a keeper is a WebSocket (../socket). In a room without a server, connections are BroadcastChannels
+ * (channel-connection.ts).
  */
 import { linkReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
@@ -71,7 +72,7 @@ export class WebRtcTransport implements SecretTransport {
       left: (peer, path) => this.#peerLeft(peer, path),
       signal: (from, signal, path) =>
         this.#running ? this.#running.signals.receive(from, signal, path) : this.#reject('signal'),
-      introducerChanged: () => this.#signalingChanged(),
+      signalingChanged: () => this.#signalingChanged(),
       retired: () => this.#retired(),
       tabsAnswered: () => this.#bootstrap.changed(),
       rejected: (reason) => this.#reject(reason),
@@ -111,11 +112,11 @@ export class WebRtcTransport implements SecretTransport {
       online: () => {
         this.#dialer.redial();
         for (const link of this.#links.all) link.check();
-        this.#rendezvous.introducer?.redial();
+        this.#rendezvous.signalingClient?.redial();
       },
       woke: () => {
         for (const link of this.#links.all) link.check();
-        this.#rendezvous.introducer?.wake();
+        this.#rendezvous.signalingClient?.wake();
       },
     });
     this.#joinRoom(gate.self);
@@ -145,7 +146,7 @@ export class WebRtcTransport implements SecretTransport {
     this.#rendezvous.joinTabs(self);
   }
 
-  // 2. The introducer and the tabs of this browser say who is present.
+  // 2. The signaling server and the tabs of this browser say who is present.
 
   #welcomed(peers: readonly PeerName[], iceServers: unknown, isSample: boolean): void {
     this.#roster.isSample = isSample;
@@ -180,11 +181,11 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #signalingChanged(): void {
-    // A socket link has probably ended with the socket of signaling. No other link needs the introducer.
+    // A socket link has probably ended with the socket of signaling. No other link needs the signaling server.
     if (this.#roster.room.size > 0) for (const link of this.#links.all) if (link.isKeeper && link.isOpen) link.check();
     this.#roster.room.clear();
     this.#chooseLinks();
-    const { trouble, refused = false, isAway = false } = this.#rendezvous.introducer ?? {};
+    const { trouble, refused = false, isAway = false } = this.#rendezvous.signalingClient ?? {};
     if (refused && trouble !== undefined) this.#bootstrap.refuse(trouble);
     if (isAway) this.#bootstrap.changed();
     this.#reportChange();
@@ -196,7 +197,7 @@ export class WebRtcTransport implements SecretTransport {
     if (this.#running === undefined || this.#stopped.signal.aborted) return;
     const { isMember, hangUp } = about ?? { isMember: this.#links.isMember, hangUp: [] };
     this.#links.dial(this.#rendezvous.isRetired ? [] : peers, isMember);
-    this.#rendezvous.introducer?.setMember(isMember);
+    this.#rendezvous.signalingClient?.setMember(isMember);
     for (const peer of hangUp) this.#links.hangUp(peer);
     this.#chooseLinks();
     this.#bootstrap.changed();
@@ -251,7 +252,7 @@ export class WebRtcTransport implements SecretTransport {
 
   #linkDown(peer: NodeId, saidGoodbye: boolean, handlers: TransportHandlers): void {
     if (saidGoodbye) this.#peerLeft(peer, 'browser');
-    else if (!this.#links.get(peer)?.isHungUp) this.#rendezvous.introducer?.hurry();
+    else if (!this.#links.get(peer)?.isHungUp) this.#rendezvous.signalingClient?.hurry();
     // The keeper may have relayed to peers whose links wait long for their next attempt.
     if (this.#links.get(peer)?.isKeeper)
       for (const other of this.unlinked()) if (other !== peer) this.#links.get(other)?.retryNow();
@@ -259,12 +260,12 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   /**
-   * If this node's address has changed, its socket to the introducer is dead too, and the heartbeat would need seconds to
+   * If this node's address has changed, its socket to the signaling server is dead too, and the heartbeat would need seconds to
    * find that out. A new socket costs little, and its welcome makes the interrupted links ask again ([NET-13]).
    */
   #linkInterrupted(): void {
-    this.#rendezvous.introducer?.hurry();
-    this.#rendezvous.introducer?.renew();
+    this.#rendezvous.signalingClient?.hurry();
+    this.#rendezvous.signalingClient?.renew();
   }
 
   #linkChanged(): void {
@@ -401,9 +402,13 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   troubles(): ReturnType<NonNullable<TransportPort['troubles']>> {
-    const { introducer, isRetired } = this.#rendezvous;
+    const { signalingClient, isRetired } = this.#rendezvous;
     const replaced = isRetired ? linkReplaced : undefined;
-    return { signaling: introducer?.trouble?.message, 'no-links': this.#connectivity.alarm, 'link-replaced': replaced };
+    return {
+      signaling: signalingClient?.trouble?.message,
+      'no-links': this.#connectivity.alarm,
+      'link-replaced': replaced,
+    };
   }
 
   rejected(): Readonly<Record<string, number>> {

@@ -14,9 +14,9 @@ export interface ReachSources {
 }
 
 export class Reach {
-  /** The nodes that the introducer lists in the room, and to which the driver has no link. */
+  /** The nodes that the signaling server lists in the room, and to which the driver has no link. */
   introducedWithoutLink: readonly NodeId[] = [];
-  /** Whether the introducer has said who is in the room, at any time since this node's start ([PUT-15]). */
+  /** Whether the signaling server has said who is in the room, at any time since this node's start ([PUT-15]). */
   isIntroduced = true;
   readonly #facts: Facts;
   readonly #sources: ReachSources;
@@ -88,7 +88,7 @@ export class Reach {
   }
 
   /**
-   * Whether this ring may be only a part of the room. Without the introducer, a node of a small ring cannot tell that it is alone
+   * Whether this ring may be only a part of the room. Without the signaling server, a node of a small ring cannot tell that it is alone
    * ([PUT-15]). A guest knows that it is not ([INV-3]).
    */
   get mayBeApart(): boolean {

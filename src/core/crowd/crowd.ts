@@ -38,14 +38,14 @@ export class Crowd {
   readonly #loadOf = new Map<NodeId, GatewayLoad | undefined>();
   /** When this node last found the room large enough for a crowd. */
   #largeAt = Number.NEGATIVE_INFINITY;
-  /** When the introducer called the room a crowd; undefined if it has not, or has taken that back. */
+  /** When the signaling server called the room a crowd; undefined if it has not, or has taken that back. */
   #announcedAt: number | undefined;
 
   constructor(env: Needs<'reach'>) {
     this.#env = env;
   }
 
-  /** The introducer says whether the room is a crowd. So newcomers know it before any link, and do not all join at once. */
+  /** The signaling server says whether the room is a crowd. So newcomers know it before any link, and do not all join at once. */
   announced(isCrowd: boolean): void {
     const { now, ring, self } = this.#env;
     this.#announcedAt = isCrowd ? now : undefined;

@@ -23,13 +23,13 @@ const PATIENCE = {
 /** The cost of a member as a gateway. Each term outweighs the sum of those below it. */
 const COST = {
   failedLately: 8,
-  /** Neither the introducer nor a gateway says that the member is there. */
+  /** Neither the signaling server nor a gateway says that the member is there. */
   unheardOf: 4,
   /** A gateway reaches the member, but no link to it is under way. */
   notIntroduced: 2,
   sameZone: 1,
 };
-/** How many of the nodes that are out are dialled. The others dial when they are back, or the introducer lists them. */
+/** How many of the nodes that are out are dialled. The others dial when they are back, or the signaling server lists them. */
 const DIALLED_OUT = 32;
 
 export class Gateways {
@@ -49,7 +49,7 @@ export class Gateways {
   #move: { readonly from: NodeId; readonly to: NodeId } | undefined;
   /** No two members may reach all others. Then the visitor goes on trying, with pauses. */
   #movesToRelayAt = 0;
-  /** A returning visitor chooses no member before this time: the introducer names some that are there. */
+  /** A returning visitor chooses no member before this time: the signaling server names some that are there. */
   #choosesAt = 0;
   /** When the room was last known to be no crowd. */
   #smallAt = Number.NEGATIVE_INFINITY;

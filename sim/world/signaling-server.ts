@@ -1,8 +1,8 @@
 /**
- * The introducer of the room ([SIG-1]) as nodes see it, and how a node enters the ring through it. Invariant: it
+ * The signaling server of the room ([SIG-1]) as nodes see it, and how a node enters the ring through it. Invariant: it
  * carries no data, so no fault of it loses any. At worst, nodes meet late.
  *
- * A grey introducer accepts connections and never answers. A lying one tells a newcomer that the room is empty, or
+ * A grey signaling server accepts connections and never answers. A lying one tells a newcomer that the room is empty, or
  * names nodes that do not exist, and real ones twice. It still relays messages.
  */
 
@@ -14,14 +14,14 @@ import { shortName } from './names.ts';
 import type { Network } from './network.ts';
 import type { SeededRandom } from './random.ts';
 
-export type IntroducerMood = 'honest' | 'gone' | 'grey' | 'lying';
+export type ServerMood = 'honest' | 'gone' | 'grey' | 'lying';
 
 /** A newcomer does not wait for links that take longer, in ms (see src/browser/webrtc/bootstrap.ts). */
 const patience = 4000;
 /** How many neighbours are asked to pass on an offer, see src/browser/signaling/signal-router.ts. */
 const relaysAtOnce = 3;
 
-/** The room as the introducer needs it: which nodes live there, and a way to ask them. */
+/** The room as the signaling server needs it: which nodes live there, and a way to ask them. */
 interface Room {
   readonly now: number;
   readonly random: SeededRandom;
@@ -34,8 +34,8 @@ interface Room {
   report(checker: string, text: string): void;
 }
 
-export class Introducer {
-  #mood: IntroducerMood = 'honest';
+export class SignalingServer {
+  #mood: ServerMood = 'honest';
   readonly #room: Room;
   /** For each node, the peers that it has heard of, but has no link to. */
   readonly #unlinked = new Map<Host, readonly NodeId[]>();
@@ -46,11 +46,11 @@ export class Introducer {
     this.#room = room;
   }
 
-  get mood(): IntroducerMood {
+  get mood(): ServerMood {
     return this.#mood;
   }
 
-  set mood(mood: IntroducerMood) {
+  set mood(mood: ServerMood) {
     this.#mood = mood;
     if (!this.answers) return;
     const live = this.#room.live();
@@ -58,7 +58,7 @@ export class Introducer {
     for (const a of live) for (const b of live) if (a.id < b.id) this.#room.network.meet(a.id, b.id);
   }
 
-  /** Whether the introducer says which nodes are in the room, truly or not. */
+  /** Whether the signaling server says which nodes are in the room, truly or not. */
   get answers(): boolean {
     return this.#mood === 'honest' || this.#mood === 'lying';
   }
@@ -66,7 +66,7 @@ export class Introducer {
   /** Whether offers and answers between two nodes arrive now. */
   introduces(a: NodeId, b: NodeId): boolean {
     if (this.answers) return true;
-    // Nodes go on sending offers to a grey introducer. Only every third attempt goes through neighbours.
+    // Nodes go on sending offers to a grey signaling server. Only every third attempt goes through neighbours.
     if (this.#mood === 'grey' && !this.#room.random.chance(1 / 3)) return false;
     const { network, random } = this.#room;
     const neighbours = this.#room.live().filter(({ id }) => id !== a && id !== b && network.met(a, id));
@@ -77,7 +77,7 @@ export class Introducer {
   }
 
   /**
-   * A node that belongs to the ring resumes at once. A newcomer waits for its introduction, unless the introducer is
+   * A node that belongs to the ring resumes at once. A newcomer waits for its introduction, unless the signaling server is
    * gone.
    */
   enter(host: Host, resumes: boolean): void {
@@ -126,7 +126,7 @@ export class Introducer {
     });
   }
 
-  /** The nodes that the introducer names. */
+  /** The nodes that the signaling server names. */
   #presentTo(host: Host): readonly NodeId[] {
     const { random } = this.#room;
     const present = this.#room.discovery.namedTo(host).map(({ id }) => id);
@@ -151,7 +151,7 @@ export class Introducer {
     });
   }
 
-  /** An honest introducer names only nodes that exist, also to a newcomer that it has lied to. */
+  /** An honest signaling server names only nodes that exist, also to a newcomer that it has lied to. */
   #isShown(peer: NodeId, there: ReadonlySet<NodeId>): boolean {
     return (this.#mood !== 'honest' || there.has(peer)) && !this.#left.has(peer);
   }

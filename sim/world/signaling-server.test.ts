@@ -17,31 +17,31 @@ function newcomer(): Host {
   return host;
 }
 
-test('[SIG-11] without the introducer, a newcomer founds a ring alone, which later unites with the others', () => {
-  world.introducer.mood = 'gone';
+test('[SIG-11] without the signaling server, a newcomer founds a ring alone, which later unites with the others', () => {
+  world.signalingServer.mood = 'gone';
   const host = newcomer();
   cluster.until(() => host.joined, 'the newcomer to go on');
   expect(cluster.view(host).members).toHaveLength(1);
-  world.introducer.mood = 'honest';
+  world.signalingServer.mood = 'honest';
   cluster.until(() => cluster.agreed(), 'one ring');
   expect(cluster.view(host).members).toHaveLength(4);
 });
 
-test('[SIG-1] if the introducer never answers, a newcomer waits until it does', () => {
-  world.introducer.mood = 'grey';
+test('[SIG-1] if the signaling server never answers, a newcomer waits until it does', () => {
+  world.signalingServer.mood = 'grey';
   const host = newcomer();
   cluster.wait(20_000);
   expect(host.joined).toBe(false);
-  world.introducer.mood = 'honest';
+  world.signalingServer.mood = 'honest';
   cluster.until(() => host.joined && cluster.agreed(), 'the newcomer to join');
 });
 
 test.each(['gone', 'grey'] as const)(
-  '[SIG-1] with the introducer %s, members find each other through a third one',
+  '[SIG-1] with the signaling server %s, members find each other through a third one',
   (mood) => {
     const a = cluster.host(0);
     const b = cluster.host(1);
-    world.introducer.mood = mood;
+    world.signalingServer.mood = mood;
     world.network.sever(a.id, b.id);
     cluster.wait(100);
     expect(world.network.met(a.id, b.id)).toBe(false);
@@ -50,11 +50,11 @@ test.each(['gone', 'grey'] as const)(
   },
 );
 
-test('[SIG-1] without the introducer, nodes with a history open again, but do not meet', () => {
+test('[SIG-1] without the signaling server, nodes with a history open again, but do not meet', () => {
   const a = cluster.host(0);
   const b = cluster.host(1);
   const c = cluster.host(2);
-  world.introducer.mood = 'gone';
+  world.signalingServer.mood = 'gone';
   for (const host of [a, b, c]) world.stop(host, 'crash');
   for (const host of [a, b]) world.start(host);
   cluster.wait(10_000);
@@ -109,8 +109,8 @@ test('[PUT-4] in a crowd, a visitor to which a node wants no link does not count
   expect(shown).toEqual([]);
 });
 
-test('[PUT-4] after the introducer becomes honest, invented peers do not count', () => {
-  world.introducer.mood = 'lying';
+test('[PUT-4] after the signaling server becomes honest, invented peers do not count', () => {
+  world.signalingServer.mood = 'lying';
   const hosts = Array.from({ length: 4 }, newcomer);
   // The hosts have heard the lie, and have no links yet.
   cluster.wait(60);
@@ -122,16 +122,16 @@ test('[PUT-4] after the introducer becomes honest, invented peers do not count',
       if (input.type === 'unlinked') shown.push(...input.peers);
     },
   });
-  world.introducer.mood = 'honest';
+  world.signalingServer.mood = 'honest';
   cluster.until(() => waiting.every(({ joined }) => joined), 'them to join');
   expect(shown.filter((peer) => !world.hosts.some(({ id }) => id === peer))).toEqual([]);
 });
 
 test('[RING-2] newcomers that found rings because of a lie are united with the others', () => {
-  world.introducer.mood = 'lying';
+  world.signalingServer.mood = 'lying';
   const hosts = Array.from({ length: 4 }, newcomer);
   cluster.until(() => hosts.every(({ joined }) => joined), 'all to join');
-  world.introducer.mood = 'honest';
+  world.signalingServer.mood = 'honest';
   cluster.until(() => cluster.agreed(), 'one ring');
   expect(cluster.view(cluster.host(0)).members).toHaveLength(7);
 });
