@@ -1,0 +1,163 @@
+/** The parts of one store, made and wired together. store.ts calls them for the application, and the driver for the node. */
+import type { NodeView } from '../api/api.ts';
+import { ClosedError } from '../api/errors.ts';
+import { reachesRoom, type TransportPort } from '../api/ports.ts';
+import type { RingNode } from '../core/node.ts';
+import type { Notice } from '../core/ready.ts';
+import { DigestExchange } from '../runtime/digest-exchange.ts';
+import { Driver } from '../runtime/driver.ts';
+import type { StoreHost } from '../runtime/host.ts';
+import type { OrphanHandoff } from '../runtime/orphan-handoff.ts';
+import { waitingBytesMax } from '../runtime/pending-requests.ts';
+import { PresencePort } from '../runtime/presence-port.ts';
+import { RecentCommits } from '../runtime/recent-commits.ts';
+import type { Cipher, Sealing } from '../sealed/sealing.ts';
+import { StoreSync } from '../sync/store-sync.ts';
+import { AlarmTimes } from './alarm-times.ts';
+import { expectReply } from './answers.ts';
+import { type Attachments, createAttachments } from './attachments.ts';
+import { ChangeEvents } from './change-events.ts';
+import { createFilePort } from './file-port.ts';
+import type { HoldPort } from './hold-prefix.ts';
+import type { KeeperCare } from './keeper-care.ts';
+import { KeyRequests } from './key-requests.ts';
+import { KeyedQueue } from './keyed-queue.ts';
+import { nodeView } from './node-view.ts';
+import type { OtherTabs } from './other-tabs.ts';
+import { digestOf } from './own-digest.ts';
+import { Shutdown } from './shutdown.ts';
+
+/** The receivers of a store's events. */
+interface Events {
+  change(key: string): void;
+  membership(): void;
+  alarm(alarm: NodeView['alarms'][number]): void;
+}
+
+export class StoreParts {
+  readonly host: StoreHost;
+  readonly cipher: Cipher;
+  readonly driver: Driver;
+  readonly presence: PresencePort;
+  readonly shutdown: Shutdown;
+  readonly attachments: Attachments;
+  readonly requests: KeyRequests;
+  readonly sync: StoreSync;
+  readonly digests: DigestExchange;
+  readonly changeEvents: ChangeEvents;
+  readonly updates = new KeyedQueue(waitingBytesMax);
+  readonly hold: HoldPort = async (request) => void expectReply(await this.driver.request(request), 'done');
+  readonly #alarmTimes: AlarmTimes;
+  readonly #events: Events;
+
+  // enter-room.ts sets these, in this order.
+  storeId = '';
+  startedNode: RingNode | undefined;
+  otherTabs: OtherTabs | undefined;
+  keeperCare: KeeperCare | undefined;
+  orphanHandoff: OrphanHandoff | undefined;
+
+  constructor(host: StoreHost, sealing: Sealing, isReadOnly: boolean, events: Events) {
+    this.#events = events;
+    this.cipher = sealing.values;
+    this.host = host;
+    this.driver = new Driver(host, {
+      notice: (notice) => this.#notice(notice),
+      linksChanged: () => this.changeEvents.membership(),
+      alarm: () => this.changeEvents.alarms(),
+      payload: (peer, bytes) => this.digests.hear(peer, bytes),
+      cleared: () => host.remember?.(),
+      halted: (reason) => void this.shutdown.close(reason).catch(() => undefined),
+    });
+    this.presence = new PresencePort(sealing.presence, (own) =>
+      this.driver.presence(own && isReadOnly ? { ...own, state: undefined } : own),
+    );
+    this.shutdown = new Shutdown(this.driver, host);
+    const { deadlines, closed } = this.driver;
+    this.attachments = createAttachments(
+      () => this.storeId,
+      this.driver,
+      () => createFilePort(this.driver, this.requests, () => this.node),
+    );
+    const keys = this.attachments.unsynced();
+    this.requests = new KeyRequests({
+      driver: this.driver,
+      cipher: this.cipher,
+      unsynced: keys,
+      isReadOnly,
+      times: () => this.node.env.times,
+      copying: () => this.otherTabs?.copying,
+    });
+    this.sync = new StoreSync({
+      keys,
+      closed,
+      transport: host.ports.transport,
+      view: () => this.node.syncView(),
+      noted: () => this.driver.until(() => this.node.hasNotedSynced, this.node.env.times.requestTimeout),
+      keeperTrouble: () => this.keeperCare?.trouble?.kind,
+      now: () => deadlines.now(),
+    });
+    const commits = new RecentCommits(this.driver.traces, deadlines);
+    this.digests = new DigestExchange(deadlines, host.ports.transport, () => {
+      const now = () => ({ at: deadlines.now(), commits: commits.list() });
+      return this.startedNode && digestOf(this.view(), host.ports.transport, this.startedNode, now());
+    });
+    this.#alarmTimes = new AlarmTimes(() => Date.now() - deadlines.now());
+    this.changeEvents = new ChangeEvents(deadlines, {
+      membership: () => {
+        if (!closed.aborted) events.membership();
+        this.lookAround();
+      },
+      alarm: (alarm) => events.alarm(alarm),
+      alarms: () => {
+        this.lookAround();
+        return this.#alarms();
+      },
+    });
+    closed.addEventListener('abort', () => this.sync.changed());
+    void host.evicted?.then(({ code, message }) =>
+      this.attachments.flushThen(async () => this.driver.halt(code, message, new ClosedError(message))),
+    );
+  }
+
+  /** Throws a ClosedError until the node has started. */
+  get node(): RingNode {
+    if (this.startedNode === undefined) throw new ClosedError('the store is not open');
+    return this.startedNode;
+  }
+
+  view(): NodeView {
+    const core = this.node.view();
+    const heirOf = this.orphanHandoff?.list(core.ring.times.heirAfter) ?? [];
+    return nodeView(core, this.driver, this.host.ports.transport, this.#alarms(), this.updates.tasks, heirOf);
+  }
+
+  /** Runs when links change, and once a second. */
+  lookAround(): void {
+    if (!this.driver.closed.aborted) this.keeperCare?.look();
+    this.sync.changed();
+  }
+
+  #alarms(): NodeView['alarms'] {
+    if (this.startedNode === undefined) return [];
+    const ofNode = this.startedNode.alarms.filter(
+      ({ code }) => code !== 'isolated' || !isAloneOnline(this.host.ports.transport),
+    );
+    const ofKeeper = this.keeperCare?.trouble?.alarm ?? [];
+    return this.#alarmTimes.onWall(this.driver.alarms().concat(ofNode, ofKeeper));
+  }
+
+  #notice(notice: Notice): void {
+    if (notice.kind === 'changed') this.#events.change(notice.key);
+    else if (notice.kind === 'presence') this.presence.receive(notice.states);
+    else if (notice.kind === 'unsynced') this.attachments.unsynced().count(notice.key, notice.isUnsynced ? 1 : -1);
+    else if (notice.kind === 'freshness') this.sync.changed();
+    else if (notice.kind === 'membership') this.changeEvents.membership();
+  }
+}
+
+/** The other devices are closed, as they mostly are. That is no error ([SYNC-11]). */
+function isAloneOnline(transport: TransportPort): boolean {
+  const isLinked = transport.links().some(({ state }) => state === 'open' || state === 'cut');
+  return reachesRoom(transport) && !isLinked && !transport.unlinked?.().length;
+}
