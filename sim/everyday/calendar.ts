@@ -136,7 +136,7 @@ function drawHabits(random: SeededRandom, devices: number, hasManyLoads: boolean
 
 /**
  * Nodes have the default options, with two exceptions. Most rings have fewer partitions, which is cheaper. In one room of four,
- * deletes are reaped after a minute: short visits never add up to the default week.
+ * deletes are reaped after a minute, so that nodes also forget during a visit.
  */
 function drawPlan(random: SeededRandom, seed: number, devices: number, asksForKeeper: boolean): Plan {
   const partitions = random.chance(0.05) ? defaultOptions.partitions : 16;

@@ -58,4 +58,11 @@ export const forgetting: readonly Mutant[] = [
     replace: 'false',
     test: 'sim/scenarios/room-time.test.ts',
   },
+  {
+    name: 'no time passes while all tabs are closed',
+    file: 'uptime.ts',
+    find: 'this.#bornAt -= behind;',
+    replace: '',
+    test: 'sim/scenarios/old-rooms.test.ts',
+  },
 ];

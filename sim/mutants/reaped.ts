@@ -1,4 +1,4 @@
-/** Bugs of the reaped set, by which a node that returns after weeks undoes a delete or loses a write ([REAP-1] to [REAP-5]). */
+/** Bugs of the reaped set, by which a node that returns after weeks undoes a delete or loses a write ([REAP-1] to [REAP-8]). */
 import type { Mutant, Needs } from './mutant.ts';
 
 const weeksAway: Needs = { faults: ['weeks-away'], plan: { workloads: ['registers', 'deleters'], faultEvery: 400 } };
@@ -8,7 +8,7 @@ export const reaped: readonly Mutant[] = [
   {
     name: 'an entry forgets a write without a record in the reaped set',
     file: 'replica/reaped-set.ts',
-    find: 'return !includes(this.records, [record]) && !this.#isTooOld(record);',
+    find: 'return !includes(this.records, [record]) && !this.isTooOld(record);',
     replace: 'return false;',
     needs: weeksAway,
   },
@@ -64,7 +64,7 @@ export const reaped: readonly Mutant[] = [
   {
     name: 'the reaped set has no bound',
     file: 'replica/reaped-set.ts',
-    find: 'joined.length < this.#most ? undefined',
+    find: 'joined.length <= this.#most ? undefined',
     replace: 'joined.length >= 0 ? undefined',
     test: scenarios,
   },
@@ -81,5 +81,19 @@ export const reaped: readonly Mutant[] = [
     find: 'return this.#writes.has(write);',
     replace: 'return false;',
     test: 'sim/scenarios/late-returns.test.ts',
+  },
+  {
+    name: 'a new device is spared old records without a keeper',
+    file: 'repair/reaped-sync.ts',
+    find: ' || !kept.some((node) => reach.isUsable(node))',
+    replace: '',
+    test: 'sim/scenarios/old-rooms.test.ts',
+  },
+  {
+    name: 'a keeper is spared old records',
+    file: 'repair/reaped-sync.ts',
+    find: ' || kept.includes(peer)',
+    replace: '',
+    test: 'sim/scenarios/old-rooms.test.ts',
   },
 ];

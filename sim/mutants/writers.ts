@@ -83,8 +83,8 @@ export const writers: readonly Mutant[] = [
   },
   {
     name: 'a few new records cost the whole reaped set',
-    file: 'repair/reaped-sync.ts',
-    find: ' && !same.has(range)',
+    file: 'repair/reaped-round.ts',
+    find: 'if (count === records.length && digest === digestOf(records)) continue;',
     replace: '',
     test: 'sim/scenarios/page-loads.test.ts',
   },

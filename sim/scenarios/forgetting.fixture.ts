@@ -1,4 +1,6 @@
 /** Rooms with short days, and keys that are deleted in them. */
+import { digest } from '../../src/core/utf8.ts';
+import type { Sighting } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { type Cluster, must, type Setup } from './cluster.ts';
 
@@ -20,4 +22,13 @@ export function deleted(cluster: Cluster, key = 'cart'): void {
   const host = must(cluster.owners(key)[0], 'an owner');
   cluster.put(host, key, 'apple', { w: 3 });
   erase(cluster, host, key);
+}
+
+export const recordsOn = ({ disk }: Host): number =>
+  (disk.backup().reaped ?? []).flatMap(({ records }) => records).length;
+
+/** Adds records of no key to the host's reaped set. */
+export function addRecords(host: Host, from: Host, name: string, count: number, date = 0): void {
+  const records = Array.from({ length: count }, (_, at): Sighting => [digest(`${name} ${at}`), date, [1, 1]]);
+  host.feed({ type: 'message', from: from.id, message: { type: 'reaped', id: 0, digests: [], records } });
 }

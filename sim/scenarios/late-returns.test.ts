@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../world/host.ts';
 import { Cluster, type Setup } from './cluster.ts';
-import { day, keysOf, remembers, short } from './forgetting.fixture.ts';
+import { day, keysOf, recordsOn, remembers, short } from './forgetting.fixture.ts';
 
 /** Longer than the entries of a short room remember. */
 const long = 4 * day;
@@ -45,8 +45,6 @@ function leave(cluster: Cluster, host: Host): void {
   expect(cluster.answer(host, { kind: 'leave' }).kind).toBe('done');
   cluster.world.destroy(host, 'handed-over');
 }
-
-const recordsOn = ({ disk }: Host): number => (disk.backup().reaped ?? []).flatMap(({ records }) => records).length;
 
 describe('offline deletes and replacements hold after a long absence', () => {
   test.each([2, 3, 5])('[REAP-1] of a member in a ring of %i', (nodes) => {

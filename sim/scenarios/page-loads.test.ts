@@ -1,10 +1,9 @@
 /** A key that a device writes at each page load: its entry stays small, and the reaped set has the earlier writers ([VER-5]). */
 import { expect, test } from 'vitest';
-import { digest } from '../../src/core/utf8.ts';
 import { copiedWrites } from '../../src/core/version/copy.ts';
-import type { Sighting } from '../../src/core/version/seen.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster } from './cluster.ts';
+import { addRecords, recordsOn } from './forgetting.fixture.ts';
 
 const loads = 60;
 /** `writersMax` of these rooms, and the writers of the grace. */
@@ -27,12 +26,6 @@ function loadOften(cluster: Cluster, host: Host): void {
 }
 
 const writersOn = ({ disk }: Host): number => disk.entry('cart')?.seen.length ?? 0;
-const recordsOn = ({ disk }: Host): number => (disk.backup().reaped ?? []).flatMap(({ records }) => records).length;
-
-function addRecords(host: Host, from: Host, name: string, count: number): void {
-  const records = Array.from({ length: count }, (_, at): Sighting => [digest(`${name} ${at}`), 0, [1, 1]]);
-  host.feed({ type: 'message', from: from.id, message: { type: 'reaped', id: 0, digests: [], records } });
-}
 
 test('[VER-26] [REAP-1] short visits leave a small entry, and a device that has missed them all brings nothing back', () => {
   const { cluster, phone, tablet } = room();
@@ -79,20 +72,25 @@ test('[VER-27] an entry keeps more writers while a peer of an earlier build is l
   cluster.until(() => writersOn(tablet) <= bound, 'the entry to shrink');
 });
 
-test('[REAP-6] a few new records cost a small part of the reaped set', () => {
+test.each([
+  { dates: 'among the old ones', count: 10, date: 0, most: 1000 },
+  { dates: 'after the old ones', count: 500, date: 1, most: 650 },
+])('[REAP-6] $count records with dates $dates cost a small part of the reaped set', ({ count, date, most }) => {
   const { cluster, phone, tablet } = room();
   addRecords(phone, tablet, 'old', 8000);
   cluster.until(() => recordsOn(tablet) === 8000, 'the whole set');
   cluster.crash(tablet);
-  addRecords(phone, tablet, 'new', 10);
+  addRecords(phone, tablet, 'new', count, date);
   const since = cluster.world.now;
   cluster.restart(tablet);
-  cluster.until(() => recordsOn(tablet) === 8010, 'the new records', 2000);
-  const sent = cluster.sends('reaped', since).flatMap(({ message }) => [...message.records, ...(message.ranges ?? [])]);
-  expect(sent.length).toBeLessThan(1000);
+  cluster.until(() => recordsOn(tablet) === 8000 + count, 'the new records', 2000);
+  const sent = cluster
+    .sends('reaped', since)
+    .flatMap(({ message }) => [...message.records, ...(message.periods ?? [])]);
+  expect(sent.length).toBeLessThan(most);
 });
 
-test('[REAP-6] [NET-5] a peer that compares no ranges gets all records', () => {
+test('[REAP-6] [NET-5] a peer that compares no periods gets all records', () => {
   const { cluster, phone, tablet } = room();
   const { network } = cluster.world;
   const send = network.send.bind(network);

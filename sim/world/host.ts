@@ -313,10 +313,11 @@ export class Host {
   #inParts(opened: Opened): Input {
     this.#openings += 1;
     const more = this.#keysAtOnce > 0 && opened.entries.length > this.#keysAtOnce;
-    if (!more) return { type: 'opened', opened };
+    const { wall } = this.clock;
+    if (!more) return { type: 'opened', opened, wall };
     const entries = this.disk.entriesAfter('', this.#keysAtOnce);
     this.#readOn(entries);
-    return { type: 'opened', opened: { ...opened, entries }, more };
+    return { type: 'opened', opened: { ...opened, entries }, more, wall };
   }
 
   #readOn(before: StoredEntries): void {

@@ -101,7 +101,7 @@ export interface Times {
   readonly watchLease: number;
   /** @deprecated It is accepted, stored and sent, and has no effect: deletions leave no tombstones. */
   readonly tombstone: number;
-  /** Replaced and deleted versions are remembered for at least this long, counted while any node of the room runs ([DEL-2]). */
+  /** Replaced and deleted versions are remembered for at least this long, by the room's time ([DEL-2]). */
   readonly reapMemory: number;
   /** The length of the room's day: nodes forget once a day. */
   readonly day: number;

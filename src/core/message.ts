@@ -6,6 +6,7 @@ import type { Dot, NodeId, Partition } from './ids.ts';
 import type { KeyedState, PrefixMessage } from './prefix-messages.ts';
 import type { RingEvent } from './ring/history.ts';
 import type { SyncedBy } from './sync-note.ts';
+import type { Period, PeriodSummary } from './version/periods.ts';
 import type { Seen } from './version/seen.ts';
 import type { KeyContext, KeyState, Version, VersionMetadata } from './version/state.ts';
 
@@ -426,20 +427,23 @@ export type Relayed =
       readonly wants?: readonly WantedKey[];
     }
   // The reaped set [REAP-3]
-  /** The digest of each of the sender's shards, some records, and the digests of some ranges of fingerprints. */
+  /** The digest of each of the sender's shards, some records, and the periods that the receiver is to sum up. */
   | {
       readonly type: 'reaped';
       readonly id: number;
       readonly digests: readonly string[];
       readonly records: Seen;
-      readonly ranges?: readonly (readonly [range: string, digest: string])[];
+      readonly periods?: readonly Period[];
     }
-  /** Sent when the records are on disk. `differ`: the shards that have another digest here. `equal`: the ranges that have the same. */
+  /** Sent when the records are on disk. `differ`: the shards that have another digest here. */
   | {
       readonly type: 'reaped-ack';
       readonly id: number;
       readonly differ: readonly number[];
-      readonly equal?: readonly string[];
+      /** One for each period. Earlier builds leave it out. */
+      readonly summaries?: readonly PeriodSummary[];
+      /** The date of the oldest record here, if there is one and shards differ. */
+      readonly since?: number;
     };
 
 /** The names of the messages. */

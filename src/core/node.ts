@@ -84,7 +84,7 @@ export class RingNode {
     switch (input.type) {
       case 'opened':
         this.#parts.env.disk.isClosed = false;
-        return this.#reactions.opened(input.opened, input.more === true);
+        return this.#reactions.opened(input.opened, input.more === true, input.wall);
       case 'entries':
         return this.#reactions.entries(input.entries, input.more, input.completes);
       case 'message':

@@ -63,7 +63,7 @@ export class Reactions {
   }
 
   /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
-  opened(opened: Opened, more: boolean): void {
+  opened(opened: Opened, more: boolean, wall: number | undefined): void {
     const { env, uptime, membership, lifecycle, replica, writer, loader } = this.#parts;
     const { sync, pulls, scrub, handOff, forgetting, puts } = this.#parts;
     const isFirst = !replica.isOpen && env.timers.next === Number.POSITIVE_INFINITY;
@@ -82,6 +82,7 @@ export class Reactions {
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
+    if (isFirst && wall !== undefined) forgetting.wasClosed(uptime.followCalendar(env.now, wall, opened.alive?.born));
     if (isFirst) this.#parts.attendance.opened(opened.alive);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     this.#parts.feeds.reopened();
@@ -111,6 +112,7 @@ export class Reactions {
 
   #isKnown(): void {
     const { env, membership, hints } = this.#parts;
+    this.#parts.forgetting.loaded(this.#parts.unsynced.keys.keys());
     hints.reassign();
     this.#parts.holds.reassign();
     membership.announce();

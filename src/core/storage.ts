@@ -83,6 +83,8 @@ export interface Alive {
   readonly at: number;
   /** How many ms more the room can have run at most; left out if none. */
   readonly missed?: number;
+  /** Wall time in ms at which the room's time was 0, by this device's clock ([DEL-12]). Earlier builds leave it out. */
+  readonly born?: number;
   /** Partitions of which this node may lack data that former owners have, which were away ([GET-13]); left out if there are none. */
   readonly partial?: readonly Partition[];
   /** The hash of the ring for which `partial` holds. Earlier builds leave it out. */

@@ -1,9 +1,10 @@
 /**
  * How long the room has run, as far as this node knows, and when it last heard of other members. The room's time advances
- * while any node runs. If a node finds that others are ahead, it goes on from their time, as a Lamport clock does. So the
- * memory of an absent node grows old as well, but not while all nodes are away ([DEL-3]). The invariant: wall time orders
- * nothing. It only tells whether the node was away for long.
- * Scenarios: sim/scenarios/room-time.test.ts.
+ * while any node runs, and catches up with the calendar at each opening ([DEL-12]). If a node finds that others are ahead, it goes
+ * on from their time, as a Lamport clock does ([DEL-3]).
+ *
+ * The invariant: wall time orders nothing, and a node's entries age by no more than its own clock shows.
+ * Scenarios: sim/scenarios/room-time.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 import type { NodeId } from './ids.ts';
 import { limits } from './limits.ts';
@@ -22,6 +23,8 @@ export class Uptime {
   #bornAt = 0;
   /** The same for each linked peer, by its last `status`. */
   readonly #peersBornAt = new Map<NodeId, number>();
+  /** Wall time at which the room's time was 0, as of the opening. A stall does not move it, so the next opening counts that too. */
+  #bornOnWall = Number.POSITIVE_INFINITY;
   /** How many ms the node has stood still in this run. */
   #stalled = 0;
   /** How many ms the room may have run without this node, beside those that it has learnt of since. */
@@ -40,6 +43,24 @@ export class Uptime {
     this.#visitAt = now;
     this.#heardAt = alive?.at;
     this.#missed = alive?.missed ?? 0;
+  }
+
+  /**
+   * After an opening, adds the time in which the node did not run. Returns these ms. Less than a break is left to a later opening, so
+   * a reload changes nothing.
+   */
+  followCalendar(now: number, wall: number, born = wall): number {
+    const behind = Math.min(wall - born - this.at(now), limits.timeMax);
+    if (behind < BREAK_MS) {
+      this.#bornOnWall = Math.min(born, wall - this.at(now));
+      return 0;
+    }
+    this.wallIs(now, wall);
+    this.#bornAt -= behind;
+    this.#bornOnWall = wall - this.at(now);
+    this.#missed = 0;
+    this.#isSetBack = false;
+    return behind;
   }
 
   /**
@@ -152,6 +173,7 @@ export class Uptime {
   note(now: number): Alive | undefined {
     if (this.#wallOffset === undefined) return undefined;
     const missed = this.#missed > 0 ? { missed: this.#missed } : {};
-    return { uptime: this.at(now), at: this.#heardAt ?? this.#wallOffset + now, ...missed };
+    const born = Math.min(this.#bornOnWall, this.#wallOffset + this.#bornAt);
+    return { uptime: this.at(now), at: this.#heardAt ?? this.#wallOffset + now, born, ...missed };
   }
 }

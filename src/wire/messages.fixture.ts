@@ -447,7 +447,10 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
     records: fc
       .tuple(fc.array(fc.tuple(fingerprint, fc.integer({ min: 1, max: 9 })), { maxLength: 5 }), at)
       .map(([dots, at]) => seenOf(dots, at)),
-    ranges: fc.array(fc.tuple(fingerprint, fingerprint), { maxLength: 1 }),
+    periods: fc.array(
+      fc.tuple(fingerprint, at).map((end) => [end, end] as const),
+      { maxLength: 1 },
+    ),
   }),
   unsynced: fc.record({ type: type('unsynced'), states: seenKeys, copies: seenKeys }),
   confirmed: fc.record({
@@ -459,7 +462,8 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
   'reaped-ack': fc.record({
     type: type('reaped-ack'),
     id: counter,
-    equal: fc.array(fingerprint, { maxLength: 3 }),
+    summaries: fc.array(fc.tuple(counter, fingerprint), { maxLength: 3 }),
+    since: at,
     differ: fc.array(fc.nat(15), { maxLength: 16 }),
   }),
 };

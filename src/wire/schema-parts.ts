@@ -10,6 +10,7 @@ import { compareStamps } from '../core/ring/history.ts';
 import { REAPED_SHARDS } from '../core/storage.ts';
 import { RUNS_MAX } from '../core/sync-note.ts';
 import { utf8Of } from '../core/utf8.ts';
+import { byAge, PERIODS_MAX } from '../core/version/periods.ts';
 import { covers } from '../core/version/seen.ts';
 import type { KeyContext } from '../core/version/state.ts';
 import * as v from '../schema/valibot.ts';
@@ -110,7 +111,7 @@ const spans = v.pipe(
 );
 
 /** Seconds that the room has run; -1 for entries of earlier builds. */
-const seenAt = v.pipe(v.number(), v.safeInteger(), v.minValue(-1));
+export const seenAt = v.pipe(v.number(), v.safeInteger(), v.minValue(-1));
 
 export const seen = v.pipe(
   v.array(v.strictTuple([actor, seenAt, spans])),
@@ -123,11 +124,15 @@ export const shard = below(REAPED_SHARDS);
 
 const fingerprint = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
 
-/** No range is within another, so a receiver hashes each of its records once at most. */
-export const reapedRanges = v.pipe(
-  listOf(v.strictTuple([v.pipe(hash, v.minLength(1)), digest]), limits.reapedMax / REAPED_SHARDS),
-  v.check((ranges) => ascending(ranges, ([a], [b]) => a < b && !b.startsWith(a))),
+const periodEnd = v.strictTuple([fingerprint, seenAt]);
+
+/** The periods are in order, so a receiver hashes each of its records about once. */
+export const reapedPeriods = v.pipe(
+  listOf(v.strictTuple([periodEnd, periodEnd]), PERIODS_MAX),
+  v.check((periods) => ascending(periods.flat(), (a, b) => byAge(a, b) <= 0)),
 );
+
+export const periodSummaries = listOf(v.strictTuple([counter, digest]), PERIODS_MAX);
 
 export const reapedRecords = v.pipe(
   v.array(v.strictTuple([fingerprint, seenAt, spans])),

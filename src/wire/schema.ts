@@ -26,10 +26,12 @@ import {
   nodeIds,
   partition,
   partitions,
-  reapedRanges,
+  periodSummaries,
+  reapedPeriods,
   reapedRecords,
   runs,
   seen,
+  seenAt,
   shard,
   siblings,
   syncedBy,
@@ -288,7 +290,7 @@ const direct = {
     id,
     digests: listOf(digest, REAPED_SHARDS),
     records: reapedRecords,
-    ranges: v.exactOptional(reapedRanges),
+    periods: v.exactOptional(reapedPeriods),
   }),
   unsynced: message('unsynced', { states: seenKeys, copies: seenKeys }),
   confirmed: message('confirmed', {
@@ -301,7 +303,8 @@ const direct = {
   'reaped-ack': message('reaped-ack', {
     id,
     differ: listOf(shard, REAPED_SHARDS),
-    equal: v.exactOptional(listOf(hash)),
+    summaries: v.exactOptional(periodSummaries),
+    since: v.exactOptional(seenAt),
   }),
 };
 

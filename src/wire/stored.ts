@@ -38,6 +38,7 @@ export const storedSchemas = {
       uptime,
       at: wallTime,
       missed: v.exactOptional(uptime),
+      born: v.exactOptional(v.pipe(v.number(), v.finite())),
       partial: v.exactOptional(v.array(partition)),
       ring: v.exactOptional(v.string()),
       holds: v.exactOptional(v.array(keyOrNone)),

@@ -26,11 +26,12 @@
  *       A keeper names its runs. An earlier device, or one beside an earlier keeper, does not notice a restored backup.
  *       `synced` names the partitions that have become equal meanwhile. Beside an earlier node, the next comparison finds them.
  *       Chunks of files are in no Merkle tree. An earlier node finds them in the lists of its comparisons
+ *  11   reaped sets are compared by date. An earlier node sends and gets all records of the shards that differ
  */
 import type { Protocols } from '../core/protocol.ts';
 
 /** `oldest`: the lowest protocol that this build can talk with. */
-export const protocols: Protocols = { protocol: 10, oldest: 3 };
+export const protocols: Protocols = { protocol: 11, oldest: 3 };
 
 /** By protocol, a hash of all schemas of messages; `tests/repository/formats.test.ts` holds the last against the code. */
 export const protocolHashes: Readonly<Record<number, string>> = {
@@ -43,4 +44,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
   10: '5b7568cdf975dc30',
+  11: '75910452ab3bec75',
 };

@@ -9,5 +9,5 @@ export const databaseVersion = 3;
 /** By version, a hash of all stored shapes. `tests/repository/formats.test.ts` checks the last one against the code. */
 export const databaseHashes: Readonly<Record<number, string>> = {
   2: 'f80082e618280f22',
-  3: '83bcdc27e08167fd',
+  3: '7a5216fddfa084a9',
 };

@@ -147,6 +147,8 @@ export class ReplicaFeeds implements Feeds {
       cost = 0;
       yield;
     }
+    // A watcher would fetch the deletions that this node is just forgetting, and remember them anew ([DEL-11]).
+    while (this.#env.slices.isUnderWay('forget')) yield;
     index.isReady = true;
     this.update();
     tell(index);

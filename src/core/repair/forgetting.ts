@@ -1,9 +1,9 @@
 /**
- * The one rule of forgetting ([DEL-2]): an entry remembers replaced and deleted versions until the room has run for `reapMemory` since,
+ * The one rule of forgetting ([DEL-2]): an entry remembers replaced and deleted versions for `reapMemory` of the room's time,
  * in whole days. Then only the reaped set has them ([REAP-1]).
  *
  * The invariant: a node compares only after it has forgotten what has had its time, and takes none of that back from others.
- * Scenarios: sim/scenarios/forgetting.test.ts.
+ * Scenarios: sim/scenarios/forgetting.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 
 import type { Needs } from '../capabilities/needs.ts';
@@ -19,6 +19,9 @@ type Env = Needs<'slices' | 'clocks'>;
 /** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
 
+/** So many unsynced deletions do not age while the node is closed ([DEL-12]). A device that is alone never syncs any. */
+const UNSYNCED_KEPT = 100;
+
 /** Nodes of earlier builds keep this many writers of a key, and expect them of their peers. */
 const EARLIER_WRITERS_MAX = 500;
 
@@ -30,6 +33,8 @@ export class Forgetting {
   #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
+  /** The seconds that the opening has added to the room's time, until all entries are loaded. */
+  #closedFor = 0;
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
   /** Linked peers that keep `EARLIER_WRITERS_MAX` writers. */
@@ -60,6 +65,21 @@ export class Forgetting {
     this.#oldest = undefined;
     if (this.#dated && this.#dated.write > this.#replica.lastWritten) this.jumped(this.#dated.from, this.#dated.by);
     this.#dated = undefined;
+  }
+
+  /** The opening has moved the room's time ahead by so many ms. */
+  wasClosed(ms: number): void {
+    this.#closedFor = Math.floor(ms / 1000);
+  }
+
+  /** All entries are loaded. An unsynced deletion keeps its age, since only its entry says that it is unsynced ([SYNC-2]). */
+  loaded(unsynced: Iterable<string>): void {
+    if (this.#closedFor === 0) return;
+    const jump = { ...noJump, by: this.#closedFor };
+    this.#closedFor = 0;
+    const deleted = [...unsynced].filter((key) => this.#replica.entryOf(key)?.live.length === 0);
+    for (const key of deleted.slice(0, UNSYNCED_KEPT)) this.#replica.date(key, this.#env.clocks.second, jump);
+    this.catchUp();
   }
 
   /**

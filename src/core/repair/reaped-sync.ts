@@ -1,12 +1,12 @@
 /**
  * Anti-entropy for the reaped set ([REAP-3]). Each node offers its set to the members and holders that it is linked with:
  *
- *   digests of all shards ─► the peer names those that differ ─► digests of their sixteenths ─► … ─► the records of short ranges
+ *   digests of all shards ─► the peer names those that differ ─► a *round* finds and sends what it lacks (reaped-round.ts)
  *
- * A *range* is the fingerprints that begin with some hex digits. A *round* goes on until no range that differs is left.
+ * Beside a kept node, a short visit is *spared* the records from before its own oldest one ([REAP-8]).
  *
  * The invariant: a shard counts as told only after the peer has it on disk. A node with an empty set sends nothing.
- * Scenarios: sim/scenarios/late-returns.test.ts.
+ * Scenarios: sim/scenarios/late-returns.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 import { backoff } from '../backoff.ts';
 import type { Needs } from '../capabilities/needs.ts';
@@ -16,32 +16,34 @@ import type { MessageOf } from '../message.ts';
 import { hasFeature } from '../protocol.ts';
 import { shardOf } from '../replica/reaped-set.ts';
 import type { Replica } from '../replica/replica.ts';
+import { keptNodesOf } from '../ring/kept.ts';
 import { REAPED_SHARDS } from '../storage.ts';
-import { digestOf } from '../version/seen.ts';
+import { byFingerprint, type PeriodSummary } from '../version/periods.ts';
+import { digestOf, type Seen } from '../version/seen.ts';
 import type { Forgetting } from './forgetting.ts';
+import { ReapedRound } from './reaped-round.ts';
 
 type Env = Needs<'out' | 'calls' | 'random' | 'reach' | 'lines'>;
 
-/** A range with more records is compared in sixteenths, and not sent whole ([REAP-6]). */
-const RANGE_RECORDS = 24;
+/** No peer is spared a set of at most so many records. */
+const SMALL_SET = 256;
+
+/** In ms. A peer that stays for so long is no longer spared. */
+const LONG_VISIT = 60_000;
 
 /** In ms. */
 const FIRST_PAUSE = 250;
 
-const hexDigits = [...'0123456789abcdef'];
-
-interface Round {
-  /** Of each shard, when the round began. At its end the peer has at least these records. */
+interface Progress {
+  /** Of each shard, at the first offer. At the end the peer has at least these records, unless it is spared some. */
   readonly digests: readonly string[];
-  /** The ranges that may differ, the next one last. */
-  readonly ranges: readonly string[];
+  /** Undefined until the peer has answered the first offer. */
+  readonly round?: ReapedRound;
 }
 
 /** A `reaped` message that the peer has not answered yet. */
-interface Offer extends Round, Wait {
+interface Offer extends Progress, Wait {
   readonly id: number;
-  /** The ranges whose digests the message has. */
-  readonly compared: readonly string[];
 }
 
 interface Holders {
@@ -51,16 +53,22 @@ interface Holders {
   isCatchingUp(): boolean;
 }
 
+const summaryOf = (records: Seen): PeriodSummary => [records.length, digestOf(records)];
+
 export class ReapedSync {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
   readonly #holders: Holders;
   readonly #offers = new Map<NodeId, Offer>();
-  /** By peer, its offer whose records wait until this node's holds have caught up. */
+  /** By peer, its offer that waits until this node has caught up. */
   readonly #putOff = new Map<NodeId, MessageOf<'reaped'>>();
   /** By peer and shard, the digest of the records that the peer has confirmed. */
   readonly #told = new Map<NodeId, readonly string[]>();
+  /** By peer, when its first round began. */
+  readonly #metAt = new Map<NodeId, number>();
+  /** The peers that count as told without the old records. */
+  readonly #spared = new Set<NodeId>();
   /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
   readonly #pauses = new Map<NodeId, { readonly rounds: number; readonly until: number }>();
   /** Linked peers of an earlier build, which would never answer. */
@@ -80,21 +88,28 @@ export class ReapedSync {
 
   /** The peer may come back with another disk, or with another build. */
   peerDown(peer: NodeId): void {
-    this.#offers.delete(peer);
+    this.#startOver(peer);
     this.#putOff.delete(peer);
-    this.#told.delete(peer);
+    this.#metAt.delete(peer);
     this.#pauses.delete(peer);
     this.#older.delete(peer);
   }
 
+  #startOver(peer: NodeId): void {
+    this.#offers.delete(peer);
+    this.#told.delete(peer);
+    this.#spared.delete(peer);
+  }
+
   tick(): void {
     for (const [from, message] of [...this.#putOff]) this.#offered(from, message);
+    for (const peer of this.#spared) if (!this.#maySpare(peer)) this.#startOver(peer);
     this.offer();
   }
 
   /** Offers the set to each receiver that may lack some of it, and has no offer to answer. */
   offer(): void {
-    if (this.#replica.reaped.isEmpty) return;
+    if (this.#replica.reaped.isEmpty || !this.#forgetting.catchUp()) return;
     const holders = this.#env.reach
       .peers()
       .filter((peer) => this.#holders.isHolder(peer) && this.#env.reach.isUsable(peer));
@@ -104,15 +119,14 @@ export class ReapedSync {
       const isPausing =
         !this.#env.leaves && this.#env.now < (this.#pauses.get(peer)?.until ?? Number.NEGATIVE_INFINITY);
       if (isWaiting || isPausing) continue;
-      const untold = this.#untold(peer);
-      if (untold.length > 0) this.#begin(peer, untold);
+      if (!this.#isTold(peer)) this.#send(peer, { digests: this.#replica.reaped.digests() }, []);
     }
   }
 
   /** Whether this node may leave: a receiver has the whole set, or there is no receiver. */
   get isHandedOver(): boolean {
     const receivers = this.#receivers();
-    return receivers.length === 0 || receivers.some((peer) => this.#untold(peer).length === 0);
+    return receivers.length === 0 || receivers.some((peer) => this.#isTold(peer) && !this.#spared.has(peer));
   }
 
   /** The members that stay. If a leaving node reaches none, other peers take the set, as they take its keys ([XFER-6]). */
@@ -125,30 +139,28 @@ export class ReapedSync {
     return staying.length > 0 ? staying : peers;
   }
 
-  /** The shards of which the peer has not confirmed the present records. */
-  #untold(peer: NodeId): number[] {
+  /** Whether the peer has confirmed the present records. */
+  #isTold(peer: NodeId): boolean {
     const { reaped } = this.#replica;
     const told = this.#told.get(peer);
-    return reaped
-      .digests()
-      .flatMap((digest, shard) => (reaped.recordsOf(shard).length === 0 || told?.[shard] === digest ? [] : [shard]));
+    return reaped.digests().every((digest, shard) => reaped.recordsOf(shard).length === 0 || told?.[shard] === digest);
   }
 
-  /** All members offer to a new one. In a random order, few of them send the same shard. */
-  #begin(peer: NodeId, shards: readonly number[]): void {
-    const ranges = this.#env.random.pick(shards, shards.length).map((shard) => shard.toString(16));
-    this.#send(peer, { digests: this.#replica.reaped.digests(), ranges }, [], []);
+  /** A kept node gets the whole set, and meets each device that returns with a deleted value. */
+  #maySpare(peer: NodeId): boolean {
+    const { leaves, now, reach, ring } = this.#env;
+    const kept = keptNodesOf(ring);
+    if (leaves || kept.includes(peer) || !kept.some((node) => reach.isUsable(node))) return false;
+    return now - (this.#metAt.get(peer) ?? now) < LONG_VISIT;
   }
 
-  /** Sends the records of the ranges `sent`, and the digests of the ranges `compared`. */
-  #send(peer: NodeId, round: Round, sent: readonly string[], compared: readonly string[]): void {
+  #send(peer: NodeId, progress: Progress, records: Seen): void {
     const { calls, now, out, times } = this.#env;
-    const { reaped } = this.#replica;
     const id = calls.nextId();
-    const records = sent.toSorted().flatMap((range) => reaped.recordsIn(range));
-    const ranges = compared.toSorted().map((range) => [range, digestOf(reaped.recordsIn(range))] as const);
-    this.#offers.set(peer, { ...round, id, compared, dueAt: now + times.requestTimeout });
-    out.send(peer, { type: 'reaped', id, digests: reaped.digests(), records, ranges });
+    const digests = this.#replica.reaped.digests();
+    const periods = progress.round?.periods ?? [];
+    this.#offers.set(peer, { ...progress, id, dueAt: now + times.requestTimeout });
+    out.send(peer, { type: 'reaped', id, digests, records: records.toSorted(byFingerprint), periods });
   }
 
   receive(from: NodeId, message: MessageOf<'reaped' | 'reaped-ack'>): void {
@@ -157,50 +169,48 @@ export class ReapedSync {
   }
 
   #offered(from: NodeId, message: MessageOf<'reaped'>): void {
-    const { id, digests, records, ranges = [] } = message;
+    const { id, digests, records, periods = [] } = message;
     const { reaped } = this.#replica;
     // A record does not bring the write that has replaced its version. A list would lack the item until that comes ([REAP-7]).
     if (records.length > 0 && this.#holders.isCatchingUp()) return void this.#putOff.set(from, message);
+    // Most records that this node seems to lack are those that it is about to make itself.
+    if (!this.#forgetting.catchUp()) return void this.#putOff.set(from, message);
     this.#putOff.delete(from);
     const isNews = reaped.add(records);
     const differ = reaped.digests().flatMap((digest, shard) => (digest === digests[shard] ? [] : [shard]));
-    const equal = ranges.flatMap(([range, digest]) => (digestOf(reaped.recordsIn(range)) === digest ? [range] : []));
+    const summaries = periods.map((period) => summaryOf(reaped.recordsIn(period)));
+    const [oldest] = differ.length > 0 ? reaped.oldestFirst : [];
     // The sender may be leaving, and then deletes its database.
     const isLeaver = this.#env.reach.isLeaving(from) === true;
     const write = reaped.save(true) ?? (isLeaver ? this.#replica.flush() : undefined);
-    this.#env.out.send(from, { type: 'reaped-ack', id, differ, equal }, write);
+    this.#env.out.send(from, { type: 'reaped-ack', id, differ, summaries, ...(oldest && { since: oldest[1] }) }, write);
     if (isNews) this.#forgetting.purge();
   }
 
-  /** A peer of an earlier build compares no ranges, so it gets all records of the shards that differ. */
-  #acked(from: NodeId, { id, differ, equal }: MessageOf<'reaped-ack'>): void {
+  #acked(from: NodeId, ack: MessageOf<'reaped-ack'>): void {
     const offer = this.#offers.get(from);
-    if (offer?.id !== id) return;
+    if (offer?.id !== ack.id) return;
     this.#offers.delete(from);
-    const { digests, compared } = offer;
-    const same = new Set(equal);
-    const ranges = [...offer.ranges, ...compared].filter(
-      (range) => differ.includes(shardOf(range)) && !same.has(range),
-    );
-    if (ranges.length > 0) this.#continue(from, { digests, ranges });
+    const { digests } = offer;
+    if (ack.differ.length === 0) return this.#end(from, digests);
+    const round = offer.round ?? this.#beginRound(from, ack);
+    const records = offer.round ? round.answered(ack.summaries ?? []) : round.begin();
+    if (records.length + round.periods.length > 0) this.#send(from, { digests, round }, records);
     else this.#end(from, digests);
   }
 
-  /** Takes as many ranges as make one full shard. */
-  #continue(peer: NodeId, round: Round): void {
-    const { reaped } = this.#replica;
-    const ranges = [...round.ranges];
-    const sent: string[] = [];
-    const compared: string[] = [];
-    for (let room = this.#env.limits.reapedMax / REAPED_SHARDS; room > 0; ) {
-      const range = ranges.pop();
-      if (range === undefined) break;
-      const { length } = reaped.recordsIn(range);
-      if (length <= RANGE_RECORDS) sent.push(range);
-      else compared.push(...hexDigits.map((digit) => range + digit));
-      room -= Math.min(length, RANGE_RECORDS);
+  #beginRound(peer: NodeId, { differ, summaries, since }: MessageOf<'reaped-ack'>): ReapedRound {
+    const { limits, now, random } = this.#env;
+    if (!this.#metAt.has(peer)) this.#metAt.set(peer, now);
+    let records = this.#replica.reaped.oldestFirst;
+    if (summaries === undefined) {
+      // A peer of an earlier build compares no periods, so it gets all records of the shards that differ.
+      records = records.filter(([fingerprint]) => differ.includes(shardOf(fingerprint)));
+    } else if (records.length > SMALL_SET && this.#maySpare(peer)) {
+      records = records.filter(([, at]) => since !== undefined && at >= since);
+      this.#spared.add(peer);
     }
-    this.#send(peer, { ...round, ranges }, sent, compared);
+    return new ReapedRound(records, Math.ceil(limits.reapedMax / REAPED_SHARDS), random);
   }
 
   #end(peer: NodeId, digests: readonly string[]): void {

@@ -11,6 +11,7 @@ import type { Outbox } from '../outbox.ts';
 import { placeIn } from '../sorted.ts';
 import { REAPED_SHARDS, type ReapedShard } from '../storage.ts';
 import { digest } from '../utf8.ts';
+import { byAge, byFingerprint, type Period } from '../version/periods.ts';
 import { covers, digestOf, includes, joinSeen, type Seen, type Sighting, seenOf, spansOf } from '../version/seen.ts';
 import { type Dotted, type KeyState, merge, versionAt } from '../version/state.ts';
 import { dateAfter } from '../version/writer-limit.ts';
@@ -21,17 +22,12 @@ export const fingerprintOf = (key: string, writer: Actor): string => digest(`${w
 
 export const shardOf = (fingerprint: string): number => Number.parseInt(fingerprint.charAt(0), 16);
 
-const byFingerprint = (a: Sighting, b: Sighting): number => (a[0] < b[0] ? -1 : 1);
-
-/** Records leave a full shard in this order. It is the same at all nodes, so that they keep the same records. */
-const byAge = (a: Sighting, b: Sighting): number => a[1] - b[1] || byFingerprint(a, b);
-
 class Shard {
-  /** Sightings with a fingerprint in place of the writer. Their time only decides which ones leave a full shard. */
+  /** Sightings with a fingerprint in place of the writer. Their dates only put them in order. */
   records: Seen = [];
   /** The records that the disk has. */
   stored: Seen = this.records;
-  /** Set if the shard is full: the record that leaves next. */
+  /** The record that leaves a full shard next, once it was needed. */
   #oldest: Sighting | undefined;
   #digest: string | undefined;
   readonly #most: number;
@@ -47,20 +43,24 @@ class Shard {
 
   /** Whether the shard lacks some writes of the record, and has room for it. */
   wants(record: Sighting): boolean {
-    return !includes(this.records, [record]) && !this.#isTooOld(record);
+    return !includes(this.records, [record]) && !this.isTooOld(record);
   }
 
-  #isTooOld(record: Sighting): boolean {
-    return this.#oldest !== undefined && byAge(record, this.#oldest) < 0;
+  isTooOld(record: Sighting): boolean {
+    if (this.records.length < this.#most) return false;
+    this.#oldest ??= this.records.reduce((oldest, each) => (byAge(each, oldest) < 0 ? each : oldest));
+    return byAge(record, this.#oldest) < 0;
   }
 
   /** Returns whether there was news. */
   join(records: Seen): boolean {
-    const fitting = records.filter((record) => !this.#isTooOld(record));
-    const joined = joinSeen(this.records, fitting);
-    if (joined === this.records) return false;
-    this.#oldest = joined.length < this.#most ? undefined : joined.toSorted(byAge).at(-this.#most);
-    this.records = joined.filter((record) => !this.#isTooOld(record));
+    const fitting = this.records.length < this.#most ? records : records.filter((record) => !this.isTooOld(record));
+    // An opening takes the stored records as they are.
+    const joined = this.records.length === 0 ? fitting : joinSeen(this.records, fitting);
+    if (fitting.length === 0 || joined === this.records) return false;
+    const oldest = joined.length <= this.#most ? undefined : joined.toSorted(byAge).at(-this.#most);
+    this.records = oldest ? joined.filter((record) => byAge(record, oldest) >= 0) : joined;
+    this.#oldest = oldest;
     this.#digest = undefined;
     return true;
   }
@@ -71,6 +71,7 @@ export class ReapedSet {
   readonly #shards: readonly Shard[];
   /** The shards that each write under way carries. */
   readonly #writes = new Map<number, readonly ReapedShard[]>();
+  #oldestFirst: Seen | undefined;
 
   /** `most`: the number of records above which the oldest ones go. */
   constructor(out: Outbox, most: number) {
@@ -81,6 +82,7 @@ export class ReapedSet {
   /** Storage was opened. If it is opened again, the records in memory remain true, and are written where the disk lacks them. */
   open(found: readonly ReapedShard[]): void {
     this.#writes.clear();
+    this.#oldestFirst = undefined;
     for (const [index, shard] of this.#shards.entries()) {
       const records = found.find((stored) => stored.shard === index)?.records ?? [];
       shard.join(records);
@@ -106,18 +108,31 @@ export class ReapedSet {
     return this.#shards[shard]?.records ?? [];
   }
 
-  /** The records whose fingerprints begin with these hex digits, at least one. */
-  recordsIn(range: string): Seen {
-    const records = this.recordsOf(shardOf(range));
-    const placeOf = (text: string): number => placeIn(records, ([fingerprint]) => fingerprint < text);
-    return records.slice(placeOf(range), placeOf(`${range}g`));
+  get oldestFirst(): Seen {
+    this.#oldestFirst ??= this.#shards.flatMap(({ records }) => records).sort(byAge);
+    return this.#oldestFirst;
   }
 
-  /** The records that the set lacks of these sightings of a key, dated `oldest` or later. */
+  recordsIn([first, last]: Period): Seen {
+    const records = this.oldestFirst;
+    return records.slice(
+      placeIn(records, (record) => byAge(record, first) < 0),
+      placeIn(records, (record) => byAge(record, last) <= 0),
+    );
+  }
+
+  /**
+   * The records that the set lacks of these sightings of a key. They keep their dates, so that all nodes make the same records.
+   * If a full shard would refuse one for its age, it is dated `oldest`.
+   */
   lacking(key: string, forgotten: Seen, oldest: number): Sighting[] {
-    return forgotten
-      .map(([writer, at, spans]): Sighting => [fingerprintOf(key, writer), Math.max(at, oldest), spans])
-      .filter((record) => this.#shards[shardOf(record[0])]?.wants(record));
+    return forgotten.flatMap(([writer, at, spans]) => {
+      const fingerprint = fingerprintOf(key, writer);
+      const shard = this.#shards[shardOf(fingerprint)];
+      const date = shard?.isTooOld([fingerprint, at, spans]) ? Math.max(at, oldest) : at;
+      const record: Sighting = [fingerprint, date, spans];
+      return shard?.wants(record) ? [record] : [];
+    });
   }
 
   /** Adds records, in any order, to the set in memory. Returns whether there was news. */
@@ -127,6 +142,7 @@ export class ReapedSet {
     const changed = this.#shards.filter((shard, index) =>
       shard.join(sorted.filter((record) => shardOf(record[0]) === index)),
     );
+    if (changed.length > 0) this.#oldestFirst = undefined;
     return changed.length > 0;
   }
 
