@@ -345,45 +345,82 @@ export class Reactions {
     if (hasUnited && this.#ring.nodes >= 2 * before.nodes) handOff.clear();
   }
 
-  /** Twice a second: pings, verdicts, and work that waits for a better moment. */
+  /**
+   * Twice a second: pings, verdicts, and work that waits for a better moment. Links come first, since all other phases ask which peers
+   * are usable. Alarms come last, since they report the outcome. Each phase names any other order that it relies on.
+   */
   tick(): void {
-    const { detector, membership, forgetting, handOff, sync, outVoting, links, relay, topics, watches } = this.#parts;
-    if (this.#parts.rest.tick()) this.#beat();
+    this.#judgeLinks();
+    this.#retryTransfers();
+    this.#updateSyncState();
+    this.#renewSubscriptions();
+    this.#repair();
+    this.#updateRing();
+    this.#raiseAlarms();
+  }
+
+  /** The beat comes first: it lets this tick's routine messages pass. Relays build on the detector's verdicts, and gateways on both. */
+  #judgeLinks(): void {
+    const { rest, detector, relayedLinks, relayRole, links, relay, topics } = this.#parts;
+    if (rest.tick()) this.#beat();
     for (const peer of detector.tick()) this.#peerSuspected(peer);
     this.#relaysMayHaveChanged();
-    this.#parts.relayedLinks.request();
-    this.#parts.relayRole.update();
+    relayedLinks.request();
+    relayRole.update();
     this.#membersMayBeReached();
     for (const part of [links, relay, topics]) part.tick();
     this.#linksMayHaveChanged();
+  }
+
+  /** Repeats or gives up the sends and writes that are overdue. */
+  #retryTransfers(): void {
+    const { watches, holds, chunks, lines, outgoing } = this.#parts;
     watches.remind();
-    this.#parts.holds.tick();
-    this.#parts.chunks.tick();
-    this.#parts.lines.tick();
-    this.#parts.outgoing.tick();
-    this.#parts.unsynced.witnessesMayHaveChanged();
-    this.#parts.confirmations.tick();
-    this.#parts.freshness.mayHaveChanged();
-    if (!this.#parts.holds.isCatchingUp) this.#parts.unsynced.mayBeInStep();
-    this.#parts.subscriptions.tick();
-    this.#parts.feeds.update();
-    this.#parts.prefixWatches.update();
-    this.#parts.presence.check();
+    for (const part of [holds, chunks, lines, outgoing]) part.tick();
+  }
+
+  /** The witnesses come first: a new keeper makes keys unsynced again, and the node is then not in step. */
+  #updateSyncState(): void {
+    const { unsynced, confirmations, freshness, holds } = this.#parts;
+    unsynced.witnessesMayHaveChanged();
+    confirmations.tick();
+    freshness.mayHaveChanged();
+    if (!holds.isCatchingUp) unsynced.mayBeInStep();
+  }
+
+  #renewSubscriptions(): void {
+    const { subscriptions, feeds, prefixWatches, presence } = this.#parts;
+    subscriptions.tick();
+    feeds.update();
+    prefixWatches.update();
+    presence.check();
+  }
+
+  /** Forgetting fills the reaped set before that is offered. A silent pull ends before anti-entropy, which skips pulled partitions. */
+  #repair(): void {
+    const { membership, forgetting, reapedSync, pulls, sync } = this.#parts;
     membership.tick();
     forgetting.catchUp();
-    this.#parts.reapedSync.tick();
-    this.#parts.pulls.tick();
+    reapedSync.tick();
+    pulls.tick();
     sync.tick();
+  }
+
+  /**
+   * The vote uses the roll call. It may change the history, and so may a checkpoint in `#repair`. All parts adapt to the new ring
+   * after both, and before the node joins it or drops a partition by it.
+   */
+  #updateRing(): void {
+    const { env, membership, attendance, outVoting, handOff } = this.#parts;
     membership.announce();
     this.#tryLeave();
-    const hasCalledRoll = this.#parts.attendance.tick();
+    const hasCalledRoll = attendance.tick();
     membership.say(outVoting.tick());
     this.ringMayHaveChanged();
     this.tryJoin();
     handOff.dropHandedOver();
     // A node that is closed in its first minute must know at its next opening that it has its data.
-    if (handOff.hasFilledAll || (hasCalledRoll && this.#parts.env.clocks.mayCloseSoon)) this.noteAlive();
-    this.#raiseAlarms();
+    if (handOff.hasFilledAll || (hasCalledRoll && env.clocks.mayCloseSoon)) this.noteAlive();
   }
 
   /** Sends the routine messages that have timers of their own. The others follow in the same tick ([NET-19]). */
