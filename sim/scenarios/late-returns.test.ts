@@ -176,7 +176,7 @@ describe('a node that returns late brings back nothing that was deleted or repla
     );
   });
 
-  test('[REAP-2] [HINT-1] as a stand-in with a hint of the value', () => {
+  test('[REAP-2] [HINT-1] as a fallback node with a hint of the value', () => {
     const cluster = new Cluster(5, short());
     const { first, third, spare } = cluster.roles('note');
     cluster.crash(third);
