@@ -80,7 +80,7 @@ const ofHolds: readonly Change[] = [
   {
     name: 'prefix: a holder takes reaped records before it has caught up',
     file: 'repair/reaped-sync.ts',
-    find: 'records.length > 0 && this.#holders.isCatchingUp()',
+    find: 'records.length > 0 && this.#neighbours.isCatchingUp()',
     replace: 'false',
   },
   {

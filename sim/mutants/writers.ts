@@ -76,8 +76,8 @@ export const writers: readonly Mutant[] = [
   },
   {
     name: 'an entry has fewer writers than a peer of an earlier build expects',
-    file: 'repair/forgetting.ts',
-    find: 'this.#replica.retention.writersMax = EARLIER_WRITERS_MAX;',
+    file: 'older-builds.ts',
+    find: 'this.#parts.replica.retention.writersMax = EARLIER_WRITERS_MAX;',
     replace: '',
     test: 'sim/scenarios/page-loads.test.ts',
   },

@@ -34,6 +34,7 @@ import { Detector } from './membership/detector.ts';
 import { Lifecycle } from './membership/lifecycle.ts';
 import { Membership } from './membership/membership.ts';
 import { OutVoting } from './membership/out-voting.ts';
+import { OlderBuilds } from './older-builds.ts';
 import { PrefixClients } from './prefix/prefix-clients.ts';
 import { PrefixWatches } from './prefix/prefix-watches.ts';
 import { ReplicaFeeds } from './prefix/replica-feeds.ts';
@@ -181,6 +182,7 @@ export function compose(options: NodeOptions) {
   const searches = new Searches({ env, loads, replica });
   const listings = new Listings(env, loader);
   const forgetting = new Forgetting(env, replica, (key) => answers.notify(key));
+  const olderBuilds = new OlderBuilds({ env, replica, forgetting, knowsDirectly });
   const hints = new Hints(env, replica, outgoing, refusing);
   const knowsPages = (peer: NodeId) => knowsDirectly(peer, 'pulls');
   const pulls: Pulls = new Pulls(env, replica, handOff, {
@@ -190,17 +192,8 @@ export function compose(options: NodeOptions) {
     isWatchLoading: () => prefixWatches.isLoading,
     heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
   });
-  const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, prefixWatches);
-  const syncAnswers = new SyncAnswers(
-    env,
-    replica,
-    outgoing,
-    handOff,
-    forgetting,
-    pulls,
-    prefixWatches,
-    (peer) => !knowsDirectly(peer, 'wholeFiles'),
-  );
+  const sync = new Sync(env, replica, outgoing, handOff, refusing, forgetting, pulls, prefixWatches, olderBuilds);
+  const syncAnswers = new SyncAnswers(env, replica, outgoing, handOff, forgetting, pulls, prefixWatches, olderBuilds);
   const freshness: Freshness = new Freshness({
     env,
     isOn: unsynced.isOn,
@@ -281,7 +274,9 @@ export function compose(options: NodeOptions) {
     topics: new Topics(env, watches, replica),
     presence: new PresenceExchange(env, peers.detector, peers.directLinks),
     forgetting,
+    olderBuilds,
     reapedSync: new ReapedSync(env, replica, forgetting, {
+      takesReapedSet: (peer) => olderBuilds.takesReapedSet(peer),
       isHolder: (peer) => subscriptions.isHolder(peer),
       isCatchingUp: () => holds.isCatchingUp,
     }),

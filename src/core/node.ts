@@ -103,8 +103,7 @@ export class RingNode {
         directLinks.up(input.peer, input.protocol);
         detector.up(input.peer);
         this.#parts.lines.lost(input.peer);
-        this.#parts.reapedSync.peerUp(input.peer, input.protocol);
-        this.#parts.forgetting.peerUp(input.peer, input.protocol);
+        this.#parts.olderBuilds.peerUp(input.peer, input.protocol);
         return this.#reactions.peerUsable(input.peer);
       case 'peer-down':
         return this.#reactions.directLinkDown(input.peer, input.saidGoodbye === true);

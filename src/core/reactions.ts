@@ -202,7 +202,7 @@ export class Reactions {
     detector.down(peer);
     this.#parts.lines.lost(peer);
     this.#parts.reapedSync.peerDown(peer);
-    this.#parts.forgetting.peerDown(peer);
+    this.#parts.olderBuilds.peerDown(peer);
     for (const part of [membership, crowd, topics, devices, runs, uptime]) part.lost(peer);
     this.#parts.confirmations.peerChanged(peer);
     this.#parts.subscriptions.lost(peer);

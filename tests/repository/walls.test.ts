@@ -38,7 +38,7 @@ const promises: Planted[] = [
   wall('src/core/membership/gossip.ts', '../repair/sync.ts', '../coordinator/put.ts', '../node.ts'),
   wall('src/core/coordinator/put.ts', '../membership/gossip.ts', '../repair/sync.ts', '../node.ts'),
   wall('src/core/repair/sync.ts', '../coordinator/get.ts', '../membership/gossip.ts', '../../api/ports.ts'),
-  wall('src/core/repair/part.ts', '../environment.ts', '../compose.ts'),
+  wall('src/core/repair/part.ts', '../environment.ts', '../older-builds.ts', '../compose.ts'),
   wall('src/core/capabilities/all.ts', '../environment.ts', '../compose.ts'),
   wall('src/core/ring/claim.test.ts', '../../runtime/driver.ts', '../../../sim/world/host.ts', 'node:fs', 'idb'),
   wall('src/wire/codec.ts', '../runtime/driver.ts', '../api/ports.ts'),

@@ -5,6 +5,12 @@ import type { Listed } from '../message.ts';
 /** Keys that one comparison asks for at once. */
 export const WINDOW = 64;
 
+/** The Merkle trees of some peers have the chunks of files: see older-builds.ts. */
+export interface ChunksInTrees {
+  chunksToList(peer: NodeId, partition: Partition, leaves: readonly number[]): string[];
+  wantsChunk(listed: Listed): boolean;
+}
+
 /** A comparison waits while a hold gets many keys, since it would bring them a second time ([AE-11]). */
 export interface Holders {
   readonly isFillingReplica: boolean;

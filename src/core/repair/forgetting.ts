@@ -7,8 +7,6 @@
  */
 
 import type { Needs } from '../capabilities/needs.ts';
-import type { NodeId } from '../ids.ts';
-import { hasFeature } from '../protocol.ts';
 import type { Replica } from '../replica/replica.ts';
 import { noJump } from '../replica/retention.ts';
 import type { SlicedWork } from '../slices.ts';
@@ -22,9 +20,6 @@ const RECORDS_AT_ONCE = 2000;
 /** So many unsynced deletions do not age while the node is closed ([DEL-12]). A device that is alone never syncs any. */
 const UNSYNCED_KEPT = 100;
 
-/** Nodes of earlier builds keep this many writers of a key, and expect them of their peers. */
-const EARLIER_WRITERS_MAX = 500;
-
 export class Forgetting {
   readonly #env: Env;
   readonly #replica: Replica;
@@ -37,8 +32,6 @@ export class Forgetting {
   #closedFor = 0;
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
-  /** Linked peers that keep `EARLIER_WRITERS_MAX` writers. */
-  readonly #earlier = new Set<NodeId>();
 
   /** `changed`: tells the watchers of a key that it has lost a version. */
   constructor(env: Env, replica: Replica, changed: (key: string) => void) {
@@ -47,16 +40,8 @@ export class Forgetting {
     this.#changed = changed;
   }
 
-  /** Beside a peer of an earlier build, entries keep as many writers as there: otherwise the two would never be equal ([VER-27]). */
-  peerUp(peer: NodeId, protocol: number | undefined): void {
-    if (hasFeature(protocol, 'fewWriters')) return;
-    this.#earlier.add(peer);
-    this.#replica.retention.writersMax = EARLIER_WRITERS_MAX;
-  }
-
-  peerDown(peer: NodeId): void {
-    if (!this.#earlier.delete(peer) || this.#earlier.size > 0) return;
-    this.#replica.retention.writersMax = this.#env.limits.writersMax;
+  /** Entries may have too many writers now, so `catchUp` looks at all of them again. */
+  writerLimitFell(): void {
     this.#oldest = undefined;
   }
 

@@ -13,7 +13,6 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { Wait } from '../line/lines.ts';
 import type { MessageOf } from '../message.ts';
-import { hasFeature } from '../protocol.ts';
 import { shardOf } from '../replica/reaped-set.ts';
 import type { Replica } from '../replica/replica.ts';
 import { keptNodesOf } from '../ring/kept.ts';
@@ -46,7 +45,8 @@ interface Offer extends Progress, Wait {
   readonly id: number;
 }
 
-interface Holders {
+interface Neighbours {
+  takesReapedSet(peer: NodeId): boolean;
   /** Whether the peer holds a prefix. */
   isHolder(peer: NodeId): boolean;
   /** Whether a hold of this node has yet to get what the nodes within reach have. */
@@ -59,7 +59,7 @@ export class ReapedSync {
   readonly #env: Env;
   readonly #replica: Replica;
   readonly #forgetting: Forgetting;
-  readonly #holders: Holders;
+  readonly #neighbours: Neighbours;
   readonly #offers = new Map<NodeId, Offer>();
   /** By peer, its offer that waits until this node has caught up. */
   readonly #putOff = new Map<NodeId, MessageOf<'reaped'>>();
@@ -71,28 +71,20 @@ export class ReapedSync {
   readonly #spared = new Set<NodeId>();
   /** By peer, the pause after the last round. It doubles while the set keeps changing, as it does if a crowd writes one key. */
   readonly #pauses = new Map<NodeId, { readonly rounds: number; readonly until: number }>();
-  /** Linked peers of an earlier build, which would never answer. */
-  readonly #older = new Set<NodeId>();
 
-  constructor(env: Env, replica: Replica, forgetting: Forgetting, holders: Holders) {
-    this.#holders = holders;
+  constructor(env: Env, replica: Replica, forgetting: Forgetting, neighbours: Neighbours) {
+    this.#neighbours = neighbours;
     this.#env = env;
     this.#replica = replica;
     this.#forgetting = forgetting;
   }
 
-  /** A link has come up. `protocol`: the peer's, if it is older than this node's. */
-  peerUp(peer: NodeId, protocol: number | undefined): void {
-    if (!hasFeature(protocol, 'reapedSets')) this.#older.add(peer);
-  }
-
-  /** The peer may come back with another disk, or with another build. */
+  /** The peer may come back with another disk. */
   peerDown(peer: NodeId): void {
     this.#startOver(peer);
     this.#putOff.delete(peer);
     this.#metAt.delete(peer);
     this.#pauses.delete(peer);
-    this.#older.delete(peer);
   }
 
   #startOver(peer: NodeId): void {
@@ -112,7 +104,7 @@ export class ReapedSync {
     if (this.#replica.reaped.isEmpty || !this.#forgetting.catchUp()) return;
     const holders = this.#env.reach
       .peers()
-      .filter((peer) => this.#holders.isHolder(peer) && this.#env.reach.isUsable(peer));
+      .filter((peer) => this.#neighbours.isHolder(peer) && this.#env.reach.isUsable(peer));
     for (const peer of new Set([...this.#receivers(), ...holders])) {
       const offer = this.#offers.get(peer);
       const isWaiting = offer !== undefined && !this.#env.lines.isOverdue(peer, offer);
@@ -132,7 +124,7 @@ export class ReapedSync {
   /** The members that stay. If a leaving node reaches none, other peers take the set, as they take its keys ([XFER-6]). */
   #receivers(): NodeId[] {
     const env = this.#env;
-    const peers = env.reach.peers().filter((peer) => env.reach.isUsable(peer) && !this.#older.has(peer));
+    const peers = env.reach.peers().filter((peer) => env.reach.isUsable(peer) && this.#neighbours.takesReapedSet(peer));
     const staying = peers.filter((peer) => env.reach.isLeaving(peer) !== true);
     const members = staying.filter((peer) => env.ring.members.has(peer));
     if (members.length > 0 || !env.leaves) return members;
@@ -172,7 +164,7 @@ export class ReapedSync {
     const { id, digests, records, periods = [] } = message;
     const { reaped } = this.#replica;
     // A record does not bring the write that has replaced its version. A list would lack the item until that comes ([REAP-7]).
-    if (records.length > 0 && this.#holders.isCatchingUp()) return void this.#putOff.set(from, message);
+    if (records.length > 0 && this.#neighbours.isCatchingUp()) return void this.#putOff.set(from, message);
     // Most records that this node seems to lack are those that it is about to make itself.
     if (!this.#forgetting.catchUp()) return void this.#putOff.set(from, message);
     this.#putOff.delete(from);

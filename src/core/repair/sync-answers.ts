@@ -13,7 +13,7 @@ import { withoutRuns } from '../replica/listed-runs.ts';
 import { digestOfRoots } from '../replica/merkle.ts';
 import { bytesOf, type Replica } from '../replica/replica.ts';
 import { firstOf } from '../sorted.ts';
-import { type Holders, WINDOW } from './comparison.ts';
+import { type ChunksInTrees, type Holders, WINDOW } from './comparison.ts';
 import type { Forgetting } from './forgetting.ts';
 import type { HandOff } from './hand-off.ts';
 import type { Pulls } from './pulls.ts';
@@ -28,7 +28,7 @@ export class SyncAnswers {
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
   readonly #holders: Holders;
-  readonly #mayBeEarlier: (peer: NodeId) => boolean;
+  readonly #older: ChunksInTrees;
   /** Copies sent because they were asked for. */
   sent = 0;
 
@@ -40,9 +40,8 @@ export class SyncAnswers {
     forgetting: Forgetting,
     pulls: Pulls,
     holders: Holders,
-    mayBeEarlier: (peer: NodeId) => boolean,
+    older: ChunksInTrees,
   ) {
-    this.#mayBeEarlier = mayBeEarlier;
     this.#env = env;
     this.#replica = replica;
     this.#outgoing = outgoing;
@@ -50,6 +49,7 @@ export class SyncAnswers {
     this.#forgetting = forgetting;
     this.#pulls = pulls;
     this.#holders = holders;
+    this.#older = older;
   }
 
   receive(from: NodeId, message: MessageOf<'compare' | 'descend' | 'list' | 'want' | 'synced'>): void {
@@ -136,7 +136,7 @@ export class SyncAnswers {
       );
     });
     const planted = leaves.flatMap((leaf) => this.#replica.forest.keys(partition, leaf));
-    if (prefix === undefined && this.#mayBeEarlier(from)) planted.push(...this.#chunksIn(partition, leaves));
+    if (prefix === undefined) planted.push(...this.#older.chunksToList(from, partition, leaves));
     const isDurable = this.#replica.isDurable(partition);
     const all: string[] = [];
     for (const key of prefix === undefined ? new Set([...fresh, ...planted]) : this.#replica.names())
@@ -154,14 +154,6 @@ export class SyncAnswers {
     const ofAll = prefix === undefined ? {} : { left, partial: this.#unfilled() };
     const page = runs ? withoutRuns(this.#replica, entries, all, runs) : { entries };
     this.#env.out.send(from, { type: 'listed', id, partition, ...page, more: left > 0, ...ofAll });
-  }
-
-  /** An earlier build has chunks in its trees. Unless this node lists them, that build sends them in each round. */
-  #chunksIn(partition: Partition, leaves: readonly number[]): string[] {
-    return [...this.#replica.index.chunks].filter((key) => {
-      const place = this.#replica.place(key);
-      return place.partition === partition && leaves.includes(place.leaf);
-    });
   }
 
   /** The partitions whose data this node does not have. Those of other owners are among them: the asker's ring may be another one. */

@@ -29,6 +29,7 @@ import { dateOf } from '../version/seen.ts';
 import { dotsInBoth, type KeyState, lacks, nothing, sizeOf } from '../version/state.ts';
 import { lacksDates } from '../version/writer-limit.ts';
 import {
+  type ChunksInTrees,
   type Comparison,
   type Exchange,
   exchangesOf,
@@ -60,6 +61,7 @@ export class Sync {
   readonly #forgetting: Forgetting;
   readonly #pulls: Pulls;
   readonly #holders: Holders;
+  readonly #older: ChunksInTrees;
   readonly #sessions = new Map<NodeId, Comparison>();
   /** The peers to compare with, and from when on. */
   readonly #due = new Map<NodeId, number>();
@@ -78,6 +80,7 @@ export class Sync {
     forgetting: Forgetting,
     pulls: Pulls,
     holders: Holders,
+    older: ChunksInTrees,
   ) {
     this.#env = env;
     this.#replica = replica;
@@ -87,6 +90,7 @@ export class Sync {
     this.#forgetting = forgetting;
     this.#pulls = pulls;
     this.#holders = holders;
+    this.#older = older;
   }
 
   /** Compares with a peer as soon as that is possible. */
@@ -315,9 +319,7 @@ export class Sync {
   }
 
   #lacks(listed: Listed): boolean {
-    // Only an earlier build has chunks in its trees.
-    if (isChunk(listed.key))
-      return this.#env.placement.isKept(this.#env.self) && lacks(this.#replica.state(listed.key), listed);
+    if (isChunk(listed.key)) return this.#older.wantsChunk(listed);
     return this.#needs(this.#replica.ringEntry(listed.key) ?? nothing, listed);
   }
 

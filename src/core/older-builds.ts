@@ -1,0 +1,82 @@
+/**
+ * The work that a node does only for peers of older protocols. The invariant: only the composition imports this file, so each
+ * section can go when `oldest` in src/wire/version.ts passes its protocol. protocol.ts says which messages a peer knows.
+ */
+import type { Needs } from './capabilities/needs.ts';
+import type { NodeId, Partition } from './ids.ts';
+import type { Listed } from './message.ts';
+import { type Feature, hasFeature } from './protocol.ts';
+import type { ChunksInTrees } from './repair/comparison.ts';
+import type { Forgetting } from './repair/forgetting.ts';
+import type { Replica } from './replica/replica.ts';
+import { lacks } from './version/state.ts';
+
+/** Nodes before protocol 8 keep this many writers of a key, and expect them of their peers. */
+const EARLIER_WRITERS_MAX = 500;
+
+interface Parts {
+  readonly env: Needs<'placement'>;
+  readonly replica: Pick<Replica, 'index' | 'retention' | 'state'>;
+  readonly forgetting: Pick<Forgetting, 'writerLimitFell'>;
+  /** False also for a peer behind a relay, whose protocol is unknown. */
+  knowsDirectly(peer: NodeId, feature: Feature): boolean;
+}
+
+export class OlderBuilds implements ChunksInTrees {
+  readonly #parts: Parts;
+  readonly #withoutReapedSet = new Set<NodeId>();
+  readonly #withManyWriters = new Set<NodeId>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** `protocol`: the peer's, if it is older than this node's. */
+  peerUp(peer: NodeId, protocol: number | undefined): void {
+    if (!hasFeature(protocol, 'reapedSets')) this.#withoutReapedSet.add(peer);
+    if (!hasFeature(protocol, 'fewWriters')) this.#keepManyWriters(peer);
+  }
+
+  /** The peer may come back with another build. */
+  peerDown(peer: NodeId): void {
+    this.#withoutReapedSet.delete(peer);
+    if (this.#withManyWriters.delete(peer) && this.#withManyWriters.size === 0) this.#keepFewWriters();
+  }
+
+  // Before protocol 5, a node has no reaped set, and would never answer an offer ([REAP-3]).
+
+  takesReapedSet(peer: NodeId): boolean {
+    return !this.#withoutReapedSet.has(peer);
+  }
+
+  // Before protocol 8, entries have more writers. This node keeps as many, or the two would never be equal ([VER-27]).
+
+  #keepManyWriters(peer: NodeId): void {
+    this.#withManyWriters.add(peer);
+    this.#parts.replica.retention.writersMax = EARLIER_WRITERS_MAX;
+  }
+
+  #keepFewWriters(): void {
+    const { env, replica, forgetting } = this.#parts;
+    replica.retention.writersMax = env.limits.writersMax;
+    forgetting.writerLimitFell();
+  }
+
+  // Before protocol 10, the chunks of files are in the Merkle trees ([BLOB-10]).
+
+  /** Unless this node lists its chunks, such a peer sends them in each round. */
+  chunksToList(peer: NodeId, partition: Partition, leaves: readonly number[]): string[] {
+    const { replica, knowsDirectly } = this.#parts;
+    if (knowsDirectly(peer, 'wholeFiles')) return [];
+    return [...replica.index.chunks].filter((key) => {
+      const place = replica.index.place(key);
+      return place.partition === partition && leaves.includes(place.leaf);
+    });
+  }
+
+  /** Only a kept node collects the chunks that such a peer lists. */
+  wantsChunk(listed: Listed): boolean {
+    const { env, replica } = this.#parts;
+    return env.placement.isKept(env.self) && lacks(replica.state(listed.key), listed);
+  }
+}
