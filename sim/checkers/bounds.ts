@@ -6,7 +6,7 @@
 import type { Limits } from '../../src/core/limits.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import { bytesOf } from '../../src/core/replica/replica.ts';
+import { bytesOf } from '../../src/core/replica/message-bytes.ts';
 import { type KeyState, nothing } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';

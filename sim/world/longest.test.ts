@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Dot } from '../../src/core/ids.ts';
 import { limits } from '../../src/core/limits.ts';
 import type { Message, MessageOf, MessageType } from '../../src/core/message.ts';
-import { bytesOf } from '../../src/core/replica/replica.ts';
+import { bytesOf } from '../../src/core/replica/message-bytes.ts';
 import type { RingEvent } from '../../src/core/ring/history.ts';
 import type { Sighting } from '../../src/core/version/seen.ts';
 import type { Version } from '../../src/core/version/state.ts';

@@ -9,7 +9,7 @@ import type { Answer, CallOwner } from '../calls.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { lateAfter } from '../config.ts';
 import { dotName, type NodeId } from '../ids.ts';
-import { partsOf } from '../replica/replica.ts';
+import { partsOf } from '../replica/message-bytes.ts';
 import { covers } from '../version/seen.ts';
 import { type KeyState, merge, nothing, sizeOf, type Version, type VersionMetadata } from '../version/state.ts';
 import type { Answers } from './answers.ts';

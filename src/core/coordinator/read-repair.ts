@@ -3,7 +3,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import { mustBeStrict } from '../config.ts';
 import type { NodeId } from '../ids.ts';
-import { bytesOf } from '../replica/replica.ts';
+import { bytesOf } from '../replica/message-bytes.ts';
 import { lacks, partOf, versionAt } from '../version/state.ts';
 import type { Answers } from './answers.ts';
 import type { Target } from './fanout.ts';

@@ -9,7 +9,8 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { WatchedState, Watches } from '../coordinator/watch.ts';
 import { type NodeId, sameDot } from '../ids.ts';
 import type { Message, MessageOf } from '../message.ts';
-import { partsOf, type Replica } from '../replica/replica.ts';
+import { partsOf } from '../replica/message-bytes.ts';
+import type { Replica } from '../replica/replica.ts';
 import { newsOf } from '../version/seen.ts';
 import { metadataOf, partOf, sizeOf, versionAt } from '../version/state.ts';
 

@@ -13,8 +13,7 @@ import type { Answer, CallOwner } from '../calls.ts';
 import type { Needs } from '../capabilities/needs.ts';
 import { type Dot, type NodeId, sameDot } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
-import { pagedBytes } from '../replica/paged-bytes.ts';
-import { partsOf } from '../replica/replica.ts';
+import { pagedBytes, partsOf } from '../replica/message-bytes.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import {
   foundPartOf,

@@ -6,7 +6,7 @@
 import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageOf, PagedState } from '../message.ts';
-import { pagedBytes } from '../replica/paged-bytes.ts';
+import { pagedBytes } from '../replica/message-bytes.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { ValueReader } from '../replica/value-reader.ts';
 import { firstOf } from '../sorted.ts';

@@ -9,7 +9,7 @@ import type { MessageOf, PagedState } from '../message.ts';
 import type { KeyedState } from '../prefix-messages.ts';
 import { sizeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
-import { pagedBytes } from './paged-bytes.ts';
+import { pagedBytes } from './message-bytes.ts';
 import type { Replica } from './replica.ts';
 import type { ReplicaAnswers } from './replica-answers.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';

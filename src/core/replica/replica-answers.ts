@@ -13,7 +13,8 @@ import { covers, digestOf, newsOf } from '../version/seen.ts';
 import { type KeyState, partOf, sizeOf, textOf, type Version, wholeOf } from '../version/state.ts';
 import type { Entrance } from './entrance.ts';
 import { Leases } from './leases.ts';
-import { partsOf, type Replica } from './replica.ts';
+import { partsOf } from './message-bytes.ts';
+import type { Replica } from './replica.ts';
 import { hasTooManySiblings } from './sibling-limit.ts';
 import type { ValueReader } from './value-reader.ts';
 

@@ -405,27 +405,3 @@ function withOwnVersions(before: Entry, merged: KeyState): KeyState {
     versionAt(before.live, version.dot) === version ? version : metadataOf(version);
   return { seen: merged.seen, live: merged.live.map(own) };
 }
-
-/** Bytes that a version takes in a message beside its value, at most. */
-const metadataBytes = 64;
-
-export const bytesOf = (versions: readonly VersionMetadata[]): number =>
-  versions.reduce((sum, { size }) => sum + size + metadataBytes, 0);
-
-/** Splits the versions into parts that fit into one message each. A part has at least one version; if there are none, one part is empty. */
-export function partsOf<T extends VersionMetadata>(versions: readonly T[], most: number): T[][] {
-  let part: T[] = [];
-  let bytes = 0;
-  const parts = [part];
-  for (const version of versions) {
-    const more = bytesOf([version]);
-    if (part.length > 0 && bytes + more > most) {
-      part = [];
-      bytes = 0;
-      parts.push(part);
-    }
-    part.push(version);
-    bytes += more;
-  }
-  return parts;
-}

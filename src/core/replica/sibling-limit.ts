@@ -6,7 +6,7 @@
 import type { Limits } from '../limits.ts';
 import { covers } from '../version/seen.ts';
 import type { KeyState } from '../version/state.ts';
-import { bytesOf } from './replica.ts';
+import { bytesOf } from './message-bytes.ts';
 
 export function hasTooManySiblings(stored: KeyState, put: KeyState, limits: Limits): boolean {
   const [version] = put.live;
