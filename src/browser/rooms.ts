@@ -7,7 +7,7 @@ import { WebRtcTransport } from './webrtc/transport.ts';
 
 const openRooms: Rooms = {
   find: async (options) => ({
-    namespace: withFormer(namespaceOf(options), await serverlessPrefixes(options)),
+    namespace: withFormer(namespaceOf(options), serverlessPrefixes(options)),
     transport: (token) => openRooms.transportOf(options, token),
   }),
   transportOf: (options, token) => {

@@ -14,6 +14,7 @@ import {
   intendSuccessor,
   noteNamespace,
   type RoomNow,
+  readRecords,
   serverlessPrefixes,
   withFormer,
 } from './identity/former-namespaces.ts';
@@ -37,9 +38,11 @@ interface SecretHooks extends Omit<RevocationHooks, 'lineageOf'> {
 
 export class SecretRooms implements Rooms {
   async find(given: RoomOptions): Promise<Room> {
-    const [now, ofGiven] = await Promise.all([findNamespace(given), serverlessPrefixes(given)]);
-    const serverless = now.options === given ? ofGiven : await serverlessPrefixes(now.options);
-    return new SecretRoom(given, { ...now, namespace: withFormer(now.namespace, serverless) });
+    // The disk answers while the page derives the room's keys.
+    const reading = readRecords();
+    const [now, records] = await Promise.all([findNamespace(given, undefined, reading), reading]);
+    const namespace = withFormer(now.namespace, serverlessPrefixes(now.options, records));
+    return new SecretRoom(given, { ...now, namespace }, records.get(namespace.prefix)?.lineage !== undefined);
   }
 
   transportOf(options: RoomOptions, token: Token): TransportPort {
@@ -68,6 +71,8 @@ function transportOf(
 /** A room on this device, and its records, which follow its secret. */
 class SecretRoom implements Room {
   readonly #given: RoomOptions;
+  /** Whether the room's record had its description before this opening. */
+  readonly #wasDescribed: boolean;
   readonly replaced = new Set<string>();
   namespace: Namespace;
   revoked: readonly string[];
@@ -78,7 +83,8 @@ class SecretRoom implements Room {
   /** Whether a `takeAlong` has yet to begin. It covers all that is heard until then. */
   #isDue = false;
 
-  constructor(given: RoomOptions, { namespace, options, earlier = [], revoked = [] }: RoomNow) {
+  constructor(given: RoomOptions, { namespace, options, earlier = [], revoked = [] }: RoomNow, wasDescribed: boolean) {
+    this.#wasDescribed = wasDescribed;
     this.#given = given;
     this.namespace = namespace;
     this.revoked = revoked;
@@ -91,7 +97,7 @@ class SecretRoom implements Room {
   }
 
   entered(): void {
-    this.#noted = this.#noted.then(() => this.#describe());
+    if (!this.#wasDescribed) this.#noted = this.#noted.then(() => this.#describe());
     // This device knew a newer secret.
     if (this.#secret !== this.#given.secret) reportSecret(this.#given, this.#secret);
   }

@@ -13,7 +13,7 @@ import { StorageError } from '../../api/errors.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import { withAdmission } from '../../secret/rotation.ts';
 import { admissionOf } from '../../secret/sealed-secret.ts';
-import { changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
+import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
 import { isServerless, type Namespace, namespaceOf } from './namespace.ts';
 import { type Notes, recall } from './web-storage.ts';
 
@@ -25,6 +25,16 @@ const silent = (): never => {
     `the browser has not said within ${answerMs / 1000} s where this room is stored: restart the browser, then open this page again`,
   );
 };
+
+type Records = ReadonlyMap<string, NamespaceRecord>;
+
+/** If the database fails at once, there are none. The node's own database then says what is wrong. */
+export const readRecords = (): Promise<Records> =>
+  withTimeout<Records>(
+    answerMs,
+    allRecords().catch(() => new Map()),
+    silent,
+  );
 
 /** The namespace of a room, and the options that lead there. */
 export interface RoomNow {
@@ -39,20 +49,18 @@ export interface RoomNow {
  * The namespace of the room's newest secret that this device knows, with the former ones. TypeError if the
  * secret was replaced, and the application has no `onSecret`, by which it could be told the new one.
  */
-export async function findNamespace(given: StoreOptions<unknown>, local: Notes = () => localStorage): Promise<RoomNow> {
+export async function findNamespace(
+  given: StoreOptions<unknown>,
+  local: Notes = () => localStorage,
+  records?: Promise<Records>,
+): Promise<RoomNow> {
   const seen = new Set<string | undefined>();
   for (let options = given; ; ) {
     const namespace = namespaceOf(options);
     if (options.secret === undefined) return { namespace, options };
     seen.add(options.secret);
-    // If a database fails at once, there is no record. The node's own database then says what is wrong.
-    const reading = recordOf(namespace.prefix).catch(() => undefined);
-    const {
-      former = [],
-      earlier,
-      revoked,
-      successor: noted,
-    } = (await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent)) ?? {};
+    const record = (await (records ?? readRecords())).get(namespace.prefix);
+    const { former = [], earlier, revoked, successor: noted } = record ?? {};
     const successor = noted === undefined ? undefined : withAdmission(options.secret, noted);
     if (successor === undefined || seen.has(successor)) {
       if (isReplacedIn(local, namespace)) throw replaced();
@@ -78,12 +86,9 @@ export const withFormer = (namespace: Namespace, former: readonly string[]): Nam
 });
 
 /** The prefixes of the room's nodes that began without a server, under this secret or an earlier one ([SIG-31]). */
-export async function serverlessPrefixes(options: StoreOptions<unknown>): Promise<readonly string[]> {
+export function serverlessPrefixes(options: StoreOptions<unknown>, records?: Records): readonly string[] {
   const { prefix } = namespaceOf({ ...options, signaling: false });
-  if (options.secret === undefined) return [prefix];
-  const reading = recordOf(prefix).catch(() => undefined);
-  const record = await withTimeout<NamespaceRecord | undefined>(answerMs, reading, silent);
-  return [prefix, ...(record?.former ?? [])];
+  return [prefix, ...(records?.get(prefix)?.former ?? [])];
 }
 
 /** Step 1. No other tab has the new secret yet: if this fails, nothing has changed. StorageError if the disk refuses. */
