@@ -43,6 +43,10 @@ export function linesOf({ build, at, zone, away, got, inspected, nodes }: Record
   return [{ build, at, zone, away }, ...answers, ...records].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
+/** The database that record-list.ts has written. */
+export const recordedList = (): RecordedNode[] =>
+  JSON.parse(gunzipSync(readFileSync(new URL('tabring-674a24ef.list.json.gz', import.meta.url))).toString());
+
 /** Records belong to the node that the last line before them names. */
 export function recordingOf(build: RecordedBuild): Recording {
   const text = gunzipSync(readFileSync(new URL(`${build}.ring.jsonl.gz`, import.meta.url))).toString();

@@ -194,7 +194,7 @@ export interface StoragePort {
   read(read: Read): Promise<Found>;
   /**
    * All entries whose keys begin with `prefix`, in parts. The store calls it while it reads `rest`, so that a list need not wait for
-   * other keys ([STO-7]). Once it has ended, `rest` may leave out what it gave.
+   * other keys ([STO-7]). It may leave deleted keys to `rest`. Once it has ended, `rest` may leave out what it gave.
    */
   readPrefix?(prefix: string): AsyncIterable<StoredEntries>;
   /** @deprecated The store never calls it. Leave it out. */

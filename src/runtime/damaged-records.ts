@@ -1,7 +1,9 @@
 /** The contents of a database without damaged records ([STO-14]). */
+
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
 import type { Entry, Found, OpenedEntry, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
+import { type KeyState, nothing, type Version } from '../core/version/state.ts';
 import { isKey, soundAlive, soundEntry, soundShard, soundValue } from '../wire/stored.ts';
 import { soundHistory } from '../wire/valid-history.ts';
 
@@ -36,15 +38,12 @@ async function soundShards(shards: readonly unknown[]): Promise<ReapedShard[]> {
   return sound;
 }
 
-export async function* soundParts(
-  parts: AsyncIterable<StoredEntries>,
-  lost: Lost,
-): AsyncGenerator<StoredEntries, void> {
+async function* soundParts(parts: AsyncIterable<StoredEntries>, lost: Lost): AsyncGenerator<StoredEntries, void> {
   for await (const entries of parts) yield await soundEntries(entries, lost);
 }
 
 /** Checks so few in a task that a page with 100,000 keys does not stand still ([OVR-5]). */
-async function soundEntries(entries: StoredEntries, lost: Lost): Promise<StoredEntries> {
+export async function soundEntries(entries: StoredEntries, lost: Lost): Promise<StoredEntries> {
   const sound: [key: string, entry: OpenedEntry][] = [];
   for (let from = 0; from < entries.length; from += atOnce) {
     if (from > 0) await nextTask();
@@ -62,6 +61,10 @@ function withPreloaded(entry: Entry, { preloaded }: OpenedEntry): OpenedEntry {
   const isSound = preloaded instanceof Map && [...preloaded.values()].every((value) => value instanceof Uint8Array);
   return isSound ? { ...entry, preloaded } : entry;
 }
+
+/** For a state that has come from the disk unchecked. */
+export const soundOrNothing = (state: KeyState<Version>): KeyState<Version> =>
+  soundEntry({ ...state, hintFor: [] }) ? state : nothing;
 
 export function soundFound({ entry, values }: Found): Found {
   return { entry: soundEntry(entry), values: values.map(soundValue) };

@@ -1,11 +1,20 @@
-/** Reads the entries that an opening has left on the disk ([STO-7]). The invariant: while a list's prefix is read, the rest waits. */
+/**
+ * Reads the entries that an opening has left on the disk ([STO-7]), in the order in which a user needs them:
+ *
+ *   1. a list's prefix, for its watcher     2. the same entries, checked, for the node     3. the rest
+ *
+ * The invariant: while a list is in one of these steps, all work of the later steps waits.
+ */
+import type { StoragePort } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
 import type { StoredEntries } from '../core/storage.ts';
 import type { Deadlines } from './deadlines.ts';
+import { type PrefixReader, readPrefix } from './prefix-reading.ts';
 
 interface Database {
-  /** Undefined if the storage cannot read by prefix. */
-  readPrefix(prefix: string): AsyncIterable<StoredEntries> | undefined;
+  readonly storage: Pick<StoragePort, 'read' | 'readPrefix'>;
+  /** Leaves out the damaged entries. */
+  sound(entries: StoredEntries): Promise<StoredEntries>;
   /** Passes entries to the node. `completes`: all keys of this prefix have come. Returns false if the database is lost or closed. */
   deliver(entries: StoredEntries, completes?: string): boolean;
 }
@@ -16,8 +25,9 @@ const firstListMs = 200;
 export class DiskLoading {
   readonly #database: Database;
   readonly #prefixes: string[] = [];
-  /** The work that the rest waits for. */
-  readonly #ahead = new Set<Promise<void>>();
+  /** The lists in step 1, and those in step 1 or 2. */
+  readonly #showing = new WorkUnderWay();
+  readonly #loading = new WorkUnderWay();
   #listOpened = (): void => undefined;
   #isOver = false;
 
@@ -27,8 +37,8 @@ export class DiskLoading {
 
   /** Lets the rest wait a moment for the application to name a prefix. */
   expectList(deadlines: Deadlines): void {
-    this.#putAhead(
-      new Promise((resolve) => {
+    this.#loading.add(
+      new Promise<void>((resolve) => {
         this.#listOpened = resolve;
         deadlines.set('first list', deadlines.now() + firstListMs, resolve);
       }),
@@ -37,35 +47,49 @@ export class DiskLoading {
 
   /** Rejects if the database cannot be read. */
   async readRest(rest: AsyncIterable<StoredEntries>): Promise<void> {
-    for (const work of this.#ahead) await work;
+    await this.#loading.ended();
     for await (const entries of rest) {
       if (!this.#database.deliver(entries)) break;
-      for (const work of this.#ahead) await work;
+      await this.#loading.ended();
     }
     this.#isOver = true;
   }
 
   /** If the prefix cannot be read, its entries come with the rest. */
-  readFirst(prefix: string): void {
-    if (this.#isOver || this.#prefixes.some((earlier) => prefix.startsWith(earlier))) return;
+  readFirst(prefix: string, reader: PrefixReader): void {
+    const { storage } = this.#database;
+    if (this.#isOver || !storage.readPrefix || this.#prefixes.some((earlier) => prefix.startsWith(earlier))) return;
     this.#prefixes.push(prefix);
-    this.#putAhead(this.#readPrefix(prefix));
+    const pages = readPrefix(storage, prefix, reader);
+    this.#showing.add(pages);
+    this.#loading.add(pages.then((read) => this.#load(prefix, read)));
     this.#listOpened();
   }
 
-  async #readPrefix(prefix: string): Promise<void> {
-    const { readPrefix, deliver } = this.#database;
-    const pages = readPrefix(prefix);
-    if (pages === undefined) return;
-    for await (const entries of pages) if (this.#isOver || !deliver(entries)) return;
+  async #load(prefix: string, pages: readonly StoredEntries[]): Promise<void> {
+    const { sound, deliver } = this.#database;
+    for (const page of pages) {
+      // The application draws its list, and may open the next one.
+      await nextTask();
+      await this.#showing.ended();
+      const entries = await sound(page);
+      if (this.#isOver || !deliver(entries)) return;
+    }
     if (!this.#isOver) deliver([], prefix);
-    // The list shows before the rest goes on.
-    await nextTask();
+  }
+}
+
+class WorkUnderWay {
+  readonly #all = new Set<Promise<void>>();
+
+  add(work: Promise<unknown>): void {
+    const end = (): void => void this.#all.delete(settled);
+    const settled = work.then(end, end);
+    this.#all.add(settled);
   }
 
-  #putAhead(work: Promise<void>): void {
-    const end = (): void => void this.#ahead.delete(settled);
-    const settled = work.then(end, end);
-    this.#ahead.add(settled);
+  /** Also waits for work that is added meanwhile. */
+  async ended(): Promise<void> {
+    for (const work of this.#all) await work;
   }
 }

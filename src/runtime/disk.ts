@@ -8,10 +8,11 @@ import { StorageFailure, type StoragePort, type Stored } from '../api/ports.ts';
 import { backoff } from '../core/backoff.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../core/storage.ts';
 import type { DriverAlarms } from './alarms.ts';
-import { soundParts, soundStored } from './damaged-records.ts';
+import { soundEntries, soundStored } from './damaged-records.ts';
 import type { Deadlines } from './deadlines.ts';
 import { DiskLoading } from './disk-loading.ts';
 import { DiskReads } from './disk-reads.ts';
+import type { PrefixReader } from './prefix-reading.ts';
 
 export interface DiskHandlers {
   opened(stored: Stored): void;
@@ -216,8 +217,8 @@ export class DriverDisk {
   };
 
   /** A list waits for the keys of this prefix. */
-  readFirst(prefix: string): void {
-    if (this.#state === 'open') this.#loading?.readFirst(prefix);
+  readFirst(prefix: string, reader: PrefixReader): void {
+    if (this.#state === 'open') this.#loading?.readFirst(prefix, reader);
   }
 
   /** Reads the entries that follow an opening ([STO-7]), until this database is lost. Then the next one is read from its beginning. */
@@ -225,7 +226,8 @@ export class DriverDisk {
     const generation = this.#generation;
     const storage = this.#storage;
     this.#loading = new DiskLoading({
-      readPrefix: (prefix) => storage.readPrefix && soundParts(storage.readPrefix(prefix), this.#leftOut),
+      storage,
+      sound: (entries) => soundEntries(entries, this.#leftOut),
       deliver: (entries, completes) => {
         if (this.#isCurrent(generation)) this.#handlers.entries(entries, true, completes);
         return this.#isCurrent(generation);

@@ -33,6 +33,7 @@ import { LatencyHistogram } from './latency.ts';
 import { MessageFaults } from './message-faults.ts';
 import { OverloadDetector } from './overload-detector.ts';
 import { PendingRequests } from './pending-requests.ts';
+import type { PrefixReader } from './prefix-reading.ts';
 import { Quota } from './quota.ts';
 import { Traces } from './traces.ts';
 
@@ -267,9 +268,13 @@ export class Driver {
     return this.#subscribe({ kind: 'watch', key }, reply);
   }
 
-  /** The same for the changes of all keys of a prefix. */
-  watchPrefix(watch: Omit<WatchPrefixRequest, 'kind'>, reply: (reply: ClientReply) => void): () => void {
-    if (watch.hold) this.#disk.readFirst(watch.prefix);
+  /** The same for the changes of all keys of a prefix. If the node has yet to load a held prefix, `reader` gets its keys first. */
+  watchPrefix(
+    watch: Omit<WatchPrefixRequest, 'kind'>,
+    reply: (reply: ClientReply) => void,
+    reader: PrefixReader,
+  ): () => void {
+    if (watch.hold) this.#disk.readFirst(watch.prefix, reader);
     return this.#subscribe({ kind: 'watch-prefix', ...watch }, reply);
   }
 

@@ -26,6 +26,8 @@ interface SeenVersion extends Dotted {
 }
 
 export class Session {
+  /** Watchers that have keys of which `saw` has yet to hear. */
+  readonly previews = new Set<{ state(key: string): KeyContext | undefined }>();
   /** In order of use: a Map keeps the order of insertion. */
   readonly #seen = new Map<string, KeyState<SeenVersion>>();
   readonly #now: () => number;
@@ -40,6 +42,10 @@ export class Session {
   }
 
   seen(key: string): KeyContext {
+    for (const preview of this.previews) {
+      const state = preview.state(key);
+      if (state) this.saw(key, state);
+    }
     return contextOf(this.#recent(this.#seen.get(key) ?? nothing));
   }
 

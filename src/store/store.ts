@@ -225,7 +225,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
       driver: this.#parts.driver,
       codec,
       cipher: this.#parts.cipher,
-      saw: (key, context) => this.#parts.requests.session.saw(key, context),
+      session: this.#parts.requests.session,
     };
     return { [Symbol.asyncIterator]: () => watchPrefix(source, watch, [this.closed, given.signal]) };
   }

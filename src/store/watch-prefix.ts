@@ -2,29 +2,22 @@
  * A prefix watch as an iterator. The invariants: a slow reader gets the latest state of each key that has changed since it last
  * read. The iterator ends with the first of its signals, and then no watcher is left at the node.
  */
-import type { Codec } from '../api/api.ts';
+
 import { KeyError, OverloadedError } from '../api/errors.ts';
-import type { KeyChange, PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
+import type { PrefixChanges, WatchPrefixOptions } from '../api/prefix-changes.ts';
 import type { Context } from '../api/request-options.ts';
 import type { ClientReply, KnownKey, PrefixRefusal } from '../core/client-requests.ts';
-import { dotName } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
-import type { KeyContext, KeyState, Version } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
-import type { Cipher } from '../sealed/sealing.ts';
-import { encodeToken } from '../wire/token.ts';
-import { decodedValue, decodeErrorOf, expectReply, seenIn } from './answers.ts';
+import { expectReply, seenIn } from './answers.ts';
 import { Latest, type Signals } from './latest.ts';
+import { PrefixResults, type ResultParts } from './prefix-results.ts';
 import { checkKey, describeValue, type Given, isObject } from './validation.ts';
 
 type KnownEntry = readonly [key: string, context: Context];
 
-export interface PrefixSource<T> {
+export interface PrefixSource<T> extends ResultParts<T> {
   readonly driver: Pick<Driver, 'watchPrefix' | 'deadlines'>;
-  readonly codec: Codec<T>;
-  readonly cipher: Cipher;
-  /** Tells the store's session ([GET-4]). */
-  saw(key: string, context: KeyContext): void;
 }
 
 /** The contexts of `known` that are decoded in one task ([OVR-5]). */
@@ -87,20 +80,15 @@ export function watchPrefix<T>(
   const { driver } = source;
   const deadline = `known keys ${watches++}`;
   let unwatch = (): void => driver.deadlines.clear(deadline);
-  const latest = new Latest<PrefixChanges<T>>(() => unwatch());
-  /** The changes from the disk, until the first result has all of them. */
-  let read: PrefixChanges<T>['changes'] | undefined;
+  const latest = new Latest<PrefixChanges<T>>(() => {
+    unwatch();
+    results.endPreview();
+  });
+  const results: PrefixResults<T> = new PrefixResults(source, latest);
 
   const show = (reply: ClientReply): void => {
     if (reply.kind === 'prefix-refused') throw new OverloadedError(refusals[reply.why]);
-    const { changes: states, status, isReading } = expectReply(reply, 'prefix');
-    const changes = read ?? latest.newest?.changes ?? new Map();
-    for (const [key, state] of states) {
-      source.saw(key, state);
-      changes.set(key, changeOf(key, state, source));
-    }
-    read = isReading ? changes : undefined;
-    if (!isReading) latest.push({ changes, status });
+    results.replied(expectReply(reply, 'prefix'));
   };
   const orEnd = (work: () => void): void => {
     try {
@@ -115,27 +103,13 @@ export function watchPrefix<T>(
     for (const [key, context] of next) known.push([key, seenIn(context, key)]);
     if (known.length < entries.length) driver.deadlines.set(deadline, driver.deadlines.now(), () => orEnd(begin));
     else
-      unwatch = driver.watchPrefix({ prefix, known: known.splice(0), hold, within }, (reply) =>
-        orEnd(() => show(reply)),
+      unwatch = driver.watchPrefix(
+        { prefix, known: known.splice(0), hold, within },
+        (reply) => orEnd(() => show(reply)),
+        results,
       );
   };
   orEnd(begin);
   latest.endWith(signals);
   return latest;
-}
-
-function changeOf<T>(key: string, state: KeyState<Version>, { codec, cipher }: PrefixSource<T>): KeyChange<T> {
-  const context = encodeToken(key, state);
-  const change: KeyChange<T> = { values: [], dots: [], context };
-  const causes: unknown[] = [];
-  for (const version of state.live) {
-    try {
-      change.values.push(decodedValue(key, version.value, codec, cipher));
-      change.dots.push(dotName(version.dot));
-    } catch (cause) {
-      causes.push(cause);
-    }
-  }
-  if (causes.length > 0) change.error = decodeErrorOf(key, context, change.values, causes);
-  return change;
 }

@@ -391,7 +391,7 @@ export const walls = {
   'src/browser/indexeddb': {
     is: 'the disk, by IndexedDB',
     imports: ['src/api', 'src/async', core, 'src/runtime', 'src/wire/stored.ts', 'src/wire/token.ts', 'idb'],
-    tests: [...browserTests, 'e2e/builds/databases.ts', 'e2e/builds/recording.ts'],
+    tests: [...browserTests, 'src/collection', 'e2e/builds/databases.ts', 'e2e/builds/recording.ts'],
   },
   'src/browser/identity': {
     is: 'which node a tab is: the names of databases, and the locks on them',

@@ -31,8 +31,8 @@ export async function contentsOf(name: string): Promise<Contents> {
 export async function lastContactOf(name: string): Promise<number | undefined> {
   const database = await openExisting(name).catch(() => undefined);
   try {
-    // The records of another version may mean something else.
-    if (database?.version !== databaseVersion) return undefined;
+    // The records of other versions may mean something else.
+    if (database === undefined || database.version < 3 || database.version > databaseVersion) return undefined;
     return soundAlive(await database.get('meta', 'alive'))?.at;
   } catch {
     return undefined;

@@ -133,7 +133,7 @@ test('[STO-4] the earlier build cannot open a database that this one has opened'
   await storage.open(() => undefined);
   await storage.close();
   const again = await openDB(nameOf(node));
-  expect([databases[0]?.version, again.version]).toEqual([databaseVersion - 1, databaseVersion]);
+  expect([databases[0]?.version, again.version]).toEqual([2, databaseVersion]);
   again.close();
 });
 

@@ -1,6 +1,7 @@
 /** Reads the entries of a node's database in pages: those of a prefix when a list needs them, and all others after that ([STO-7]). */
 import { limits } from '../../core/limits.ts';
 import type { OpenedEntry, StoredEntries } from '../../core/storage.ts';
+import { KeyOrder, type RecordKey } from './record-keys.ts';
 import { type Database, entryOf, type KeyRecord } from './records.ts';
 
 /** Entries that one request to IndexedDB reads. */
@@ -13,6 +14,7 @@ export class EntryPages {
   readonly #database: Database;
   /** The prefixes that were read to their end. */
   readonly #prefixes: string[] = [];
+  readonly #order = new KeyOrder();
 
   constructor(database: Database) {
     this.#database = database;
@@ -22,7 +24,7 @@ export class EntryPages {
     return (await this.#database.getAllKeys('entries', undefined, pageLength + 1)).length > pageLength;
   }
 
-  /** With their small values. */
+  /** With their small values, and without deleted keys. */
   async *ofPrefix(prefix: string): AsyncGenerator<StoredEntries, void> {
     const end = endOf(prefix);
     yield* this.#pages([prefix], (last) => IDBKeyRange.bound(last ?? prefix, end, last !== undefined));
@@ -30,31 +32,44 @@ export class EntryPages {
   }
 
   /** All entries, but most of those that `ofPrefix` has given. Held keys come with their small values, since a list may show them. */
-  all(holds: Promise<readonly string[]>): AsyncGenerator<StoredEntries, void> {
-    return this.#pages(holds, (last) => {
+  async *all(holds: Promise<readonly string[]>): AsyncGenerator<StoredEntries, void> {
+    yield* this.#pages(holds, (last) => {
       if (last === undefined) return undefined;
-      const given = this.#prefixes.find((prefix) => last.startsWith(prefix));
+      const given = this.#prefixes.find((prefix) => typeof last === 'string' && last.startsWith(prefix));
       return IDBKeyRange.lowerBound(given === undefined ? last : endOf(given), true);
     });
+    this.#order.clear();
   }
 
   /** A page's keys arrive long before its records, so the browser reads the next page while the caller works on this one. */
   async *#pages(
     withValues: readonly string[] | Promise<readonly string[]>,
-    rangeAfter: (last?: string) => IDBKeyRange | undefined,
+    rangeAfter: (last?: RecordKey) => IDBKeyRange | undefined,
   ): AsyncGenerator<StoredEntries, void> {
     let page: Page | undefined = readPage(this.#database, rangeAfter());
     while (page !== undefined) {
       const { records } = page;
-      const keys: string[] = await page.keys;
+      const keys: RecordKey[] = await page.keys;
       page = keys.length < pageLength ? undefined : readPage(this.#database, rangeAfter(keys.at(-1)));
-      yield entriesOf(keys, await records, await withValues);
+      yield this.#entriesOf(keys, await records, await withValues);
     }
+  }
+
+  #entriesOf(keys: RecordKey[], records: Awaited<Page['records']>, withValues: readonly string[]): StoredEntries {
+    const entries: [string, OpenedEntry][] = [];
+    for (const [at, recordKey] of keys.entries()) {
+      const key = this.#order.keyOf(recordKey);
+      if (key === undefined) continue;
+      const entry = entryOf(records[at] as KeyRecord);
+      const preloaded = withValues.some((prefix) => key.startsWith(prefix)) && records[at]?.values;
+      entries.push([key, preloaded ? Object.assign(entry, { preloaded }) : entry]);
+    }
+    return entries;
   }
 }
 
 interface Page {
-  readonly keys: Promise<string[]>;
+  readonly keys: Promise<RecordKey[]>;
   readonly records: Promise<readonly (KeyRecord | undefined)[]>;
 }
 
@@ -68,16 +83,9 @@ function readPage(database: Database, range: IDBKeyRange | undefined): Page {
 }
 
 /** If a block of the disk is damaged, each record is read by itself. An unreadable one is undefined, which is no sound entry ([STO-14]). */
-async function readEach(database: Database, keys: string[]): Page['records'] {
+async function readEach(database: Database, keys: RecordKey[]): Page['records'] {
   const records = keys.map((key) => database.get('entries', key).catch(() => undefined));
   // No key is empty: this fails only if nothing can be read.
   await database.get('entries', '');
   return Promise.all(records);
 }
-
-const entriesOf = (keys: string[], records: Awaited<Page['records']>, withValues: readonly string[]): StoredEntries =>
-  keys.map((key, at): [string, OpenedEntry] => {
-    const entry = entryOf(records[at] as KeyRecord);
-    const preloaded = withValues.some((prefix) => key.startsWith(prefix)) && records[at]?.values;
-    return [key, preloaded ? { ...entry, preloaded } : entry];
-  });

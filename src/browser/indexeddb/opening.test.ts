@@ -1,9 +1,14 @@
 import 'fake-indexeddb/auto';
+import { openDB } from 'idb';
 import { afterEach, expect, test, vi } from 'vitest';
+import { writeDatabases } from '../../../e2e/builds/databases.ts';
+import { recordedList } from '../../../e2e/builds/recording.ts';
 import type { Store } from '../../api/api.ts';
+import { openCollection } from '../../collection/open-collection.ts';
 import { openStore } from '../../store/open-store.ts';
 import { MemoryHub } from '../../testing/index.ts';
 import { IdbStorage } from './storage.ts';
+import { unsyncedIn } from './unsynced.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -46,7 +51,8 @@ test('[STO-7] a list shows and takes edits before any other key is read, and all
     return { ...stored, rest: later() };
   });
   const store = await openOn(storage);
-  expect([await firstShown(store), store.view().keys]).toEqual([520, 520]);
+  expect([await firstShown(store), store.view().keys]).toEqual([520, 0]);
+  await expect.poll(() => store.view().keys).toBe(520);
   await store.delete('todo/1');
   release();
   await expect.poll(() => store.view().keys).toBe(1119);
@@ -61,4 +67,65 @@ test('[STO-7] if its prefix cannot be read, a list shows whole with the other ke
   const store = await openOn(storage);
   expect(await firstShown(store)).toBe(520);
   await store.close();
+});
+
+/** The list of e2e/builds/record-list.ts, in a database of version 3. */
+async function recorded(name: string): Promise<IdbStorage> {
+  await writeDatabases([name, recordedList()]);
+  return new IdbStorage(name);
+}
+
+async function keysIn(pages: AsyncIterable<readonly (readonly [string, unknown])[]> | undefined): Promise<string[]> {
+  const keys: string[] = [];
+  for await (const page of pages ?? []) keys.push(...page.map(([key]) => key));
+  return keys;
+}
+
+test('[STO-4] [STO-7] a list of database 3 opens whole, and takes edits before its node has loaded it', async () => {
+  const store = await openOn(await recorded('upgraded'));
+  const todos = await openCollection(store, 'todo/');
+  expect([todos.snapshot().items.size, store.view().keys]).toEqual([540, 0]);
+  expect(todos.get('1')).toEqual({ title: '1'.repeat(1000) });
+  await Promise.all([todos.patch('99', { done: true }), todos.delete('98')]);
+  await expect.poll(() => todos.snapshot().status).toBe('live');
+  expect([todos.snapshot().items.size, todos.snapshot().unsynced.size]).toEqual([539, 600]);
+  expect(todos.get('99')).toEqual({ title: '99', done: true });
+  expect((await store.get('todo/99')).values).toHaveLength(1);
+  for (const id of ['10', '98']) expect((await store.get(`todo/${id}`)).found).toBe('deleted');
+  await store.close();
+});
+
+test('[STO-7] [STO-14] after its first result, a watch yields only new writes and the loss of a damaged record', async () => {
+  const storage = await recorded('damaged');
+  const database = await openDB('damaged');
+  await database.put('entries', { ...(await database.get('entries', 'todo/7')), seen: 'damaged' }, 'todo/7');
+  database.close();
+  const store = await openOn(storage);
+  const later: string[] = [];
+  let sibling: Promise<unknown> | undefined;
+  for await (const { changes, status } of store.watchPrefix('todo/', { hold: true })) {
+    if (sibling) later.push(...Array.from(changes, ([key, { values }]) => `${key} has ${values.length}`));
+    sibling ??= store.put('todo/99', Uint8Array.of(1));
+    if (status === 'live' && later.length > 1) break;
+  }
+  await sibling;
+  expect(later.sort()).toEqual(['todo/7 has 0', 'todo/99 has 2']);
+  await store.close();
+});
+
+test('[STO-7] a list reads no deleted key, and a key that is written again has one entry', async () => {
+  const store = await openOn(await recorded('deleted'));
+  for (const key of ['todo/2', 'todo/3']) await store.delete(key);
+  await store.update('todo/3', () => Uint8Array.of(1));
+  await store.close();
+  const ofBoth = (keys: string[]) => keys.filter((key) => /^todo.[23]$/.test(key));
+  const storage = new IdbStorage('deleted');
+  const { rest } = await storage.open(() => undefined);
+  expect(ofBoth(await keysIn(rest))).toEqual(['todo/3', 'todo/2']);
+  expect(ofBoth(await keysIn(storage.readPrefix('todo/')))).toEqual(['todo/3']);
+  const versionsOf = async (key: string) =>
+    (await storage.read({ id: 1, key, dots: [], withEntry: true })).entry?.live.length;
+  expect([await versionsOf('todo/2'), await versionsOf('todo/3')]).toEqual([0, 1]);
+  await storage.close();
+  expect(ofBoth((await unsyncedIn('deleted')).states.map(({ key }) => key))).toEqual(['todo/3', 'todo/2']);
 });

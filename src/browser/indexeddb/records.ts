@@ -7,13 +7,14 @@ import { dotName } from '../../core/ids.ts';
 import type { MembershipHistory } from '../../core/ring/history.ts';
 import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
+import { deletedKey, type RecordKey } from './record-keys.ts';
 
 export interface Schema extends DBSchema {
   meta: {
     key: 'storeId' | 'epoch' | 'history' | 'alive' | `reaped ${string}`;
     value: string | number | MembershipHistory | Alive | ReapedShard;
   };
-  entries: { key: string; value: KeyRecord };
+  entries: { key: RecordKey; value: KeyRecord };
   values: { key: [key: string, dot: string]; value: Uint8Array };
 }
 
@@ -81,7 +82,8 @@ export function beginReading(database: Database): Reading {
 
 /** The entry and these values of a key, as they were stored. */
 export async function readKey(transaction: Reading, { key, dots, withEntry }: Read): Promise<Found> {
-  const record = await transaction.objectStore('entries').get(key);
+  const entries = transaction.objectStore('entries');
+  const record = (await entries.get(key)) ?? (withEntry ? await entries.get(deletedKey(key)) : undefined);
   const large = transaction.objectStore('values');
   const values = dots.map((dot) => record?.values?.get(dotName(dot)) ?? large.get([key, dotName(dot)]));
   return { entry: withEntry && record ? entryOf(record) : undefined, values: await Promise.all(values) };
@@ -137,8 +139,10 @@ function putKey(transaction: IDBTransaction, key: string, change: KeyChange, bef
   // An array sorts after every string: this is all of the key's values.
   if (wasRemoved) large.delete(IDBKeyRange.bound([key], [key, []]));
   else for (const name of dropped) large.delete([key, name]);
-  if (entry === undefined) {
+  if (entry === undefined || entry.live.length + values.size === 0) {
     entries.delete(key);
+    if (entry) entries.put(entry, deletedKey(key));
+    else entries.delete(deletedKey(key));
     return;
   }
   const small = new Map<string, Uint8Array>();

@@ -3,6 +3,7 @@
  *
  *   meta     name           → store id, epoch, history, alive, shards of the reaped set
  *   entries  key            → Entry, and its small values
+ *            [key]          → Entry of a deleted key (record-keys.ts)
  *   values   [key, dotName] → bytes of a large value
  *
  * The invariant: at most one write transaction is under way. A batch's promise resolves only after

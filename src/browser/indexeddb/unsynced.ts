@@ -3,6 +3,7 @@ import type { SeenKey } from '../../core/message.ts';
 import { isUnsynced } from '../../core/sync-note.ts';
 import { isKey, soundAlive, soundEntry } from '../../wire/stored.ts';
 import { openExisting } from './contents.ts';
+import { KeyOrder, type RecordKey } from './record-keys.ts';
 
 /** Entries that one request to IndexedDB reads. */
 const pageLength = 500;
@@ -24,12 +25,14 @@ export async function unsyncedIn(name: string): Promise<{ states: SeenKey[] }> {
     transaction.done.catch(() => undefined);
     const note = soundAlive(await transaction.objectStore('meta').get('alive'))?.synced;
     const entries = transaction.objectStore('entries');
+    const order = new KeyOrder();
     for (let range: IDBKeyRange | undefined; ; ) {
       const [keys, records] = await Promise.all([
         entries.getAllKeys(range, pageLength),
         entries.getAll(range, pageLength),
       ]);
-      for (const [at, key] of keys.entries()) {
+      for (const [at, recordKey] of keys.entries()) {
+        const key = order.keyOf(recordKey as RecordKey);
         const entry = isUnsynced(Object(records[at]), note) ? soundEntry(records[at]) : undefined;
         if (entry && isKey(key)) states.push({ key, seen: entry.seen });
       }

@@ -5,6 +5,7 @@
  *   2   meta, entries, values   0.2.0; versions with a context each, reapRecord; the times tombstone and reapMemory
  *   3   meta, entries, values   states: seen, live. Entries of version 2 stay as they are, and are upgraded as they are read
  *                               (src/wire/stored-legacy.ts)
+ *   4   meta, entries, values   deleted keys under `[key]`. Those of version 3 move there at their next write
  *
  * The invariant: an upgrade runs within IndexedDB's transaction for it, so that a database is of one version as a whole,
  * whatever ends the tab. A record that does not fit its version is kept as it is, and is found damaged when it is read.

@@ -4,10 +4,11 @@
  * apart from optional fields and records that each build can do without.
  */
 
-export const databaseVersion = 3;
+export const databaseVersion = 4;
 
 /** By version, a hash of all stored shapes. `tests/repository/formats.test.ts` checks the last one against the code. */
 export const databaseHashes: Readonly<Record<number, string>> = {
   2: 'f80082e618280f22',
-  3: '7a5216fddfa084a9',
+  3: '83bcdc27e08167fd',
+  4: '7a5216fddfa084a9',
 };

@@ -34,10 +34,27 @@ function textIn(bytes: Uint8Array): string {
 }
 
 /** A value that does not decrypt is the empty text too, so that its key does not count as deleted ([SEAL-5]). */
-export function storedItemOf(key: string, { values, dots, context, error }: KeyVersions): StoredItem {
-  // The copy of the dots has no spare room, which would take more memory than they do.
-  const stored = { texts: values.map(textIn), dots: dots.slice(), context };
-  return error === undefined ? stored : storedItemIn(key, stateOf(key, stored));
+export function storedItemOf(key: string, versions: KeyVersions): StoredItem {
+  const stored = new WatchedItem(versions);
+  return versions.error === undefined ? stored : storedItemIn(key, stateOf(key, stored));
+}
+
+/** A watch makes a context when it is first read. An item keeps only that getter, so that the bytes of the values can be freed. */
+class WatchedItem implements StoredItem {
+  readonly texts: readonly string[];
+  readonly dots: readonly string[];
+  readonly #context: Context | (() => Context);
+
+  constructor(versions: KeyVersions) {
+    this.texts = versions.values.map(textIn);
+    // The copy of the dots has no spare room, which would take more memory than they do.
+    this.dots = versions.dots.slice();
+    this.#context = Object.getOwnPropertyDescriptor(versions, 'context')?.get ?? versions.context;
+  }
+
+  get context(): Context {
+    return typeof this.#context === 'string' ? this.#context : this.#context();
+  }
 }
 
 /** The state after a put or a delete of this tab. The only live version of a receipt's context is the put's own. */
@@ -51,8 +68,8 @@ export function storedByReceipt(key: string, text: string | undefined, context: 
 export const emptyContext = (key: string): Context => encodeToken(key, nothing);
 
 /** Whether the owners have neither a value nor a deletion: they have forgotten the key ([DEL-2]), or never had it. */
-export const isForgotten = (key: string, { texts, context }: StoredItem): boolean =>
-  texts.length === 0 && (decodeToken(context, key) ?? nothing).seen.length === 0;
+export const isForgotten = (key: string, stored: StoredItem): boolean =>
+  stored.texts.length === 0 && (decodeToken(stored.context, key) ?? nothing).seen.length === 0;
 
 /** Whether the key has seen a write that is no live version. */
 export function hasObsoleteWrites(key: string, { context }: StoredItem): boolean {

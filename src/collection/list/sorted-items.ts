@@ -72,6 +72,8 @@ const versionOf = <T>(chunks: readonly Chunk<T>[]): LazyMap<T> =>
 
 /** A binary search: the first place below `end` whose entry has this id or a later one, or else `end`. */
 function firstFrom(id: string, end: number, entryAt: (place: number) => Entry<unknown> | undefined): number {
+  // A list loads in the order of its ids, and new ids sort last.
+  if (end > 0 && compareTexts(entryAt(end - 1)?.[0] ?? id, id) < 0) return end;
   let [low, high] = [0, end];
   while (low < high) {
     const middle = (low + high) >>> 1;

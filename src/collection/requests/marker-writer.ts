@@ -47,7 +47,7 @@ export class MarkerWriter {
   }
 
   changed(id: string): void {
-    const stored = this.#stored.get(id);
+    const stored = !this.#seeds.isEmpty && this.#stored.get(id);
     if (stored && this.#seeds.needsTombstone(this.#prefix + id, stored)) this.#put(id, tombstone);
     if (id !== minVersionId) return;
     const minVersion = this.#minVersion();

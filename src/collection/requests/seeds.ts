@@ -11,6 +11,10 @@ export class Seeds {
   /** For each seeded key, the dots of its seeds while nothing else was known to have happened to it. */
   readonly #untouched = new Map<string, readonly string[]>();
 
+  get isEmpty(): boolean {
+    return this.#untouched.size === 0;
+  }
+
   keys(): string[] {
     return [...this.#untouched.keys()];
   }
