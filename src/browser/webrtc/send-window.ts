@@ -4,7 +4,7 @@
  * the *horizon*. That is longer than a round trip, so the window grows until the line is full. The difference is the wait of a small message.
  */
 import type { Lane } from '../../api/ports.ts';
-import { limits } from '../../core/limits.ts';
+import { limits, SLOWEST } from '../../core/limits.ts';
 
 export interface Pace {
   /** The window of a connection that has been idle. */
@@ -42,6 +42,7 @@ export class SendWindow {
   roundTripMs = roundTripMaxMs;
   readonly #pace: Pace;
   #sent = 0;
+  #sentAt = 0;
   #marked = 0;
   #read = 0;
   #marks = 0;
@@ -61,12 +62,19 @@ export class SendWindow {
 
   /** A frame has left. Returns whether a mark is to follow it. `isLast`: no other frame follows at once. */
   sent(bytes: number, now: number, isLast: boolean): boolean {
+    this.#discountTrickle(now - this.#sentAt);
+    this.#sentAt = now;
     this.#sent += bytes;
     const unmarked = this.#sent - this.#marked;
     return (
       unmarked >= limits.frameBytes / 2 &&
       (isLast || unmarked >= this.#size(now) / marksPerWindow || !this.hasRoom('bulk', now))
     );
+  }
+
+  /** Unmarked bytes stop counting once the slowest line would have carried them. So a trickle costs no marks and echoes. */
+  #discountTrickle(elapsedMs: number): void {
+    if (this.#unanswered.size === 0) this.#sent = Math.max(this.#marked, this.#sent - elapsedMs * SLOWEST);
   }
 
   /** Returns the number of a new mark. */

@@ -7,10 +7,8 @@
  *
  * The invariant: a lane keeps its order. So when a marker has its pong, each earlier message has arrived or is lost for good.
  */
+import { SLOWEST } from '../limits.ts';
 import type { Message, MessageOf } from '../message.ts';
-
-/** In bytes per ms: 128 kilobits a second. */
-export const SLOWEST = 16;
 
 /** A message of up to this many bytes always takes the control lane. */
 export const SHORT_BYTES = 2048;

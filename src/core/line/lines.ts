@@ -8,12 +8,12 @@
 import type { Calls } from '../calls.ts';
 import type { Times } from '../config.ts';
 import type { NodeId } from '../ids.ts';
-import { limits } from '../limits.ts';
+import { limits, SLOWEST } from '../limits.ts';
 import type { Message } from '../message.ts';
 import type { Send } from '../ready.ts';
 import { CarriedValues } from './carried-values.ts';
 import { lengthOf } from './contents.ts';
-import { Line, SHORT_BYTES, SLOWEST } from './line.ts';
+import { Line, SHORT_BYTES } from './line.ts';
 
 /** In ms. No peer can hold a request up for longer. */
 const LONGEST_DELAY_MS = 600_000;
