@@ -150,7 +150,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
     silentFor: (node) => silentFor(room.namespace, node),
     all: () => nodesOf(room.namespace),
     unsynced: (node) => unsyncedOf(room.namespace, node),
-    isRunning: async (node) => mayLink(node, transport) && isRunning(node),
+    isRunning: async (node, answerMs) => mayLink(node, transport) && isRunning(node, answerMs),
     peek: (node, use) =>
       peekAt(room.namespace, node, (data, database) => use({ ...data, isRevoked: isRevoked(database) })),
     lock: async (node) => {

@@ -18,8 +18,8 @@ export interface Orphans {
   all(): Promise<readonly NodeId[]>;
   /** The unsynced keys in the node's database ([SYNC-5]). */
   unsynced(node: NodeId): Promise<readonly SeenKey[]>;
-  /** Whether the node's tab answers at once, and may link with this one. Never rejects. */
-  isRunning(node: NodeId): Promise<boolean>;
+  /** Whether the node's tab answers in time, and may link with this one. Never rejects. */
+  isRunning(node: NodeId, answerMs: number): Promise<boolean>;
   /** Lends the node's database for reading, whether or not a tab has it. */
   peek(node: NodeId, use: (data: NodeData) => Promise<void>): Promise<void>;
   /** Sets the function to call when all free nodes are to be taken over now ([ID-9]). */

@@ -15,6 +15,10 @@ import { type Copier, copy } from '../runtime/inherit.ts';
 
 /** In ms. */
 const wait = {
+  /** For a tab to say that it runs. A tab that is only busy for so long counts as frozen. */
+  answer: 300,
+  /** The same for a tab whose link works. That tab is most likely busy, and a needless copy would add to its load. */
+  answerOfLinked: 2000,
   /** For the links to the open tabs. */
   links: 1500,
   /** For a linked tab to name its unsynced keys. */
@@ -59,7 +63,7 @@ export class OtherTabs {
    */
   async beginWithFrozen(): Promise<boolean> {
     const { open } = await this.#others();
-    const answers = await Promise.all(open.map((node) => this.#orphans.isRunning(node)));
+    const answers = await Promise.all(open.map((node) => this.#orphans.isRunning(node, wait.answer)));
     if (open.length === 0 || answers.includes(true)) return false;
     await Promise.all(open.map((node) => this.#copy(node)));
     return this.#node.env.ring.members.size > 0;
@@ -94,15 +98,15 @@ export class OtherTabs {
   /** Runs every few seconds. Never rejects. */
   async look(): Promise<void> {
     const now = this.#driver.deadlines.now();
-    if (now - this.#lookedAt > gapMs) {
-      // This tab was frozen itself.
+    const wasFrozen = now - this.#lookedAt > gapMs;
+    if (wasFrozen) {
       this.#running.clear();
       this.#read.clear();
     }
     this.#lookedAt = now;
     const { open, closed } = await this.#others();
     await Promise.all([
-      ...open.map((node) => this.#lookAtOpen(node)),
+      ...open.map((node) => this.#lookAtOpen(node, wasFrozen)),
       ...closed.map((node) => this.#lookAtClosed(node)),
     ]);
   }
@@ -110,13 +114,19 @@ export class OtherTabs {
   async #others(): Promise<{ open: NodeId[]; closed: readonly NodeId[] }> {
     const all = await this.#orphans.all().catch(() => []);
     const others = all.filter((node) => node !== this.#node.env.self);
-    const closed = others.length > 0 ? await this.#orphans.free().catch(() => others) : [];
+    const mayHaveClosed = others.some((node) => !this.#isLinked(node));
+    const closed = mayHaveClosed ? await this.#orphans.free().catch(() => others) : [];
     return { open: others.filter((node) => !closed.includes(node)), closed };
   }
 
-  async #lookAtOpen(node: NodeId): Promise<void> {
-    const isLinked = this.#running.has(node) && this.#node.env.reach.isUsable(node);
-    if (isLinked || (await this.#orphans.isRunning(node))) {
+  #isLinked(node: NodeId): boolean {
+    return this.#running.has(node) && this.#node.env.reach.isUsable(node);
+  }
+
+  /** `wasFrozen`: this tab has just woken, and does not know yet which of its links work. */
+  async #lookAtOpen(node: NodeId, wasFrozen = false): Promise<void> {
+    const answerMs = !wasFrozen && this.#node.env.reach.isUsable(node) ? wait.answerOfLinked : wait.answer;
+    if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs))) {
       this.#running.add(node);
       this.#read.delete(node);
       return;

@@ -9,9 +9,9 @@ test('[ID-11] a tab answers unless it is frozen or closed, though messages still
   vi.stubGlobal('document', new EventTarget());
   const close = answerRollCalls('a');
   document.dispatchEvent(new Event('freeze'));
-  expect(await isRunning('a')).toBe(false);
+  expect(await isRunning('a', 300)).toBe(false);
   document.dispatchEvent(new Event('resume'));
-  expect(await isRunning('a')).toBe(true);
+  expect(await isRunning('a', 300)).toBe(true);
   close();
-  expect(await isRunning('a')).toBe(false);
+  expect(await isRunning('a', 300)).toBe(false);
 });

@@ -5,9 +5,6 @@
 import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
 
-/** In ms. A tab that is only busy for so long counts as frozen, which costs a needless copy. */
-const answerMs = 300;
-
 const channelOf = (node: NodeId): BroadcastChannel | undefined =>
   typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel(`tabring/roll-call/${node}`);
 
@@ -32,7 +29,7 @@ export function answerRollCalls(node: NodeId): () => void {
 }
 
 /** The tab of an earlier build never answers. */
-export async function isRunning(node: NodeId): Promise<boolean> {
+export async function isRunning(node: NodeId, answerMs: number): Promise<boolean> {
   const channel = channelOf(node);
   const answer = new Promise<boolean>((resolve) => {
     channel?.addEventListener('message', ({ data }) => {
