@@ -19,7 +19,7 @@ export const files: readonly Mutant[] = [
   {
     name: 'files and text: an upload does not go on',
     file: 'unsynced/confirmations.ts',
-    find: 'this.#sendFiles(from, asking);',
+    find: 'if (!devices.isHere(from)) this.#sendFiles(from, asking);',
     replace: '',
     test: 'src/files/everyday.test.ts',
   },

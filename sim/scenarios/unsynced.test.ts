@@ -159,8 +159,34 @@ test('[SYNC-5] a tab with many unsynced keys names further ones to another tab a
   }
   cluster.wait(1500);
   expect(unsynced(other)).toHaveLength(1000);
-  // In each of these seconds, a tab may ask at its tick and after its grace.
-  expect(cluster.sends('unsynced', since).length).toBeLessThanOrEqual(2 * 2 * 7);
+  expect(cluster.sends('unsynced', since).length).toBeLessThanOrEqual(2 * 7);
+});
+
+test('[SYNC-5] all tabs count a key whose owners ask its writer before the writer names it', () => {
+  const { cluster, unsynced } = room(6, { zones: 1 });
+  cluster.put(cluster.host(0), 'cart', 'tea');
+  cluster.wait(3000);
+  for (const { disk } of cluster.hosts) disk.latency = 40;
+  cluster.put(must(cluster.others('list')[0], 'a tab that is no owner'), 'list', 'tea');
+  cluster.wait(3000);
+  expect(cluster.hosts.map(unsynced)).toEqual(cluster.hosts.map(() => ['cart', 'list']));
+});
+
+test('[SYNC-5] a tab repeats only the question that another tab has not answered', () => {
+  const { cluster, world, unsynced } = room(2, { zones: 1 });
+  const writer = cluster.host(0);
+  for (const key of keys) cluster.put(writer, key, 'tea');
+  cluster.wait(3000);
+  const since = world.now;
+  const send = world.network.send.bind(world.network);
+  world.network.send = (from, to, message) => {
+    if (message.type !== 'confirmed') send(from, to, message);
+  };
+  cluster.put(writer, 'cart', 'tea');
+  cluster.wait(6000);
+  const questions = cluster.sends('unsynced', since).filter(({ from }) => from === writer.id);
+  expect(questions.map(({ message }) => message.states.map(({ key }) => key))).toEqual([['cart'], ['cart']]);
+  expect(unsynced(writer)).toEqual(['cart', ...keys]);
 });
 
 test.each([

@@ -23,6 +23,7 @@ const needsNoCheck = (message: Message): boolean =>
   message.type === 'stored' ||
   message.type === 'fetch' ||
   message.type === 'prefix-fetched' ||
+  message.type === 'unsynced' ||
   (message.type === 'store' && message.reason === 'put');
 
 /** Whether each peer would take the message. If not, it is a fault of this node, and is not sent ([API-1]). */

@@ -64,8 +64,8 @@ interface Asking {
   /** When all keys are queued again, and how many rounds in a row have confirmed none. */
   roundAt: number;
   rounds: number;
-  /** The keys of files in the page under way. A witness asks only for keys that it owns. */
-  ofFiles?: readonly string[];
+  /** The page under way. */
+  page: readonly SeenKey[];
 }
 
 export class Confirmations {
@@ -112,17 +112,17 @@ export class Confirmations {
     return !isChunk(key) && env.placement.preferenceOf(key).primaries.includes(witness);
   }
 
-  #sendFiles(witness: NodeId, asking: Asking): void {
+  /** A witness asks only for the keys that it owns. */
+  #sendFiles(witness: NodeId, { page }: Asking): void {
     const { unsynced, isRefilling } = this.#parts;
-    for (const key of asking.ofFiles ?? [])
-      if (unsynced.keys.has(key) && !isRefilling(witness, key)) this.#send(witness, key);
-    asking.ofFiles = [];
+    for (const { key } of page)
+      if (fileOf(key) !== undefined && unsynced.keys.has(key) && !isRefilling(witness, key)) this.#send(witness, key);
   }
 
-  /** A peer may have become a witness by a change of the ring, or reachable through a gateway. */
+  /** A peer may have become a witness by a change of the ring, or reachable through a gateway. New writes keep their grace. */
   tick(): void {
     const { env, unsynced } = this.#parts;
-    if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, env.now);
+    if (unsynced.keys.size > 0 && unsynced.news.grown.size === 0) this.#askAt = Math.min(this.#askAt, env.now);
   }
 
   /** Runs at the end of each step. */
@@ -149,7 +149,7 @@ export class Confirmations {
       const isTab = devices.isHere(peer);
       for (let at = 0; isTab && at < confirmed.length; at += env.limits.pageKeys)
         this.#answer(peer, confirmed.slice(at, at + env.limits.pageKeys));
-      const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), until: 0, roundAt: 0, rounds: 0 };
+      const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), page: [], until: 0, roundAt: 0, rounds: 0 };
       this.#peers.set(peer, asking);
       for (const key of devices.answers(peer) ? grown : [])
         if (!isTab || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
@@ -170,10 +170,16 @@ export class Confirmations {
 
   #ask(peer: NodeId, asking: Asking): void {
     const { env, devices, unsynced } = this.#parts;
-    if (asking.until > 0 && env.now >= asking.until) Object.assign(asking, { until: 0, roundAt: 0 });
+    if (asking.until > 0 && env.now >= asking.until) this.#giveUpPage(asking);
     if (asking.until === 0 && env.now >= asking.roundAt) this.#beginRound(peer, asking);
     if (asking.until === 0 && devices.answers(peer)) this.#sendPage(peer, asking);
     if (unsynced.keys.size > 0) this.#askAt = Math.min(this.#askAt, asking.until || asking.roundAt);
+  }
+
+  /** The peer may be overloaded, and a round over all keys would make that worse. */
+  #giveUpPage(asking: Asking): void {
+    for (const { key } of asking.page) asking.queue.add(key);
+    asking.until = 0;
   }
 
   /** Another tab says by itself when it learns more, so it gets one round. */
@@ -213,7 +219,7 @@ export class Confirmations {
       (known.copyOf === peer ? copies : states).push({ key, seen: known.seen });
     }
     if (states.length + copies.length === 0) return;
-    asking.ofFiles = states.map(({ key }) => key).filter((key) => !isTab && fileOf(key) !== undefined);
+    asking.page = [...states, ...copies];
     asking.until = env.now + env.times.requestTimeout;
     env.out.send(peer, { type: 'unsynced', states, copies });
   }
@@ -246,9 +252,11 @@ export class Confirmations {
     return states.filter((state) => {
       // Another device may have brought this node's own write, which counts as unsynced only from its receipt on.
       if (mayVouch && !unsynced.keys.has(state.key) && this.#isStored(state) && !isWriting(state.key)) return true;
+      // A tab names its copy to no third tab, so this node must still name the writes that it counts by itself.
+      const isOwnToName = areCopies && (unsynced.keys.has(state.key) || isWriting(state.key));
       const added = unsynced.add(state.key, state.seen, areCopies);
       added.isShared = true;
-      added.isHeard = includes(state.seen, added.seen);
+      if (!isOwnToName) added.isHeard = includes(state.seen, added.seen);
       return false;
     });
   }
@@ -292,7 +300,8 @@ export class Confirmations {
     const asking = this.#peers.get(from);
     if (asking === undefined) return;
     asking.until = 0;
-    this.#sendFiles(from, asking);
+    if (!devices.isHere(from)) this.#sendFiles(from, asking);
+    asking.page = [];
     if (states.length > 0) asking.rounds = 0;
     this.#ask(from, asking);
   }
