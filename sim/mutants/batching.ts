@@ -12,8 +12,8 @@ export const batching: readonly Mutant[] = [
   {
     name: 'a read overtakes the writes that wait',
     file: 'batching/batcher.ts',
-    find: 'const mustWrite = reads.length > 0 || (writes !== undefined && !isPatient);',
-    replace: 'const mustWrite = writes !== undefined && !isPatient;',
+    find: 'isUrgentWrite || reads.some(({ key }) => this.#hasWriteOf(key))',
+    replace: 'isUrgentWrite',
     test: 'src/core/batching/batcher.test.ts',
   },
   {

@@ -9,7 +9,11 @@ const question = (id: number) => ({ type: 'fetch', id, key: 'k', mayWait: true }
 const ask = (to: string, id: number): Send => ({ to, message: question(id) });
 const ack = (to: string, id: number): Send => ({ to, message: { type: 'stored', id, strict: true } });
 const ping = (to: string, seq: number): Send => ({ to, message: { type: 'ping', seq } });
-const batch = (id: number): WriteBatch => ({ id, writes: [], strict: true });
+const batch = (id: number): WriteBatch => ({
+  id,
+  writes: [{ kind: 'key', key: 'k', entry: undefined, values: [], drop: [] }],
+  strict: true,
+});
 const from = (message: Message): Input => ({ type: 'message', from: 'a', message });
 
 const patient = from(question(0));
@@ -91,6 +95,22 @@ test('[BATCH-2] a read, and a write that must not wait, take earlier writes alon
   const reads = [{ id: 1, key: 'k', dots: [], withEntry: true }];
   expect(gathering().take(patient, { ...none, reads }).writes).toEqual([batch(1), batch(2)]);
   expect(gathering().take(urgent, { ...none, writes: batch(3) }).writes).toEqual([batch(1), batch(2), batch(3)]);
+});
+
+test('[BATCH-2] a read of another key leaves the writes waiting', () => {
+  const reads = [{ id: 1, key: 'other', dots: [], withEntry: true }];
+  expect(gathering().take(urgent, { ...none, reads })).toEqual(nothing);
+});
+
+test('[BATCH-2] background messages and the note join a round, and begin none', () => {
+  const note: WriteBatch = { id: 3, writes: [{ kind: 'alive', alive: { uptime: 0, at: 0 } }], strict: false };
+  const sends: Send[] = [{ to: 'c', message: { type: 'unsynced', states: [], copies: [] } }];
+  const effects = { ...none, writes: note, sends };
+  expect(new Batcher().take(urgent, effects)).toEqual({ writes: [note], sends });
+  const batcher = gathering();
+  expect(batcher.take(urgent, effects)).toEqual(nothing);
+  expect(batcher.due(PAUSE_MS).writes).toEqual([batch(1), batch(2), note]);
+  expect(batcher.ended(PAUSE_MS + 5, 3, []).sends).toEqual([ask('a', 1), ask('b', 2), ...sends]);
 });
 
 test('[BATCH-2] a request waits at its two ends, and not at its relay', () => {

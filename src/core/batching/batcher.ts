@@ -6,11 +6,12 @@
  *
  * The messages follow the commit, so that they share their frames with its acks. The busier the machine, the longer its commits take,
  * and the pause follows them. So a machine with time to spare hardly waits, and an overloaded one makes fewer frames and commits.
+ * Background work begins no round, but joins one that is due anyway.
  * The invariants: writes keep their order, and so do the messages to each peer. If the driver's timer is punctual, nothing waits
  * longer than `NODE_WAIT_MS`.
  */
 import type { NodeId } from '../ids.ts';
-import type { Message } from '../message.ts';
+import type { Message, MessageType } from '../message.ts';
 import type { Input, Ready, Send } from '../ready.ts';
 import type { WriteBatch } from '../storage.ts';
 
@@ -32,6 +33,17 @@ export const NODE_WAIT_MS = 2 * COMMIT_MS;
 /** The longest that batching adds to a round trip, in ms: the coordinator waits, and then the owner. */
 export const ROUND_TRIP_WAIT_MS = 2 * NODE_WAIT_MS;
 
+/** Anti-entropy's hashes, and the sync state's questions and answers. No request waits for them. */
+const BACKGROUND: ReadonlySet<MessageType> = new Set([
+  'compare',
+  'compared',
+  'descend',
+  'leaves',
+  'synced',
+  'unsynced',
+  'confirmed',
+]);
+
 /** The writes that a driver gives to its disk now, and the messages that it sends now. */
 export interface Released {
   readonly writes: readonly WriteBatch[];
@@ -51,7 +63,11 @@ export class Batcher {
 
   /** When `due` has something to release. It may be in the past, and is Infinity if nothing waits. */
   get dueAt(): number {
-    return this.size > 0 || this.#committing !== undefined ? this.#until : Number.POSITIVE_INFINITY;
+    return this.#hasRound ? this.#until : Number.POSITIVE_INFINITY;
+  }
+
+  get #hasRound(): boolean {
+    return this.size > 0 || this.#committing !== undefined;
   }
 
   /** The number of writes that wait, and of peers for which messages wait. */
@@ -62,12 +78,15 @@ export class Batcher {
   /** Takes the effects of a step. `sends`: its messages that wait for no write. Whatever must not wait takes earlier effects along. */
   take(input: Input, { writes, reads, sends }: Pick<Ready, 'writes' | 'reads' | 'sends'>): Released {
     const isPatient = mayWait(input);
+    const hasRound = this.#hasRound;
+    const isUrgentWrite = writes !== undefined && !isPatient && !(isNote(writes) && this.#writes.length > 0);
     if (writes !== undefined) this.#writes.push(writes);
-    // A read must find all earlier writes.
-    const mustWrite = reads.length > 0 || (writes !== undefined && !isPatient);
+    // A read must find all earlier writes of its key.
+    const mustWrite = isUrgentWrite || reads.some(({ key }) => this.#hasWriteOf(key));
     const leaving: Send[] = [];
     for (const send of sends) {
-      if (isPatient && isOfWaitingRequest(send.message)) this.#gather(send);
+      const waits = BACKGROUND.has(send.message.type) ? hasRound : isPatient && isOfWaitingRequest(send.message);
+      if (waits) this.#gather(send);
       else leaving.push(...this.#takeSendsTo(send.to), send);
     }
     return { writes: mustWrite ? this.takeWrites() : [], sends: leaving };
@@ -124,6 +143,10 @@ export class Batcher {
     return now - this.#average.at <= AVERAGE.validMs ? this.#average.ms : undefined;
   }
 
+  #hasWriteOf(key: string): boolean {
+    return this.#writes.some(({ writes }) => writes.some((write) => write.kind === 'key' && write.key === key));
+  }
+
   #gather(send: Send): void {
     const waiting = this.#sends.get(send.to);
     if (waiting) waiting.push(send);
@@ -160,5 +183,8 @@ export function isPatientRequest(message: Message): boolean {
 /** Timers fire within any step, and their messages, such as pings, never wait. */
 const isOfWaitingRequest = (message: Message): boolean =>
   isPatientRequest(message) || unwrapped(message).type === 'fetched';
+
+/** While witnesses confirm its puts, a node writes its note ten times a second ([SYNC-2]). */
+const isNote = ({ writes }: WriteBatch): boolean => writes.length === 1 && writes[0]?.kind === 'alive';
 
 const unwrapped = (message: Message): Message => (message.type === 'relay' ? message.message : message);
