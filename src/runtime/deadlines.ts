@@ -4,7 +4,12 @@
  */
 import type { ClockPort } from '../api/ports.ts';
 
+/** In ms. A page that runs reads its clock more often, however busy or idle it is. */
+const stallMs = 5000;
+
 export class Deadlines {
+  /** How often the page has stood still, as a frozen tab does. `now` notices that. */
+  stalls = 0;
   readonly #clock: ClockPort;
   readonly #set = new Map<string, { time: number; call: () => void }>();
   #alarm = Number.POSITIVE_INFINITY;
@@ -17,7 +22,9 @@ export class Deadlines {
 
   /** Milliseconds; never goes back, whatever the clock does. */
   now(): number {
-    this.#last = Math.max(this.#last, this.#clock.now());
+    const now = this.#clock.now();
+    if (now - this.#last > stallMs && Number.isFinite(this.#last)) this.stalls += 1;
+    this.#last = Math.max(this.#last, now);
     return this.#last;
   }
 

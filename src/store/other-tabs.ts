@@ -15,9 +15,9 @@ import { type Copier, copy } from '../runtime/inherit.ts';
 
 /** In ms. */
 const wait = {
-  /** For a tab to say that it runs. A tab that is only busy for so long counts as frozen. */
+  /** For a tab to say that it runs. */
   answer: 300,
-  /** The same for a tab whose link works. That tab is most likely busy, and a needless copy would add to its load. */
+  /** The same for a linked tab. That tab may well be busy, and a needless copy would add to its load. */
   answerOfLinked: 2000,
   /** For the links to the open tabs. */
   links: 1500,
@@ -29,9 +29,6 @@ const wait = {
   again: 30_000,
 };
 
-/** In ms. Looks are closer than this while this tab runs. */
-const gapMs = 5000;
-
 export class OtherTabs {
   readonly #driver: Driver;
   readonly #orphans: Orphans;
@@ -42,14 +39,15 @@ export class OtherTabs {
   readonly #read = new Set<NodeId>();
   /** The copies under way. Each resolves when it has ended, or has had its time. */
   readonly #copies = new Map<NodeId, Promise<unknown>>();
-  #lookedAt: number;
+  /** The stalls of this tab up to the last look. */
+  #stalls: number;
   #timers = 0;
 
   constructor(driver: Driver, orphans: Orphans, node: RingNode) {
     this.#driver = driver;
     this.#orphans = orphans;
     this.#node = node;
-    this.#lookedAt = driver.deadlines.now();
+    this.#stalls = driver.deadlines.stalls;
   }
 
   /** What a get waits for, so that it misses no value that this device has. Undefined if no copy is under way. */
@@ -97,13 +95,13 @@ export class OtherTabs {
 
   /** Runs every few seconds. Never rejects. */
   async look(): Promise<void> {
-    const now = this.#driver.deadlines.now();
-    const wasFrozen = now - this.#lookedAt > gapMs;
+    const { stalls } = this.#driver.deadlines;
+    const wasFrozen = stalls > this.#stalls;
     if (wasFrozen) {
       this.#running.clear();
       this.#read.clear();
     }
-    this.#lookedAt = now;
+    this.#stalls = stalls;
     const { open, closed } = await this.#others();
     await Promise.all([
       ...open.map((node) => this.#lookAtOpen(node, wasFrozen)),
@@ -125,14 +123,19 @@ export class OtherTabs {
 
   /** `wasFrozen`: this tab has just woken, and does not know yet which of its links work. */
   async #lookAtOpen(node: NodeId, wasFrozen = false): Promise<void> {
-    const answerMs = !wasFrozen && this.#node.env.reach.isUsable(node) ? wait.answerOfLinked : wait.answer;
+    const { reach } = this.#node.env;
+    const answerMs = !wasFrozen && reach.linked().includes(node) ? wait.answerOfLinked : wait.answer;
     if (this.#isLinked(node) || (await this.#orphans.isRunning(node, answerMs))) {
       this.#running.add(node);
       this.#read.delete(node);
       return;
     }
     this.#running.delete(node);
-    if (!this.#read.has(node)) await this.#copy(node);
+    if (this.#read.has(node)) return;
+    if (wasFrozen || !reach.isUsable(node)) return this.#copy(node);
+    // The tab answers on its link, so it is overloaded, or of an earlier build, which may not name its unsynced keys.
+    this.#running.add(node);
+    await this.#tellUnsynced(node);
   }
 
   /** A tab that has run beside this one until it closed may be reloading, and has passed on all writes but its uploads. */
