@@ -75,7 +75,7 @@ export interface Found {
   readonly values: readonly (Uint8Array | undefined)[];
 }
 
-/** How long the room has run, as this node noted it. */
+/** The node's note: how long the room has run, and all else that the node keeps beside its keys and its history. */
 export interface Alive {
   /** Milliseconds that the room has run, as far as the node knew. */
   readonly uptime: number;

@@ -317,12 +317,12 @@ export class Puts implements CallOwner {
   #keepForRest(put: Put): void {
     const { key, write, fanout, tally } = put;
     const { calls, out, options } = this.#env;
-    const [keeper] = tally.acks;
-    const hintFor = keeper === undefined ? [] : fanout.holdForRest(keeper, tally.acks);
-    if (keeper === undefined || hintFor.length === 0) return;
+    const [fallback] = tally.acks;
+    const hintFor = fallback === undefined ? [] : fanout.holdForRest(fallback, tally.acks);
+    if (fallback === undefined || hintFor.length === 0) return;
     const [id, strict] = [calls.nextId(), mustBeStrict(options)];
-    const offer = this.#offerOf(put, { node: keeper, hintFor }, id);
-    out.send(keeper, offer ?? { type: 'store', id, key, ...write, hintFor, reason: 'repair', strict });
+    const offer = this.#offerOf(put, { node: fallback, hintFor }, id);
+    out.send(fallback, offer ?? { type: 'store', id, key, ...write, hintFor, reason: 'repair', strict });
   }
 
   #settle(put: Put): void {
@@ -334,8 +334,8 @@ export class Puts implements CallOwner {
     const { self } = this.#env;
     const { isClosed: diskIsClosed } = this.#env.disk;
     // None of the nodes that were asked could store the write: this node keeps it.
-    const keeper = fanout.asks(self) ? undefined : this.#keepHere(put.key, fanout);
-    if (keeper) this.#ship(put, [keeper]);
+    const fallback = fanout.asks(self) ? undefined : this.#keepHere(put.key, fanout);
+    if (fallback) this.#ship(put, [fallback]);
     else if (fanout.asks(self) && diskIsClosed) put.awaitsDisk = true;
     else this.#end(put);
   }
