@@ -21,8 +21,8 @@ test('[PREFIX-3] a write that overtakes the stored entry does not hide it', () =
   expect([preview.news('key', merge(stored, own)), ...preview.end()]).toEqual([undefined]);
 });
 
-test('[STO-7] a version that the node does not confirm goes when the preview ends', () => {
-  expect([...shown().end()]).toEqual([['key', { seen: stored.seen, live: [] }]]);
+test('[STO-7] a version that the node does not confirm goes when the preview ends, and does not count as deleted', () => {
+  expect([...shown().end()]).toEqual([['key', nothing]]);
   const preview = shown();
   preview.news('key', own);
   expect([...preview.end()]).toEqual([['key', own]]);

@@ -5,7 +5,7 @@
  * The invariants: the watcher never goes back meanwhile. When the preview has ended, the watcher has exactly the node's states.
  */
 import { haveSameDots } from '../core/prefix/shown-keys.ts';
-import { type KeyState, merge, type Version } from '../core/version/state.ts';
+import { type KeyState, merge, nothing, type Version } from '../core/version/state.ts';
 import { soundOrNothing } from '../runtime/damaged-records.ts';
 
 type State = KeyState<Version>;
@@ -43,7 +43,8 @@ export class Preview {
   /** The node has yielded all its keys. Returns the corrections: a version that it lacks was deleted meanwhile, or its record is damaged. */
   *end(): Iterable<readonly [key: string, state: State]> {
     for (const [key, shown] of this.#shown) {
-      const state = this.#ofNode.get(key) ?? { seen: soundOrNothing(shown).seen, live: [] };
+      // A lost record must not look like a deletion: a put with that context would replace the healthy replicas.
+      const state = this.#ofNode.get(key) ?? nothing;
       if (!haveSameDots(shown.live, state.live)) yield [key, state];
     }
   }

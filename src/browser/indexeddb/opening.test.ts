@@ -35,8 +35,8 @@ async function filled(name: string): Promise<IdbStorage> {
   return new IdbStorage(name);
 }
 
-test('[STO-7] a list shows and takes edits before any other key is read, and all keys follow', async () => {
-  const storage = await filled('held back');
+/** The storage gives only prefixes until the returned function is called. */
+function delayRest(storage: IdbStorage): () => void {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {
     release = resolve;
@@ -50,6 +50,12 @@ test('[STO-7] a list shows and takes edits before any other key is read, and all
     }
     return { ...stored, rest: later() };
   });
+  return release;
+}
+
+test('[STO-7] a list shows and takes edits before any other key is read, and all keys follow', async () => {
+  const storage = await filled('held back');
+  const release = delayRest(storage);
   const store = await openOn(storage);
   expect([await firstShown(store), store.view().keys]).toEqual([520, 0]);
   await expect.poll(() => store.view().keys).toBe(520);
@@ -128,4 +134,20 @@ test('[STO-7] a list reads no deleted key, and a key that is written again has o
   expect([await versionsOf('todo/2'), await versionsOf('todo/3')]).toEqual([0, 1]);
   await storage.close();
   expect(ofBoth((await unsyncedIn('deleted')).states.map(({ key }) => key))).toEqual(['todo/3', 'todo/2']);
+});
+
+test('[STO-7] [COPY-1] an import shows no deleted item while the deleted keys are not loaded', async () => {
+  const earlier = await openOn(await recorded('imported'));
+  const copy = await earlier.getCopy('todo/2');
+  await earlier.delete('todo/2');
+  await earlier.close();
+  const storage = new IdbStorage('imported');
+  const release = delayRest(storage);
+  const store = await openOn(storage);
+  const todos = await openCollection(store, 'todo/');
+  await store.putCopy('todo/2', copy);
+  await todos.patch('3', { done: true });
+  expect(todos.get('2')).toBeUndefined();
+  release();
+  await store.close();
 });

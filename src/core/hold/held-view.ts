@@ -76,6 +76,8 @@ export class HeldView implements PrefixView {
   }
 
   wrote(key: string, write: KeyState<Version>): void {
+    // A view gets the deleted keys last, and an import may bring one of their versions before that.
+    if (!this.#replica.isOpen) this.shown.take(key, this.#hold.feed.state(key));
     if (this.shown.isNewsToWriter(key, write)) this.#changed.add(key);
     this.shown.take(key, write);
   }
