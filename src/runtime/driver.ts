@@ -62,8 +62,6 @@ export class Driver {
   readonly traces = new Traces();
   readonly latencies = { get: new LatencyHistogram(), put: new LatencyHistogram() };
   readonly requests = new PendingRequests(() => this.deadlines.now(), this.closed);
-  /** Whether the node held a prefix when its storage opened. The application is then about to show a list. */
-  expectsList = false;
   readonly #transport: TransportPort;
   readonly #disk: DriverDisk;
   readonly #greetings: Greetings;
@@ -184,8 +182,7 @@ export class Driver {
     this.#unseenOpenings += 1;
     this.#failWrites(this.#batcher.takeWrites());
     this.#inputs.feed({ type: 'opened', opened, wall: Date.now(), more: rest !== undefined });
-    this.expectsList = opened.alive?.holds !== undefined;
-    if (rest) void this.#disk.readRest(rest, this.expectsList);
+    if (rest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
   }
 
   /** The next database must not get them: its entries are read already, so the core would not know of them ([STO-2]). */

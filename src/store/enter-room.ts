@@ -1,7 +1,5 @@
 /** Starts a store's node, lets it join the ring, and then starts the parts that need a running node. open-store.ts cleans up if that fails. */
-
 import type { WaitsFor } from '../api/api.ts';
-import { reachesRoom } from '../api/ports.ts';
 import { keeperZone } from '../core/ring/kept.ts';
 import type { SyncView } from '../core/view.ts';
 import { inherit } from '../runtime/inherit.ts';
@@ -39,19 +37,12 @@ export async function enterRoom(
   parts.shutdown.leavesNothing = false;
   await joinRing(parts.driver);
   await parts.host.copies?.moveTo((prefix, states) => parts.hold({ kind: 'hold', prefix, states, was: 'watched' }));
-  if (stored === 'history' && parts.node.env.ring.members.size === 1) await confirmAlone(parts);
+  // A node that was alone needs no links, but its answers are `under` until the signaling server has confirmed that ([PUT-16]).
+  if (stored === 'history' && parts.node.env.ring.members.size === 1) await parts.driver.introducedWithin(aloneWaitMs);
   parts.driver.closed.throwIfAborted();
   parts.keeperCare = careForKeeper(parts, settings.keep);
   parts.changeEvents.alarms();
   return true;
-}
-
-/** A node that was alone needs no links, but its answers are `under` until the signaling server has confirmed that ([PUT-16]). */
-async function confirmAlone({ driver, requests, host }: StoreParts): Promise<void> {
-  const confirmed = driver.introducedWithin(aloneWaitMs);
-  // A list shows without the network.
-  if (driver.expectsList && !reachesRoom(host.ports.transport)) requests.waitFor(confirmed);
-  else await confirmed;
 }
 
 async function startNode(

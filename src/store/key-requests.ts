@@ -6,7 +6,7 @@ import type { Codec, Receipt, Versions } from '../api/api.ts';
 import { UnreachableError } from '../api/errors.ts';
 import type { Context } from '../api/request-options.ts';
 import { abortable } from '../async/abortable.ts';
-import type { ClientReply, GetOutcome, Search } from '../core/client-requests.ts';
+import type { GetOutcome, Search } from '../core/client-requests.ts';
 import type { Times } from '../core/config.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
 import type { Driver } from '../runtime/driver.ts';
@@ -48,7 +48,6 @@ export class KeyRequests {
   readonly #unsynced: UnsyncedKeys;
   readonly #isReadOnly: boolean;
   readonly #copying: Parts['copying'];
-  #awaited: Promise<void> | undefined;
 
   constructor({ driver, cipher, times, unsynced, isReadOnly, copying }: Parts) {
     this.#copying = copying;
@@ -61,18 +60,6 @@ export class KeyRequests {
       () => driver.deadlines.now(),
       () => times().reapMemory,
     );
-  }
-
-  /** Gets and puts begin only when this has settled. */
-  waitFor(work: Promise<unknown>): void {
-    const end = (): void => {
-      this.#awaited = undefined;
-    };
-    this.#awaited = work.then(end, end);
-  }
-
-  #whenDue(send: () => Promise<ClientReply>, signal: AbortSignal | undefined): Promise<ClientReply> {
-    return this.#awaited ? abortable(this.#awaited, signal).then(send) : send();
   }
 
   /** Calls `came` with the length of the values. */
@@ -91,8 +78,7 @@ export class KeyRequests {
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
     const request = () =>
       ({ kind: 'get', key, r, session: this.session.seen(key), ...(search && { search }) }) as const;
-    const send = () => this.#driver.request(request(), signal, request, isBulk);
-    const { outcome } = expectReply(await this.#whenDue(send, signal), 'get');
+    const { outcome } = expectReply(await this.#driver.request(request(), signal, request, isBulk), 'get');
     this.session.saw(key, outcome.context);
     // The get may be `under` only because the session has asked for versions that no node remembers.
     const asksForLess = outcome.quorum === 'under' && this.session.forgetOutnumbered(key, outcome.context);
@@ -118,8 +104,7 @@ export class KeyRequests {
       ...copied,
       ...(isLocal && { isLocal }),
     } as const;
-    const send = () => this.#driver.request(request, signal, undefined, isBulk);
-    const replied = this.#unsynced.during(key, () => this.#whenDue(send, signal));
+    const replied = this.#unsynced.during(key, () => this.#driver.request(request, signal, undefined, isBulk));
     const { outcome } = expectReply(await replied, 'put');
     const receipt = receiptOf(key, outcome);
     if (outcome.ok) this.session.saw(key, outcome.context);

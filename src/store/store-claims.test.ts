@@ -1,12 +1,10 @@
 /** `met` and `never` are claims about other nodes. A store makes them only when they hold. */
-
 import { describe, expect, test, vi } from 'vitest';
 import type { Store, StoreOptions, Versions } from '../api/api.ts';
 import { QuorumError } from '../api/errors.ts';
 import type { TransportHandlers } from '../api/ports.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import { holdPrefix } from './hold-prefix.ts';
 import { type CartItems, heal, idOf, isolate, newDisk, open, optionsOn, ring, until, within } from './store.fixture.ts';
 
 /** Returns the list of all that a watcher is told, which grows. */
@@ -128,16 +126,6 @@ describe('a node that has not heard from the signaling server', () => {
     await (await open(new MemoryHub(), disk)).close();
     const { store } = await withoutServer(disk, { underQuorum: 'reject' });
     await expect(within(store.put('list', ['tea']))).rejects.toThrow(QuorumError);
-  });
-
-  test('[PUT-16] opens before the server answers if it holds a prefix, and lets its puts wait', async () => {
-    const disk = newDisk();
-    const earlier = await open(new MemoryHub(), disk);
-    await within(holdPrefix(earlier, 'li'));
-    await earlier.close();
-    const { store, transport } = await withoutServer(disk, {}, 300);
-    expect(transport.signaling()).not.toBe('open');
-    expect((await within(store.put('list', ['tea']))).quorum).toBe('met');
   });
 
   test('[PUT-16] waits a moment for the server after a reload, if it was alone', async () => {
