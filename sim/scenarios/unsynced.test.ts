@@ -162,6 +162,19 @@ test('[SYNC-5] a tab with many unsynced keys names further ones to another tab a
   expect(cluster.sends('unsynced', since).length).toBeLessThanOrEqual(2 * 7);
 });
 
+test('[SYNC-5] a busy tab without a witness names its first keys at once, and the rest after its load', () => {
+  const { cluster, world, unsynced } = room(5, { zones: 1 });
+  for (const { disk } of cluster.hosts) disk.latency = 40;
+  for (let at = 0; at < 250; at++) {
+    cluster.begin(cluster.host(0), `key ${at}`, 'tea');
+    world.pass(10);
+  }
+  expect(cluster.sends('unsynced', world.now - 1500)).toEqual([]);
+  expect(cluster.hosts.filter((host) => !unsynced(host).includes('key 0'))).toHaveLength(0);
+  cluster.wait(2000);
+  expect(cluster.hosts.map((host) => unsynced(host).length)).toEqual([250, 250, 250, 250, 250]);
+});
+
 test('[SYNC-5] all tabs count a key whose owners ask its writer before the writer names it', () => {
   const { cluster, unsynced } = room(6, { zones: 1 });
   cluster.put(cluster.host(0), 'cart', 'tea');

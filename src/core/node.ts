@@ -64,7 +64,7 @@ export class RingNode {
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
-    this.#parts.confirmations.stepped();
+    this.#parts.confirmations.stepped(mayWait(input));
     this.#parts.freshness.stepped();
     this.#parts.outgoing.stepped();
     const taken = out.take(timers.next);
