@@ -54,9 +54,9 @@ class Household extends Cluster {
     replace(this, this.phone, 'todo/tea', 'new');
   }
 
-  /** The phone edits without the tablet, and has 3,000 further old deletions. A year passes. */
+  /** The phone edits beside another device than the tablet, and has 3,000 further old deletions. A year passes. */
   growOld(): this {
-    this.visit([this.phone], () => {
+    this.visit([this.phone, this.world.addHost()], () => {
       this.edit();
       addRecords(this.phone, this.tablet, 'old', 3000);
     });
@@ -122,20 +122,22 @@ describe.each(rooms)('a room $room', ({ isKept }) => {
     expect([phone, laptop, tablet].map(entriesOn)).toEqual([2, 2, 2]);
   });
 
-  test('[DEL-12] [SYNC-2] keeps an offline delete in its entry until it is synced', () => {
+  test('[DEL-12] [SYNC-2] [SEC-22] keeps offline deletes and replacements in their entries until they are synced', () => {
     const room = new Household(isKept);
     room.visit([room.phone], () => room.edit(), false);
+    room.visit([room.phone], () => room.addAndDelete(110), false);
     room.wait(year);
     room.visit([room.phone], undefined, false);
-    expect(remembers(room.phone, 'todo/milk')).toBe(true);
+    expect([entriesOn(room.phone), recordsOn(room.phone)]).toEqual([2 + 110, 0]);
     expect(room.visit([room.phone, room.tablet]).lists).toEqual(['todo/tea=new', 'todo/tea=new']);
   });
 });
 
-test('[DEL-12] a device that stays alone keeps 100 old deletions in entries, and all of them hold', () => {
+test('[DEL-12] the only device of a room keeps 100 old deletions in entries, and all of them hold', () => {
   const room = new Household(false);
   const keys = Array.from({ length: 120 }, (_, at) => `todo/${at}`);
   room.visit([room.phone, room.tablet], () => keys.map((key) => room.put(room.phone, key, 'old')));
+  room.visit([room.phone], () => room.answer(room.phone, { kind: 'remove', node: room.tablet.id }));
   room.visit([room.phone], () => keys.map((key) => replace(room, room.phone, key, undefined)));
   room.wait(year);
   room.visit([room.phone]);

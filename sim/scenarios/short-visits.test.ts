@@ -145,15 +145,21 @@ describe('regulars', () => {
     expect(kept.dismissed).toEqual([]);
   });
 
-  test('[DEL-10] [DEL-7] count each short visit as contact, and as time of the room', () => {
+  test('[DEL-10] [DEL-7] count each short visit as contact', () => {
     const room = new Family(1);
     room.keep();
     for (let day = 0; day < 10; day++) room.visit([room.host(0)], 10_000, DAY);
-    const since = room.world.now;
     room.open(room.host(0));
     room.wait(2000);
     expect(room.view(room.host(0)).alarms).toEqual([]);
-    expect(room.sends('status', since).at(-1)?.message.uptime).toBeGreaterThan(75_000);
+  });
+
+  test('[DEL-10] count each short visit as time of the room', () => {
+    const room = new Family(1);
+    room.visit([room.host(0)], 10_000, 1000);
+    const before = room.host(0).disk.uptime;
+    for (let visit = 0; visit < 10; visit++) room.visit([room.host(0)], 10_000, 1000);
+    expect(room.host(0).disk.uptime - before).toBeGreaterThan(75_000);
   });
 
   test('[AE-12] check their disks in a short visit', () => {

@@ -112,7 +112,7 @@ export class Reactions {
 
   #isKnown(): void {
     const { env, membership, hints } = this.#parts;
-    this.#parts.forgetting.loaded(this.#parts.unsynced.keys.keys());
+    this.#parts.forgetting.loaded(this.#parts.unsynced.keys.keys(), this.#parts.devices.isOnlyDevice);
     hints.reassign();
     this.#parts.holds.reassign();
     membership.announce();

@@ -17,7 +17,7 @@ type Env = Needs<'slices' | 'clocks'>;
 /** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
 
-/** So many unsynced deletions do not age while the node is closed ([DEL-12]). A device that is alone never syncs any. */
+/** The only device of a room never syncs, so only this many of its unsynced keys get later dates ([DEL-12]). */
 const UNSYNCED_KEPT = 100;
 
 export class Forgetting {
@@ -28,8 +28,10 @@ export class Forgetting {
   #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
-  /** The seconds that the opening has added to the room's time, until all entries are loaded. */
+  /** The seconds that the opening has added to the room's time. */
   #closedFor = 0;
+  /** The unsynced keys that must get later dates before the node forgets. */
+  #unsynced: string[] = [];
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
@@ -57,14 +59,35 @@ export class Forgetting {
     this.#closedFor = Math.floor(ms / 1000);
   }
 
-  /** All entries are loaded. An unsynced deletion keeps its age, since only its entry says that it is unsynced ([SYNC-2]). */
-  loaded(unsynced: Iterable<string>): void {
+  /**
+   * All entries are loaded. Unsynced ones must not forget: the reaped set does not say what is unsynced ([SYNC-2]), and stays behind
+   * if the invitation is revoked ([SEC-22]).
+   */
+  loaded(unsynced: Iterable<string>, isOnlyDevice: boolean): void {
     if (this.#closedFor === 0) return;
-    const jump = { ...noJump, by: this.#closedFor };
-    this.#closedFor = 0;
-    const deleted = [...unsynced].filter((key) => this.#replica.entryOf(key)?.live.length === 0);
-    for (const key of deleted.slice(0, UNSYNCED_KEPT)) this.#replica.date(key, this.#env.clocks.second, jump);
+    const tomorrow = this.#oldestOn(this.#env.clocks.day + 1);
+    const all = [...unsynced].filter((key) => this.#wouldForget(key, Number.POSITIVE_INFINITY));
+    const kept = isOnlyDevice ? all.slice(0, UNSYNCED_KEPT) : all;
+    this.#unsynced = kept.filter((key) => this.#wouldForget(key, tomorrow));
     this.catchUp();
+  }
+
+  #wouldForget(key: string, oldest: number): boolean {
+    const { seen, live } = this.#replica.state(key);
+    return seen.some(([writer, at]) => at < oldest && !live.some(({ dot }) => dot[0] === writer));
+  }
+
+  /** All dates of the key move alike, since their order decides which writers stay ([VER-5]). */
+  #postpone(key: string): void {
+    const { second } = this.#env.clocks;
+    const newest = this.#replica.state(key).seen.reduce((latest, [, at]) => Math.max(latest, at), 0);
+    this.#replica.date(key, second, { ...noJump, by: Math.max(this.#closedFor, second - newest) });
+  }
+
+  /** The second before which a node has forgotten on that day. */
+  #oldestOn(day: number): number {
+    const { times } = this.#env;
+    return ((day - Math.ceil(times.reapMemory / times.day)) * times.day) / 1000;
   }
 
   /**
@@ -84,10 +107,9 @@ export class Forgetting {
 
   /** Begins to forget what is due today. Returns whether that is done. */
   catchUp(): boolean {
-    const { times, slices } = this.#env;
-    const { day } = this.#env.clocks;
+    const { clocks, slices } = this.#env;
     if (!this.#replica.isOpen) return false;
-    const oldest = ((day - Math.ceil(times.reapMemory / times.day)) * times.day) / 1000;
+    const oldest = this.#oldestOn(clocks.day);
     if (oldest !== this.#oldest) {
       this.#oldest = oldest;
       slices.begin('forget', this.#forget(oldest));
@@ -112,6 +134,10 @@ export class Forgetting {
   }
 
   *#forget(oldest: number): SlicedWork {
+    for (let key = this.#unsynced.pop(); key !== undefined; key = this.#unsynced.pop()) {
+      this.#postpone(key);
+      yield;
+    }
     const jump = this.#jump;
     if (this.#needsDates) {
       const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };
