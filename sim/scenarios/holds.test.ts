@@ -154,6 +154,13 @@ describe('a node that holds a prefix', () => {
     cluster.world.stop(writer, 'close');
     cluster.restart(host);
     const watcher = holder(cluster, host).until('offline');
+    // The record overtakes the write that has replaced its version.
+    const { world } = cluster;
+    const send = world.network.send.bind(world.network);
+    world.network.send = (from, to, message) => {
+      if ('states' in message || 'live' in message) world.after(700, () => send(from, to, message));
+      else send(from, to, message);
+    };
     cluster.restart(writer);
     cluster.wait(5000);
     const shown = watcher.log.filter((change) => change.startsWith('todo/7='));
