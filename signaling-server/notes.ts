@@ -29,7 +29,7 @@ export function stunNote(stun: StunStatus, isForgotten: boolean): string | undef
     return `It answers STUN on UDP port ${stun.port}. Open that port in the firewall, so that tabs in different homes can link.`;
   if (stun.state === 'off')
     return isForgotten
-      ? 'Without STUN, only tabs in one network can link. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
+      ? 'Without STUN, tabs in different networks meet only through a keeper. Set TABRING_STUN_PORT=3478, and open that UDP port in the firewall.'
       : undefined;
   const { code }: { code?: unknown } = Object(stun.error);
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN')
