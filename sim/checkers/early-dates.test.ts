@@ -40,13 +40,3 @@ test('[DEL-2] a leap of the room’s time excuses only the writes of a node whos
   notes(host, 2 * year, year);
   expect(old.isDatedEarly).toBe(true);
 });
-
-test('[DEL-12] an opening excuses replaced writes only if the clock has leapt', () => {
-  const { host, old, dates } = replaced();
-  const opened = { ...host.disk.open(), alive: { uptime: 0, at: 0, born: host.clock.wall } };
-  for (const leap of [0, year]) {
-    host.clock.wallOffset += leap;
-    dates.stepped(host, { type: 'opened', opened }, ready());
-    expect(old.isDatedEarly).toBe(leap > 0);
-  }
-});

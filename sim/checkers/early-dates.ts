@@ -1,12 +1,10 @@
 /**
  * Finds the replaced writes that are older by the time of the room than by the time of the world, so that [DEL-2] lets entries
- * forget them. These are the writes from before weeks passed at once, or before a node opened with a clock that had leapt, and
- * the early dates that docs/SPEC.md names.
+ * forget them. These are the writes from before weeks passed at once, and the early dates that docs/SPEC.md names.
  */
 import { limits } from '../../src/core/limits.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { Alive } from '../../src/core/storage.ts';
-import { BREAK_MS } from '../../src/core/uptime.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { WriteOperation } from '../world/operation-log.ts';
@@ -32,17 +30,9 @@ export class EarlyDates implements Observer {
     // A liar moves the time of the room by years. Nodes date their entries again, but not the states that are under way.
     const told = input.type === 'message' && 'uptime' in input.message ? (input.message.uptime ?? 0) : 0;
     if (told >= limits.timeMax && this.#agedTo < limits.timeMax) this.aged(limits.timeMax);
-    if (input.type === 'opened') this.#opened(host, input.opened.alive);
     for (const write of writes?.writes ?? []) if (write.kind === 'alive') this.#noted(host, write.alive);
     if (host.disk.uptime >= this.#agedTo) return;
     for (const notice of notices) if (notice.kind === 'named') this.#namedBehind(notice.key, notice.time);
-  }
-
-  /** A node cannot tell a clock that has leapt from a long absence ([DEL-12]). Time that has passed in the world excuses nothing. */
-  #opened(host: Host, alive: Alive | undefined): void {
-    if (alive?.born === undefined) return;
-    const gap = Math.min(host.clock.wall - alive.born - alive.uptime, limits.timeMax);
-    if (gap >= BREAK_MS && gap > this.#world.now) this.aged(alive.uptime + gap);
   }
 
   /** A coordinator that has not heard of the leap gives its write an early date. */

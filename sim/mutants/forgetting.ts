@@ -61,8 +61,15 @@ export const forgetting: readonly Mutant[] = [
   {
     name: 'no time passes while all tabs are closed',
     file: 'uptime.ts',
-    find: 'this.#bornAt -= behind;',
-    replace: '',
+    find: 'return this.at(now) + behind;',
+    replace: 'return undefined;',
+    test: 'sim/scenarios/old-rooms.test.ts',
+  },
+  {
+    name: 'a node follows a clock that no other device confirms',
+    file: 'uptime.ts',
+    find: 'Math.abs(own - theirs) < AGREEMENT_MS',
+    replace: 'true',
     test: 'sim/scenarios/old-rooms.test.ts',
   },
 ];

@@ -56,12 +56,13 @@ class Household extends Cluster {
 
   /** The phone edits beside another device than the tablet, and has 3,000 further old deletions. A year passes. */
   growOld(): this {
-    this.visit([this.phone, this.world.addHost()], () => {
+    const other = this.world.addHost();
+    this.visit([this.phone, other], () => {
       this.edit();
       addRecords(this.phone, this.tablet, 'old', 3000);
     });
     this.wait(year);
-    this.visit([this.phone]);
+    this.visit([this.phone, other]);
     return this;
   }
 }
@@ -104,23 +105,26 @@ describe.each(rooms)('a room $room', ({ isKept }) => {
     expect(room.visit([laptop, room.tablet]).lists).toEqual([list, list]);
   });
 
-  test.each([-50, 3])('[DEL-8] [DEL-12] loses no delete or write if a clock is off by %i years', (years) => {
-    const room = new Household(isKept);
-    const { phone, tablet } = room;
-    const laptop = room.world.addHost();
-    room.visit([phone, laptop], () => room.edit());
-    phone.clock.wallOffset = years * year;
-    room.visit([phone], () => room.put(phone, 'todo/rice', 'offline'), false);
-    room.visit([phone, laptop]);
-    phone.clock.wallOffset = 0;
-    room.visit([phone, laptop]);
-    expect(remembers(laptop, 'todo/milk')).toBe(true);
-    const list = 'todo/rice=offline todo/tea=new';
-    expect(room.visit([phone, tablet]).lists).toEqual([list, list]);
-    room.wait(30 * day);
-    room.visit([phone, laptop, tablet]);
-    expect([phone, laptop, tablet].map(entriesOn)).toEqual([2, 2, 2]);
-  });
+  test.each([-50, 3])(
+    '[DEL-8] [DEL-12] forgets nothing early, and loses no write, if a clock is off by %i years',
+    (years) => {
+      const room = new Household(isKept);
+      const { phone, tablet } = room;
+      const laptop = room.world.addHost();
+      room.visit([phone, laptop], () => room.edit());
+      phone.clock.wallOffset = years * year;
+      room.visit([phone], () => room.put(phone, 'todo/rice', 'offline'), false);
+      room.visit([phone, laptop]);
+      phone.clock.wallOffset = 0;
+      room.visit([phone, laptop]);
+      expect([phone, laptop].map((host) => remembers(host, 'todo/milk'))).toEqual([true, true]);
+      const list = 'todo/rice=offline todo/tea=new';
+      expect(room.visit([phone, tablet]).lists).toEqual([list, list]);
+      room.wait(30 * day);
+      room.visit([phone, laptop, tablet]);
+      expect([phone, laptop, tablet].map(entriesOn)).toEqual([2, 2, 2]);
+    },
+  );
 
   test('[DEL-12] [SYNC-2] [SEC-22] keeps offline deletes and replacements in their entries until they are synced', () => {
     const room = new Household(isKept);
@@ -133,26 +137,28 @@ describe.each(rooms)('a room $room', ({ isKept }) => {
   });
 });
 
-test('[DEL-12] the only device of a room keeps 100 old deletions in entries, and all of them hold', () => {
+test('[DEL-12] the days of a lone device count when another device confirms its clock', () => {
   const room = new Household(false);
-  const keys = Array.from({ length: 120 }, (_, at) => `todo/${at}`);
-  room.visit([room.phone, room.tablet], () => keys.map((key) => room.put(room.phone, key, 'old')));
-  room.visit([room.phone], () => room.answer(room.phone, { kind: 'remove', node: room.tablet.id }));
-  room.visit([room.phone], () => keys.map((key) => replace(room, room.phone, key, undefined)));
+  room.visit([room.phone, room.tablet], () => room.addAndDelete(5));
   room.wait(year);
   room.visit([room.phone]);
-  expect(entriesOn(room.phone)).toBe(2 + 100);
-  expect(room.visit([room.phone, room.tablet]).lists[1]).toBe('todo/milk=old todo/tea=old');
+  expect(entriesOn(room.phone)).toBe(2 + 5);
+  const laptop = room.world.addHost();
+  room.visit([room.phone, laptop]);
+  expect([room.phone, laptop].map(entriesOn)).toEqual([2, 2]);
 });
 
-test('[DEL-12] [STO-4] a database of an earlier build ages from its first opening on', () => {
-  const room = new Household(true);
-  room.visit([room.phone], () => room.edit());
-  const { born: _, ...alive } = must(room.phone.disk.backup().alive, 'a note');
-  room.world.restore(room.phone, { ...room.phone.disk.backup(), alive });
+test('[DEL-12] [STO-4] databases of an earlier build age from their first meeting on', () => {
+  const room = new Household(false);
+  const devices = [room.phone, room.tablet];
+  room.visit(devices, () => room.edit());
+  for (const device of devices) {
+    const { born: _, ...alive } = must(device.disk.backup().alive, 'a note');
+    room.world.restore(device, { ...device.disk.backup(), alive });
+  }
   for (const isRemembered of [true, false]) {
     room.wait(30 * day);
-    room.visit([room.phone], undefined, false);
+    room.visit(devices);
     expect(remembers(room.phone, 'todo/milk')).toBe(isRemembered);
   }
 });

@@ -313,11 +313,10 @@ export class Host {
   #inParts(opened: Opened): Input {
     this.#openings += 1;
     const more = this.#keysAtOnce > 0 && opened.entries.length > this.#keysAtOnce;
-    const { wall } = this.clock;
-    if (!more) return { type: 'opened', opened, wall };
+    if (!more) return { type: 'opened', opened };
     const entries = this.disk.entriesAfter('', this.#keysAtOnce);
     this.#readOn(entries);
-    return { type: 'opened', opened: { ...opened, entries }, more, wall };
+    return { type: 'opened', opened: { ...opened, entries }, more };
   }
 
   #readOn(before: StoredEntries): void {

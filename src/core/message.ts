@@ -285,6 +285,8 @@ export type Relayed =
       readonly leaves: boolean;
       /** How many ms the room has run, as far as the sender knows ([DEL-3]). */
       readonly uptime: number;
+      /** The sender's wall time in minutes since 1970. It confirms the receiver's clock ([DEL-12]). */
+      readonly minute?: number;
       /** Set if the sender has more keys than one page takes. A new owner then pulls without a comparison first ([AE-7]). */
       readonly hasManyKeys?: true;
       /** The sender's zone, which the ring does not know of a visitor. Only a node that names it gets `unsynced`. */

@@ -84,7 +84,7 @@ export class RingNode {
     switch (input.type) {
       case 'opened':
         this.#parts.env.disk.isClosed = false;
-        return this.#reactions.opened(input.opened, input.more === true, input.wall);
+        return this.#reactions.opened(input.opened, input.more === true);
       case 'entries':
         return this.#reactions.entries(input.entries, input.more, input.completes);
       case 'message':
@@ -276,6 +276,7 @@ export class RingNode {
     switch (message.type) {
       case 'status':
         uptime.said(from, message.uptime, env.now);
+        this.#reactions.clockSaid(from, message);
         this.#reactions.roomHasRun(message.uptime);
         membership.receive(from, message);
         this.#reactions.status(from, message);

@@ -63,7 +63,7 @@ export class Reactions {
   }
 
   /** Storage was opened. If it is opened again, only the room's time is known better here. `more`: further entries follow. */
-  opened(opened: Opened, more: boolean, wall: number | undefined): void {
+  opened(opened: Opened, more: boolean): void {
     const { env, uptime, membership, lifecycle, replica, writer, loader } = this.#parts;
     const { sync, pulls, scrub, handOff, forgetting, puts } = this.#parts;
     const isFirst = !replica.isOpen && env.timers.next === Number.POSITIVE_INFINITY;
@@ -82,7 +82,6 @@ export class Reactions {
     // A new database has nothing, even if its node was an owner.
     if (opened.history.length > 0 && opened.alive) handOff.opened(opened.alive);
     if (isFirst) uptime.opened(env.now, opened.alive);
-    if (isFirst && wall !== undefined) forgetting.wasClosed(uptime.followCalendar(env.now, wall, opened.alive?.born));
     if (isFirst) this.#parts.attendance.opened(opened.alive);
     if (isFirst) for (const kind of PERIODIC) env.timers.at(env.now, { kind });
     this.#parts.feeds.reopened();
@@ -112,7 +111,7 @@ export class Reactions {
 
   #isKnown(): void {
     const { env, membership, hints } = this.#parts;
-    this.#parts.forgetting.loaded(this.#parts.unsynced.keys.keys(), this.#parts.devices.isOnlyDevice);
+    this.#followCalendar();
     hints.reassign();
     this.#parts.holds.reassign();
     membership.announce();
@@ -297,6 +296,20 @@ export class Reactions {
     this.noteAlive();
     // Peers that are behind catch up at once, and the others trust this node's dates again.
     if (isLong) for (const peer of env.reach.linked()) membership.greet(peer);
+  }
+
+  /** A peer has told its wall time. The tabs of this device have the same clock, and confirm nothing ([DEL-12]). */
+  clockSaid(peer: NodeId, { minute, zone = this.#parts.devices.zoneOf(peer) }: MessageOf<'status'>): void {
+    const { env, uptime } = this.#parts;
+    if (minute === undefined || zone === undefined || zone === env.zone) return;
+    uptime.compareClocks(env.now, minute * 60_000);
+    this.#followCalendar();
+  }
+
+  #followCalendar(): void {
+    const { env, uptime, replica } = this.#parts;
+    const ms = replica.isOpen ? uptime.byCalendar(env.now) : undefined;
+    if (ms !== undefined) this.roomHasRun(ms);
   }
 
   /** The history may have changed, and with it the ring. */

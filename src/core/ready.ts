@@ -28,7 +28,7 @@ export interface OwnPresence {
 /** One input of `step`. */
 export type Input =
   /** Storage was opened, for the first time or after it was lost. All stored entries are here, or `more` follow ([STO-7]). */
-  | { readonly type: 'opened'; readonly opened: Opened; readonly more?: boolean; readonly wall?: number }
+  | { readonly type: 'opened'; readonly opened: Opened; readonly more?: boolean }
   /** A key may come twice. `completes`: all keys of this prefix have come. */
   | { readonly type: 'entries'; readonly entries: StoredEntries; readonly more: boolean; readonly completes?: string }
   | { readonly type: 'message'; readonly from: NodeId; readonly message: Message }

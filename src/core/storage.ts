@@ -83,7 +83,7 @@ export interface Alive {
   readonly at: number;
   /** How many ms more the room can have run at most; left out if none. */
   readonly missed?: number;
-  /** Wall time in ms at which the room's time was 0, by this device's clock ([DEL-12]). Earlier builds leave it out. */
+  /** Wall time in ms at which the room's time was 0, once another device has confirmed this one's clock ([DEL-12]). */
   readonly born?: number;
   /** Partitions of which this node may lack data that former owners have, which were away ([GET-13]); left out if there are none. */
   readonly partial?: readonly Partition[];

@@ -1,9 +1,9 @@
 /**
  * How long the room has run, as far as this node knows, and when it last heard of other members. The room's time advances
- * while any node runs, and catches up with the calendar at each opening ([DEL-12]). If a node finds that others are ahead, it goes
+ * while any node runs, and catches up with the calendar if two clocks agree ([DEL-12]). If a node finds that others are ahead, it goes
  * on from their time, as a Lamport clock does ([DEL-3]).
  *
- * The invariant: wall time orders nothing, and a node's entries age by no more than its own clock shows.
+ * The invariant: wall time orders nothing, and one wrong clock makes no entry forget.
  * Scenarios: sim/scenarios/room-time.test.ts, sim/scenarios/old-rooms.test.ts.
  */
 import type { NodeId } from './ids.ts';
@@ -16,6 +16,9 @@ export const BREAK_MS = 1_800_000;
 /** The least ms between two notes on disk, and the share of its visit that a node may leave unnoted. */
 const NOTE = { leastMs: 2000, share: 1 / 4 };
 
+/** In ms. The clocks of two devices agree if they differ by less. */
+const AGREEMENT_MS = 600_000;
+
 export class Uptime {
   /** Node time at which this visit began: the opening, or the end of the last stall. */
   #visitAt = 0;
@@ -23,8 +26,10 @@ export class Uptime {
   #bornAt = 0;
   /** The same for each linked peer, by its last `status`. */
   readonly #peersBornAt = new Map<NodeId, number>();
-  /** Wall time at which the room's time was 0, as of the opening. A stall does not move it, so the next opening counts that too. */
+  /** Wall time at which the room's time was 0, by a clock that another device has confirmed. Infinity if none ever has. */
   #bornOnWall = Number.POSITIVE_INFINITY;
+  /** `#wallOffset`, if the first other device of this run has confirmed it. Infinity if its clock differed. */
+  #confirmedOffset: number | undefined;
   /** How many ms the node has stood still in this run. */
   #stalled = 0;
   /** How many ms the room may have run without this node, beside those that it has learnt of since. */
@@ -43,24 +48,28 @@ export class Uptime {
     this.#visitAt = now;
     this.#heardAt = alive?.at;
     this.#missed = alive?.missed ?? 0;
+    this.#bornOnWall = alive?.born ?? Number.POSITIVE_INFINITY;
   }
 
-  /**
-   * After an opening, adds the time in which the node did not run. Returns these ms. Less than a break is left to a later opening, so
-   * a reload changes nothing.
-   */
-  followCalendar(now: number, wall: number, born = wall): number {
-    const behind = Math.min(wall - born - this.at(now), limits.timeMax);
-    if (behind < BREAK_MS) {
-      this.#bornOnWall = Math.min(born, wall - this.at(now));
-      return 0;
-    }
-    this.wallIs(now, wall);
-    this.#bornAt -= behind;
-    this.#bornOnWall = wall - this.at(now);
-    this.#missed = 0;
+  /** Another device has told its wall time. */
+  compareClocks(now: number, theirs: number): void {
+    const own = this.wall(now);
+    if (own === undefined) return;
+    this.#confirmedOffset ??= Math.abs(own - theirs) < AGREEMENT_MS ? own - now : Number.POSITIVE_INFINITY;
+  }
+
+  /** The room's time by the calendar, for `learnt`. Undefined without a confirmed clock, or if less than a break is missing. */
+  byCalendar(now: number): number | undefined {
+    const behind = this.#confirmedBirth - this.#bornOnWall;
+    if (!Number.isFinite(behind) || behind < BREAK_MS) return undefined;
+    this.#missed = behind;
     this.#isSetBack = false;
-    return behind;
+    return this.at(now) + behind;
+  }
+
+  /** Wall time at which the room's time was 0, if it had never stood still. Infinity without a confirmed clock. */
+  get #confirmedBirth(): number {
+    return (this.#confirmedOffset ?? Number.POSITIVE_INFINITY) + this.#bornAt;
   }
 
   /**
@@ -75,6 +84,10 @@ export class Uptime {
     if (offset === undefined) {
       this.away = Math.max(this.away, away);
       this.#isSetBack = away < 0;
+    } else if (away >= AGREEMENT_MS) {
+      // The calendar adds only the time in which the node was closed.
+      this.#bornOnWall += away;
+      if (this.#confirmedOffset !== undefined) this.#confirmedOffset += away;
     }
     this.#wallOffset = wall - now;
     return last === undefined;
@@ -83,6 +96,7 @@ export class Uptime {
   /** The node has stood still for this many ms. */
   stalled(ms: number): void {
     this.#bornAt += ms;
+    this.#bornOnWall += ms;
     this.#stalled += ms;
     this.#missed += ms;
   }
@@ -173,7 +187,12 @@ export class Uptime {
   note(now: number): Alive | undefined {
     if (this.#wallOffset === undefined) return undefined;
     const missed = this.#missed > 0 ? { missed: this.#missed } : {};
-    const born = Math.min(this.#bornOnWall, this.#wallOffset + this.#bornAt);
-    return { uptime: this.at(now), at: this.#heardAt ?? this.#wallOffset + now, born, ...missed };
+    const born = Math.min(this.#bornOnWall, this.#confirmedBirth);
+    return {
+      uptime: this.at(now),
+      at: this.#heardAt ?? this.#wallOffset + now,
+      ...(Number.isFinite(born) && { born }),
+      ...missed,
+    };
   }
 }

@@ -181,7 +181,7 @@ export class Driver {
   #opened({ rest, ...opened }: Stored): void {
     this.#unseenOpenings += 1;
     this.#failWrites(this.#batcher.takeWrites());
-    this.#inputs.feed({ type: 'opened', opened, wall: Date.now(), more: rest !== undefined });
+    this.#inputs.feed({ type: 'opened', opened, more: rest !== undefined });
     if (rest) void this.#disk.readRest(rest, opened.alive?.holds !== undefined);
   }
 

@@ -316,6 +316,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       hidden: fc.boolean(),
       leaves: fc.boolean(),
       uptime: ms,
+      minute: fc.nat(),
       hasManyKeys: fc.constant(true as const),
       zone,
       runs: fc.array(fc.stringMatching(/^[0-9a-v]{6}$/), { maxLength: 3 }),

@@ -196,6 +196,7 @@ const direct = {
     hidden: v.boolean(),
     leaves: v.boolean(),
     uptime,
+    minute: v.exactOptional(counter),
     hasManyKeys: v.exactOptional(v.literal(true)),
     zone: v.exactOptional(zone),
     runs: v.exactOptional(runs),

@@ -26,7 +26,8 @@
  *       A keeper names its runs. An earlier device, or one beside an earlier keeper, does not notice a restored backup.
  *       `synced` names the partitions that have become equal meanwhile. Beside an earlier node, the next comparison finds them.
  *       Chunks of files are in no Merkle tree. An earlier node finds them in the lists of its comparisons
- *  11   reaped sets are compared by date. An earlier node sends and gets all records of the shards that differ
+ *  11   reaped sets are compared by date. An earlier node sends and gets all records of the shards that differ.
+ *       A status has the wall time. An earlier node confirms no clock
  */
 import type { Protocols } from '../core/protocol.ts';
 
@@ -44,5 +45,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
   10: '5b7568cdf975dc30',
-  11: '75910452ab3bec75',
+  11: '93fae928ea0023ac',
 };

@@ -33,6 +33,12 @@ export class Clocks {
     return Math.floor(uptime / this.#facts.options.times.day);
   }
 
+  /** This device's wall time in whole minutes, once it is known. */
+  get minute(): number | undefined {
+    const wall = this.#uptime.wall(this.#facts.now);
+    return wall === undefined ? undefined : Math.max(0, Math.round(wall / 60_000));
+  }
+
   /** Like `now`, without the time in which this node stood still. */
   get awake(): number {
     return this.#uptime.awake(this.#facts.now);

@@ -264,6 +264,7 @@ export class Membership {
     const extras = env.inventory.isReading ? [...this.#ring.owners.keys()] : env.inventory.extras();
     const hints = env.inventory.partitionsOutsideTrees();
     for (const partition of hints) this.#hinted.add(partition);
+    const { minute } = env.clocks;
     this.#tell(peer, {
       type: 'status',
       digest: this.#digest,
@@ -273,6 +274,7 @@ export class Membership {
       stored: this.#disk.kind !== 'refused',
       hints,
       uptime: Math.round(env.clocks.uptime),
+      ...(minute !== undefined && { minute }),
       ...(env.inventory.hasManyKeys && { hasManyKeys: true }),
       ...(env.options.syncedBy && { zone: env.zone }),
       ...this.#ofOthers(peer),

@@ -17,9 +17,6 @@ type Env = Needs<'slices' | 'clocks'>;
 /** The most records that one step adds to the reaped set ([OVR-5]). Each addition goes through the whole set. */
 const RECORDS_AT_ONCE = 2000;
 
-/** The only device of a room never syncs, so only this many of its unsynced keys get later dates ([DEL-12]). */
-const UNSYNCED_KEPT = 100;
-
 export class Forgetting {
   readonly #env: Env;
   readonly #replica: Replica;
@@ -28,10 +25,6 @@ export class Forgetting {
   #oldest: number | undefined;
   /** A jump of the room's time: the second from which it jumped, and by how many seconds more than the node was away. */
   #jump = noJump;
-  /** The seconds that the opening has added to the room's time. */
-  #closedFor = 0;
-  /** The unsynced keys that must get later dates before the node forgets. */
-  #unsynced: string[] = [];
   /** The last jump by which the entries were dated, and the write after which the disk has the dates. */
   #dated: { readonly from: number; readonly by: number; readonly write: number } | undefined;
 
@@ -52,36 +45,6 @@ export class Forgetting {
     this.#oldest = undefined;
     if (this.#dated && this.#dated.write > this.#replica.lastWritten) this.jumped(this.#dated.from, this.#dated.by);
     this.#dated = undefined;
-  }
-
-  /** The opening has moved the room's time ahead by so many ms. */
-  wasClosed(ms: number): void {
-    this.#closedFor = Math.floor(ms / 1000);
-  }
-
-  /**
-   * All entries are loaded. Unsynced ones must not forget: the reaped set does not say what is unsynced ([SYNC-2]), and stays behind
-   * if the invitation is revoked ([SEC-22]).
-   */
-  loaded(unsynced: Iterable<string>, isOnlyDevice: boolean): void {
-    if (this.#closedFor === 0) return;
-    const tomorrow = this.#oldestOn(this.#env.clocks.day + 1);
-    const all = [...unsynced].filter((key) => this.#wouldForget(key, Number.POSITIVE_INFINITY));
-    const kept = isOnlyDevice ? all.slice(0, UNSYNCED_KEPT) : all;
-    this.#unsynced = kept.filter((key) => this.#wouldForget(key, tomorrow));
-    this.catchUp();
-  }
-
-  #wouldForget(key: string, oldest: number): boolean {
-    const { seen, live } = this.#replica.state(key);
-    return seen.some(([writer, at]) => at < oldest && !live.some(({ dot }) => dot[0] === writer));
-  }
-
-  /** All dates of the key move alike, since their order decides which writers stay ([VER-5]). */
-  #postpone(key: string): void {
-    const { second } = this.#env.clocks;
-    const newest = this.#replica.state(key).seen.reduce((latest, [, at]) => Math.max(latest, at), 0);
-    this.#replica.date(key, second, { ...noJump, by: Math.max(this.#closedFor, second - newest) });
   }
 
   /** The second before which a node has forgotten on that day. */
@@ -134,10 +97,6 @@ export class Forgetting {
   }
 
   *#forget(oldest: number): SlicedWork {
-    for (let key = this.#unsynced.pop(); key !== undefined; key = this.#unsynced.pop()) {
-      this.#postpone(key);
-      yield;
-    }
     const jump = this.#jump;
     if (this.#needsDates) {
       const inWholeSeconds = { from: jump.from, by: Math.floor(jump.by) };

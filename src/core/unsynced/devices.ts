@@ -43,12 +43,6 @@ export class Devices {
     return this.by === 'devices' || this.by === 'keeper' ? undefined : this.by;
   }
 
-  /** Whether this node knows of no keeper and of no other device. */
-  get isOnlyDevice(): boolean {
-    const { members, out } = this.#env.ring;
-    return this.by === 'devices' && [...members.keys(), ...out].every((node) => this.isHere(node));
-  }
-
   get grounds(): SyncGrounds {
     return { by: this.by, ...(this.keeper !== undefined && { runs: this.runs.names }) };
   }
