@@ -76,6 +76,19 @@ test.each([0, 1500])('[NET-18] [REQ-2] gets that begin %i ms after anti-entropy 
   expect(room.carriedBytes).toBe(photoBytes);
 });
 
+test('[NET-18] [GET-2] read repair sends no value that is on its way to the owner', () => {
+  const room = new PhoneRoom({ down: 1 });
+  room.atLaptop(() => room.put(room.laptop, 'sketch', 'x'.repeat(60_000)));
+  room.restart(room.phone);
+  for (let gets = 0; gets < 30; gets++) {
+    room.beginGet(room.keeper, 'sketch', 3);
+    room.wait(100);
+  }
+  room.wait(10_000);
+  const toPhone = room.arrived.filter(({ to }) => to === room.phone.id);
+  expect(toPhone.flatMap(({ message }) => longValuesIn(message))).toHaveLength(1);
+});
+
 test.each([100, 30_000])('[NET-7] an edit of %i bytes is saved within 2 s during an upload at 1 Mbit/s', (bytes) => {
   const room = new PhoneRoom();
   for (const key of keys) room.begin(room.phone, key, chunk);

@@ -12,7 +12,7 @@ import type { Target } from './fanout.ts';
 const OUTDATED_MS = 1500;
 
 export function readRepair(
-  env: Needs<'out' | 'calls'>,
+  env: Needs<'out' | 'calls' | 'lines'>,
   key: string,
   answers: Answers,
   asked: readonly Target[],
@@ -27,7 +27,9 @@ export function readRepair(
     // If the owner's disk has just refused the state, it would refuse it again. Anti-entropy tries later, after a pause.
     if (!primary || found === undefined || found.lost || !lacks(found, state)) continue;
     const lacking = state.live.filter(({ dot }) => versionAt(found.live, dot) === undefined);
-    if (bytesOf(lacking) > limits.frameBytes && env.now > askedAt(node) + OUTDATED_MS) continue;
+    // A long value that is crossing the link, or has just crossed it, may have arrived after the owner's answer.
+    const isCarried = lacking.some((version) => env.lines.carried.has(node, key, version));
+    if (bytesOf(lacking) > limits.frameBytes && (isCarried || env.now > askedAt(node) + OUTDATED_MS)) continue;
     const versions = answers.withValues(lacking);
     // The owner would drop a replaced version without getting the new one, which may never reach a disk ([GET-16]).
     if (versions.length < lacking.length) continue;
