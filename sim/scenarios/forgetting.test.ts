@@ -116,6 +116,11 @@ describe('a deleted value does not come back', () => {
     erase(cluster, first);
     cluster.crash(third);
     cluster.world.restore(third, older);
+    // Anti-entropy must not repair the node before a get has reached it.
+    cluster.world.lies.begin(third.id, {
+      says: (message) => [message],
+      hears: (_, message) => message.type !== 'store' || message.reason !== 'sync',
+    });
     cluster.world.start(third);
     const gets: Asked[] = [];
     for (let ms = 0; ms < 2000; ms += 5) {
