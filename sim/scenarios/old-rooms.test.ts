@@ -148,6 +148,16 @@ test('[DEL-12] the days of a lone device count when another device confirms its 
   expect([room.phone, laptop].map(entriesOn)).toEqual([2, 2]);
 });
 
+test('[DEL-2] [DEL-12] a new node’s delete does not age by the days that its peer has yet to count', () => {
+  const room = new Household(false);
+  const laptop = room.world.addHost();
+  laptop.clock.wallOffset = year;
+  room.wait(30 * day);
+  room.visit([room.phone, laptop], () => replace(room, laptop, 'todo/milk', undefined));
+  room.visit([room.phone, room.tablet]);
+  expect(remembers(room.phone, 'todo/milk')).toBe(true);
+});
+
 test('[DEL-12] [STO-4] databases of an earlier build age from their first meeting on', () => {
   const room = new Household(false);
   const devices = [room.phone, room.tablet];

@@ -287,6 +287,8 @@ export type Relayed =
       readonly uptime: number;
       /** The sender's wall time in minutes since 1970. It confirms the receiver's clock ([DEL-12]). */
       readonly minute?: number;
+      /** Set if `uptime` lacks a time in which the sender was away. */
+      readonly mayLag?: true;
       /** Set if the sender has more keys than one page takes. A new owner then pulls without a comparison first ([AE-7]). */
       readonly hasManyKeys?: true;
       /** The sender's zone, which the ring does not know of a visitor. Only a node that names it gets `unsynced`. */

@@ -272,12 +272,10 @@ export class RingNode {
       'status' | 'history' | 'news' | 'ping' | 'pong' | 'probe' | 'probed' | 'absence' | 'absence-vote'
     >,
   ): void {
-    const { env, uptime, membership, detector, outVoting } = this.#parts;
+    const { membership, detector, outVoting } = this.#parts;
     switch (message.type) {
       case 'status':
-        uptime.said(from, message.uptime, env.now);
-        this.#reactions.clockSaid(from, message);
-        this.#reactions.roomHasRun(message.uptime);
+        this.#reactions.timeSaid(from, message);
         membership.receive(from, message);
         this.#reactions.status(from, message);
         return this.#reactions.historyMayHaveChanged();

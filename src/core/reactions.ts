@@ -298,12 +298,15 @@ export class Reactions {
     if (isLong) for (const peer of env.reach.linked()) membership.greet(peer);
   }
 
-  /** A peer has told its wall time. The tabs of this device have the same clock, and confirm nothing ([DEL-12]). */
-  clockSaid(peer: NodeId, { minute, zone = this.#parts.devices.zoneOf(peer) }: MessageOf<'status'>): void {
-    const { env, uptime } = this.#parts;
-    if (minute === undefined || zone === undefined || zone === env.zone) return;
-    uptime.compareClocks(env.now, minute * 60_000);
+  /** A peer has told the room's time and its wall time. The tabs of this device have the same clock, and confirm nothing ([DEL-12]). */
+  timeSaid(peer: NodeId, status: MessageOf<'status'>): void {
+    const { env, uptime, devices } = this.#parts;
+    const { minute, zone = devices.zoneOf(peer) } = status;
+    uptime.said(peer, status.uptime, env.now);
+    if (minute !== undefined && zone !== undefined && zone !== env.zone) uptime.compareClocks(env.now, minute * 60_000);
     this.#followCalendar();
+    this.roomHasRun(status.uptime);
+    if (status.mayLag) uptime.peerMayLag(peer);
   }
 
   #followCalendar(): void {

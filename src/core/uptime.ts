@@ -36,6 +36,9 @@ export class Uptime {
   #missed = 0;
   /** Whether the wall clock was set back before the opening. Then the node cannot tell for how long it was away. */
   #isSetBack = false;
+  /** Whether the disk had no note. Such a node knows only from its peers that the room's time may lag behind the calendar. */
+  #isNew = false;
+  #hasHeardOfLag = false;
   /** Wall time at node time 0, once it is known. */
   #wallOffset: number | undefined;
   /** Wall time at which the node last heard of another member, or had none; in this run or an earlier one. */
@@ -46,6 +49,7 @@ export class Uptime {
   opened(now: number, alive: Alive | undefined): void {
     this.#bornAt = now - (alive?.uptime ?? 0);
     this.#visitAt = now;
+    this.#isNew = alive === undefined;
     this.#heardAt = alive?.at;
     this.#missed = alive?.missed ?? 0;
     this.#bornOnWall = alive?.born ?? Number.POSITIVE_INFINITY;
@@ -110,6 +114,7 @@ export class Uptime {
     const ms = Math.min(uptime - this.at(now), limits.timeMax);
     if (ms <= least) return undefined;
     this.#bornAt -= ms;
+    if (ms >= BREAK_MS) this.#hasHeardOfLag = false;
     const unexplained = Math.max(0, ms - this.#missed);
     this.#missed = Math.max(0, this.#missed - ms);
     return unexplained;
@@ -118,6 +123,16 @@ export class Uptime {
   /** A linked peer has said how long the room has run. */
   said(peer: NodeId, uptime: number, now: number): void {
     this.#peersBornAt.set(peer, now - uptime);
+  }
+
+  /** Whether the room's time has yet to catch up with an absence of this node. */
+  get mayLag(): boolean {
+    return this.#missed >= BREAK_MS;
+  }
+
+  /** The peer has said so. A new node that has its time from this peer then dates its writes late, as the peer does. */
+  peerMayLag(peer: NodeId): void {
+    if (this.#isNew && this.lagOf(peer) < BREAK_MS) this.#hasHeardOfLag = true;
   }
 
   lost(peer: NodeId): void {
@@ -175,7 +190,7 @@ export class Uptime {
    * The longest that the room can have run: what is dated by it is not forgotten too soon. More missed time than `most` makes no difference.
    */
   atMost(now: number, most: number): number {
-    return this.at(now) + (this.#isSetBack ? most : Math.min(this.#missed, most));
+    return this.at(now) + (this.#isSetBack || this.#hasHeardOfLag ? most : Math.min(this.#missed, most));
   }
 
   /** Node time without the time in which the node stood still. */

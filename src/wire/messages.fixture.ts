@@ -317,6 +317,7 @@ const direct: { [T in Relayed['type']]: fc.Arbitrary<MessageOf<T>> } = {
       leaves: fc.boolean(),
       uptime: ms,
       minute: fc.nat(),
+      mayLag: fc.constant(true as const),
       hasManyKeys: fc.constant(true as const),
       zone,
       runs: fc.array(fc.stringMatching(/^[0-9a-v]{6}$/), { maxLength: 3 }),

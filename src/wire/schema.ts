@@ -197,6 +197,7 @@ const direct = {
     leaves: v.boolean(),
     uptime,
     minute: v.exactOptional(counter),
+    mayLag: v.exactOptional(v.literal(true)),
     hasManyKeys: v.exactOptional(v.literal(true)),
     zone: v.exactOptional(zone),
     runs: v.exactOptional(runs),

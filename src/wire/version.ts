@@ -45,5 +45,5 @@ export const protocolHashes: Readonly<Record<number, string>> = {
   8: '46e99666b037c82f',
   9: 'd1142a4432ae4816',
   10: '5b7568cdf975dc30',
-  11: '93fae928ea0023ac',
+  11: 'd65797d59c763323',
 };

@@ -1,4 +1,5 @@
 /** The room's time, and the time of this node's visit, as of the running step. */
+import type { MessageOf } from '../message.ts';
 import type { Uptime } from '../uptime.ts';
 import type { Facts } from './facts.ts';
 import type { Placement } from './placement.ts';
@@ -33,10 +34,14 @@ export class Clocks {
     return Math.floor(uptime / this.#facts.options.times.day);
   }
 
-  /** This device's wall time in whole minutes, once it is known. */
-  get minute(): number | undefined {
+  /** The fields of a `status` that tell the time. */
+  toTell(): Pick<MessageOf<'status'>, 'uptime' | 'minute' | 'mayLag'> {
     const wall = this.#uptime.wall(this.#facts.now);
-    return wall === undefined ? undefined : Math.max(0, Math.round(wall / 60_000));
+    return {
+      uptime: Math.round(this.uptime),
+      ...(wall !== undefined && { minute: Math.max(0, Math.round(wall / 60_000)) }),
+      ...(this.#uptime.mayLag && { mayLag: true }),
+    };
   }
 
   /** Like `now`, without the time in which this node stood still. */

@@ -264,7 +264,6 @@ export class Membership {
     const extras = env.inventory.isReading ? [...this.#ring.owners.keys()] : env.inventory.extras();
     const hints = env.inventory.partitionsOutsideTrees();
     for (const partition of hints) this.#hinted.add(partition);
-    const { minute } = env.clocks;
     this.#tell(peer, {
       type: 'status',
       digest: this.#digest,
@@ -273,8 +272,7 @@ export class Membership {
       leaves: env.leaves,
       stored: this.#disk.kind !== 'refused',
       hints,
-      uptime: Math.round(env.clocks.uptime),
-      ...(minute !== undefined && { minute }),
+      ...env.clocks.toTell(),
       ...(env.inventory.hasManyKeys && { hasManyKeys: true }),
       ...(env.options.syncedBy && { zone: env.zone }),
       ...this.#ofOthers(peer),
