@@ -174,6 +174,29 @@ test('[DEL-12] [STO-4] databases of an earlier build age from their first meetin
 });
 
 describe('beside a keeper', () => {
+  test('[SYNC-1] an unsynced key also waits for the forgotten writes that come back into its entry', () => {
+    const room = new Household(true);
+    const { phone, tablet } = room;
+    room.visit([phone], () => room.edit());
+    const { seen } = must(phone.disk.entry('todo/milk'), 'a deletion');
+    room.wait(30 * day);
+    room.visit([phone]);
+    room.restart(phone);
+    room.put(phone, 'todo/milk', 'new');
+    const redated = seen.map(([writer, , spans]) => [writer, (31 * day) / 1000, spans] as const);
+    const state = { key: 'todo/milk', seen: redated, live: [], hintFor: [] };
+    phone.feed({
+      type: 'message',
+      from: tablet.id,
+      message: { type: 'store', id: 0, ...state, reason: 'repair', strict: true },
+    });
+    const [since, keeper] = [room.world.now, must(room.keeper, 'a keeper')];
+    room.world.lies.begin(keeper.id, { says: (message) => [message], hears: (_, { type }) => type !== 'store' });
+    room.restart(keeper);
+    room.wait(3000);
+    expect(room.sends('unsynced', since)[0]?.message.states[0]?.seen).toHaveLength(seen.length + 1);
+  });
+
   test('[REAP-8] the visits of a new device cost what they cost in a new room', () => {
     const [young = [], old = []] = [new Household(true), new Household(true).growOld()].map((room) => {
       const laptop = room.world.addHost();

@@ -164,6 +164,9 @@ export class Unsynced implements Serials {
       unsynced.isStored ||= tab !== env.self;
       this.#number(unsynced);
     }
+    // A forgotten write may be this device's delete, which a new keeper lacks though it has seen the deleted version.
+    const forgotten = this.#keys.has(key) && !replica.reaped.isEmpty ? replica.reaped.storedOf(key, seen) : [];
+    if (forgotten.length > 0) this.#grow(key, forgotten, undefined);
     if (origin.way === 'client' && key.startsWith(allRecords)) this.#doubtChunksOf(key);
     return this.#keys.get(key)?.serial || undefined;
   }
