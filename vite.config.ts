@@ -113,7 +113,7 @@ export default defineConfig({
       },
     },
     // All of the page is there from the start, in all languages ([HOST-1]). The first script has the store and the ring's picture.
-    chunkSizeWarningLimit: 700,
+    chunkSizeWarningLimit: 1000,
   },
   worker: { format: 'es' },
   plugins: [simplePeerPlugin(), tabring(), notes(), written(), delivery()],
