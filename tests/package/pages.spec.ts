@@ -117,12 +117,20 @@ test('[MEM-4] esbuild, with the worker’s file copied beside the bundle', async
   await expectClock(ring);
 });
 
+const withCollection = { contents: "import './main.js'; export { openCollection } from 'tabring';" };
+
 test(`[HOST-1] a bundle is one file, of at most ${kibMax} KiB after gzip`, async () => {
-  const { outputFiles } = await build({ ...bundleOptions(project()), splitting: true, write: false });
-  const kib = outputFiles.reduce((sum, { contents }) => sum + gzipSync(contents).length / 1024, 0);
-  console.log(`  esbuild, minified, after gzip: ${kib.toFixed(1)} KiB`);
-  expect(outputFiles).toHaveLength(1);
-  expect(kib).toBeLessThan(kibMax);
+  const entries = {
+    openStore: {},
+    'with openCollection': { entryPoints: [], stdin: { ...withCollection, resolveDir: project() } },
+  };
+  for (const [name, entry] of Object.entries(entries)) {
+    const { outputFiles } = await build({ ...bundleOptions(project()), ...entry, splitting: true, write: false });
+    const kib = outputFiles.reduce((sum, { contents }) => sum + gzipSync(contents).length / 1024, 0);
+    console.log(`  ${name}: esbuild, minified, after gzip: ${kib.toFixed(1)} KiB`);
+    expect(outputFiles).toHaveLength(1);
+    expect(kib).toBeLessThan(kibMax);
+  }
 });
 
 test('no bundler, an import map', async ({ ring }) => {
