@@ -118,7 +118,7 @@ describe.each(rooms)('a room $room', ({ isKept }) => {
       phone.clock.wallOffset = 0;
       room.visit([phone, laptop]);
       expect([phone, laptop].map((host) => remembers(host, 'todo/milk'))).toEqual([true, true]);
-    expect([phone, laptop].map(recordsOn)).toEqual([0, 0]);
+      expect([phone, laptop].map(recordsOn)).toEqual([0, 0]);
       const list = 'todo/rice=offline todo/tea=new';
       expect(room.visit([phone, tablet]).lists).toEqual([list, list]);
       room.wait(30 * day);
