@@ -39,9 +39,9 @@ async function expectCutOff(tab: Tab, far: readonly string[]): Promise<void> {
   await expect.poll(() => drawnApart(tab)).toEqual(far);
 }
 
-test('with visitors and in a crowd, status line and picture have the true sides of a split, also after a reload', async ({
-  cluster,
-}) => {
+test('with visitors and in a crowd, status line and picture have the true sides of a split, also after a reload', {
+  tag: '@alone',
+}, async ({ cluster }) => {
   test.setTimeout(360_000);
   const member = nth(await cluster.open(5), 0);
   await cluster.agreed();

@@ -47,7 +47,7 @@ async function plantedBugs() {
   return { ok, count: countPlantedBugs(reportIn(lastLine)) };
 }
 
-/** @param {'short' | 'long-*'} project */
+/** @param {'short' | 'alone' | 'long-*'} project */
 async function browserTests(project) {
   const { ok, report } = await withReport('test-results/e2e.json', 'test:e2e', '--project', project);
   return { ok, count: countBrowserTests(report) };
@@ -71,6 +71,7 @@ export const suites = {
   long: {
     'long unit tests': { run: () => unitTests('long-*') },
     consumers: { run: consumers, needsBrowser: true },
+    'browser tests that run alone': { run: () => browserTests('alone'), needsBrowser: true },
     'long browser tests': { run: () => browserTests('long-*'), needsBrowser: true },
     'long simulation': { run: () => simulation('--seeds', '16', '--events', '10000') },
     'simulation of collections': {
