@@ -2,7 +2,7 @@
  * Finds the keys in which a watcher differs from one source ([PREFIX-6]).
  *
  *   checksums of ranges ─► equal: done
- *                          the watcher has nothing there: list the keys with their values
+ *                          the watcher has nothing there, or holds a short list: list the keys with their values
  *                          the watcher has few keys there, or the source has none: list the keys without values
  *                          else: split the range
  *
@@ -12,13 +12,16 @@ import type { Partition } from '../ids.ts';
 import type { MessageOf } from '../message.ts';
 import type { BucketRange, PrefixQuery } from '../prefix-messages.ts';
 import type { Feed } from './feed.ts';
-import { BUCKETS, joined, rangeOf, rangesFrom, split } from './ranges.ts';
+import { allBuckets, BUCKETS, joined, rangeOf, rangesFrom, split } from './ranges.ts';
 
 /** `exact`: by the checksums that also cover deletions. `listing`: finds the deletions at a source without such checksums. */
 export type Method = 'plain' | 'exact' | 'listing';
 
 /** The states of so many keys take about as many bytes as the checksums of a split, and save a round trip. */
 const FEW_KEYS = 3;
+
+/** All values of such a list cost a slow line less than the round trips of a search. */
+const SHORT_LIST = 48;
 
 /** A search in more ranges than this finds many keys, which no second source should list too. */
 const FEW_RANGES = 256;
@@ -91,12 +94,13 @@ export class Comparison {
     const toSum: BucketRange[] = [];
     const toLoad: BucketRange[] = [];
     const toList = [...this.#toList];
+    const isShort = this.#hasAtMost(SHORT_LIST, allBuckets);
     for (const [at, range] of this.#toSum.entries()) {
       const own = this.#buckets.checksum([range], this.#isExact);
       const theirs = checksums[at] ?? 0;
       if (own === theirs) continue;
-      if (own === 0) toLoad.push(range);
-      else if (theirs === 0 || range[1] - range[0] === 1 || this.#hasFewKeys(range)) toList.push(range);
+      if (own === 0 || isShort) toLoad.push(range);
+      else if (theirs === 0 || range[1] - range[0] === 1 || this.#hasAtMost(FEW_KEYS, [range])) toList.push(range);
       else toSum.push(...split(range));
     }
     this.#isLarge ||= toSum.length > FEW_RANGES;
@@ -106,7 +110,7 @@ export class Comparison {
   }
 
   /** Beside few keys of a watcher without deletions, the source may have any number of deleted ones. */
-  #hasFewKeys(range: BucketRange): boolean {
-    return this.#isExact && [...this.#buckets.usedIn([range])].length <= FEW_KEYS;
+  #hasAtMost(keys: number, ranges: readonly BucketRange[]): boolean {
+    return this.#isExact && [...this.#buckets.usedIn(ranges)].length <= keys;
   }
 }
