@@ -5,7 +5,7 @@ const inSeeds: readonly Mutant[] = [
   {
     name: 'everyday: a node that opens takes all its entries for synced',
     file: 'unsynced/unsynced.ts',
-    find: 'if (isUnsynced(entry, this.#opened)) this.#addEntry(key, entry);',
+    find: 'if (this.isUnsyncedOnDisk(entry)) this.#addEntry(key, entry);',
     replace: '',
   },
 ];

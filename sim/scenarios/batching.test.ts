@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ROUND_TRIP_WAIT_MS } from '../../src/core/batching/batcher.ts';
+import { defaultTimes } from '../../src/core/config.ts';
 import type { Host } from '../world/host.ts';
 import { type Asked, Cluster } from './cluster.ts';
 
@@ -89,4 +90,18 @@ test('[BATCH-4] a busy node that leaves loses none of its puts', () => {
   expect(cluster.answer(leaver, { kind: 'leave' }).kind).toBe('done');
   expect(cluster.outcome(last).ok).toBe(true);
   expect(cluster.read(cluster.host(1), 'last')).toEqual(['v']);
+});
+
+test('[AE-4] busy owners compare in every sixth interval, and in each one after their load', () => {
+  const cluster = new Cluster(2);
+  const roundsOf = (readers: readonly Host[]): number => {
+    cluster.wait(3000);
+    const since = cluster.world.now;
+    while (cluster.world.now < since + 6 * defaultTimes.syncInterval) {
+      for (const host of readers) cluster.beginGet(host, 'cart');
+      cluster.wait(4);
+    }
+    return cluster.sends('compare', since).length;
+  };
+  expect([roundsOf([]), roundsOf(cluster.hosts), roundsOf([])]).toEqual([6, 1, 6]);
 });

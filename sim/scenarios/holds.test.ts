@@ -441,3 +441,13 @@ test('[PREFIX-4] a holder that finds a value lost while it loads is live only wh
   cluster.until(() => tab.joined, 'the node to open');
   expect(holder(cluster, tab).until('live').sizeWhenLive).toBe(3);
 });
+
+test('[NET-18] a holder does not fetch the long value of its own put', () => {
+  const { cluster, second, third, spare, outsider } = heldByOutsiders();
+  for (const { disk } of [second, third, spare, outsider]) disk.latency = 300;
+  const since = cluster.world.now;
+  cluster.put(outsider, key, 'x'.repeat(100_000));
+  expect(cluster.sends('prefix-fetch', since).filter(({ from, to }) => from === outsider.id && to !== from)).toEqual(
+    [],
+  );
+});

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { defaultTimes } from '../../src/core/config.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
+import { isUnsynced } from '../../src/core/sync-note.ts';
 import type { Host } from '../world/host.ts';
 import { lengthOnWire } from '../world/wire.ts';
 import { Cluster, must } from './cluster.ts';
@@ -68,6 +69,8 @@ class Household extends Cluster {
 }
 
 const entriesOn = ({ disk }: Host): number => [...disk.keys()].length;
+const isUnsyncedOn = ({ disk }: Host, key: string): boolean =>
+  isUnsynced(must(disk.entry(key), 'an entry'), disk.syncNote);
 const rooms = [
   { room: 'with a keeper', isKept: true },
   { room: 'without a keeper', isKept: false },
@@ -174,28 +177,45 @@ test('[DEL-12] [STO-4] databases of an earlier build age from their first meetin
   }
 });
 
-describe('beside a keeper', () => {
-  test('[SYNC-1] an unsynced key also waits for the forgotten writes that come back into its entry', () => {
-    const room = new Household(true);
-    const { phone, tablet } = room;
-    room.visit([phone], () => room.edit());
-    const { seen } = must(phone.disk.entry('todo/milk'), 'a deletion');
-    room.wait(30 * day);
-    room.visit([phone]);
-    room.restart(phone);
-    room.put(phone, 'todo/milk', 'new');
-    const redated = seen.map(([writer, , spans]) => [writer, (31 * day) / 1000, spans] as const);
-    const state = { key: 'todo/milk', seen: redated, live: [], hintFor: [] };
+/** The phone is alone, and has forgotten its delete of `milk`. The tablet can bring that back with a new date. */
+function withForgottenDelete() {
+  const room = new Household(true);
+  const { phone, tablet } = room;
+  room.visit([phone], () => room.edit());
+  const { seen } = must(phone.disk.entry('todo/milk'), 'a deletion');
+  room.wait(30 * day);
+  room.visit([phone]);
+  room.restart(phone);
+  const redated = seen.map(([writer, , spans]) => [writer, (31 * day) / 1000, spans] as const);
+  const state = { key: 'todo/milk', seen: redated, live: [], hintFor: [] };
+  const bringBack = () =>
     phone.feed({
       type: 'message',
       from: tablet.id,
       message: { type: 'store', id: 0, ...state, reason: 'repair', strict: true },
     });
+  return { room, phone, seen, bringBack };
+}
+
+describe('beside a keeper', () => {
+  test('[SYNC-1] an unsynced key also waits for the forgotten writes that come back into its entry', () => {
+    const { room, phone, seen, bringBack } = withForgottenDelete();
+    room.put(phone, 'todo/milk', 'new');
+    bringBack();
     const [since, keeper] = [room.world.now, must(room.keeper, 'a keeper')];
     room.world.lies.begin(keeper.id, { says: (message) => [message], hears: (_, { type }) => type !== 'store' });
     room.restart(keeper);
     room.wait(3000);
     expect(room.sends('unsynced', since)[0]?.message.states[0]?.seen).toHaveLength(seen.length + 1);
+  });
+
+  test('[SYNC-1] a forgotten write that another device brings back is unsynced until the keeper confirms it', () => {
+    const { room, phone, bringBack } = withForgottenDelete();
+    bringBack();
+    room.wait(1000);
+    expect(isUnsyncedOn(phone, 'todo/milk')).toBe(true);
+    room.restart(must(room.keeper, 'a keeper'));
+    room.until(() => !isUnsyncedOn(phone, 'todo/milk'), 'the keeper to confirm it');
   });
 
   test('[REAP-8] the visits of a new device cost what they cost in a new room', () => {

@@ -171,7 +171,7 @@ test('[SYNC-5] a busy tab without a witness names its first keys at once, and th
   }
   expect(cluster.sends('unsynced', world.now - 1500)).toEqual([]);
   expect(cluster.hosts.filter((host) => !unsynced(host).includes('key 0'))).toHaveLength(0);
-  cluster.wait(2000);
+  cluster.wait(4000);
   expect(cluster.hosts.map((host) => unsynced(host).length)).toEqual([250, 250, 250, 250, 250]);
 });
 

@@ -323,6 +323,10 @@ export class Disk {
     return this.#completed.alive?.uptime ?? 0;
   }
 
+  get syncNote(): Alive['synced'] {
+    return this.#completed.alive?.synced;
+  }
+
   #close(): void {
     this.#opening += 1;
     this.#isOpen = false;

@@ -94,7 +94,8 @@ export class LiveCollection<T> implements FullCollection<T, Fields> {
     this.#prefix = prefix;
     this.#onError = options.onError;
     this.#log = consoleReport(prefix);
-    this.#driver = new CollectionDriver(store.bytes, prefix, newEditorOf(store), {
+    const bytes = attachmentsOf(store)?.borrowing(store.bytes) ?? store.bytes;
+    this.#driver = new CollectionDriver(bytes, prefix, newEditorOf(store), {
       changed: (ids) => this.#changed(ids),
       watchFailed: (error) => this.#report(error, undefined),
       isInvalid: (id) => this.#lens.isInvalid(id),

@@ -1,6 +1,7 @@
 /** The parts of one node, made and wired together. The invariant: a part is given only what it needs. */
 
 import { Alarms } from './alarms.ts';
+import { BusyTime } from './batching/busy-time.ts';
 import type { CallOwner, PeerPurpose } from './calls.ts';
 import { mustBeStrict, type NodeOptions } from './config.ts';
 import { Bulk } from './coordinator/bulk.ts';
@@ -136,6 +137,7 @@ export function compose(options: NodeOptions) {
     watches: prefixWatches,
     refills,
     entrance,
+    beingPut: (key) => puts.versionsOf(key),
     note: () => noteAlive(),
     // The keeper needs no watch: the sync state of each device brings it the files.
     collectsFiles: () => replica.index.hasFiles && unsynced.isOn && chunks.storesAllFiles(env.self),
@@ -189,6 +191,7 @@ export function compose(options: NodeOptions) {
     knowsPages,
     entrance,
     ended: () => sync.pullEnded(),
+    isJoining: () => peers.membership.hasRequests,
     isWatchLoading: () => prefixWatches.isLoading,
     heldPrefixes: () => holds.followed().slice(0, env.limits.heldPrefixes),
   });
@@ -209,6 +212,7 @@ export function compose(options: NodeOptions) {
     note: noteAlive,
   });
   const watches = new Watches(env, loads, replica);
+  const busy = new BusyTime();
   const callers: Readonly<Record<PeerPurpose, CallOwner>> = {
     put: puts,
     get: gets,
@@ -223,6 +227,7 @@ export function compose(options: NodeOptions) {
   return {
     env,
     callers,
+    busy,
     alarms: new Alarms(),
     uptime,
     ...peers,
@@ -261,6 +266,7 @@ export function compose(options: NodeOptions) {
       loader,
       devices,
       unsynced,
+      busy,
       isWriting: (key) => puts.isWriting(key) || putPages.isWriting(key),
       refill: (owner, key, known) => refills.add(owner, key, known),
       isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),

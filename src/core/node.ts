@@ -16,6 +16,7 @@ import { postponeCall } from './line/late-calls.ts';
 import type { Message, MessageOf, Relayed } from './message.ts';
 import { Reactions } from './reactions.ts';
 import type { Input, Ready, Send } from './ready.ts';
+import type { Entry } from './storage.ts';
 import type { Timer } from './timers.ts';
 import type { KeyState } from './version/state.ts';
 import {
@@ -60,11 +61,12 @@ export class RingNode {
     // Other nodes may have gone on without this one.
     if (stalledMs > env.times.suspectAfter) this.#reactions.mayBeBehind();
     if (input.type !== 'request' || !input.isBulk) this.#parts.bulk.flush();
+    if (mayWait(input)) this.#parts.busy.extend(now);
     this.#input(input);
     for (let timer = timers.due(now); timer; timer = timers.due(now)) this.#timer(timer);
     // Messages of the node to itself.
     for (let said = out.next(); said; said = out.next()) this.#message(env.self, said);
-    this.#parts.confirmations.stepped(mayWait(input));
+    this.#parts.confirmations.stepped();
     this.#parts.freshness.stepped();
     this.#parts.outgoing.stepped();
     const taken = out.take(timers.next);
@@ -340,12 +342,14 @@ export class RingNode {
         return this.#parts.presence.round();
       case 'prefix':
         return this.#parts.prefixWatches.resume();
+      case 'pull':
+        return this.#parts.pulls.tick();
       case 'hints':
         again(env.times.hintScan);
         return hints.scan();
       case 'sync':
         again(env.times.syncInterval);
-        return this.#reactions.compareAll();
+        return this.#reactions.syncIntervalPassed();
       case 'alive':
         again(env.clocks.mayCloseSoon ? this.#parts.uptime.notePause(env.now, env.times.alive) : env.times.alive);
         return this.#reactions.noteAlive();
@@ -381,6 +385,11 @@ export class RingNode {
   /** Whether the disk knows of all keys that have become synced ([SYNC-2]). */
   get hasNotedSynced(): boolean {
     return this.#parts.unsynced.isNoted;
+  }
+
+  /** Whether an entry of this node's disk will count as unsynced once it is loaded. */
+  isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {
+    return this.#parts.unsynced.isUnsyncedOnDisk(entry);
   }
 
   /** Whether the node has something to note before it closes. */

@@ -482,6 +482,12 @@ export class Reactions {
     this.compareAll();
   }
 
+  /** A disk that refuses writes is tried again in each round, so its node skips none. */
+  syncIntervalPassed(): void {
+    const { env, busy, replica } = this.#parts;
+    if (busy.takeRound(env.now) || replica.isRefusing) this.compareAll();
+  }
+
   /** Compares with all peers that share partitions with this node, unless their links rest. */
   compareAll(): void {
     const { env, replica, handOff, sync, answers } = this.#parts;

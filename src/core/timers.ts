@@ -28,6 +28,7 @@ export type Timer =
   | CallTimer
   | { readonly kind: 'lease' }
   | { readonly kind: 'prefix' }
+  | { readonly kind: 'pull' }
   | { readonly kind: 'hints' }
   | { readonly kind: 'presence' }
   | { readonly kind: 'sync' }

@@ -10,7 +10,7 @@ import { type KeyState, sizeOf, type Version } from '../core/version/state.ts';
 
 export interface PrefixReader {
   /** Only the values of the state are checked. */
-  found(key: string, state: KeyState<Version>): void;
+  found(key: string, state: KeyState<Version>, entry: Pick<OpenedEntry, 'serial'>): void;
   complete(): void;
 }
 
@@ -44,7 +44,7 @@ async function show(
   }
   if (left.keys < 0 || left.bytes < 0) return false;
   const whole = page.every(hasValues) ? page : await Promise.all(page.map((each) => withValues(storage, each)));
-  for (const [key, entry] of whole) if (entry.live.length > 0) reader.found(key, stateOf(entry));
+  for (const [key, entry] of whole) if (entry.live.length > 0) reader.found(key, stateOf(entry), entry);
   return whole;
 }
 

@@ -4,6 +4,7 @@ import { abortable } from '../async/abortable.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import type { FilePort } from './file-port.ts';
+import { borrowing } from './lent-values.ts';
 
 /** The key under which a store has its attachments. A copy of the store, such as a component's, has the same ones. */
 export const attachments: unique symbol = Symbol.for('tabring.attachments');
@@ -21,6 +22,7 @@ export interface Attachments {
   isDiskFailing(): boolean;
   unsynced(): UnsyncedKeys;
   files(): FilePort;
+  borrowing: typeof borrowing;
   /** `flush` is called before the store closes or leaves, and the store waits for its promise. Returns a function that ends this. */
   beforeClose(flush: Flush, of?: 'collection' | 'edit'): () => void;
   /** The number of collections that are open: each has one flush. */
@@ -43,6 +45,7 @@ export function createAttachments(
     isDiskFailing: () => alarms().some(({ code }) => code === 'storage-lost' || code === 'storage-failed'),
     unsynced: () => unsynced,
     files,
+    borrowing,
     beforeClose(flush, of = 'collection') {
       flushes.set(flush, of);
       return () => void flushes.delete(flush);

@@ -5,9 +5,11 @@
 
 import type { KeyChange, PrefixChanges } from '../api/prefix-changes.ts';
 import type { ClientReply } from '../core/client-requests.ts';
+import type { Entry } from '../core/storage.ts';
 import type { KeyState, Version } from '../core/version/state.ts';
 import { soundOrNothing } from '../runtime/damaged-records.ts';
 import type { PrefixReader } from '../runtime/prefix-reading.ts';
+import type { UnsyncedKeys } from '../sync/unsynced-keys.ts';
 import { changeOf, type Decoding } from './key-change.ts';
 import type { Latest } from './latest.ts';
 import { Preview } from './preview.ts';
@@ -15,6 +17,8 @@ import type { Session } from './session.ts';
 
 export interface ResultParts<T> extends Decoding<T> {
   readonly session: Pick<Session, 'saw' | 'previews'>;
+  readonly unsynced: Pick<UnsyncedKeys, 'count'>;
+  isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean;
 }
 
 type Changes<T> = Map<string, KeyChange<T>>;
@@ -35,15 +39,21 @@ export class PrefixResults<T> implements PrefixReader {
   #first: Gathered<T> | undefined = { ofNode: new Map(), states: new Map(), ofDisk: new Map(), preview: new Preview() };
   /** Set while the watcher is ahead of the node. */
   #preview: Preview | undefined;
+  /** The keys that count as unsynced until the node has loaded them, and counts them itself ([SYNC-10]). */
+  readonly #unsynced: string[] = [];
 
   constructor(parts: ResultParts<T>, results: Latest<PrefixChanges<T>>) {
     this.#parts = parts;
     this.#results = results;
   }
 
-  found(key: string, state: KeyState<Version>): void {
-    this.#first?.preview.add(key, state);
-    this.#first?.ofDisk.set(key, changeOf(key, state, this.#parts, soundOrNothing));
+  found(key: string, state: KeyState<Version>, entry: Pick<Entry, 'serial'>): void {
+    if (this.#first === undefined) return;
+    this.#first.preview.add(key, state);
+    this.#first.ofDisk.set(key, changeOf(key, state, this.#parts, soundOrNothing));
+    if (!this.#parts.isUnsyncedOnDisk(entry)) return;
+    this.#unsynced.push(key);
+    this.#parts.unsynced.count(key, 1);
   }
 
   complete(): void {
@@ -78,6 +88,7 @@ export class PrefixResults<T> implements PrefixReader {
     if (this.#preview) this.#parts.session.previews.delete(this.#preview);
     this.#first = undefined;
     this.#preview = undefined;
+    for (const key of this.#unsynced.splice(0)) this.#parts.unsynced.count(key, -1);
   }
 
   #addNews(changes: Changes<T>, key: string, state: KeyState<Version>): void {

@@ -2,6 +2,9 @@
 import type { StoreEvents } from '../api/api.ts';
 
 export abstract class StoreEventTarget extends EventTarget {
+  /** The types that have had a listener. Each stored key causes an event, which costs time also without one. */
+  readonly #heard = new Set<string>();
+
   override addEventListener<K extends keyof StoreEvents>(
     type: K,
     listener: (event: StoreEvents[K]) => void,
@@ -17,10 +20,11 @@ export abstract class StoreEventTarget extends EventTarget {
     listener: EventListenerOrEventListenerObject | null,
     options?: boolean | AddEventListenerOptions,
   ): void {
+    this.#heard.add(type);
     super.addEventListener(type, listener, options);
   }
 
   protected emit(type: keyof StoreEvents, detail?: unknown): void {
-    this.dispatchEvent(new CustomEvent(type, { detail }));
+    if (this.#heard.has(type)) this.dispatchEvent(new CustomEvent(type, { detail }));
   }
 }

@@ -47,6 +47,7 @@ import { faultsOf } from './faults.ts';
 import { type HoldPort, holdPort } from './hold-prefix.ts';
 import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
+import { cipherOfWatch } from './lent-values.ts';
 import { revokePort } from './revoke-invitation.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
@@ -224,8 +225,10 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
     const source: PrefixSource<T> = {
       driver: this.#parts.driver,
       codec,
-      cipher: this.#parts.cipher,
+      cipher: cipherOfWatch(this.#parts.cipher, options),
       session: this.#parts.requests.session,
+      unsynced: this[attachments].unsynced(),
+      isUnsyncedOnDisk: (entry) => this.#parts.node.isUnsyncedOnDisk(entry),
     };
     return { [Symbol.asyncIterator]: () => watchPrefix(source, watch, [this.closed, given.signal]) };
   }

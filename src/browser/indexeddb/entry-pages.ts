@@ -7,6 +7,9 @@ import { type Database, entryOf, type KeyRecord } from './records.ts';
 /** Entries that one request to IndexedDB reads. */
 const pageLength = 500;
 
+/** A node loads so many entries in about the time that a second read would take. */
+const fewEntries = 100;
+
 /** It sorts after each key with this prefix. */
 const endOf = (prefix: string): string => prefix + '\uffff'.repeat(limits.keyBytes);
 
@@ -20,8 +23,8 @@ export class EntryPages {
     this.#database = database;
   }
 
-  async areSeveral(): Promise<boolean> {
-    return (await this.#database.getAllKeys('entries', undefined, pageLength + 1)).length > pageLength;
+  async areMany(): Promise<boolean> {
+    return (await this.#database.getAllKeys('entries', undefined, fewEntries + 1)).length > fewEntries;
   }
 
   /** With their small values, and without deleted keys. */

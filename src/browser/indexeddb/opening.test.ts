@@ -14,8 +14,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const openOn = (storage: IdbStorage) =>
-  openStore({ room: 'test', signaling: '', ports: { transport: new MemoryHub().transport(), storage } });
+const openOn = (storage: IdbStorage, hub = new MemoryHub()) =>
+  openStore({ room: 'test', signaling: '', ports: { transport: hub.transport(), storage } });
 
 /** The number of keys in the first result of the list's watch. */
 async function firstShown(store: Store<unknown>): Promise<number> {
@@ -149,5 +149,32 @@ test('[STO-7] [COPY-1] an import shows no deleted item while the deleted keys ar
   await todos.patch('3', { done: true });
   expect(todos.get('2')).toBeUndefined();
   release();
+  await store.close();
+});
+
+test('[STO-7] [SYNC-10] a list of 200 items shows before its node has loaded it, with its unsynced ids', async () => {
+  const earlier = await openOn(new IdbStorage('short'));
+  const written = await openCollection(earlier, 'todo/');
+  await Promise.all(Array.from({ length: 200 }, (_, at) => written.set(`${at}`, {})));
+  await earlier.close();
+  const hub = new MemoryHub();
+  const store = await openOn(new IdbStorage('short'), hub);
+  const todos = await openCollection(store, 'todo/');
+  expect([todos.snapshot().items.size, todos.snapshot().unsynced.size, store.view().keys]).toEqual([200, 200, 0]);
+  const other = await openOn(new IdbStorage('of another device'), hub);
+  await expect.poll(() => todos.snapshot().unsynced.size).toBe(0);
+  await Promise.all([store.close(), other.close()]);
+  const later = await openOn(new IdbStorage('short'));
+  expect((await openCollection(later, 'todo/')).snapshot().unsynced.size).toBe(0);
+  await later.close();
+});
+
+test("[STO-7] an application that changes the bytes of its watch does not change the store's values", async () => {
+  const store = await openOn(await filled('changed'));
+  for await (const { changes, status } of store.watchPrefix('todo/', { hold: true })) {
+    for (const { values } of changes.values()) values[0]?.fill(9);
+    if (status === 'live') break;
+  }
+  expect((await store.get('todo/1')).values).toEqual([Uint8Array.of(1)]);
   await store.close();
 });

@@ -37,7 +37,7 @@ async function readWith(
   const reaped = readShards(database);
   const rest = pages.all(holds);
   // A node that holds a prefix is about to show it, and that list should not wait for many other keys.
-  const isListFirst = (await pages.areSeveral()) && (await holds).length > 0;
+  const isListFirst = (await pages.areMany()) && (await holds).length > 0;
   const first = isListFirst ? { entries: [], rest } : await firstOf(rest);
   return { ...(await identity), ...(await reaped), ...first };
 }

@@ -132,7 +132,7 @@ export class CollectionDriver {
         this.#setStatus(status);
         for (const [key, { error, values }] of changes)
           if (error && values.length > 0) this.#events.siblingLeftOut(error, key.slice(this.#prefix.length));
-        // The loop keeps its last result until the next one comes, and the first one has a copy of each value.
+        // The loop keeps its last result until the next one comes, and the first one has all values.
         changes.clear();
       }
     } catch (error) {

@@ -245,6 +245,11 @@ export class Puts implements CallOwner {
     return false;
   }
 
+  /** The versions that the puts under way write to the key. */
+  versionsOf(key: string): Version[] {
+    return [...this.#puts.values()].filter((put) => put.key === key).flatMap(({ write }) => write.live);
+  }
+
   answered(from: NodeId, answer: Answer): void {
     const put = this.#puts.get(answer.id);
     if (put === undefined) return;

@@ -34,10 +34,12 @@ export interface HoldParts {
   readonly env: Needs<'out' | 'slices' | 'clocks' | 'placement' | 'reach' | 'crowd' | 'holds'>;
   readonly replica: Replica;
   readonly loader: Pick<EntryLoader, 'hasAllOf'>;
-  readonly feeds: Pick<ReplicaFeeds, 'open'>;
+  readonly feeds: Pick<ReplicaFeeds, 'open' | 'update'>;
   readonly watches: PrefixWatches;
   readonly refills: Refills;
   readonly entrance: Entrance;
+  /** The versions of this node's puts of the key that are under way. */
+  beingPut(key: string): readonly Told[];
 }
 
 /** If an outer watch loads for so many ms, this many of its inner holds fetch their own keys. A document then does not wait for all others. */
@@ -123,7 +125,7 @@ export class Hold implements ReplicaSink {
         // A new watcher is live only with all that was written before it began. So the watch asks its sources anew.
         if (!this.#server.isViewed) this.#server.#watch.end();
         this.#views.add(view);
-        this.#server.update();
+        this.#server.begin();
       },
       restart: () => this.#server.#watch.end(),
       ended: (isTooLarge) => {
@@ -140,6 +142,12 @@ export class Hold implements ReplicaSink {
     const { buckets, isReady } = this.#feed;
     if (isReady) return [...buckets.usedIn(allBuckets)].flatMap((bucket) => [...buckets.keysIn(bucket)]);
     return [...this.#parts.replica.names()].filter((key) => key.startsWith(this.#watch.prefix));
+  }
+
+  /** A client has asked for the prefix. Subscribers hear of the hold at once, or they would send keys that it fetches itself ([HOLD-3]). */
+  begin(): void {
+    this.update();
+    this.#parts.feeds.update();
   }
 
   update(): void {
@@ -205,8 +213,9 @@ export class Hold implements ReplicaSink {
   }
 
   take(key: string, heard: KeyState<Told>, origin: Watched): readonly Told[] {
-    const { replica, entrance } = this.#parts;
-    const told = replica.withoutReaped(key, heard);
+    const { replica, entrance, beingPut } = this.#parts;
+    // An owner may name this node's own write before the put has its acks ([NET-18]).
+    const told = replica.withoutReaped(key, heard.live.every(hasValue) ? heard : withValuesOf(heard, beingPut(key)));
     const missing = missingValues(replica.state(key), told);
     if (missing.length > 0) return missing;
     const write = entrance.enter(key, partOf(told, told.live.filter(hasValue)), origin);

@@ -142,7 +142,7 @@ export class Holds {
     if (env.leaves) return env.out.reply(request, { kind: 'failed', error: 'closed' });
     if (!was && !this.#lasting.hasRoomFor(prefix)) return env.out.reply(request, { kind: 'failed', error: 'holds' });
     this.#use(prefix, was ?? 'asked');
-    this.#holds.get(prefix)?.update();
+    this.#holds.get(prefix)?.begin();
     this.#commit(request, () => {
       for (const { key, seen, live } of states) entrance.enter(key, { seen, live }, { way: 'client' });
     });

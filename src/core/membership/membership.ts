@@ -142,6 +142,11 @@ export class Membership {
     else this.#disk = { kind: 'refused' };
   }
 
+  /** Whether a request waits until the history is on disk. */
+  get hasRequests(): boolean {
+    return this.#waiting.length > 0;
+  }
+
   #stored(): void {
     this.#disk = { kind: 'stored' };
     for (const request of this.#waiting.splice(0)) this.#env.out.reply(request, { kind: 'done' });

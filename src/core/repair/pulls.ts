@@ -17,7 +17,7 @@ import type { Replica } from '../replica/replica.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { HandOff } from './hand-off.ts';
 
-type Env = Needs<'out' | 'calls' | 'placement' | 'reach' | 'inventory' | 'lines'>;
+type Env = Needs<'out' | 'calls' | 'timers' | 'placement' | 'reach' | 'inventory' | 'lines'>;
 
 /** Pages that are under way from one peer, on the link or to the disk. So the peer, the link and the disk all work at once. */
 export const STREAMS = 8;
@@ -25,6 +25,8 @@ export const STREAMS = 8;
 export const PAGES_ASKED = 2;
 /** In ms. For at most this long, a pull lets a prefix watch load first: a user waits for the watch, and none for the pull ([AE-11]). */
 const YIELD_MS = 5000;
+/** In ms. A store opens when its node has joined, and most applications begin their first watch within this time. */
+const FIRST_WATCH_MS = 50;
 
 /** A share of the partitions, which is copied one page after the other. */
 interface Stream {
@@ -44,6 +46,8 @@ interface Pull {
   readonly beganAt: number;
   /** When the last page came, or the pull last yielded. */
   heardAt: number;
+  /** Until when a first watch is expected. Undefined while the node joins. */
+  watchDueAt: number | undefined;
 }
 
 interface Neighbours {
@@ -52,6 +56,8 @@ interface Neighbours {
   knowsPages(peer: NodeId): boolean;
   /** A pull is over, complete or not. */
   ended(): void;
+  /** Whether the client waits for a change of the ring, as that of a store that opens does. */
+  isJoining(): boolean;
   /** Whether a prefix watch of this node is loading its keys for the first time. */
   isWatchLoading(): boolean;
   /** The holds of these prefixes bring their keys. */
@@ -96,7 +102,7 @@ export class Pulls {
     for (let at = 0; at < partitions.length; at += share) {
       streams.add({ partitions: partitions.slice(at, at + share), after: '', state: { kind: 'due' } });
     }
-    const pull = { streams, beganAt: now, heardAt: now };
+    const pull = { streams, beganAt: now, heardAt: now, watchDueAt: this.#neighbours.isJoining() ? undefined : now };
     this.#pulls.set(peer, pull);
     this.#askForPages(peer, pull);
     out.mark('pull');
@@ -109,11 +115,10 @@ export class Pulls {
   }
 
   #askForPages(peer: NodeId, pull: Pull): void {
-    const { streams, beganAt } = pull;
+    const { streams } = pull;
     if (streams.size === 0 || !this.#neighbours.knowsPages(peer)) return this.forget(peer);
-    const { now } = this.#env;
-    if (now < beganAt + YIELD_MS && this.#neighbours.isWatchLoading()) {
-      pull.heardAt = now;
+    if (this.#yields(pull)) {
+      pull.heardAt = this.#env.now;
       return;
     }
     const inState = (kind: Stream['state']['kind']) => [...streams].filter(({ state }) => state.kind === kind);
@@ -124,6 +129,17 @@ export class Pulls {
       const except = this.#neighbours.heldPrefixes();
       this.#env.out.send(peer, { type: 'pull', id, partitions, after, ...(except.length > 0 && { except }) });
     }
+  }
+
+  #yields(pull: Pull): boolean {
+    const { now, timers } = this.#env;
+    if (now >= pull.beganAt + YIELD_MS) return false;
+    if (pull.watchDueAt === undefined) {
+      if (this.#neighbours.isJoining()) return true;
+      pull.watchDueAt = now + FIRST_WATCH_MS;
+      timers.at(pull.watchDueAt, { kind: 'pull' });
+    }
+    return now < pull.watchDueAt || this.#neighbours.isWatchLoading();
   }
 
   receive(from: NodeId, { id, states, done, after }: MessageOf<'page'>): void {

@@ -25,8 +25,6 @@ import type { Unsynced } from './unsynced.ts';
 const GRACE_MS = 100;
 /** In ms. Each unsynced key adds 1 ms to the grace, up to this. Otherwise busy tabs would send more frames about their puts than for them. */
 const LONGEST_GRACE_MS = 1000;
-/** In ms. A node counts as busy for so long after a request that may wait ([BATCH-1]). */
-const BUSY_MS = 1000;
 /** In ms, between two rounds over all keys while a witness lacks some. Each key adds `perKey`. */
 const PAUSE = { least: 200, most: 2000, perKey: 0.2 };
 /** In ms. A witness of an earlier build gets the values in each round. */
@@ -44,6 +42,8 @@ interface Parts {
   readonly loader: Pick<EntryLoader, 'whenAllKnown'>;
   readonly devices: Devices;
   readonly unsynced: Unsynced;
+  /** Until when the node's clients keep it busy ([BATCH-1]). */
+  readonly busy: { readonly until: number };
   /** Whether a put of the key by this node has no reply yet. */
   isWriting(key: string): boolean;
   /** Sends the key's state to an owner. Its ack confirms the key. */
@@ -75,7 +75,6 @@ export class Confirmations {
   readonly #peers = new Map<NodeId, Asking>();
   #askAt = Number.POSITIVE_INFINITY;
   #timerAt = Number.POSITIVE_INFINITY;
-  #busyUntil = Number.NEGATIVE_INFINITY;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -128,15 +127,14 @@ export class Confirmations {
     if (unsynced.keys.size > 0 && unsynced.news.grown.size === 0) this.#askAt = Math.min(this.#askAt, env.now);
   }
 
-  /** Runs at the end of each step. `isBusy`: its input was a request that may wait. */
-  stepped(isBusy: boolean): void {
-    const { env, unsynced } = this.#parts;
+  /** Runs at the end of each step. */
+  stepped(): void {
+    const { env, unsynced, busy } = this.#parts;
     if (!unsynced.isOn) return;
     const { grown, confirmed } = unsynced.news;
     const graceMs = Math.min(LONGEST_GRACE_MS, GRACE_MS + unsynced.keys.size);
     if (grown.size + confirmed.length > 0) this.#askAt = Math.min(this.#askAt, env.now + graceMs);
-    if (isBusy) this.#busyUntil = env.now + BUSY_MS;
-    if (env.now >= this.#askAt && this.#mayPutOff()) this.#askAt = this.#busyUntil;
+    if (env.now >= this.#askAt && this.#mayPutOff()) this.#askAt = busy.until;
     if (env.now >= this.#askAt) this.#askAll();
     const dueAt = Math.min(this.#askAt, unsynced.note());
     if (env.now >= this.#timerAt) this.#timerAt = Number.POSITIVE_INFINITY;
@@ -150,7 +148,7 @@ export class Confirmations {
     const { env, devices, unsynced } = this.#parts;
     const { grown, confirmed } = unsynced.news;
     const hasNamedSome = unsynced.keys.size > grown.size;
-    if (env.now >= this.#busyUntil || !hasNamedSome || confirmed.length > 0) return false;
+    if (env.now >= this.#parts.busy.until || !hasNamedSome || confirmed.length > 0) return false;
     return env.reach.reached().every((peer) => !this.#isAsked(peer) || (devices.isHere(peer) && this.#peers.has(peer)));
   }
 

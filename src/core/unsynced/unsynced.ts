@@ -18,7 +18,7 @@ import type { Replica } from '../replica/replica.ts';
 import { keeperZone } from '../ring/kept.ts';
 import type { Alive, Entry } from '../storage.ts';
 import { isUnsynced, type SyncGrounds, type SyncNote, spansOver } from '../sync-note.ts';
-import { includes, joinSeen, type Seen } from '../version/seen.ts';
+import { includes, joinSeen, type Seen, type Sighting } from '../version/seen.ts';
 import { type KeyState, merge } from '../version/state.ts';
 import type { Devices } from './devices.ts';
 import { UnsyncedFiles } from './unsynced-files.ts';
@@ -111,7 +111,12 @@ export class Unsynced implements Serials {
   loaded(key: string, entry: Entry): void {
     if (!this.isOn) return;
     this.#lastSerial = Math.max(this.#lastSerial, entry.serial ?? 0);
-    if (isUnsynced(entry, this.#opened)) this.#addEntry(key, entry);
+    if (this.isUnsyncedOnDisk(entry)) this.#addEntry(key, entry);
+  }
+
+  /** For an entry that is not loaded yet. */
+  isUnsyncedOnDisk(entry: Pick<Entry, 'serial'>): boolean {
+    return this.isOn && isUnsynced(entry, this.#opened);
   }
 
   toStore(): Pick<Alive, 'synced'> {
@@ -164,11 +169,21 @@ export class Unsynced implements Serials {
       unsynced.isStored ||= tab !== env.self;
       this.#number(unsynced);
     }
-    // A forgotten write may be this device's delete, which a new keeper lacks though it has seen the deleted version.
-    const forgotten = this.#keys.has(key) && !replica.reaped.isEmpty ? replica.reaped.storedOf(key, seen) : [];
+    const forgotten = this.#forgottenIn(key, seen, origin);
     if (forgotten.length > 0) this.#grow(key, forgotten, undefined);
     if (origin.way === 'client' && key.startsWith(allRecords)) this.#doubtChunksOf(key);
     return this.#keys.get(key)?.serial || undefined;
+  }
+
+  /** The forgotten writes that come back into the entry. They may be this device's own, and a new keeper may lack them. */
+  #forgottenIn(key: string, seen: Seen, origin: Origin): Seen {
+    const { devices, replica } = this.#parts;
+    if (this.#keys.has(key)) return replica.reaped.storedOf(key, seen);
+    if (devices.by === 'devices' || !('from' in origin) || devices.isWitness(origin.from)) return [];
+    const own = replica.state(key).seen;
+    const isBack = (sighting: Sighting): boolean =>
+      sighting[1] >= replica.retention.oldest && !includes(own, [sighting]);
+    return replica.reaped.storedOf(key, seen).filter(isBack);
   }
 
   /** The first chunks of an upload may have reached another witness than the one that gets its manifest ([BLOB-11]). */
