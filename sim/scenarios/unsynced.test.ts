@@ -1,5 +1,6 @@
 /** Plain keys in rings with more members than copies. `UnsyncedChecker` watches each scenario, and sim/everyday has the collections. */
 import { expect, test } from 'vitest';
+import type { Message } from '../../src/core/message.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { isUnsynced } from '../../src/core/sync-note.ts';
 import { UnsyncedChecker } from '../checkers/unsynced.ts';
@@ -109,11 +110,9 @@ test('[SYNC-3] a put that other devices have waits for the keeper, also at a wri
   untilSynced(writer, 30_000);
 });
 
-test.each([
-  { what: 'replaced', value: 'rum' },
-  { what: 'deleted', value: undefined },
-])('[SYNC-4] a keeper behind a gateway confirms a write that was $what so long ago that it is reaped', ({ value }) => {
-  const { cluster, world, unsynced, untilSynced, start } = observe(new SmallCrowd(16, short({ syncedBy: 'keeper' })));
+function keptCrowd() {
+  const observed = observe(new SmallCrowd(16, short({ syncedBy: 'keeper' })));
+  const { cluster, world, start } = observed;
   const keeper = start(world.addKeptNode(keeperZone));
   cluster.wait(10_000);
   const visitor = must(
@@ -121,6 +120,26 @@ test.each([
     'a visitor without a link to the keeper',
   );
   holder(cluster, visitor).until('live');
+  return { ...observed, keeper, visitor };
+}
+
+test('[SYNC-4] a keeper behind a gateway gets each write that it has missed within a second', () => {
+  const { cluster, world, unsynced, untilSynced, keeper, visitor } = keptCrowd();
+  const isPut = (message: Message): boolean =>
+    message.type === 'relay' ? isPut(message.message) : message.type === 'store' && message.reason === 'put';
+  world.lies.begin(keeper.id, { says: (message) => [message], hears: (_, message) => !isPut(message) });
+  for (const key of ['todo/a', 'todo/b', 'todo/c']) {
+    cluster.put(visitor, key, 'tea');
+    expect(unsynced(visitor)).toEqual([key]);
+    untilSynced(visitor, 1000);
+  }
+});
+
+test.each([
+  { what: 'replaced', value: 'rum' },
+  { what: 'deleted', value: undefined },
+])('[SYNC-4] a keeper behind a gateway confirms a write that was $what so long ago that it is reaped', ({ value }) => {
+  const { cluster, unsynced, untilSynced, start, keeper, visitor } = keptCrowd();
   cluster.crash(keeper);
   cluster.wait(4000);
   const first = cluster.put(visitor, 'todo/milk', 'tea');

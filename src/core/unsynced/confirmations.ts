@@ -163,12 +163,18 @@ export class Confirmations {
         this.#answer(peer, confirmed.slice(at, at + env.limits.pageKeys));
       const asking = this.#peers.get(peer) ?? { queue: new Set<string>(), page: [], until: 0, roundAt: 0, rounds: 0 };
       this.#peers.set(peer, asking);
-      for (const key of devices.answers(peer) ? grown : [])
-        if (!isTab || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
+      for (const key of grown) this.#tellOf(key, peer, asking);
       this.#ask(peer, asking);
     }
     grown.clear();
     confirmed.length = 0;
+  }
+
+  /** A witness that takes no questions gets the key at once, since its rounds are rare. */
+  #tellOf(key: string, peer: NodeId, asking: Asking): void {
+    const { devices, unsynced } = this.#parts;
+    if (!devices.answers(peer)) this.#send(peer, key);
+    else if (!devices.isHere(peer) || !unsynced.keys.get(key)?.isHeard) asking.queue.add(key);
   }
 
   #isAsked(peer: NodeId): boolean {
