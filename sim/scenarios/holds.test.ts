@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { Message } from '../../src/core/message.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, valuesOf } from './cluster.ts';
@@ -314,6 +315,26 @@ test('[PREFIX-13] a holder on slow links does not compare with a dozen peers one
   const watcher = holder(cluster, host);
   const jams = () => watcher.items.filter((item) => item.includes('jam')).length;
   cluster.until(() => jams() === others.length, 'the edits of all peers', 3500);
+});
+
+test('[PREFIX-13] a source whose answers are stuck does not keep a holder from the edits of another', () => {
+  const cluster = new Cluster(3);
+  fill(cluster, 10);
+  const [watcher] = cluster.hosts.map((host) => holder(cluster, host).until('live'));
+  const [stuck, fast] = [cluster.host(1), cluster.host(2)];
+  // Only a comparison of the watch brings a write.
+  const withoutWrites = (message: Message): Message[] => {
+    if (message.type === 'prefix-changed') return [{ ...message, states: [] }];
+    return message.type === 'store' ? [] : [message];
+  };
+  const { lies } = cluster.world;
+  lies.begin(fast.id, { says: withoutWrites, hears: () => true });
+  lies.begin(stuck.id, { says: withoutWrites, hears: (_, { type }) => type !== 'prefix-fetch' });
+  cluster.put(stuck, 'todo/stuck', 'rum', { w: 1 });
+  cluster.wait(6000);
+  cluster.put(fast, 'todo/fast', 'jam', { w: 1 });
+  cluster.wait(7000);
+  expect(watcher?.items.join()).toContain('jam');
 });
 
 test('[HOLD-8] a new holder gets each value once, and catches up without the keys that were deleted earlier', () => {

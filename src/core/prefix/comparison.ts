@@ -35,6 +35,8 @@ export class Comparison {
   #toLoad: readonly BucketRange[] = [];
   #toList: readonly BucketRange[] = [];
   #isLarge = false;
+  /** Whether the source's list is most likely as short as the watcher's, since they agree in some range. */
+  #areBothShort = false;
 
   private constructor(buckets: Feed['buckets'], partitions: readonly Partition[], method: Method) {
     this.#buckets = buckets;
@@ -63,7 +65,7 @@ export class Comparison {
 
   /** Whether it is known to cost more than a few small messages. */
   get isCostly(): boolean {
-    return this.#isLarge || this.#toLoad.length > 0;
+    return this.#isLarge || (this.#toLoad.length > 0 && !this.#areBothShort);
   }
 
   /** Undefined when the comparison is over. */
@@ -98,6 +100,7 @@ export class Comparison {
     for (const [at, range] of this.#toSum.entries()) {
       const own = this.#buckets.checksum([range], this.#isExact);
       const theirs = checksums[at] ?? 0;
+      this.#areBothShort ||= isShort && own === theirs;
       if (own === theirs) continue;
       if (own === 0 || isShort) toLoad.push(range);
       else if (theirs === 0 || range[1] - range[0] === 1 || this.#hasAtMost(FEW_KEYS, [range])) toList.push(range);

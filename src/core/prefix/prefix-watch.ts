@@ -239,6 +239,12 @@ export class PrefixWatch {
     return [...this.#sources.values()].every((source) => !source.isReady || !source.hasWork);
   }
 
+  /** Whether a source is about to change the sink's checksum. One with a full uplink does not hold up the others ([PREFIX-13]). */
+  get #expectsKeys(): boolean {
+    const isSlow = ({ comparison, waitedMs }: Source) => comparison?.isCostly === false && waitedMs >= TURN_MS;
+    return [...this.#sources.values()].some((source) => source.isReady && source.hasWork && !isSlow(source));
+  }
+
   #askSources(): void {
     const sink = this.#sink;
     const keys = sink.kind === 'memory' ? sink.takeQuestions() : [];
@@ -248,9 +254,9 @@ export class PrefixWatch {
       if (source.comparison?.query === undefined && source.unsaved.size === 0) source.comparison = undefined;
     }
     for (const source of this.#sources.values()) this.#ask(source);
-    if (!this.#isIdle || (sink.kind === 'replica' && sink.isRefusing)) return;
+    if (this.#expectsKeys || (sink.kind === 'replica' && sink.isRefusing)) return;
     for (const source of this.#sources.values()) {
-      if (source.needsCheck && source.isSynced && source.isCurrent) this.#check(source);
+      if (source.needsCheck && source.isSynced && source.isCurrent && !source.hasWork) this.#check(source);
     }
   }
 
@@ -302,7 +308,8 @@ export class PrefixWatch {
     const { limits, self } = this.#env;
     const inTime = [...this.#sources.values()].filter(({ isLate, isReady }) => isReady && !isLate);
     // Values that a former owner has named may be on their way from the new one.
-    if (source.node !== self && inTime.some(({ query }) => query?.kind === 'list' && !query.brief)) return;
+    const loadsMany = ({ query, comparison }: Source) => query?.kind === 'list' && !query.brief && comparison?.isCostly;
+    if (source.node !== self && inTime.some(loadsMany)) return;
     const isFetched = (key: string): boolean => inTime.some(({ questions }) => questions.isFetching(key));
     const { keys, bytes } = source.questions.next(limits, isFetched);
     if (keys.length > 0)

@@ -102,6 +102,11 @@ export class Source {
     return this.#call?.isLate === true || this.isSilent;
   }
 
+  /** In ms: how long its query has been without an answer. */
+  get waitedMs(): number {
+    return this.#call ? this.#env.now - this.#call.sentAt : 0;
+  }
+
   get hasWork(): boolean {
     return (
       this.#call !== undefined ||
