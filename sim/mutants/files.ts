@@ -35,6 +35,6 @@ export const files: readonly Mutant[] = [
     file: '../yjs/compaction.ts',
     find: 'excerpt && contains(extent, extentOf(excerpt)) ? excerpt : merged(slot.updates)',
     replace: 'merged(slot.updates.slice(-1))',
-    test: 'src/files/everyday.test.ts',
+    test: 'src/yjs/compaction.property.test.ts',
   },
 ];
