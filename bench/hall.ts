@@ -4,7 +4,7 @@
  *
  *   --tabs N       the size of the room (60)
  *   --every MS     the time from the opening of one tab to the next (250)
- *   --alone        tabs with a store alone (alone.ts), without the demo's interface
+ *   --alone        tabs with a store alone (alone.ts), without the demo's interface. Sixty demos overload two cores
  *   --seconds N    length of the idle measurement (20)
  *
  * Fails if a tab lacks its links or an addition in the end.
@@ -44,7 +44,8 @@ async function until(pages: readonly Page[], holds: (tabs: number) => boolean, s
     if (look % 5 === 4) console.error(`  ${missing} tabs to go`);
     await sleep(times.poll);
   }
-  throw new Error(`${missing} tabs have not got there within ${times.state / 1000} s`);
+  const advice = 'If all cores were busy, pass --alone, or fewer --tabs';
+  throw new Error(`${missing} tabs have not got there within ${times.state / 1000} s. ${advice}`);
 }
 
 /** In a page: whether its node reaches all members, and as a visitor in a crowd has its gateways. */
