@@ -7,7 +7,7 @@ import { type Database, entryOf, type KeyRecord } from './records.ts';
 /** Entries that one request to IndexedDB reads. */
 const pageLength = 500;
 
-/** A node loads so many entries in about the time that a second read would take. */
+/** With up to this many entries, a node loads all before a list shows. */
 const fewEntries = 100;
 
 /** It sorts after each key with this prefix. */
