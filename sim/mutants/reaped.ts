@@ -55,6 +55,13 @@ export const reaped: readonly Mutant[] = [
     test: scenarios,
   },
   {
+    name: 'a holder sends reaped records before the replacing writes',
+    file: 'repair/reaped-sync.ts',
+    find: '!this.#env.leaves && this.#neighbours.isCatchingUp()',
+    replace: 'false',
+    test: 'sim/scenarios/holds.test.ts',
+  },
+  {
     name: 'a leaver takes its reaped set with it',
     file: 'repair/reaped-sync.ts',
     find: 'return receivers.length === 0 ||',

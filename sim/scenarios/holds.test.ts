@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { dotName } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import type { Host } from '../world/host.ts';
@@ -25,6 +26,23 @@ function heldByOutsiders(options = {}) {
   cluster.put(roles.first, key, 'tea', { w: 3 });
   for (const host of [roles.spare, roles.outsider]) holder(cluster, host).until('live').close();
   return { cluster, ...roles };
+}
+
+const forgetful = { times: { day: 5000, reapMemory: 5000, alive: 1000, outAfter: 0 } };
+
+/** The writer replaces `todo/7`, reaps the old version, and closes. Then `away` returns, and records overtake values. */
+function replaceWhileAway(cluster: Cluster, writer: Host, away: Host): void {
+  const { world } = cluster;
+  cluster.crash(away);
+  replace(cluster, writer, 'todo/7', 'jam');
+  cluster.until(() => writer.disk.entry('todo/7')?.seen.length === 1, 'the forgetting', 120_000);
+  world.stop(writer, 'close');
+  cluster.restart(away);
+  const send = world.network.send.bind(world.network);
+  world.network.send = (from, to, message) => {
+    if ('states' in message || 'live' in message) world.after(700, () => send(from, to, message));
+    else send(from, to, message);
+  };
 }
 
 describe('a node that holds a prefix', () => {
@@ -145,27 +163,29 @@ describe('a node that holds a prefix', () => {
   });
 
   test('[REAP-7] never shows a key as deleted that was replaced long ago', () => {
-    const cluster = new Cluster(2, { times: { day: 5000, reapMemory: 5000, alive: 1000, outAfter: 0 } });
+    const cluster = new Cluster(2, forgetful);
     const [host, writer] = [cluster.host(0), cluster.host(1)];
     fill(cluster, 300);
-    for (const each of cluster.hosts) holder(cluster, each).until('live').close();
-    cluster.crash(host);
-    replace(cluster, writer, 'todo/7', 'jam');
-    cluster.until(() => writer.disk.entry('todo/7')?.seen.length === 1, 'the forgetting', 120_000);
-    cluster.world.stop(writer, 'close');
-    cluster.restart(host);
+    holder(cluster, host).until('live').close();
+    replaceWhileAway(cluster, writer, host);
     const watcher = holder(cluster, host).until('offline');
-    // The record overtakes the write that has replaced its version.
-    const { world } = cluster;
-    const send = world.network.send.bind(world.network);
-    world.network.send = (from, to, message) => {
-      if ('states' in message || 'live' in message) world.after(700, () => send(from, to, message));
-      else send(from, to, message);
-    };
     cluster.restart(writer);
     cluster.wait(5000);
     const shown = watcher.log.filter((change) => change.startsWith('todo/7='));
     expect([shown.includes('todo/7='), shown.at(-1)]).toEqual([false, 'todo/7=jam']);
+  });
+
+  test('[REAP-7] gives an owner without holds the replacing write before the record', () => {
+    const cluster = new Cluster(2, forgetful);
+    const [owner, writer] = [cluster.host(0), cluster.host(1)];
+    fill(cluster, 30);
+    holder(cluster, writer).until('live').close();
+    replaceWhileAway(cluster, writer, owner);
+    const versions = () => owner.disk.entry('todo/7')?.live.map(({ dot }) => dotName(dot)) ?? [];
+    const [old = ''] = versions();
+    cluster.restart(writer);
+    cluster.until(() => !versions().includes(old), 'the end of the old version');
+    expect(versions()).toHaveLength(1);
   });
 
   test('[HOLD-8] pushes a key that it has taken over from a closed tab', () => {

@@ -205,7 +205,7 @@ describe('beside a keeper', () => {
     const [since, keeper] = [room.world.now, must(room.keeper, 'a keeper')];
     room.world.lies.begin(keeper.id, { says: (message) => [message], hears: (_, { type }) => type !== 'store' });
     room.restart(keeper);
-    room.wait(3000);
+    room.until(() => room.sends('unsynced', since).length > 0, 'the question to the keeper');
     expect(room.sends('unsynced', since)[0]?.message.states[0]?.seen).toHaveLength(seen.length + 1);
   });
 

@@ -49,7 +49,7 @@ interface Neighbours {
   takesReapedSet(peer: NodeId): boolean;
   /** Whether the peer holds a prefix. */
   isHolder(peer: NodeId): boolean;
-  /** Whether a hold of this node has yet to get what the nodes within reach have. */
+  /** Whether a hold of this node has yet to get what the nodes within reach have, or to refill them. */
   isCatchingUp(): boolean;
 }
 
@@ -101,7 +101,7 @@ export class ReapedSync {
 
   /** Offers the set to each receiver that may lack some of it, and has no offer to answer. */
   offer(): void {
-    if (this.#replica.reaped.isEmpty || !this.#forgetting.catchUp()) return;
+    if (this.#replica.reaped.isEmpty || !this.#forgetting.catchUp() || this.#owesWrites) return;
     const holders = this.#env.reach
       .peers()
       .filter((peer) => this.#neighbours.isHolder(peer) && this.#env.reach.isUsable(peer));
@@ -113,6 +113,11 @@ export class ReapedSync {
       if (isWaiting || isPausing) continue;
       if (!this.#isTold(peer)) this.#send(peer, { digests: this.#replica.reaped.digests() }, []);
     }
+  }
+
+  /** Whether records could overtake the replacing writes. A peer without holds would not wait for those ([REAP-7]). */
+  get #owesWrites(): boolean {
+    return !this.#env.leaves && this.#neighbours.isCatchingUp();
   }
 
   /** Whether this node may leave: a receiver has the whole set, or there is no receiver. */
@@ -185,6 +190,7 @@ export class ReapedSync {
     this.#offers.delete(from);
     const { digests } = offer;
     if (ack.differ.length === 0) return this.#end(from, digests);
+    if (this.#owesWrites) return;
     const round = offer.round ?? this.#beginRound(from, ack);
     const records = offer.round ? round.answered(ack.summaries ?? []) : round.begin();
     if (records.length + round.periods.length > 0) this.#send(from, { digests, round }, records);
