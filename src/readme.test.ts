@@ -84,7 +84,6 @@ test('the example of the sync state in the guide runs, and prints what it says',
   const store = await openDevice();
   const todos = await openCollection(store, 'todo/');
   const { openSync } = tabring;
-  const { signal } = new AbortController();
   const other = vi.waitFor(() => expect(log.mock.calls).toContainEqual([new Set(['tea'])])).then(openDevice);
 
   // example begins
@@ -95,7 +94,7 @@ test('the example of the sync state in the guide runs, and prints what it says',
   const id = todos.newId();
   await todos.set(id, { title: 'Buy tea' });
   console.log(todos.snapshot().unsynced); // has the id while only this device has the edit
-  await sync.whenSynced({ signal }); // resolves when another device has it
+  await sync.whenSynced({ signal: AbortSignal.timeout(30_000) }); // waits for the keeper or, without one, for another device
   // example ends
 
   expect([log.mock.calls[0], log.mock.lastCall]).toEqual([['On this device only'], ['Synced']]);
