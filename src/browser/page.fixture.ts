@@ -12,6 +12,9 @@ export const signaling = 'ws://127.0.0.1/';
 /** The page's open sockets and workers, and the rooms that it joined, in order, with their tokens. */
 export const edges = { sockets: 0, workers: 0, joined: [] as string[], tokens: [] as string[] };
 
+/** Fields that a test adds to the server's welcome. */
+export const server = { welcome: {} };
+
 class FakeSocket extends EventTarget {
   static readonly OPEN = 1;
   readyState = 0;
@@ -31,7 +34,7 @@ class FakeSocket extends EventTarget {
     if (said.type !== 'join') return;
     edges.joined.push(said.room);
     edges.tokens.push(said.token);
-    const welcome = JSON.stringify({ type: 'welcome', peers: [] });
+    const welcome = JSON.stringify({ type: 'welcome', peers: [], ...server.welcome });
     setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data: welcome })));
   }
 
@@ -61,6 +64,7 @@ class SilentChannel extends FakeChannel {
 
 beforeEach(() => {
   Object.assign(edges, { sockets: 0, workers: 0, joined: [], tokens: [] });
+  server.welcome = {};
   vi.stubGlobal('navigator', { locks: new FakeLocks() });
   vi.stubGlobal('Worker', FakeWorker);
   vi.stubGlobal('WebSocket', FakeSocket);

@@ -32,9 +32,6 @@ export function checkBrowser(): void {
 export const missingOf = (natives: readonly string[]): string | undefined => natives.find((path) => !isThere(path));
 
 const causes: Readonly<Record<string, string>> = {
-  RTCPeerConnection:
-    'no WebRTC (RTCPeerConnection), by which tabs reach each other. If the device is in Lockdown Mode, exclude this website ' +
-    'from it. Else see whether a setting or an extension turns WebRTC off',
   indexedDB: 'no IndexedDB, in which a tab keeps its data. Leave the private window, or allow this page to store data',
 };
 

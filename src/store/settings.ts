@@ -184,9 +184,12 @@ function replicationOf(given: { n?: number; r?: number; w?: number }): StoreSett
   return { n, r, w };
 }
 
+/** A page needs no WebRTC in a kept room ([LINK-8]). Any other host without it needs a transport of its own. */
+const linkFeatures = (): string[] => ('document' in globalThis ? ['WebSocket'] : ['RTCPeerConnection', 'WebSocket']);
+
 /** For each port, one of its methods, and the browser features that it replaces. */
 const portsOf = (signaling: StoreOptions<unknown>['signaling']) => ({
-  transport: signaling === false ? ['start', 'BroadcastChannel'] : ['start', 'RTCPeerConnection', 'WebSocket'],
+  transport: signaling === false ? ['start', 'BroadcastChannel'] : ['start', ...linkFeatures()],
   storage: ['open', 'indexedDB'],
   clock: ['wakeAt', 'setTimeout'],
 });

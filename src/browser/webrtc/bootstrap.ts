@@ -4,7 +4,7 @@
  *
  *   for `introductionMs`: all links are needed ──► until `aloneMs`: one link is enough ──► none is needed
  */
-import type { SignalingError } from '../../api/errors.ts';
+import type { SignalingError, UnsupportedError } from '../../api/errors.ts';
 import type { NodeId } from '../../core/ids.ts';
 
 /** The tab's knowledge of its room at a moment. */
@@ -33,8 +33,8 @@ export class Bootstrap {
   #enough = Number.POSITIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #resolve: (peers: readonly NodeId[]) => void = () => {};
-  /** Called if the signaling server goes on refusing this tab. */
-  refuse: (error: SignalingError) => void = () => {};
+  /** Called if the signaling server goes on refusing this tab, or if its browser cannot link in this room. */
+  refuse: (error: SignalingError | UnsupportedError) => void = () => {};
 
   constructor(contacts: () => Contacts) {
     this.#contacts = contacts;

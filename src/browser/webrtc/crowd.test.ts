@@ -122,6 +122,7 @@ function open(count: number): Tab[] {
 beforeEach(() => {
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', HallSocket);
+  vi.stubGlobal('RTCPeerConnection', class {});
   // Each tab has a browser of its own.
   vi.stubGlobal('BroadcastChannel', undefined);
   rooms = newRooms();

@@ -14,6 +14,7 @@ beforeEach(() => {
   heal();
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', RoomSocket);
+  vi.stubGlobal('RTCPeerConnection', class {});
   // Each tab has a browser of its own.
   vi.stubGlobal('BroadcastChannel', undefined);
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('nobody there')));

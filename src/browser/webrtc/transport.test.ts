@@ -58,6 +58,7 @@ test.each([false, true])(
   async (isGone) => {
     vi.useFakeTimers();
     vi.stubGlobal('WebSocket', Socket);
+    vi.stubGlobal('RTCPeerConnection', class {});
     const transport = new WebRtcTransport({ signaling: 'ws://127.0.0.1/', room: 'room' });
     const handlers = { up: vi.fn(), down: vi.fn(), message: vi.fn(), changed: vi.fn() };
     transport.start('aaaaaaaaaaaa', handlers);

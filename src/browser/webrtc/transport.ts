@@ -9,6 +9,7 @@
  * The connection to a keeper is a WebSocket (../socket). In a room without a server, connections are BroadcastChannels
  * (channel-connection.ts).
  */
+import type { StoreOptions } from '../../api/api.ts';
 import { linkReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -18,7 +19,7 @@ import type { KeepAnswer, PeerName } from '../../signaling/protocol.ts';
 import { KeeperDialer } from '../socket/keeper-dialer.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './channel-connection.ts';
-import { connectionsOf } from './connection.ts';
+import { connectionsOf, type MakeConnection } from './connection.ts';
 import { Connectivity, type IceOptions } from './connectivity.ts';
 import { mayStart, resumeQueued } from './dial-queue.ts';
 import { LinkCuts } from './link-cuts.ts';
@@ -30,8 +31,9 @@ import { Rendezvous, type RendezvousOptions } from './rendezvous.ts';
 import { Roster } from './roster.ts';
 import type { SecretTransport } from './rotating-transport.ts';
 import { SignalExchange } from './signal-exchange.ts';
+import { WithoutWebRtc } from './without-webrtc.ts';
 
-export interface WebRtcOptions extends IceOptions, RendezvousOptions {
+export interface WebRtcOptions extends IceOptions, RendezvousOptions, Pick<StoreOptions<unknown>, 'keep'> {
   /** Given in a room with a secret. */
   readonly gateOf?: (self: NodeId) => Gate;
   /** Called with a secret that replaces this room's ([SEC-3]). */
@@ -53,6 +55,8 @@ export class WebRtcTransport implements SecretTransport {
   readonly #dialer: KeeperDialer;
   readonly #bootstrap = new Bootstrap(() => this.#contacts());
   readonly #connectivity: Connectivity;
+  /** Undefined if the host has WebRTC, or makes its own connections. */
+  readonly #withoutWebRtc: WithoutWebRtc | undefined;
   /** How often malformed input was dropped, by reason. */
   readonly #rejected = new Map<string, number>();
   readonly #stopped = new AbortController();
@@ -64,6 +68,8 @@ export class WebRtcTransport implements SecretTransport {
   constructor(options: WebRtcOptions) {
     this.#options = options;
     this.#connectivity = new Connectivity(options, () => this.#running?.handlers.changed());
+    if (options.natives === undefined && !globalThis.RTCPeerConnection)
+      this.#withoutWebRtc = new WithoutWebRtc(this.#roster, () => this.keeper()?.state, Boolean(options.keep));
     this.#dialer = new KeeperDialer(options, this.#links);
     this.#rendezvous = new Rendezvous(options, this.#roster, {
       offer: () => this.#dialer.offer(),
@@ -156,6 +162,8 @@ export class WebRtcTransport implements SecretTransport {
       if (!peers.some((peer) => peer.id === id)) this.#peerLeft(id, 'room');
     }
     for (const peer of peers) this.#peerJoined(peer, 'room');
+    const refusal = this.#withoutWebRtc?.refusal;
+    if (refusal !== undefined) this.#bootstrap.refuse(refusal);
     this.#reportChange();
     this.#bootstrap.changed();
   }
@@ -212,9 +220,7 @@ export class WebRtcTransport implements SecretTransport {
   #linkHostOf({ gate, handlers, signals }: Running): LinkHost {
     return {
       self: gate.self,
-      makeConnection: this.#rendezvous.hasServer
-        ? connectionsOf(this.#options.natives)(() => this.#connectivity.ice(), gate, this.#options.natives)
-        : channelConnections,
+      makeConnection: this.#connections(gate),
       paths: (to, failures) => signals.paths(to, failures),
       post: (to, signal, paths) => signals.post(to, signal, paths),
       call: (peer) => this.#dialer.call(peer),
@@ -231,6 +237,13 @@ export class WebRtcTransport implements SecretTransport {
       rejected: (reason) => this.#reject(reason),
       changed: () => this.#linkChanged(),
     };
+  }
+
+  #connections(gate: Gate): MakeConnection {
+    if (!this.#rendezvous.hasServer) return channelConnections;
+    if (this.#withoutWebRtc) return this.#withoutWebRtc.connections(gate);
+    const { natives } = this.#options;
+    return connectionsOf(natives)(() => this.#connectivity.ice(), gate, natives);
   }
 
   #linkUp(peer: NodeId, afterFailures: boolean, handlers: TransportHandlers): void {
@@ -311,7 +324,7 @@ export class WebRtcTransport implements SecretTransport {
     const linked = this.#links.all.filter((link) => link.isOpen).map((link) => link.peer);
     return {
       isKnown: this.#rendezvous.isRosterKnown,
-      missing: missing.length,
+      missing: missing.filter((peer) => this.#withoutWebRtc?.mayReach(peer) ?? true).length,
       links: this.#links.neighbours().length,
       peers: [...new Set([...this.#roster.all, ...linked])],
     };
@@ -406,7 +419,7 @@ export class WebRtcTransport implements SecretTransport {
     const replaced = isRetired ? linkReplaced : undefined;
     return {
       signaling: signalingClient?.trouble?.message,
-      'no-links': this.#connectivity.alarm,
+      'no-links': this.#withoutWebRtc?.alarm ?? this.#connectivity.alarm,
       'link-replaced': replaced,
     };
   }
