@@ -11,6 +11,7 @@ import { StorageError, UnsyncedError } from '../api/errors.ts';
 import type { StoredRoom } from '../api/stored-room.ts';
 import { sleep } from '../async/sleep.ts';
 import { withTimeout } from '../async/timeout.ts';
+import { countEditing } from './edit-guard.ts';
 import { evict, markErased } from './evictions.ts';
 import { browserApis, hold, nodesAmong } from './identity/identity.ts';
 import { forgetRoom } from './identity/room-notes.ts';
@@ -59,9 +60,13 @@ export async function erase(given: StoreOptions<unknown> | StoredRoom, force: bo
 const nodesOf = async (prefixes: readonly string[]): Promise<string[]> =>
   nodesAmong(await answered(browserApis.databaseNames()), prefixes);
 
+/** Edits that are on no disk yet count as at least one key. */
 async function countUnsynced(prefixes: readonly string[]): Promise<number> {
-  const found = await answered(Promise.all((await nodesOf(prefixes)).map(unsyncedIn)));
-  return new Set(found.flatMap(({ states }) => states.map(({ key }) => key))).size;
+  const nodes = await nodesOf(prefixes);
+  // In this order, an edit that is committed meanwhile is in one of the counts.
+  const editing = await answered(countEditing(nodes));
+  const found = await answered(Promise.all(nodes.map(unsyncedIn)));
+  return Math.max(editing, new Set(found.flatMap(({ states }) => states.map(({ key }) => key))).size);
 }
 
 /** An open tab may have synced the writes of a closed one. The disk says so only after the open tab has taken it over. */

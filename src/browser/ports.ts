@@ -8,6 +8,7 @@ import { abortable } from '../async/abortable.ts';
 import type { NodeId } from '../core/ids.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
+import { editGuardOf } from './edit-guard.ts';
 import { awaitEviction } from './evictions.ts';
 import {
   browserApis,
@@ -43,7 +44,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
       transport: rooms.transportOf(options, () => token),
       storage: given.storage,
     };
-    return { ports, onHidden };
+    return { ports, onHidden, guardEdits: editGuardOf() };
   }
   const survey = surveyProfile();
   const room = await abortable(rooms.find(options), options.signal);
@@ -112,6 +113,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     remember: rememberAgain,
     release,
     onHidden,
+    guardEdits: editGuardOf(database),
   };
 }
 

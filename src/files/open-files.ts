@@ -103,7 +103,7 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
             throw error;
           });
         });
-      await unsynced().during(recordKey(file.id), () => list.writing(file, write));
+      await unsynced().during(recordKey(file.id), () => list.writing(file, write), 'edit');
       return { ...file };
     },
     stream(reference, options) {

@@ -6,6 +6,7 @@
 import type { Receipt, Store } from '../api/api.ts';
 import type { RequestOptions } from '../api/request-options.ts';
 import { nothing } from '../core/version/state.ts';
+import { attachmentsOf } from '../store/attachments.ts';
 import { type BulkRequest, outcomesOf } from '../store/bulk-requests.ts';
 import { KeyedQueue } from '../store/keyed-queue.ts';
 import { checkValue } from '../store/validation.ts';
@@ -67,6 +68,16 @@ export async function* importRoom<T>(
   store: Target<T>,
   file: FileSource,
   options: ImportOptions = {},
+): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
+  const outcomes = importLines(store, file, options);
+  const saving = options.dryRun ? undefined : attachmentsOf(store)?.unsynced().saving;
+  yield* saving?.importing(outcomes) ?? outcomes;
+}
+
+async function* importLines<T>(
+  store: Target<T>,
+  file: FileSource,
+  options: ImportOptions,
 ): AsyncGenerator<LineOutcome<Receipt | undefined>, undefined> {
   const { prefix = '', restore = false, dryRun = false, ...ofWrites } = options;
   if (typeof prefix !== 'string' || typeof restore !== 'boolean' || typeof dryRun !== 'boolean')

@@ -87,6 +87,8 @@ export interface StoreHost {
   readonly bucket?: Bucket | undefined;
   /** The database was deleted: notes again which node this tab has, in case that note is gone, too ([STO-6]). */
   remember?(): void;
+  /** Says whether the store has edits that the end of its page would lose ([SYNC-16]). */
+  guardEdits?(hasEdits: boolean): void;
   /** Frees the node for the next claimant; after its storage was closed. */
   release?(): void;
   /** Tells whether the page is hidden: now if it is, and at each change until `closed` aborts ([MEM-4]). */

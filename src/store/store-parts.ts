@@ -115,6 +115,9 @@ export class StoreParts {
       },
     });
     closed.addEventListener('abort', () => this.sync.changed());
+    const guardEdits = (): void => host.guardEdits?.(keys.saving.hasEdits && !closed.aborted);
+    keys.saving.listen(guardEdits);
+    closed.addEventListener('abort', guardEdits);
     void host.evicted?.then(({ code, message }) =>
       this.attachments.flushThen(async () => this.driver.halt(code, message, new ClosedError(message))),
     );

@@ -9,6 +9,11 @@ export interface SyncState {
    */
   readonly saved: 'checking' | 'device' | 'devices' | 'server';
   /**
+   * Whether this tab has a put, an edit, a file or an import under way, which may be on no disk yet ([SYNC-15]). Meanwhile a page
+   * must not say "saved", not even on this device. `openSync` always sets it.
+   */
+  readonly saving?: boolean;
+  /**
    * The number of keys with a write or delete of this device that no other device is known to have ([SYNC-1]). If the room asks for a
    * keeper, only the keeper counts ([SYNC-3]).
    */
@@ -59,7 +64,7 @@ export interface Sync {
   /** Calls the listener with the snapshot: at once, as Svelte expects, and after each change. Returns a function that ends this. */
   subscribe(listener: (state: SyncState) => void): () => void;
   /**
-   * Resolves when no write is unsynced, including the puts and edits that are under way. While this device is alone, that takes until it
+   * Resolves when no write is unsynced, including the puts, edits, files and imports that are under way. While this device is alone, that takes until it
    * meets another one. Rejects with a ClosedError, or the signal's reason.
    */
   whenSynced(options?: { signal?: AbortSignal | undefined }): Promise<void>;

@@ -44,6 +44,7 @@ export class StoreSync {
     this.#host = host;
     this.#connectsUntil = host.now() + wait.server;
     this.#keeperDueAt = host.now() + wait.keeper;
+    host.keys.saving.listen(() => this.#subscribers.announceSoon());
     host.keys.listen(() => {
       this.#keys = undefined;
       this.#subscribers.announceSoon();
@@ -81,15 +82,16 @@ export class StoreSync {
 
   async #whenSynced(signal: AbortSignal | undefined): Promise<void> {
     if (signal !== undefined && !isSignal(signal)) throw new TypeError('whenSynced: signal must be an AbortSignal');
-    const { closed } = this.#host;
+    const { closed, keys } = this.#host;
+    const areImportsAtRest = keys.saving.importsAtRest();
     // A Yjs provider puts the edits of this task in a microtask.
     await Promise.resolve();
     signal?.throwIfAborted();
     closed.throwIfAborted();
     let stop = (): void => undefined;
     const synced = new Promise<void>((resolve) => {
-      stop = this.#subscribers.add(({ unsynced, saved }) => {
-        if (unsynced === 0 && saved !== 'checking') resolve();
+      stop = this.#subscribers.add(({ unsynced }) => {
+        if (unsynced === 0 && !this.#isChecking && areImportsAtRest()) resolve();
       });
     });
     await abortable(synced, signal, closed).finally(stop);
@@ -101,6 +103,7 @@ export class StoreSync {
     const reach = this.#reach(view);
     const now = {
       saved: this.#saved(view),
+      saving: this.#host.keys.saving.hasWrites,
       unsynced: this.#host.keys.size,
       reach,
       keeper: this.#keeper(view, reach),
@@ -118,7 +121,7 @@ export class StoreSync {
   #saved({ by, syncedAt }: SyncView): SyncState['saved'] {
     if (this.#host.keys.size > 0) return 'device';
     if (this.#isChecking) return 'checking';
-    if (syncedAt === undefined || by === 'keeper') return 'device';
+    if (this.#host.keys.saving.hasWrites || syncedAt === undefined || by === 'keeper') return 'device';
     return by === 'devices' ? 'devices' : 'server';
   }
 

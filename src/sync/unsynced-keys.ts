@@ -1,8 +1,10 @@
 /** The unsynced keys of a store: those that its node names, and those with a put or an edit under way. A change costs the same at any size. */
+import { Saving, type WriteKind } from './saving.ts';
 
 type Listener = (key: string, isUnsynced: boolean) => void;
 
 export class UnsyncedKeys {
+  readonly saving = new Saving();
   /** By key, the number of reasons. */
   readonly #reasons = new Map<string, number>();
   readonly #listeners = new Set<Listener>();
@@ -15,8 +17,9 @@ export class UnsyncedKeys {
     return this.#reasons.keys();
   }
 
-  /** Adds a reason for the key, or takes one back. */
-  count(key: string, change: 1 | -1): void {
+  /** Adds a reason for the key, or takes one back. `kind` is set if the reason is a write under way. */
+  count(key: string, change: 1 | -1, kind?: WriteKind): void {
+    if (kind) this.saving.count(kind, change);
     const before = this.#reasons.get(key) ?? 0;
     const after = before + change;
     if (after > 0) this.#reasons.set(key, after);
@@ -25,12 +28,12 @@ export class UnsyncedKeys {
   }
 
   /** Counts the key until the write has ended. The node names the key before it gives the receipt. */
-  async during<T>(key: string, write: () => Promise<T>): Promise<T> {
-    this.count(key, 1);
+  async during<T>(key: string, write: () => Promise<T>, kind: WriteKind = 'put'): Promise<T> {
+    this.count(key, 1, kind);
     try {
       return await write();
     } finally {
-      this.count(key, -1);
+      this.count(key, -1, kind);
     }
   }
 

@@ -17,14 +17,14 @@ export class UnsyncedEdits {
     if (this.#stopFlushing) return;
     const attachments = attachmentsOf(this.#store);
     this.#stopFlushing = attachments?.beforeClose(flush, 'edit');
-    attachments?.unsynced().count(this.#prefix, 1);
+    attachments?.unsynced().count(this.#prefix, 1, 'edit');
   }
 
   end(): void {
     if (!this.#stopFlushing) return;
     this.#stopFlushing();
     this.#stopFlushing = undefined;
-    attachmentsOf(this.#store)?.unsynced().count(this.#prefix, -1);
+    attachmentsOf(this.#store)?.unsynced().count(this.#prefix, -1, 'edit');
   }
 
   /** Whether no write of this device to the document waits for another device or the keeper. */

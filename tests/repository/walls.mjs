@@ -233,7 +233,7 @@ export const walls = {
       'src/core',
       'src/core/version',
       'src/runtime/random-id.ts',
-      'src/store/{bulk-requests,keyed-queue,validation}.ts',
+      'src/store/{attachments,bulk-requests,keyed-queue,validation}.ts',
       hashes,
       'src/wire/token.ts',
     ],
@@ -343,7 +343,7 @@ export const walls = {
   'src/browser': {
     is: 'the host of a store in a page: it puts the ports together from the folders below, and has the clock',
     imports: [...browserParts, 'src/api', 'src/async', 'src/core', 'src/runtime', 'src/schema', 'src/secret'],
-    tests: browserTests,
+    tests: [...browserTests, 'src/index.ts', 'src/files/index.ts', 'src/yjs/index.ts', 'yjs'],
   },
   'src/browser/webrtc': {
     is: 'links to peers, by WebRTC',

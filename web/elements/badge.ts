@@ -4,6 +4,7 @@ import { type AlarmCode, openSync, type SyncState } from '../../src/index.ts';
 import { PageUpdate } from '../room-parts/page-update.ts';
 import type { BadgeElement, ShownTransfer } from './api.ts';
 import { RoomElement } from './room-element.ts';
+import { followCalmly } from './saving.ts';
 import { badgeStyles } from './styles.ts';
 import { isAllWell, problemOf, statusOf } from './sync-words.ts';
 
@@ -19,6 +20,7 @@ export class Badge extends RoomElement implements BadgeElement {
   declare transfers: BadgeElement['transfers'];
   declare pageErrors: boolean;
   readonly #newVersion = new PageUpdate(this);
+  #state: SyncState | undefined;
   #underWay: readonly ShownTransfer[] = [];
   #alarms: readonly AlarmCode[] = [];
   #alarmTimer: ReturnType<typeof setTimeout> | undefined;
@@ -37,7 +39,8 @@ export class Badge extends RoomElement implements BadgeElement {
     store?.closed.addEventListener('abort', this.#readAlarms, { signal });
     this.#readAlarms();
     this.#underWay = [];
-    const stopSync = store && openSync(store).subscribe(this.refresh);
+    this.#state = undefined;
+    const stopSync = store && followCalmly(openSync(store), this.#showState);
     const stopTransfers = transfers?.subscribe((underWay) => {
       this.#underWay = underWay;
       this.refresh();
@@ -65,9 +68,10 @@ export class Badge extends RoomElement implements BadgeElement {
     this.refresh();
   }
 
-  get #state(): SyncState | undefined {
-    return this.store ? openSync(this.store).snapshot() : undefined;
-  }
+  readonly #showState = (state: SyncState): void => {
+    this.#state = state;
+    this.refresh();
+  };
 
   protected override willUpdate(changed: PropertyValues): void {
     super.willUpdate(changed);
@@ -77,7 +81,7 @@ export class Badge extends RoomElement implements BadgeElement {
   /** The status is a child of the element. So a page can have it in its HTML, where it shows before any script has loaded. */
   protected override updated(): void {
     const output = this.querySelector('output') ?? this.appendChild(document.createElement('output'));
-    // Each edit changes it twice. Screen readers announce only the notices.
+    // Edits change it often. Screen readers announce only the notices.
     output.setAttribute('aria-live', 'off');
     const state = this.#state;
     const text = state ? statusOf(state, this.words) : this.words.say(this.#error ? 'notOpen' : 'opening');

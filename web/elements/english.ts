@@ -4,6 +4,7 @@ export const english = {
   opening: 'Opening …',
   notOpen: 'Not open',
   checking: 'Checking …',
+  saving: 'Saving …',
   savedOnDevice: 'Saved on this device',
   savedOnDevices: 'Saved on other devices',
   savedOnServer: 'Saved on the server',
@@ -22,6 +23,7 @@ export const english = {
   stopped: 'This page cannot save changes any more. Reload it.',
   newVersion: 'A new version is ready.',
   reload: 'Reload',
+  unsavedQuestion: 'Some changes are not saved yet. Leave now, and lose them?',
   // The menu.
   menu: 'Room',
   close: 'Close',

@@ -5,6 +5,7 @@ export const german: Record<TextName, string> = {
   opening: 'Wird geöffnet …',
   notOpen: 'Nicht geöffnet',
   checking: 'Wird geprüft …',
+  saving: 'Speichern …',
   savedOnDevice: 'Auf diesem Gerät gespeichert',
   savedOnDevices: 'Auf anderen Geräten gespeichert',
   savedOnServer: 'Auf dem Server gespeichert',
@@ -25,6 +26,7 @@ export const german: Record<TextName, string> = {
   stopped: 'Diese Seite kann keine Änderungen mehr speichern. Lade sie neu.',
   newVersion: 'Eine neue Version ist bereit.',
   reload: 'Neu laden',
+  unsavedQuestion: 'Einige Änderungen sind noch nicht gespeichert. Trotzdem verlassen und sie verlieren?',
   // The menu.
   menu: 'Raum',
   close: 'Schließen',

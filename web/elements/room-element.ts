@@ -1,6 +1,8 @@
 /** The base of the badge and the menu. Invariant: an element listens only while it is on a page, and only to its present properties. */
 import { LitElement, type PropertyDeclarations, type PropertyValues } from 'lit';
+import { openSync } from '../../src/index.ts';
 import type { RoomProperties } from './api.ts';
+import { isSavedSoon } from './saving.ts';
 import { languageOf, Words } from './words.ts';
 
 export abstract class RoomElement extends LitElement implements RoomProperties {
@@ -47,9 +49,15 @@ export abstract class RoomElement extends LitElement implements RoomProperties {
     if (this.isConnected) this.listen(this.#listening.signal);
   }
 
-  /** Closes the store first, which stores the edits that are under way ([APP-2]). `prepare` may then change the address. */
-  protected async reloadPage(prepare?: () => void): Promise<void> {
-    await this.store?.close().catch(console.warn);
+  /**
+   * Waits for the writes under way, and closes the store ([APP-2]). `prepare` may then change the address. If the writes take long, it asks
+   * the user, and calls `stay` if the user wants to keep them.
+   */
+  protected async reloadPage(prepare?: () => void, stay?: () => void): Promise<void> {
+    const { store } = this;
+    const isSaved = !store || store.closed.aborted || (await isSavedSoon(openSync(store)));
+    if (!isSaved && !confirm(this.words.say('unsavedQuestion'))) return stay?.();
+    await store?.close().catch(console.warn);
     prepare?.();
     location.reload();
   }

@@ -35,8 +35,10 @@ export class RoomMenu extends RoomElement implements RoomMenuElement {
     const { store } = this;
     const opened = this.#link();
     // The user has opened another invitation in this tab. Any other hash is the page's own.
-    const followAddress = (): void => {
-      if (location.hash.startsWith('#/r/') && (!store || this.#link() !== opened)) void this.reloadPage();
+    const followAddress = ({ oldURL }: HashChangeEvent): void => {
+      const stay = (): void => history.replaceState(history.state, '', oldURL);
+      if (location.hash.startsWith('#/r/') && (!store || this.#link() !== opened))
+        void this.reloadPage(undefined, stay);
     };
     addEventListener('hashchange', followAddress, { signal });
     if (!store) return;

@@ -18,6 +18,8 @@ const well: SyncState = {
 
 test.each([
   [{}, 'Saved on the server', true],
+  [{ saving: true }, 'Saving …', false],
+  [{ saved: 'device', saving: true }, 'Saving …', false],
   [{ saved: 'device' }, 'Saved on this device', false],
   [{ freshness: 'receiving' }, 'Saved on the server · receiving …', false],
   [{ freshness: 'stale' }, 'Saved on the server · may be out of date', false],

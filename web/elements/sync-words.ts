@@ -6,18 +6,18 @@ import type { Words } from './words.ts';
 const places = { device: 'savedOnDevice', devices: 'savedOnDevices', server: 'savedOnServer' } as const;
 
 /** Where this device's edits are. It says more unless this device has the edits of the others. */
-export function statusOf({ saved, freshness, heardAt }: SyncState, words: Words): string {
-  if (saved === 'checking') return words.say('checking');
-  const place = words.say(places[saved]);
+export function statusOf({ saved, saving, freshness, heardAt }: SyncState, words: Words): string {
+  if (saved === 'checking') return words.say(saving ? 'saving' : 'checking');
+  const place = words.say(saving ? 'saving' : places[saved]);
   if (freshness === 'current') return place;
   if (freshness === 'receiving') return `${place} · ${words.say('receiving')}`;
   if (heardAt !== undefined) return `${place} · ${words.say('lastUpdate', { time: words.timeOrDay(heardAt) })}`;
-  return saved === 'device' ? place : `${place} · ${words.say('maybeStale')}`;
+  return saving || saved === 'device' ? place : `${place} · ${words.say('maybeStale')}`;
 }
 
 /** Whether all is saved elsewhere, and this device is up to date. */
-export const isAllWell = ({ saved, freshness }: SyncState): boolean =>
-  freshness === 'current' && (saved === 'devices' || saved === 'server');
+export const isAllWell = ({ saved, saving, freshness }: SyncState): boolean =>
+  !saving && freshness === 'current' && (saved === 'devices' || saved === 'server');
 
 /** The most urgent thing that the user should know. To be alone in the room is normal. */
 export function problemOf(state: SyncState, alarms: readonly AlarmCode[]): TextName | undefined {

@@ -35,7 +35,7 @@ export class UnsyncedIds {
 
   /** An edit begins or ends. It counts from its call, though its put may wait. */
   count(id: unknown, change: 1 | -1): void {
-    if (typeof id === 'string') this.#keys?.count(this.#prefix + id, change);
+    if (typeof id === 'string') this.#keys?.count(this.#prefix + id, change, 'edit');
   }
 
   #take(key: string, isUnsynced: boolean): boolean {
