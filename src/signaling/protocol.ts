@@ -44,6 +44,7 @@ export const addressedSignal = v.object({ type: v.literal('signal'), to: id, pay
 /** Without a `refusal`, the room is kept. `overflows`: how often its node has refused a write because of the room's limit. */
 const keepAnswer = v.object({
   refusal: v.optional(v.pipe(v.string(), v.maxLength(32))),
+  space: v.optional(v.object({ usedBytes: v.number(), limitBytes: v.number() })),
   overflows: v.optional(v.number()),
   /** Answers a request with a `successor`: the keeper has no room under the old secret any longer. */
   isRevoked: v.optional(v.boolean()),
