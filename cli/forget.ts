@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { readArguments, UsageError, unusedArgument } from './arguments.ts';
 import { KeeperFolder } from './keeper/folder.ts';
-import { type ListedRoom, lineOf, listingOf } from './keeper/listing.ts';
+import { listingOf, roomNamed } from './keeper/listing.ts';
 import { dataFolder } from './kept-status.ts';
 import { printable } from './output.ts';
 
@@ -29,16 +29,6 @@ export async function run(args: readonly string[]): Promise<void> {
   folder.askToForget(room.id);
   await untilDeleted(folder, room.id);
   console.log(printable(`Forgot ${room.id} ${room.room ?? ''}`.trim()));
-}
-
-/** The error does not quote the name: it may be a link with a secret. */
-function roomNamed(name: string, rooms: readonly ListedRoom[]): ListedRoom {
-  const byId = rooms.filter(({ id }) => id === name);
-  const found = byId.length > 0 ? byId : rooms.filter(({ room }) => room?.normalize() === name.normalize());
-  const [room, other] = found;
-  if (room === undefined) throw new Error('no kept room has that id or name: "tabring status" lists the rooms');
-  if (other === undefined) return room;
-  throw new Error(`several rooms have that name: give the id of one\n${found.map(lineOf).map(printable).join('\n')}`);
 }
 
 /** The holder of the folder's lock deletes the room: the server, or else this command. */

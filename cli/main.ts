@@ -27,6 +27,8 @@ const commands: Readonly<Record<string, { readonly does: string; readonly load: 
     load: () => import('./keeper-link.ts'),
   },
   status: { does: 'says what the kept nodes hold', load: () => import('./status.ts') },
+  backup: { does: 'copies the rooms of "tabring serve --keep" while it runs', load: () => import('./backup.ts') },
+  restore: { does: 'brings such rooms back, or to another keeper', load: () => import('./restore.ts') },
   forget: { does: 'deletes a room that "tabring serve --keep" has', load: () => import('./forget.ts') },
 };
 

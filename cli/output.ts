@@ -39,3 +39,9 @@ export function fileError(error: unknown, doing: 'read' | 'write', file: string)
   const problem = fileProblems[String(Object(error).code)];
   return problem === undefined ? error : new Error(`cannot ${doing} ${file}: ${problem}`, { cause: error });
 }
+
+/** For a command that goes on with its other work, and then ends with 1. */
+export function reportFailure(what: string, error: unknown): void {
+  console.error(printable(`tabring: ${what}: ${messageOf(error)}`));
+  process.exitCode = 1;
+}

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readArguments } from './arguments.ts';
 import { KeeperFolder } from './keeper/folder.ts';
+import { diskProblem } from './keeper/health.ts';
 import { lineOf, listingOf } from './keeper/listing.ts';
 import { dataFolder, type FoundStatus, readStatus } from './kept-status.ts';
 import { counted, printable } from './output.ts';
@@ -9,7 +10,7 @@ import { counted, printable } from './output.ts';
 export const help = `Usage: tabring status [--data DIR] [--json]
 
 Prints the rooms of "tabring serve --keep", and what each node of "tabring keep" holds. Exits with 1 if
-the server or a node does not run, or if a room cannot be opened.
+the server or a node does not run, if a room cannot be opened, or if the keeper's disk is full.
 
   --data DIR   the folder that "tabring serve --keep" or "tabring keep" was given
   --json       one line of JSON for each room`;
@@ -35,11 +36,13 @@ function printKeeper(folder: KeeperFolder, asJson: boolean): void {
   const open = rooms.filter(({ state }) => state === 'open').length;
   const state = runs ? `runs (process ${pid})` : 'does not run';
   if (!asJson) print([`The keeper ${state}: ${counted(rooms.length, 'room')}, ${open} open`]);
+  const disk = diskProblem(folder.path);
+  if (disk !== undefined) console[asJson ? 'error' : 'log'](`The keeper has a problem: ${disk}`);
   for (const room of rooms) {
     const problems = room.problem === undefined ? [] : [room.problem];
     print(asJson ? [JSON.stringify({ ...room, runs })] : [lineOf(room), ...problems]);
   }
-  if (!runs || rooms.some(({ state }) => state === 'failed')) process.exitCode = 1;
+  if (!runs || disk !== undefined || rooms.some(({ state }) => state === 'failed')) process.exitCode = 1;
 }
 
 function printNodes(found: readonly FoundStatus[], asJson: boolean): void {

@@ -19,6 +19,8 @@ export interface KeeperPort {
   welcome(room: string): KeeperWelcome;
   /** A client of the room asks for a kept node. */
   keep(room: string, request: KeepRequest, address: string): KeepAnswer;
+  /** For the public health report: what keeps the keeper from storing, a line each. */
+  problems?(): readonly string[];
   /** Prometheus text: counts only, no names. */
   metrics(): string;
 }

@@ -44,7 +44,12 @@ const answersAtOnce = 4;
 const requestsAtOnce = 64;
 
 /** Without `files`: signaling only. */
-export function pageHandler(files: StaticFiles | undefined, isDemo: boolean, metrics: () => string): RequestListener {
+export function pageHandler(
+  files: StaticFiles | undefined,
+  isDemo: boolean,
+  metrics: () => string,
+  problems: () => readonly string[],
+): RequestListener {
   const headers = isDemo ? strict : lenient;
   const answering = new WeakMap<object, number>();
   return (request, response) => {
@@ -68,7 +73,8 @@ export function pageHandler(files: StaticFiles | undefined, isDemo: boolean, met
       return answer(response, 405, 'Method not allowed\n');
     }
     const path = request.url?.split('?')[0] ?? '/';
-    if (path === '/healthz') return answer(response, 200, 'ok\n');
+    // A problem leaves the status at 200: a host would else stop a server that still signals, and whose rooms can be read.
+    if (path === '/healthz') return answer(response, 200, `${problems().join('\n') || 'ok'}\n`);
     if (path === '/metrics') return answer(response, 200, metrics(), 'text/plain; version=0.0.4; charset=utf-8');
     if (files === undefined) return answer(response, 404, 'Not found\n');
     const serve = () => serveFile(files, isDemo, request, response).catch(() => fail(response, 500));

@@ -94,7 +94,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const files = dist === undefined ? undefined : await StaticFiles.open(dist);
   const metrics = () =>
     signaling.metrics(httpLimiter.waiting) + (stunServer?.metrics() ?? '') + (options.keeper?.metrics() ?? '');
-  server.on('request', pageHandler(files, options.isDemo ?? true, metrics));
+  const problems = () => options.keeper?.problems?.().map((problem) => `keeper: ${problem}`) ?? [];
+  server.on('request', pageHandler(files, options.isDemo ?? true, metrics, problems));
   httpLimiter.attach(server, limits.connections);
   onWebSocket(server, (request, socket, head) => {
     httpLimiter.release(request.socket);

@@ -3,6 +3,7 @@ import { isIP } from 'node:net';
 import { findServer } from '../../src/node/server-search.ts';
 import { readArguments, UsageError } from '../arguments.ts';
 import { answerTimeoutMs, type Finding, lineOf } from './finding.ts';
+import { checkHealth } from './health.ts';
 import { checkIce } from './ice.ts';
 import { checkKeeper } from './keeper.ts';
 import { checkPage } from './page.ts';
@@ -46,6 +47,7 @@ export async function* check(address: URL, signaling?: URL): AsyncGenerator<Find
     const bySocket = hasKeeper ? await trySocketLink(server, page) : undefined;
     yield* await checkIce(iceServers, page, bySocket === 'returned');
     if (bySocket !== undefined) yield* checkKeeper(bySocket, server, page, iceServers);
+    if (hasKeeper) yield* await checkHealth(server);
     return;
   }
   for (const subject of ['origin', 'STUN', 'TURN'] as const) {

@@ -2,32 +2,25 @@
  * The keeper's folder ([KEEP-7]). A room's files are named by a random id, so no name that a client chooses becomes a path.
  *
  *   keeper.lock        held by the process that may change the folder
- *   keeper.json        what that process last said of itself, for "tabring status"
+ *   restore.lock       held by "tabring restore"
+ *   keeper.json        what the server last said of itself, for "tabring status"
  *   rooms/ID.room      the room's record, with its secret
+ *   rooms/ID.spare     a copy of the record, in case that is damaged
  *   rooms/ID.sqlite    the room's node
+ *   rooms/ID.backup    only in a backup: its note on the database
+ *   drafts, incoming, aside   databases that replace a room's, and replaced ones (replacements.ts)
  *   forget/ID          asks the holder of the lock to delete the room
  *
  * The invariant: a record is replaced as a whole, and is on the disk before a client is told that its room is kept.
  */
 import { randomBytes } from 'node:crypto';
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { parseJson } from '../../src/schema/parse.ts';
 import * as v from '../../src/schema/valibot.ts';
 import { isSecret } from '../../src/secret/keys.ts';
+import { namesIn, writeWhole } from './durable.ts';
 
 const recordSchema = v.object({
   app: v.string(),
@@ -63,6 +56,9 @@ export const newRoomId = (): string => randomBytes(8).toString('hex');
 /** SQLite's code for a file that another process has locked. */
 const busy = 5;
 
+/** On most disks, a small file takes this much. */
+const blockBytes = 4096;
+
 export class KeeperFolder {
   readonly path: string;
   readonly #rooms: string;
@@ -83,10 +79,10 @@ export class KeeperFolder {
    * Makes the folder, and takes its lock. Returns the function that releases it; undefined if another process still has it
    * after `waitMs`. The lock is SQLite's, which the system releases when a process is killed.
    */
-  lock(waitMs: number): (() => void) | undefined {
+  lock(waitMs: number, name = 'keeper.lock'): (() => void) | undefined {
     const openSqlite = sqliteOfNode();
     for (const folder of [this.#rooms, this.#forget]) mkdirSync(folder, { recursive: true, mode: 0o700 });
-    const path = join(this.path, 'keeper.lock');
+    const path = join(this.path, name);
     if (!existsSync(path)) writeFileSync(path, '', { flag: 'a', mode: 0o600 });
     const sqlite = openSqlite(path);
     try {
@@ -103,22 +99,25 @@ export class KeeperFolder {
   records(): Map<string, RoomRecord | undefined> {
     const ids = readdirSync(this.#rooms).flatMap((name) => (name.endsWith('.room') ? [name.slice(0, -5)] : []));
     const known = ids.filter((id) => idPattern.test(id));
-    return new Map(known.map((id) => [id, read(recordSchema, this.recordPath(id))]));
+    return new Map(known.map((id) => [id, this.record(id)]));
   }
 
   /** Throws the system's error. */
   save(id: string, record: RoomRecord): void {
-    const path = this.recordPath(id);
-    writeFileSync(`${path}.new`, JSON.stringify(record), { mode: 0o600, flush: true });
-    renameSync(`${path}.new`, path);
-    // Windows cannot open a folder.
-    if (process.platform === 'win32') return;
-    const folder = openSync(this.#rooms, 'r');
-    try {
-      fsyncSync(folder);
-    } finally {
-      closeSync(folder);
-    }
+    // The spare goes first, so that it never has an older secret.
+    for (const path of [this.#sparePath(id), this.recordPath(id)]) writeWhole(path, JSON.stringify(record));
+  }
+
+  record(id: string): RoomRecord | undefined {
+    return read(recordSchema, this.recordPath(id));
+  }
+
+  spareRecord(id: string): RoomRecord | undefined {
+    return read(recordSchema, this.#sparePath(id));
+  }
+
+  #sparePath(id: string): string {
+    return join(this.#rooms, `${id}.spare`);
   }
 
   recordPath(id: string): string {
@@ -127,6 +126,10 @@ export class KeeperFolder {
 
   databasePath(id: string): string {
     return join(this.#rooms, `${id}.sqlite`);
+  }
+
+  notePath(id: string): string {
+    return join(this.#rooms, `${id}.backup`);
   }
 
   bytesOf(id: string): number {
@@ -144,7 +147,11 @@ export class KeeperFolder {
 
   /** Deletes a room that was asked to be forgotten. The request goes last, so that the next process ends a deletion that was cut short. */
   delete(id: string): void {
-    for (const end of ['room', 'room.new', 'sqlite', 'sqlite-wal', 'sqlite-shm', 'sqlite-journal'])
+    for (const stage of ['drafts', 'incoming', 'aside'].map((name) => join(this.path, name)))
+      for (const name of namesIn(stage))
+        if (name.startsWith(id)) rmSync(join(stage, name), { recursive: true, force: true });
+    const texts = ['room', 'spare', 'backup'].flatMap((end) => [end, `${end}.new`]);
+    for (const end of [...texts, 'sqlite', 'sqlite-wal', 'sqlite-shm', 'sqlite-journal'])
       rmSync(join(this.#rooms, `${id}.${end}`), { force: true });
     rmSync(join(this.#forget, id), { force: true });
   }
@@ -153,10 +160,20 @@ export class KeeperFolder {
     return read(reportSchema, join(this.path, 'keeper.json'));
   }
 
+  /** Throws the system's error. On a full disk, it has then written what fits into the place of the last report. */
   writeReport(report: KeeperReport): void {
     const path = join(this.path, 'keeper.json');
-    writeFileSync(`${path}.new`, JSON.stringify(report), { mode: 0o600 });
-    renameSync(`${path}.new`, path);
+    const text = JSON.stringify(report);
+    try {
+      writeFileSync(`${path}.new`, text, { mode: 0o600 });
+      renameSync(`${path}.new`, path);
+    } catch (error) {
+      if (!existsSync(path)) throw error;
+      const place = Buffer.alloc(Math.max(statSync(path).size, blockBytes), ' ');
+      place.write(Buffer.byteLength(text) <= place.length ? text : JSON.stringify({ ...report, rooms: {} }));
+      writeFileSync(path, place, { flag: 'r+' });
+      throw error;
+    }
   }
 }
 
@@ -169,4 +186,4 @@ function read<Schema extends v.GenericSchema>(schema: Schema, path: string): v.I
 }
 
 export const damagedRecord = (path: string): string =>
-  `${path} cannot be read, so its room is not kept: restore the file and start the server again, or forget the room`;
+  `${path} cannot be read, so its room is not kept: bring the room back with "tabring restore", or forget it`;

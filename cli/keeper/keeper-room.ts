@@ -18,11 +18,13 @@ import { isBlankFile } from '../../src/node/sqlite-tables.ts';
 import { keysOf } from '../../src/secret/keys.ts';
 import { markRevoked } from '../../src/secret/revocation.ts';
 import type { KeepRequest } from '../../src/signaling/client-messages.ts';
-import { lineageMax } from '../../src/signaling/protocol.ts';
+import { type KeepAnswer, lineageMax } from '../../src/signaling/protocol.ts';
 import { openStore } from '../../src/store/open-store.ts';
 import { messageOf } from '../output.ts';
 import type { KeeperFolder, RoomRecord } from './folder.ts';
+import { Healing } from './healing.ts';
 import { keeperNatives } from './natives.ts';
+import { install } from './replacements.ts';
 
 /** A node needs an address of its signaling server. Its sockets ignore it. */
 const signaling = 'ws://keeper.invalid/';
@@ -50,6 +52,7 @@ interface Run {
   joining: Promise<void> | undefined;
   store: Store<Uint8Array> | undefined;
   isRevoked?: true;
+  isDamaged?: true;
 }
 
 /** The name under which tabs with these options meet at the server. */
@@ -59,6 +62,7 @@ export const nameAtServer = ({ app, room, secret }: KeepRequest): string =>
 export class KeeperRoom {
   readonly id: string;
   readonly #host: RoomHost;
+  readonly #healing: Healing;
   record: RoomRecord;
   name: string;
   /** Wall time in ms at which a tab was last there. */
@@ -79,6 +83,7 @@ export class KeeperRoom {
   constructor(id: string, record: RoomRecord, host: RoomHost) {
     this.id = id;
     this.#host = host;
+    this.#healing = new Healing(host.folder, id, host.log);
     this.record = record;
     this.name = nameAtServer(record);
     this.usedAt = record.usedAt;
@@ -97,6 +102,12 @@ export class KeeperRoom {
   /** How often it has done so since it was opened. */
   get overflows(): number {
     return this.#run?.storage.overflows ?? 0;
+  }
+
+  /** Undefined while the room sleeps. */
+  get space(): KeepAnswer['space'] {
+    const usedBytes = this.#run?.storage.usedBytes;
+    return usedBytes === undefined ? undefined : { usedBytes, limitBytes: this.#host.roomBytes };
   }
 
   /** Undefined unless the node is open. */
@@ -126,6 +137,27 @@ export class KeeperRoom {
     this.#run?.stop.abort();
     this.#run = undefined;
     return this.#ended;
+  }
+
+  /** Closes the node, and installs the files of "tabring restore" ([KEEP-31]). Tabs that arrive meanwhile wait. */
+  restore(): Promise<void> {
+    this.#ended = this.sleep()
+      .then(() => this.#install())
+      .catch((error: unknown) => this.#failed(`cannot be restored: ${messageOf(error)}`));
+    return this.#ended;
+  }
+
+  #install(): void {
+    const { folder } = this.#host;
+    install(folder, this.id, this.record, (record) => {
+      const before = this.name;
+      this.#failure = undefined;
+      this.usedAt = record.usedAt;
+      this.bytes = folder.bytesOf(this.id);
+      this.#rename(record);
+      if (this.name !== before) this.#host.server().disconnect(before);
+      this.#host.log(this.id, 'is restored');
+    });
   }
 
   /** Whether a tab is in the room, or waits for its node. A tab that has lost the server may still be linked. */
@@ -162,7 +194,13 @@ export class KeeperRoom {
 
   #begin(): void {
     const { folder, roomBytes } = this.#host;
-    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes);
+    const damaged = (): void => {
+      run.isDamaged = true;
+      this.#failed('its file is damaged: the keeper heals it when the room opens again');
+      // The node is in the middle of a step.
+      setImmediate(() => run.stop.abort());
+    };
+    const storage = new SqliteStorage(folder.databasePath(this.id), sqliteOfNode(), roomBytes, { damaged });
     const run: Run = { stop: new AbortController(), storage, joining: undefined, store: undefined };
     this.#run = run;
     this.#unended += 1;
@@ -180,6 +218,8 @@ export class KeeperRoom {
     const { signal } = run.stop;
     try {
       signal.throwIfAborted();
+      await this.#prepareFiles();
+      signal.throwIfAborted();
       await using store = await this.#open(run, joined);
       run.store = store;
       if (!store.closed.aborted) await once(store.closed, 'abort');
@@ -188,9 +228,17 @@ export class KeeperRoom {
       if (!signal.aborted) this.#failed(messageOf(error));
     }
     await run.storage.close();
+    this.#healing.closed(run.store !== undefined && !run.isDamaged);
     this.#unended -= 1;
     if (this.#run === run) this.#run = undefined;
     this.bytes = this.#host.folder.bytesOf(this.id);
+  }
+
+  /** An installation that was cut short ends first: the check would take its missing file for damage. */
+  async #prepareFiles(): Promise<void> {
+    this.#install();
+    await this.#healing.check(this.record);
+    this.#install();
   }
 
   async #open(run: Run, joined: () => void): Promise<Store<Uint8Array>> {

@@ -15,9 +15,12 @@ import { keepError, refusalError } from '../../src/store/keeper-errors.ts';
 import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
+import { damagedFiles, healRecord } from './healing.ts';
+import { diskProblem, roomsProblem } from './health.ts';
 import { KeeperRoom, nameAtServer, type RoomHost } from './keeper-room.ts';
 import { nativesOfKeeper } from './natives.ts';
 import { OpenRooms } from './open-rooms.ts';
+import { install, replacementsIn } from './replacements.ts';
 import type { KeeperSettings } from './settings.ts';
 import { Trials } from './trials.ts';
 
@@ -52,6 +55,10 @@ export class Keeper implements KeeperPort {
   readonly #timer: NodeJS.Timeout;
   #server: KeeperServer | undefined;
   #tickProblem: string | undefined;
+  #diskProblem: string | undefined;
+  /** As of the last report. */
+  #failedRooms = 0;
+  #healedRooms = 0;
 
   /** Rejects with an error that says what to do if this Node.js cannot run a keeper, or the folder cannot be used. */
   static async open(path: string, settings: KeeperSettings, network: NodeNetwork): Promise<Keeper> {
@@ -86,12 +93,16 @@ export class Keeper implements KeeperPort {
       log,
     };
     for (const id of folder.toForget()) folder.delete(id);
-    for (const [id, record] of folder.records()) {
+    for (const [id, found] of folder.records()) {
+      const record = found ?? healRecord(folder, id, log);
       if (record !== undefined) this.#add(id, record);
       else this.#damaged.add(id);
     }
     for (const id of this.#damaged) log(id, damagedRecord(folder.recordPath(id)));
-    this.#report(false);
+    this.#tryDisk(() => {
+      this.#report(false);
+      this.#restoreUnknown();
+    });
     this.#timer = setInterval(() => this.#tick(), tickMs).unref();
   }
 
@@ -156,7 +167,7 @@ export class Keeper implements KeeperPort {
     const known = this.#named.get(name)?.find(({ record }) => record.secret === request.secret);
     if (known === undefined) return this.#keepNew(request, address);
     void this.#open.wake(known, address);
-    return known.problem() === undefined ? { overflows: known.overflows } : { refusal: 'failed' };
+    return known.problem() === undefined ? { overflows: known.overflows, space: known.space } : { refusal: 'failed' };
   }
 
   /** The first request wins, and its client may repeat it ([SEC-21]). */
@@ -221,19 +232,44 @@ export class Keeper implements KeeperPort {
     for (const [former, owner] of this.#replaced) if (owner === room) this.#replaced.delete(former);
   }
 
-  /** A disk that fails does not end the server: signaling needs none. */
   #tick(): void {
-    try {
+    this.#tryDisk(() => {
       this.#open.tick();
       for (const room of this.#rooms.values()) {
         room.saveIfDue();
         if (this.#isExpired(room)) this.#folder.askToForget(room.id);
       }
       for (const id of this.#folder.toForget()) this.#forget(id);
+      for (const { id } of replacementsIn(this.#folder, 'incoming')) void this.#rooms.get(id)?.restore();
       this.#admission.sweep();
       this.#report(false);
+      this.#restoreUnknown();
+    });
+  }
+
+  /** Takes the rooms of "tabring restore" that the keeper does not have ([KEEP-31]). */
+  #restoreUnknown(): void {
+    for (const { id } of replacementsIn(this.#folder, 'incoming')) {
+      if (this.#rooms.has(id) || this.#deleting.has(id)) continue;
+      install(this.#folder, id, this.#folder.record(id));
+      const record = this.#folder.record(id);
+      if (record === undefined) continue;
+      this.#damaged.delete(id);
+      const { name } = this.#add(id, record);
+      // Its tabs join again, which opens the room.
+      this.#server?.disconnect(name);
+      log(id, 'is restored');
+    }
+  }
+
+  /** A disk that fails does not end the server: signaling needs none, and rooms can still be read ([KEEP-34]). */
+  #tryDisk(use: () => void): void {
+    try {
+      use();
       this.#tickProblem = undefined;
+      this.#diskProblem = diskProblem(this.#folder.path);
     } catch (error) {
+      this.#diskProblem = diskProblem(this.#folder.path, error);
       const problem = `the keeper cannot use ${this.#folder.path}: ${messageOf(error)}`;
       if (problem !== this.#tickProblem) console.log(printable(problem));
       this.#tickProblem = problem;
@@ -266,12 +302,19 @@ export class Keeper implements KeeperPort {
 
   #report(hasEnded: boolean): void {
     const rooms: KeeperReport['rooms'] = {};
+    this.#failedRooms = this.#damaged.size;
     for (const room of this.#rooms.values()) {
       const view = room.view();
+      if (room.problem(view) !== undefined) this.#failedRooms += 1;
       const problem = room.problem(view) ?? (room.isFull ? atLimit : undefined);
       if (view !== undefined || problem !== undefined) rooms[room.id] = { keys: view?.keys, problem };
     }
+    this.#healedRooms = damagedFiles(this.#folder).size;
     this.#folder.writeReport({ pid: process.pid, at: Date.now(), hasEnded, rooms });
+  }
+
+  problems(): string[] {
+    return [this.#diskProblem, roomsProblem(this.#failedRooms)].filter((problem) => problem !== undefined);
   }
 
   metrics(): string {
@@ -282,6 +325,8 @@ export class Keeper implements KeeperPort {
       tabring_kept_rooms_open: rooms.filter(({ isAwake }) => isAwake).length,
       tabring_kept_rooms_full: rooms.filter(({ isFull }) => isFull).length,
       tabring_kept_rooms_failed: rooms.filter((room) => room.problem() !== undefined).length + this.#damaged.size,
+      tabring_kept_rooms_damaged: this.#healedRooms,
+      tabring_keeper_disk_failed: Number(this.#diskProblem !== undefined),
       tabring_kept_bytes: rooms.reduce((sum, room) => sum + bytesOf(room), 0),
     };
     return [
@@ -298,11 +343,8 @@ export class Keeper implements KeeperPort {
     this.#trials.close();
     const asleep = [...this.#rooms.values()].map((room) => room.sleep());
     await Promise.all([...asleep, ...this.#deleting.values()]);
-    try {
-      this.#report(true);
-    } finally {
-      this.#unlock();
-    }
+    this.#tryDisk(() => this.#report(true));
+    this.#unlock();
   }
 
   #requireServer(): KeeperServer {

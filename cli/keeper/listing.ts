@@ -1,6 +1,7 @@
-/** The rooms of a keeper's folder, as `tabring status` and `tabring forget` see them. The invariant: a listing has no secret. */
-import { counted, formatted } from '../output.ts';
+/** The rooms of a keeper's folder, as the commands see them. The invariant: a listing has no secret. */
+import { counted, formatted, printable } from '../output.ts';
 import { damagedRecord, type KeeperFolder } from './folder.ts';
+import { damagedFiles } from './healing.ts';
 
 /** In ms. A keeper reports each second. If it has not for this long, it was killed. */
 const lateMs = 10_000;
@@ -28,6 +29,7 @@ export interface Listing {
 export function listingOf(folder: KeeperFolder): Listing {
   const { report } = folder;
   const running = report !== undefined && !report.hasEnded && Date.now() - report.at < lateMs ? report : undefined;
+  const damaged = damagedFiles(folder);
   const rooms = [...folder.records()].map(([id, record]): ListedRoom => {
     const reported = running?.rooms[id];
     const problem = record === undefined ? damagedRecord(folder.recordPath(id)) : reported?.problem;
@@ -41,10 +43,24 @@ export function listingOf(folder: KeeperFolder): Listing {
       keys: reported?.keys ?? record?.keys ?? 0,
       bytes: folder.bytesOf(id),
       usedAt: isOpen ? running?.at : record?.usedAt,
-      problem,
+      problem: problem ?? healedNote(damaged.get(id)),
     };
   });
   return { pid: running?.pid, rooms: rooms.sort((a, b) => (b.usedAt ?? 0) - (a.usedAt ?? 0)) };
+}
+
+const healedNote = (aside: string | undefined): string | undefined =>
+  aside &&
+  `its file was damaged, and devices refill the room. If data stays missing, restore a backup. To end this note, delete ${aside}`;
+
+/** The error does not quote the name: it may be a link with a secret. */
+export function roomNamed(name: string, rooms: readonly ListedRoom[]): ListedRoom {
+  const byId = rooms.filter(({ id }) => id === name);
+  const found = byId.length > 0 ? byId : rooms.filter(({ room }) => room?.normalize() === name.normalize());
+  const [room, other] = found;
+  if (room === undefined) throw new Error('no kept room has that id or name: "tabring status" lists the rooms');
+  if (other === undefined) return room;
+  throw new Error(`several rooms have that name: give the id of one\n${found.map(lineOf).map(printable).join('\n')}`);
 }
 
 /** One line. It may have control characters of the room's name. */

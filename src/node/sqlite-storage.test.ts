@@ -10,6 +10,7 @@ import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { storageContract } from '../testing/storage.contract.ts';
 import { expectOfflineList } from './offline-list.fixture.ts';
 import { type OpenSqlite, type Sqlite, sqliteOfNode } from './sqlite.ts';
+import { damageTests } from './sqlite-damage.contract.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 import { tableTests } from './sqlite-tables.contract.ts';
 import { batchOf } from './writes.fixture.ts';
@@ -72,6 +73,7 @@ if (openSqlite === undefined) {
   });
 
   describe('the tables', tableTests);
+  describe('damaged and shared files', damageTests);
 
   describe('SQLite', () => {
     const keysOf = async (path: string): Promise<string[]> => {

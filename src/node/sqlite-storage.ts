@@ -2,7 +2,7 @@
  * StoragePort over SQLite ([STO-1], [STO-2]), one file for each node. sqlite-tables.ts has its layout.
  *
  * The invariant: while the file is open,
- * no other process has it, and a batch's promise resolves only after the commit of its
+ * no other process writes to it, and a batch's promise resolves only after the commit of its
  * transaction. SQLite works while Node.js waits, so all batches of a turn are one transaction.
  */
 
@@ -14,7 +14,7 @@ import { dotName } from '../core/ids.ts';
 import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from '../core/storage.ts';
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
-import type { OpenSqlite, Sqlite, Statement } from './sqlite.ts';
+import { isDamage, mayLackSpace, type OpenSqlite, type Sqlite, type Statement } from './sqlite.ts';
 import { prepareTables, rollBack } from './sqlite-tables.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -40,6 +40,12 @@ interface Connection {
   isStrict: boolean;
 }
 
+/** A host that keeps other writers from the file by a lock of its own. Other processes can then read the file, as a backup does. */
+interface Guardian {
+  /** A read or a write has met damage. */
+  damaged(): void;
+}
+
 export class SqliteStorage implements StoragePort {
   readonly #path: string;
   readonly #openSqlite: OpenSqlite;
@@ -48,6 +54,7 @@ export class SqliteStorage implements StoragePort {
   #checkpoint: NodeJS.Timeout | undefined;
   #onLost: () => void = () => undefined;
 
+  readonly #guardian: Guardian | undefined;
   readonly #maxBytes: number;
   /** Whether a write was refused because of `maxBytes`, and no space was freed since. */
   isAtLimit = false;
@@ -55,7 +62,8 @@ export class SqliteStorage implements StoragePort {
   overflows = 0;
 
   /** Values that would take the database above `maxBytes` are refused, as by a full disk. */
-  constructor(path: string, openSqlite: OpenSqlite, maxBytes = Number.POSITIVE_INFINITY) {
+  constructor(path: string, openSqlite: OpenSqlite, maxBytes = Number.POSITIVE_INFINITY, guardian?: Guardian) {
+    this.#guardian = guardian;
     this.#maxBytes = maxBytes;
     this.#path = path;
     this.#openSqlite = openSqlite;
@@ -66,7 +74,12 @@ export class SqliteStorage implements StoragePort {
     this.#onLost = onLost;
     return this.#try((connection) => {
       const epoch = Number(this.note('epoch') ?? 0) + 1;
-      this.#write(connection, [{ kind: 'epoch', epoch }], [], false);
+      try {
+        this.#write(connection, [{ kind: 'epoch', epoch }], [], false);
+      } catch (error) {
+        // A full disk stops only writes ([KEEP-34]). An epoch may repeat, since the names of writers are random too.
+        if (!mayLackSpace(error)) throw error;
+      }
       const rest = this.#readPages(connection);
       const { value = [], done } = rest.next();
       const known = ['history', 'alive'].flatMap((name) => {
@@ -88,6 +101,15 @@ export class SqliteStorage implements StoragePort {
   /** Only this node and the signaling server know it ([SIG-4]). */
   get token(): string {
     return this.#noteOnce('token', () => randomId() + randomId());
+  }
+
+  /** The bytes that count for `maxBytes`; undefined unless the file is open and can be read. */
+  get usedBytes(): number | undefined {
+    try {
+      return this.#connection && usedBytes(this.#connection);
+    } catch {
+      return undefined;
+    }
   }
 
   /** A note of the host in this file. StorageFailure. */
@@ -220,7 +242,7 @@ export class SqliteStorage implements StoragePort {
     this.#checkpoint ??= setTimeout(() => {
       this.#checkpoint = undefined;
       try {
-        sqlite.exec('pragma wal_checkpoint(truncate)');
+        if (!checkpoint(sqlite)) this.#checkpointLater(sqlite);
       } catch {
         // The log keeps the commits. If the disk is at fault, the next write reports it.
       }
@@ -231,9 +253,10 @@ export class SqliteStorage implements StoragePort {
   #try<T>(use: (connection: Connection) => T): T {
     const connection = this.#connection;
     try {
-      this.#connection ??= connect(this.#path, this.#openSqlite);
+      this.#connection ??= connect(this.#path, this.#openSqlite, this.#guardian !== undefined);
       return use(this.#connection);
     } catch (error) {
+      if (isDamage(error) || error instanceof SyntaxError) this.#guardian?.damaged();
       const failure = failureOf(error, this.#path);
       if (failure.kind === 'lost' && this.#forget() && connection !== undefined) this.#onLost();
       throw failure;
@@ -245,7 +268,7 @@ export class SqliteStorage implements StoragePort {
     const page = prepared(connection, 'select key, entry from entries where key > ? order by key limit ?');
     for (let after: unknown = Buffer.of(); ; ) {
       if (this.#connection !== connection) throw notOpen();
-      const rows = page.all(after, keysAtOnce).map((row) => Object(row));
+      const rows = this.#try(() => page.all(after, keysAtOnce)).map((row) => Object(row));
       yield rows.map(({ key, entry }) => [Buffer.from(key).toString(), JSON.parse(entry)] as const);
       if (rows.length < keysAtOnce) return undefined;
       after = rows.at(-1).key;
@@ -274,19 +297,31 @@ async function* later(pages: Iterable<StoredEntries>): AsyncGenerator<StoredEntr
 
 const fileAt = (path: string): number | undefined => statSync(path, { throwIfNoEntry: false })?.ino;
 
-function connect(path: string, openSqlite: OpenSqlite): Connection {
+/** Returns false if a backup reads the file. To wait for it would stop the whole process. */
+function checkpoint(sqlite: Sqlite): boolean {
+  sqlite.exec('pragma busy_timeout = 0');
+  try {
+    return Object(sqlite.prepare('pragma wal_checkpoint(truncate)').get()).busy === 0;
+  } finally {
+    sqlite.exec(`pragma busy_timeout = ${busyMs}`);
+  }
+}
+
+function connect(path: string, openSqlite: OpenSqlite, isShared: boolean): Connection {
   // The file has the secret of its room, and is not encrypted.
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   closeSync(openSync(path, 'a', 0o600));
   const sqlite = openSqlite(path);
   try {
-    sqlite.exec(`pragma busy_timeout = ${busyMs}; pragma locking_mode = exclusive;`);
+    sqlite.exec(`pragma busy_timeout = ${busyMs}; pragma locking_mode = ${isShared ? 'normal' : 'exclusive'};`);
     // On macOS, fsync leaves data in the cache of the drive. Other systems ignore this setting.
     sqlite.exec('pragma fullfsync = on');
     prepareTables(sqlite, path);
     return { sqlite, statements: new Map(), file: fileAt(path), isStrict: true };
   } catch (error) {
     sqlite.close();
+    // Sharing needs a further file.
+    if (isShared && mayLackSpace(error)) return connect(path, openSqlite, false);
     throw error;
   }
 }

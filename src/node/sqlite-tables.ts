@@ -27,9 +27,17 @@ const inMemoryBytes = 256_000_000;
 
 const numberOf = (sqlite: Sqlite, sql: string): number => Number(Object.values(Object(sqlite.prepare(sql).get()))[0]);
 
-/** Makes or migrates the tables. The connection must be in exclusive locking mode. Throws a StorageFailure, or SQLite's error. */
+/** False for a file of a later build, and for one whose first opening was cut short. */
+export function hasKnownTables(sqlite: Sqlite): boolean {
+  return (
+    numberOf(sqlite, 'pragma user_version') <= fileVersion && numberOf(sqlite, 'select count(*) from sqlite_schema') > 0
+  );
+}
+
+/** Makes or migrates the tables. It writes nothing to a file that is up to date, whose disk may be full. Throws a StorageFailure, or SQLite's error. */
 export function prepareTables(sqlite: Sqlite, path: string): void {
-  if (numberOf(sqlite, 'pragma user_version') > fileVersion)
+  const version = numberOf(sqlite, 'pragma user_version');
+  if (version > fileVersion)
     throw new StorageFailure('failed', `a newer version of Tabring has written ${path}: update this one`);
   const canShrink = numberOf(sqlite, 'pragma auto_vacuum') > 0;
   // This takes effect in a new file, or at the next vacuum.
@@ -40,7 +48,7 @@ export function prepareTables(sqlite: Sqlite, path: string): void {
     pragma secure_delete = on;
     begin immediate;
     ${tables.map(([name, columns]) => `create table if not exists ${name} (${columns});`).join('')}
-    pragma user_version = ${fileVersion};
+    ${version === fileVersion ? '' : `pragma user_version = ${fileVersion};`}
     commit;`);
 }
 

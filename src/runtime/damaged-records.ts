@@ -3,7 +3,7 @@
 import type { StoragePort, Stored } from '../api/ports.ts';
 import { nextTask } from '../async/next-task.ts';
 import type { Entry, Found, OpenedEntry, Read, ReapedShard, StoredEntries } from '../core/storage.ts';
-import { type KeyState, nothing, type Version } from '../core/version/state.ts';
+import { type KeyState, nothing, partOf, type Version, type VersionMetadata } from '../core/version/state.ts';
 import { isKey, soundAlive, soundEntry, soundShard, soundValue } from '../wire/stored.ts';
 import { soundHistory } from '../wire/valid-history.ts';
 
@@ -65,6 +65,14 @@ function withPreloaded(entry: Entry, { preloaded }: OpenedEntry): OpenedEntry {
 /** For a state that has come from the disk unchecked. */
 export const soundOrNothing = (state: KeyState<Version>): KeyState<Version> =>
   soundEntry({ ...state, hintFor: [] }) ? state : nothing;
+
+/** An entry as if it had never seen the versions whose values are lost. Undefined if it is damaged, or has lost all of them. */
+export function salvagedEntry(stored: unknown, hasValue: (version: VersionMetadata) => boolean): Entry | undefined {
+  const entry = soundEntry(stored);
+  const found = entry?.live.filter(hasValue) ?? [];
+  if (entry === undefined || found.length === entry.live.length) return entry;
+  return found.length === 0 ? undefined : { ...entry, ...partOf(entry, found) };
+}
 
 export function soundFound({ entry, values }: Found): Found {
   return { entry: soundEntry(entry), values: values.map(soundValue) };

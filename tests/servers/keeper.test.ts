@@ -379,19 +379,21 @@ describe('the keeper', { timeout: 180_000 }, () => {
     await expect.poll(() => readdir(join(data, 'rooms')), patience).toEqual([]);
   });
 
-  test('[KEEP-7] goes on beside a damaged room, and refuses a second server', async () => {
+  test('[KEEP-7] goes on beside rooms that do not open, and refuses a second server', async () => {
     await using first = await serve();
     for (const room of ['kitchen', 'garden', 'attic']) await keepRoom(first, { room });
     expect(await tabring.run('serve', '--port', '0', '--keep', data)).toMatch(/another server keeps.*exit 1$/s);
     await first.stop('SIGTERM');
-    await writeFile(join(data, 'rooms', `${await idOf('garden')}.sqlite`), 'no database'.repeat(100));
-    await writeFile(join(data, 'rooms', `${await idOf('attic')}.room`), '{');
+    const [garden, attic] = [join(data, 'rooms', await idOf('garden')), join(data, 'rooms', await idOf('attic'))];
+    await rm(`${garden}.sqlite`);
+    await mkdir(`${garden}.sqlite`);
+    for (const end of ['room', 'spare']) await writeFile(`${attic}.${end}`, '{');
     await using second = await serve();
     expect(await nameIn(second, { room: 'kitchen' })).toEqual(['kitchen']);
     await expect(keepRoom(second, { room: 'garden' })).rejects.toMatchObject({ reason: 'failed' });
     await expect
       .poll(() => tabring.run('status', '--data', data), patience)
-      .toMatch(/is damaged.*cannot be read.*exit 1$/s);
+      .toMatch(/cannot be opened.*cannot be read.*exit 1$/s);
   });
 
   test('[KEEP-7] refuses a folder that the server would publish', async () => {

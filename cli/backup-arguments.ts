@@ -1,0 +1,28 @@
+/** The arguments of `tabring backup` and `tabring restore`. */
+import { realpathSync } from 'node:fs';
+import { sqliteOfNode } from '../src/node/sqlite.ts';
+import { readArguments, UsageError, unusedArgument } from './arguments.ts';
+import { KeeperFolder } from './keeper/folder.ts';
+import { dataFolder } from './kept-status.ts';
+
+interface BackupArguments {
+  readonly folder: KeeperFolder;
+  readonly backup: KeeperFolder;
+  /** Undefined for all rooms. */
+  readonly room: string | undefined;
+}
+
+/** Also throws if this Node.js has no SQLite. */
+export function backupArguments(args: readonly string[]): BackupArguments {
+  const options = { data: { type: 'string' }, room: { type: 'string' } } as const;
+  const { values, positionals } = readArguments({ args: [...args], options, allowPositionals: true });
+  const [path = '', second] = positionals;
+  if (path.trim() === '') throw new UsageError('name the folder of the backup');
+  if (second !== undefined)
+    throw unusedArgument(second, "a room needs --room before it, and the keeper's folder --data");
+  const [folder, backup] = [new KeeperFolder(dataFolder(values.data)), new KeeperFolder(path)];
+  if (folder.exists && backup.exists && realpathSync(folder.path) === realpathSync(backup.path))
+    throw new UsageError(`${path} is the keeper's own folder: name the folder of the backup`);
+  sqliteOfNode();
+  return { folder, backup, room: values.room };
+}

@@ -1,0 +1,109 @@
+/**
+ * Puts another database in the place of a room's: one from a backup, or what a damaged one still had ([KEEP-31], [KEEP-33]).
+ *
+ *   drafts/ID.TIME-CAUSE     is being written, and counts for nothing
+ *   incoming/ID.TIME-CAUSE   is whole. The holder of the folder's lock installs it before the room opens again
+ *   aside/ID.TIME-CAUSE      has the files that it has replaced
+ *
+ * Each of these has the layout of a keeper's folder, so "tabring restore" reads what was set aside.
+ * The invariant: an installation only moves databases, and the next one completes it if it was cut short.
+ */
+import { chmodSync, existsSync, readFileSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { withSqlite } from '../../src/node/sqlite.ts';
+import { flushFile, flushFolder, makeFolder, move, namesIn, writeWhole } from './durable.ts';
+import { KeeperFolder, type RoomRecord } from './folder.ts';
+import { newerRecord } from './same-room.ts';
+
+type Stage = 'drafts' | 'incoming' | 'aside';
+type Cause = 'damaged' | 'replaced';
+
+export interface Replacement {
+  readonly id: string;
+  readonly cause: Cause;
+  readonly files: KeeperFolder;
+}
+
+/** The oldest of each room first. */
+export function replacementsIn(folder: KeeperFolder, stage: Stage): Replacement[] {
+  return namesIn(join(folder.path, stage)).flatMap((name) => {
+    const [, id, cause] = /^([\da-f]{16})\..+-(\w+)$/.exec(name) ?? [];
+    if (id === undefined || (cause !== 'damaged' && cause !== 'replaced')) return [];
+    return [{ id, cause, files: new KeeperFolder(join(folder.path, stage, name)) }];
+  });
+}
+
+export function newReplacement(folder: KeeperFolder, stage: Stage, id: string, cause: Cause): Replacement {
+  const time = new Date().toISOString().replaceAll(':', '');
+  const files = new KeeperFolder(join(folder.path, stage, `${id}.${time}-${cause}`));
+  makeFolder(dirname(files.databasePath(id)));
+  return { id, cause, files };
+}
+
+export const pathAt = (folder: KeeperFolder, stage: Stage, { files }: Replacement): string =>
+  join(folder.path, stage, basename(files.path));
+
+export const discard = ({ files }: Replacement): void => rmSync(files.path, { recursive: true, force: true });
+
+/**
+ * Readies a draft's database, and returns the number of its keys. Without the keeper's runs, each device asks about all its keys
+ * ([SYNC-12]). The note `renewed` tells a backup that this file may lack data of its predecessor.
+ */
+export function renew({ id, files }: Replacement): number {
+  const path = files.databasePath(id);
+  const keys = withSqlite(path, {}, (sqlite) => {
+    sqlite.exec(`
+      update meta set value = json_remove(value, '$.runs') where name = 'alive';
+      insert or replace into meta values ('renewed', hex(randomblob(8)));
+      pragma journal_mode = wal;`);
+    return Number(Object(sqlite.prepare('select count(*) as keys from entries').get()).keys);
+  });
+  chmodSync(path, 0o600);
+  flushFile(path);
+  flushFolder(dirname(path));
+  return keys;
+}
+
+export function submit(folder: KeeperFolder, draft: Replacement): void {
+  makeFolder(join(folder.path, 'incoming'));
+  move(draft.files.path, pathAt(folder, 'incoming', draft));
+}
+
+/**
+ * Installs all that has come for a closed room. `kept`: its record, if it has one. `saved` gets each record that replaces that one.
+ * Throws the system's error, after which the room must stay closed.
+ */
+export function install(
+  folder: KeeperFolder,
+  id: string,
+  kept: RoomRecord | undefined,
+  saved?: (record: RoomRecord) => void,
+): void {
+  let record = kept;
+  const waiting = replacementsIn(folder, 'incoming').filter((each) => each.id === id);
+  // A restore that has come during a healing goes last, and stays.
+  for (const incoming of waiting.sort((a, b) => a.cause.localeCompare(b.cause))) {
+    const database = incoming.files.databasePath(id);
+    if (existsSync(database)) {
+      setAside(folder, id, new KeeperFolder(pathAt(folder, 'aside', incoming)));
+      move(database, folder.databasePath(id));
+    }
+    const restored = incoming.files.record(id);
+    if (restored !== undefined) {
+      // With the time of its backup, the room could expire at once.
+      record = { ...newerRecord(record ?? restored, restored), usedAt: Date.now(), keys: restored.keys };
+      folder.save(id, record);
+      saved?.(record);
+    }
+    discard(incoming);
+  }
+}
+
+function setAside(folder: KeeperFolder, id: string, aside: KeeperFolder): void {
+  const [record, database] = [folder.recordPath(id), folder.databasePath(id)];
+  const ends = ['', '-wal', '-journal'].filter((end) => existsSync(database + end));
+  if (existsSync(record) || ends.length > 0) makeFolder(dirname(aside.databasePath(id)));
+  if (existsSync(record)) writeWhole(aside.recordPath(id), readFileSync(record));
+  for (const end of ends) move(database + end, aside.databasePath(id) + end);
+  for (const path of [`${database}-shm`, folder.notePath(id)]) rmSync(path, { force: true });
+}

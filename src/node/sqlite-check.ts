@@ -1,0 +1,41 @@
+/** Finds damage in a node's SQLite file ([KEEP-33]). The invariant: a check never moves SQLite's log into the file, to which it may not belong. */
+import { statSync } from 'node:fs';
+import { isDamage, type Sqlite, withSqlite } from './sqlite.ts';
+import { hasKnownTables } from './sqlite-tables.ts';
+
+export const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+
+/** Changes with each write to the file or to its log. */
+export function stampOf(path: string): string {
+  const files = [path, `${path}-wal`].map((file) => statSync(file, { bigint: true, throwIfNoEntry: false }));
+  return files.map((file) => (file?.size ? `${file.ino} ${file.size} ${file.mtimeNs}` : '')).join();
+}
+
+/** Says what is wrong with a file that no node has open; undefined if it is sound. Throws SQLite's error if it cannot tell. */
+export function damageOf(path: string): string | undefined {
+  if (sizeOf(path) === 0) return 'it is empty or missing';
+  const readOnly = sizeOf(`${path}-wal`) > 0;
+  try {
+    return withSqlite(path, { readOnly }, (sqlite) => {
+      // In this mode, SQLite needs no space on the disk.
+      if (!readOnly) sqlite.exec('pragma locking_mode = exclusive');
+      return damageIn(sqlite);
+    });
+  } catch (error) {
+    if (isDamage(error)) return Object(error).message;
+    throw error;
+  }
+}
+
+const unsoundRecords = `
+  select 1 from meta where name in ('history', 'alive') and not json_valid(value)
+  union all
+  select 1 from entries where iif(json_valid(entry),
+    json_array_length(entry, '$.live') > (select count(*) from bytes where bytes.key = entries.key), true)`;
+
+function damageIn(sqlite: Sqlite): string | undefined {
+  if (!hasKnownTables(sqlite)) return undefined;
+  const verdict = String(Object(sqlite.prepare('pragma integrity_check(1)').get()).integrity_check);
+  if (verdict !== 'ok') return verdict.split('\n').at(-1);
+  return sqlite.prepare(unsoundRecords).get() === undefined ? undefined : 'a record is unreadable, or lacks its value';
+}

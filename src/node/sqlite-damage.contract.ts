@@ -1,0 +1,118 @@
+/** The tests of damaged and shared files, which sqlite-storage.test.ts runs with a Node.js that has SQLite. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Write } from '../core/storage.ts';
+import { sqliteOfNode, withSqlite } from './sqlite.ts';
+import { damageOf, sizeOf } from './sqlite-check.ts';
+import { salvage } from './sqlite-salvage.ts';
+import { SqliteStorage } from './sqlite-storage.ts';
+
+const dot = ['abcdefghij', 1] as const;
+const page = 4096;
+
+/** The value of key 0 is empty. */
+function writeOf(at: number): Write {
+  const value = new Uint8Array(at === 0 ? 0 : 500).fill(at);
+  const entry = { seen: [[dot[0], 0, [1, 1]]], live: [{ dot, size: value.length, time: 0 }], hintFor: [] } as const;
+  return { kind: 'key', key: `key ${at}`, entry, values: [[dot, value]], drop: [] };
+}
+
+export function damageTests(): void {
+  let folder: string;
+  let path: string;
+  const damaged = vi.fn();
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'tabring-'));
+    path = join(folder, 'node.sqlite');
+    await (await written(0, 80)).close();
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  async function written(from: number, length: number): Promise<SqliteStorage> {
+    const storage = new SqliteStorage(path, sqliteOfNode(), undefined, { damaged });
+    await storage.open(() => undefined);
+    await storage.write({ id: 1, strict: false, writes: Array.from({ length }, (_, at) => writeOf(from + at)) });
+    return storage;
+  }
+
+  /** How many keys are saved of a file with these bytes. */
+  async function savedOf(bytes: Buffer): Promise<number> {
+    const target = join(mkdtempSync(join(folder, 'saved-')), 'node.sqlite');
+    writeFileSync(path, bytes);
+    expect(damageOf(path)).toBeDefined();
+    await salvage(path, target);
+    expect([damageOf(target), readFileSync(path).equals(bytes)]).toEqual([undefined, true]);
+    return withSqlite(target, {}, (sqlite) => sqlite.prepare('select key from entries').all().length);
+  }
+
+  test('[KEEP-33] each zeroed page is found, and only the root of a table costs all keys', async () => {
+    const whole = readFileSync(path);
+    const saved: number[] = [];
+    for (let at = 0; at < whole.length; at += page)
+      saved.push(await savedOf(Buffer.from(whole).fill(0, at, at + page)));
+    expect(saved[0]).toBe(80);
+    expect(saved.filter((keys) => keys < 40)).toHaveLength(2);
+    // The entries take three pages. A page of values has at most 8.
+    expect(saved.filter((keys) => keys < 72)).toHaveLength(2 + 3);
+  });
+
+  test('[KEEP-33] a file that was cut short gives its first keys', async () => {
+    expect(await savedOf(readFileSync(path).subarray(0, -2.5 * page))).toBeGreaterThan(50);
+    expect(await savedOf(Buffer.from('no database'))).toBe(0);
+  });
+
+  test('[KEEP-33] a file of an earlier build gives the keys on both sides of the damage', async () => {
+    withSqlite(path, {}, (sqlite) =>
+      sqlite.exec(`
+        alter table bytes rename to later;
+        create table bytes (key blob, dot text, bytes blob, primary key (key, dot)) without rowid;
+        insert into bytes select * from later; drop table later; vacuum`),
+    );
+    const bytes = readFileSync(path);
+    expect(await savedOf(bytes.fill(0, bytes.length - 5 * page, bytes.length - 4 * page))).toBeGreaterThan(68);
+  });
+
+  test('[KEEP-33] a file beside the log of a later one is saved whole', async () => {
+    const backup = readFileSync(path);
+    await (await written(80, 80)).close();
+    const storage = await written(160, 20);
+    const log = readFileSync(`${path}-wal`);
+    await storage.close();
+    writeFileSync(`${path}-wal`, log);
+    expect(damageOf(path)).toBeUndefined();
+    expect(await savedOf(backup)).toBe(80);
+  });
+
+  test('[KEEP-33] a read that meets damage tells the host', async () => {
+    const bytes = readFileSync(path);
+    const start = Math.floor(bytes.lastIndexOf(Buffer.alloc(500, 40)) / page) * page;
+    writeFileSync(path, bytes.fill(0, start, start + page));
+    const storage = await written(0, 0);
+    damaged.mockClear();
+    await expect(storage.read({ id: 0, key: 'key 40', dots: [dot], withEntry: false })).rejects.toThrow('is damaged');
+    expect(damaged).toHaveBeenCalled();
+    await storage.close();
+  });
+
+  test('[KEEP-30] a checkpoint does not wait for a reader, and follows when that has gone', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    try {
+      const storage = await written(80, 1);
+      withSqlite(path, { readOnly: true }, (reader) => {
+        reader.exec('begin; select * from entries');
+        const start = performance.now();
+        // Ten attempts, of which each could wait for a second.
+        vi.advanceTimersByTime(10_000);
+        expect(performance.now() - start).toBeLessThan(5000);
+        expect(sizeOf(`${path}-wal`)).toBeGreaterThan(0);
+      });
+      vi.advanceTimersByTime(1000);
+      expect(sizeOf(`${path}-wal`)).toBe(0);
+      await storage.close();
+    } finally {
+      vi.useRealTimers();
+    }
+  });
+}

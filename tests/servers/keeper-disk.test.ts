@@ -1,0 +1,240 @@
+/** Backups, restores, damage and a full disk, with a real keeper. Nodes in this process stand for tabs. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { buildCli } from '../../scripts/build-cli.mjs';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { createSecret, json, openSync, revokeInvitation, type Store } from '../../src/index.ts';
+import { openNode } from '../../src/node/open-node.ts';
+import { type Served, Tabring } from './keeper.fixture.ts';
+import { killAt } from './kill-at.fixture.ts';
+
+const built = fileURLToPath(new URL('../../node_modules/.cache/tabring-cli-keeper-disk', import.meta.url));
+const node = findNewerNode() ?? '';
+const main = join(built, 'main.js');
+const tabring = new Tabring(node, main);
+const patience = { timeout: 60_000, interval: 100 };
+
+let root: string;
+let data: string;
+let backup: string;
+
+beforeAll(() => buildCli(built));
+afterAll(() => fs.rmSync(built, { recursive: true }));
+beforeEach(({ skip }) => {
+  root = fs.mkdtempSync(join(tmpdir(), 'tabring-'));
+  [data, backup] = [join(root, 'data'), join(root, "Ada's backup")];
+  if (node === '') skip(withoutNewerNode);
+});
+afterEach(() => fs.rmSync(root, { recursive: true, force: true }));
+
+const serve = (before?: Served) =>
+  tabring.serve(['--keep', data], { TABRING_KEEPER_IDLE_MS: '0', PORT: before ? new URL(before.url).port : '0' });
+const run = (...args: string[]) => tabring.run(...args, '--data', data);
+
+const openTab = ({ url }: Served, room = 'kitchen', secret?: string) =>
+  openNode<unknown>({ page: new URL(url), room, ...(secret && { secret }) }, { codec: json(), keep: true });
+
+async function save(tab: Store<unknown>, ...keys: string[]): Promise<void> {
+  await Promise.all(keys.map((key) => tab.put(key, key.padEnd(500))));
+  await tab.keep();
+}
+
+async function visit(server: Served, room: string, ...keys: string[]): Promise<void> {
+  await using tab = await openTab(server, room);
+  await save(tab, ...keys);
+}
+
+const filesIn = (folder: string, end: string): string[] =>
+  fs
+    .readdirSync(join(folder, 'rooms'))
+    .filter((name) => name.endsWith(end))
+    .map((name) => join(folder, 'rooms', name));
+const databaseIn = (folder: string): string => filesIn(folder, '.sqlite')[0] ?? '';
+const asideIn = (folder: string) => fs.readdirSync(join(folder, 'aside')).map((name) => join(folder, 'aside', name));
+const many = Array.from({ length: 80 }, (_, at) => `item ${at + 10}`);
+
+/** The keys that have a value in the folder's only room. */
+function keysIn(folder: string): string[] {
+  const program = `const sqlite = new (require('node:sqlite').DatabaseSync)(process.argv[1], { readOnly: true });
+    sqlite.exec('pragma busy_timeout = 5000');
+    JSON.stringify(sqlite.prepare('select cast(key as text) as key from entries join bytes using (key) order by 1').all().map(({ key }) => key))`;
+  return JSON.parse(
+    execFileSync(node, ['--no-warnings', '-p', program, databaseIn(folder)], { encoding: 'utf8', stdio: 'pipe' }),
+  );
+}
+
+/** In place, as a disk does it. */
+function zeroPageWith(path: string, key: string): void {
+  const at = fs.readFileSync(path).lastIndexOf(key.padEnd(500));
+  const file = fs.openSync(path, 'r+');
+  fs.writeSync(file, Buffer.alloc(4096), 0, 4096, at - (at % 4096));
+  fs.closeSync(file);
+}
+
+function copy(from: string, to: string): void {
+  fs.rmSync(to, { recursive: true, force: true });
+  fs.cpSync(from, to, { recursive: true });
+}
+
+describe('backups', { timeout: 180_000 }, () => {
+  test('[KEEP-30] [KEEP-31] a room is copied during writes, an unchanged one is skipped, and one moves to another keeper', async () => {
+    await using server = await serve();
+    await visit(server, 'garden', 'rose');
+    await using tab = await openTab(server);
+    await save(tab, ...many);
+    let said = '';
+    void run('backup', backup).then((text) => (said = text));
+    for (let at = 0; said === '' && at < 100_000; at++) await tab.update('later', () => at);
+    expect(said).toMatch(/2 copied, 0 unchanged, 0 failed\nexit 0$/);
+    expect(filesIn(backup, '').filter((path) => fs.statSync(path).mode & 0o077)).toEqual([]);
+    await visit(server, 'garden');
+    await save(tab, 'tea');
+    expect(await run('backup', backup)).toMatch(/1 copied, 1 unchanged, 0 failed\nexit 0$/);
+    expect(await tabring.run('backup', data, '--data', backup)).toMatch(/a server has kept its rooms in.*exit 1$/s);
+
+    data = join(root, 'other');
+    await using other = await serve();
+    expect(await run('restore', backup, '--room', 'kitchen')).toMatch(/Restored 1 room.*exit 0$/s);
+    expect(keysIn(data)).toEqual([...many, 'later', 'tea']);
+    await using fresh = await openTab(other);
+    expect((await fresh.get('tea')).values).toHaveLength(1);
+  });
+
+  test('[KEEP-31] [KEEP-32] [SYNC-12] a restore keeps a newer secret and the replaced file, and an open tab refills the room', async () => {
+    await using server = await serve();
+    await using before = await openTab(server, 'kitchen', createSecret());
+    await save(before, 'early');
+    await run('backup', backup);
+    const secret = await revokeInvitation(before);
+    await before.close();
+    await using tab = await openTab(server, 'kitchen', secret);
+    await save(tab, 'late');
+    const sync = openSync(tab);
+    await sync.whenSynced();
+    const doubted = new Set<string>();
+    sync.subscribe(() => sync.keys().forEach((key) => void doubted.add(key)));
+    const records = () =>
+      filesIn(data, '.room').map((path) => ({ ...JSON.parse(fs.readFileSync(path, 'utf8')), usedAt: 0, keys: 0 }));
+    const revoked = records();
+    // The same room has another id at another keeper.
+    for (const path of filesIn(backup, '')) fs.renameSync(path, path.replace(/\w{16}(?=\.\w+$)/, '0'.repeat(16)));
+
+    expect(await run('restore', backup)).toMatch(/its previous files are in.*exit 0$/s);
+    await expect.poll(() => [doubted.has('late'), sync.snapshot().saved], patience).toEqual([true, 'server']);
+    expect(records()).toEqual(revoked);
+    for (const folder of [data, ...asideIn(data)]) expect(keysIn(folder)).toEqual(['early', 'late']);
+
+    // A keeper with the old secret takes the newer one from a backup, and keeps it.
+    const [newer = ''] = asideIn(data);
+    data = join(root, 'other');
+    for (const folder of [backup, newer, backup]) expect(await run('restore', folder)).toMatch(/exit 0$/);
+    expect(records()).toEqual(revoked);
+  });
+
+  test('[KEEP-30] [KEEP-31] a kill at any step leaves the room and the previous backup whole', async () => {
+    await using server = await serve();
+    await using tab = await openTab(server);
+    await save(tab, 'early');
+    await run('backup', backup);
+    await save(tab, 'late');
+    await server.stop('SIGKILL');
+    const [old, present, trial] = [['early'], ['early', 'late'], join(root, 'trial')];
+    const isKilled = (step: number, ...args: string[]) =>
+      spawnSync(node, ['--import', killAt(step), main, ...args]).signal !== null;
+
+    let step = 1;
+    for (; step < 30; step++) {
+      copy(backup, trial);
+      if (!isKilled(step, 'backup', trial, '--data', data)) break;
+      const restored = join(root, `restored ${step}`);
+      expect(await tabring.run('restore', trial, '--data', restored)).toMatch(/exit 0$/);
+      expect([old, present]).toContainEqual(keysIn(restored));
+    }
+    expect([step > 3, keysIn(trial)]).toEqual([true, present]);
+
+    for (step = 1; step < 30; step++) {
+      copy(data, trial);
+      if (!isKilled(step, 'restore', backup, '--data', trial)) break;
+      await using next = await tabring.serve(['--keep', trial]);
+      await expect.poll(() => fs.readdirSync(join(trial, 'incoming')), patience).toEqual([]);
+      await next.stop('SIGTERM');
+      if (step === 1) expect(keysIn(trial)).toEqual(present);
+      else expect([trial, ...asideIn(trial)].map(keysIn)).toEqual([old, present]);
+    }
+    expect([step > 5, keysIn(trial)]).toEqual([true, old]);
+  });
+
+  test('[KEEP-30] [KEEP-31] damage passes neither into a backup nor out of it', async () => {
+    await using first = await serve();
+    await visit(first, 'kitchen', ...many);
+    await first.stop('SIGTERM');
+    await run('backup', backup);
+    const bytes = fs.readFileSync(databaseIn(backup));
+    bytes.write('X', bytes.lastIndexOf('item 50  '));
+    fs.writeFileSync(databaseIn(backup), bytes);
+    expect(await run('restore', backup)).toMatch(/stays as it was.*is damaged.*exit 1$/s);
+    expect(await run('backup', backup)).toMatch(/1 copied.*exit 0$/s);
+
+    zeroPageWith(databaseIn(data), 'item 50');
+    expect(await run('backup', backup)).toMatch(/1 failed.*is damaged.*exit 1$/s);
+    await using second = await serve();
+    await visit(second, 'kitchen');
+    expect(await run('backup', backup)).toMatch(/may lack data of its previous backup.*exit 0$/s);
+    expect(asideIn(backup).map(keysIn)).toEqual([many]);
+  });
+});
+
+describe('a failing disk', { timeout: 180_000 }, () => {
+  test('[KEEP-33] a damaged file is reported and set aside, and a tab refills the room', async () => {
+    await using first = await serve();
+    await using tab = await openTab(first);
+    await save(tab, ...many);
+    await first.stop('SIGTERM');
+    zeroPageWith(databaseIn(data), 'item 50');
+    const damaged = fs.readFileSync(databaseIn(data));
+    for (const record of filesIn(data, '.room')) fs.truncateSync(record);
+    await using second = await serve(first);
+    await expect.poll(() => second.metric('tabring_kept_rooms_damaged'), patience).toBe(1);
+    await expect.poll(() => keysIn(data), { ...patience, interval: 500 }).toEqual(many);
+    expect(second.log).toMatch(/its record is damaged.*its file is damaged.*has saved 7\d keys/s);
+    expect(await run('status')).toMatch(/1 room.*its file was damaged.*exit 0$/s);
+    expect(asideIn(data).map((aside) => damaged.equals(fs.readFileSync(databaseIn(aside))))).toEqual([true]);
+    await tab.close();
+    await run('forget', 'kitchen');
+    expect([...asideIn(data), ...filesIn(data, '')]).toEqual([]);
+  });
+
+  test('[KEEP-34] on a full disk, the server starts, says so, and has its rooms read and backed up', async ({
+    skip,
+  }) => {
+    fs.mkdirSync(data);
+    if (spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=4m', 'tmpfs', data]).status !== 0)
+      skip('a small disk needs Linux and root');
+    try {
+      await using first = await serve();
+      await visit(first, 'kitchen', 'tea');
+      await first.stop('SIGTERM');
+      expect(() => fs.writeFileSync(join(data, 'filler'), Buffer.alloc(5_000_000))).toThrow('ENOSPC');
+      await using second = await serve();
+      const health = async () => (await fetch(`${second.url}/healthz`)).text();
+      await using tab = await openTab(second);
+      expect((await tab.get('tea')).values).toHaveLength(1);
+      expect((await tab.put('milk', 1)).kept).not.toBe(true);
+      expect(await health()).toMatch(/^keeper: its disk is full/);
+      expect(await run('status')).toMatch(/The keeper runs.*its disk is full.*exit 1$/s);
+      expect(await tabring.run('check', second.url)).toMatch(/FAIL +keeper +its disk is full/);
+      expect(await run('backup', backup)).toMatch(/exit 0$/);
+      expect(keysIn(backup)).toEqual(['tea']);
+
+      fs.rmSync(join(data, 'filler'));
+      await openSync(tab).whenSynced();
+      await expect.poll(health, patience).toBe('ok\n');
+    } finally {
+      spawnSync('umount', ['--lazy', data]);
+    }
+  });
+});
