@@ -12,8 +12,9 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The last build of protocol 9. */
 export const ofProtocol9 = 'tabring-336c95d3';
+export const ofProtocol11 = 'tabring-1.2.0';
 
-export type ServerBuild = typeof ofProtocol9 | 'this';
+export type ServerBuild = typeof ofProtocol9 | typeof ofProtocol11 | 'this';
 export type PageBuild = ServerBuild | 'tabring-1.0.0';
 
 export interface Deployment extends AsyncDisposable {
@@ -36,19 +37,20 @@ export async function prepareDeployment(node: string): Promise<Deployment> {
   await writeBuilds(site, {
     'tabring-1.0.0': await recorded('tabring-1.0.0'),
     [ofProtocol9]: await recorded(ofProtocol9),
+    [ofProtocol11]: await recorded(ofProtocol11),
     this: await bundleLibrary(root, [withFilesAndYjs]),
   } satisfies Record<PageBuild, string>);
   await writeFile(join(site, 'index.html'), '<!doctype html><title>Builds</title>');
   await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
-  const commands = { [ofProtocol9]: join(folder, 'recorded.js'), this: join(folder, 'cli/main.js') };
-  await writeFile(commands[ofProtocol9], await recorded(`${ofProtocol9}.cli`));
+  const commandOf = (build: string): string => join(folder, build === 'this' ? 'cli/main.js' : `${build}.js`);
+  for (const build of [ofProtocol9, ofProtocol11]) await writeFile(commandOf(build), await recorded(`${build}.cli`));
   buildCli(join(folder, 'cli'));
   return {
     newFolder: () => mkdtemp(join(folder, 'rooms-')),
     async serve(build, { rooms, after, environment } = {}) {
       await after?.stop('SIGTERM');
       const options = ['--static', site, ...(rooms === undefined ? [] : ['--keep', rooms])];
-      return new Tabring(node, commands[build]).serve(options, {
+      return new Tabring(node, commandOf(build)).serve(options, {
         ...environment,
         PORT: after ? new URL(after.url).port : '0',
       });

@@ -5,6 +5,8 @@ import type * as FilesEntry from '../../src/files/index.ts';
 import type { FullCollection, Sync } from '../../src/index.ts';
 import type * as YjsEntry from '../../src/yjs/index.ts';
 
+type Tab = Pick<Page, 'evaluate'>;
+
 export interface Card {
   readonly title: string;
   readonly likes?: number;
@@ -41,6 +43,11 @@ export async function openHousehold(page: Page, address: string): Promise<string
   await page.goto('about:blank');
   await page.goto(address);
   await page.waitForFunction(() => 'library' in globalThis);
+  return startHousehold(page);
+}
+
+/** The same in a page that has loaded the library. */
+export function startHousehold(page: Tab): Promise<string> {
   return page.evaluate(async (names) => {
     const whole = library as typeof library & typeof FilesEntry & typeof YjsEntry & { Y: typeof Y };
     const invitation = whole.pageInvitation('household');
@@ -56,7 +63,7 @@ export async function openHousehold(page: Page, address: string): Promise<string
   }, noteNames);
 }
 
-export const shownIn = (page: Page) => (): Promise<Shown> =>
+export const shownIn = (page: Tab) => (): Promise<Shown> =>
   page.evaluate(async () => {
     const hashOf = async (blob: Blob) =>
       btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', await blob.arrayBuffer()))));
@@ -73,12 +80,13 @@ export const shownIn = (page: Page) => (): Promise<Shown> =>
     return { cards: Object.fromEntries(items), files, notes, theme };
   });
 
-export const savedIn = (page: Page) => () => page.evaluate(() => household.sync.snapshot().saved);
-export const unsyncedCardsIn = (page: Page) => () =>
+export const savedIn = (page: Tab) => () => page.evaluate(() => household.sync.snapshot().saved);
+export const isReplacedIn = (page: Tab) => () => page.evaluate(() => household.sync.snapshot().replaced);
+export const unsyncedCardsIn = (page: Tab) => () =>
   page.evaluate(() => [...household.cards.snapshot().unsynced].sort());
 
 /** Adds a card with a file of this many bytes. */
-export async function attach(page: Page, id: string, length: number): Promise<void> {
+export async function attach(page: Tab, id: string, length: number): Promise<void> {
   await page.evaluate(
     async ([id, length]) => {
       const bytes = Uint8Array.from({ length }, (_, at) => (at + length) % 251);
@@ -90,7 +98,7 @@ export async function attach(page: Page, id: string, length: number): Promise<vo
 }
 
 /** Stores one update of a note. Without `at`, the text goes to its end. */
-export const write = (page: Page, name: NoteName, text: string, at?: number): Promise<void> =>
+export const write = (page: Tab, name: NoteName, text: string, at?: number): Promise<void> =>
   page.evaluate(
     ([name, text, at]) => {
       const { doc, flush } = household.notes[name];
@@ -99,3 +107,10 @@ export const write = (page: Page, name: NoteName, text: string, at?: number): Pr
     },
     [name, text, at] as const,
   );
+
+export const exportedBy = (page: Tab): Promise<string> =>
+  page.evaluate(async () => {
+    let text = '';
+    for await (const line of library.exportRoom(tabring)) text += line;
+    return text;
+  });

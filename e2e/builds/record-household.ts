@@ -5,20 +5,19 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { brotliCompressSync } from 'node:zlib';
-import { chromium, expect as impatient, type Page } from '@playwright/test';
+import { chromium } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { lightLaunchOptions } from '../support/launch.ts';
-import { readDatabases } from './databases.ts';
 import { ofProtocol9, prepareDeployment } from './deployment.ts';
+import { expect, inStep, leave, newDevice } from './devices.ts';
 import { filesIn } from './family.ts';
-import { type Device, type Household, householdFile } from './household.ts';
-import { attach, openHousehold, savedIn, shownIn, unsyncedCardsIn, write } from './household-page.ts';
+import { type Household, householdFile } from './household.ts';
+import { attach, exportedBy, openHousehold, savedIn, shownIn, write } from './household-page.ts';
 import { addressOf } from './served.ts';
 
 /** A little more than one chunk of a file, or one part of an update. */
 const longBytes = 263_000;
 
-const expect = impatient.configure({ timeout: 60_000 });
 const node = findNewerNode();
 if (node === undefined) throw new Error(withoutNewerNode);
 await using deployment = await prepareDeployment(node);
@@ -27,29 +26,7 @@ const rooms = await deployment.newFolder();
 await using server = await deployment.serve(ofProtocol9, { rooms });
 const address = addressOf(server, ofProtocol9);
 
-async function newDevice(): Promise<Page> {
-  const page = await browser.newPage({ permissions: ['microphone'] });
-  // tsx wraps the functions that it sends to a page in `__name`.
-  await page.addInitScript('self.__name = (named) => named');
-  return page;
-}
-
-/** Leaves the page as a user does, without `close`. */
-async function leave(page: Page): Promise<Device> {
-  const seen = { shown: await shownIn(page)(), unsyncedCards: await unsyncedCardsIn(page)() };
-  const node = await page.evaluate(() => tabring.view().self.id);
-  await page.goto(server.url);
-  const databases = await page.evaluate(readDatabases, '');
-  expect(JSON.parse(JSON.stringify(databases)), 'JSON can hold the databases').toEqual(databases);
-  return { node, ...seen, databases, localStorage: await page.evaluate(() => ({ ...localStorage })) };
-}
-
-async function inStep(one: Page, other: Page): Promise<void> {
-  for (const page of [one, other]) await expect.poll(savedIn(page)).toBe('server');
-  await expect(async () => expect(await shownIn(one)()).toEqual(await shownIn(other)())).toPass({ timeout: 60_000 });
-}
-
-const [laptop, phone] = [await newDevice(), await newDevice()];
+const [laptop, phone] = [await newDevice(browser), await newDevice(browser)];
 
 // Both devices and the keeper have the room.
 const formerInvitation = await openHousehold(laptop, address);
@@ -107,7 +84,6 @@ await phone.evaluate(async () => {
 });
 await attach(phone, 'receipt', 2000);
 await write(phone, 'recipes', 'from the phone\n', 0);
-await phone.route(`${server.url}/`, (route) => route.fulfill({ contentType: 'text/html', body: '' }));
 const ofPhone = await leave(phone);
 expect(ofPhone.unsyncedCards).toEqual(['milk', 'receipt', 'rum', 'tea']);
 
@@ -126,11 +102,7 @@ await laptop.evaluate(async () => {
 await write(laptop, 'recipes', 'from the laptop\n');
 await laptop.evaluate(() => tabring.keep());
 await expect.poll(savedIn(laptop)).toBe('server');
-const exported = await laptop.evaluate(async () => {
-  let text = '';
-  for await (const line of library.exportRoom(tabring)) text += line;
-  return text;
-});
+const exported = await exportedBy(laptop);
 const ofLaptop = await leave(laptop);
 await restarted.stop('SIGTERM');
 const data = { laptop: ofLaptop, phone: ofPhone, folder: await filesIn(rooms), exported };

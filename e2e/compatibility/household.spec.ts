@@ -1,13 +1,22 @@
-/** The last build of protocol 9 in a real browser: its profiles, its keeper's folder, its exported file, its tabs and its server. */
+/** 1.2.0 and the last build of protocol 9 in a real browser: their profiles, keepers' folders, exported files, tabs and servers. */
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type TabRing, test } from '../../src/testing/playwright.ts';
 import type { Served } from '../../tests/servers/keeper.fixture.ts';
-import { writeDatabases } from '../builds/databases.ts';
-import { type Deployment, ofProtocol9, prepareDeployment } from '../builds/deployment.ts';
+import { type Deployment, ofProtocol9, ofProtocol11, prepareDeployment } from '../builds/deployment.ts';
+import { restored } from '../builds/devices.ts';
 import { restoreFolder } from '../builds/family.ts';
-import { type Device, recordedHousehold } from '../builds/household.ts';
-import { attach, openHousehold, savedIn, shownIn, unsyncedCardsIn, write } from '../builds/household-page.ts';
+import { recordedHousehold, recordedReplacedRoom, replacements } from '../builds/household.ts';
+import {
+  attach,
+  isReplacedIn,
+  openHousehold,
+  type Shown,
+  savedIn,
+  shownIn,
+  unsyncedCardsIn,
+  write,
+} from '../builds/household-page.ts';
 import { addressOf } from '../builds/served.ts';
 import { skip } from '../support/fixtures.ts';
 
@@ -23,14 +32,6 @@ const dayMs = 86_400_000;
 const newDevice = async (ring: TabRing): Promise<Page> => (await ring.newContext()).newPage();
 const open = (page: Page, server: Served, hash = '') => openHousehold(page, addressOf(server, 'this') + hash);
 const close = (page: Page) => page.evaluate(() => tabring.close());
-
-async function restored(ring: TabRing, server: Served, device: Device): Promise<Page> {
-  const page = await newDevice(ring);
-  await page.goto(server.url);
-  await page.evaluate(writeDatabases, ['', device.databases] as const);
-  await page.evaluate((stored) => void Object.assign(localStorage, stored), device.localStorage);
-  return page;
-}
 
 for (const days of [1, 90])
   test(`[STO-4] [INV-2] profiles of protocol 9 find their room on day ${days}, open whole, and merge`, async ({
@@ -138,61 +139,124 @@ test('[BLOB-1] [BLOB-2] a photo goes up in three interrupted visits, and comes d
   expect(photo).toContain('photo.png image/png ');
 });
 
-test('a file that protocol 9 has exported fills a new room', async ({ ring }) => {
-  await using server = await deployment.serve('this');
-  const { exported, laptop } = recordedHousehold();
-  const page = await newDevice(ring);
-  await open(page, server);
-  await page.evaluate(async (text) => {
-    for await (const line of library.importRoom(tabring, text)) if (line.status === 'rejected') throw line.reason;
-    // The file has the tombstone of this seed.
-    await household.cards.seed('unwanted', { title: 'unwanted' });
-  }, exported);
-  await expect.poll(shownIn(page)).toEqual(laptop.shown);
-});
+for (const build of [ofProtocol9, ofProtocol11])
+  test(`a file that ${build} has exported fills a new room`, async ({ ring }) => {
+    await using server = await deployment.serve('this');
+    const { exported, laptop } = build === ofProtocol9 ? recordedHousehold() : recordedReplacedRoom('revoked');
+    const page = await newDevice(ring);
+    await open(page, server);
+    await page.evaluate(async (text) => {
+      for await (const line of library.importRoom(tabring, text)) if (line.status === 'rejected') throw line.reason;
+      // The file has the tombstone of this seed.
+      await household.cards.seed('unwanted', { title: 'unwanted' });
+    }, exported);
+    await expect.poll(shownIn(page)).toEqual(laptop.shown);
+  });
 
-test('[NET-5] tabs of protocol 9 and of this build share a kept room, before and after the server’s upgrade', async ({
-  ring,
-}) => {
-  const rooms = await deployment.newFolder();
-  await using server = await deployment.serve(ofProtocol9, { rooms });
-  const pages = { [ofProtocol9]: await newDevice(ring), this: await newDevice(ring) };
-  let invitation = '';
-  const visits: string[] = [];
+for (const earlier of [ofProtocol9, ofProtocol11] as const)
+  test(`[NET-5] tabs of ${earlier} and of this build share a kept room, before and after the server’s upgrade`, async ({
+    ring,
+  }) => {
+    const rooms = await deployment.newFolder();
+    await using server = await deployment.serve(earlier, { rooms });
+    const older = await newDevice(ring);
+    const pages = { [earlier]: older, this: await newDevice(ring) };
+    let invitation = '';
+    const visits: string[] = [];
 
-  async function expectVisits(page: Page): Promise<void> {
-    const files = Object.fromEntries(visits.map((id) => [id, expect.stringContaining(`${id}.png image/png `)]));
-    await expect.poll(shownIn(page)).toMatchObject({ files, notes: { recipes: visits.join('') } });
-  }
-  async function edit(page: Page): Promise<void> {
-    await expectVisits(page);
-    const id = `visit ${visits.length}`;
-    await attach(page, id, 1000);
-    await write(page, 'recipes', id);
-    visits.push(id);
-    await expect.poll(savedIn(page)).toBe('server');
-  }
-  /** Only the keeper can pass the edits on. */
-  async function visitInTurns(): Promise<void> {
-    for (const [build, page] of Object.entries(pages)) {
-      const opened = await openHousehold(page, addressOf(server, build) + invitation);
-      invitation ||= opened;
-      await edit(page);
-      await close(page);
+    async function expectVisits(page: Page): Promise<void> {
+      const files = Object.fromEntries(visits.map((id) => [id, expect.stringContaining(`${id}.png image/png `)]));
+      await expect.poll(shownIn(page)).toMatchObject({ files, notes: { recipes: visits.join('') } });
     }
-  }
+    async function edit(page: Page): Promise<void> {
+      await expectVisits(page);
+      const id = `visit ${visits.length}`;
+      await attach(page, id, 1000);
+      await write(page, 'recipes', id);
+      visits.push(id);
+      await expect.poll(savedIn(page)).toBe('server');
+    }
+    /** Only the keeper can pass the edits on. */
+    async function visitInTurns(): Promise<void> {
+      for (const [build, page] of Object.entries(pages)) {
+        const opened = await openHousehold(page, addressOf(server, build) + invitation);
+        invitation ||= opened;
+        await edit(page);
+        await close(page);
+      }
+    }
 
-  await visitInTurns();
-  await using upgraded = await deployment.serve('this', { rooms, after: server });
-  await visitInTurns();
+    await visitInTurns();
+    await using upgraded = await deployment.serve('this', { rooms, after: server });
+    await visitInTurns();
 
-  for (const [build, page] of Object.entries(pages)) await openHousehold(page, addressOf(upgraded, build));
-  for (const page of Object.values(pages)) await edit(page);
-  for (const page of Object.values(pages)) {
-    await expectVisits(page);
-    expect(await page.evaluate(() => tabring.view().rejected)).toEqual({});
-  }
-  await open(pages[ofProtocol9], upgraded);
-  await edit(pages[ofProtocol9]);
-  await expectVisits(pages.this);
-});
+    for (const [build, page] of Object.entries(pages)) await openHousehold(page, addressOf(upgraded, build));
+    for (const page of Object.values(pages)) await edit(page);
+    for (const page of Object.values(pages)) {
+      await expectVisits(page);
+      expect(await page.evaluate(() => tabring.view().rejected)).toEqual({});
+    }
+    await open(older, upgraded);
+    await edit(older);
+    await expectVisits(pages.this);
+  });
+
+for (const how of replacements) {
+  test(`[STO-4] [INV-2] each profile of a ${how} room of 1.2.0 opens whole by itself`, async ({ ring }) => {
+    await using server = await deployment.serve('this');
+    const { at, laptop, tablet, phone, desktop } = recordedReplacedRoom(how, server.url);
+    for (const [name, device] of Object.entries({ laptop, tablet, phone, desktop })) {
+      await using page = await restored(ring, server, device);
+      await page.clock.setSystemTime(at + 90 * dayMs);
+      for (const opening of [`first opening of the ${name}`, `second opening of the ${name}`]) {
+        await open(page, server);
+        await expect.poll(shownIn(page), opening).toEqual(device.shown);
+        await expect.poll(unsyncedCardsIn(page), opening).toEqual(device.unsyncedCards);
+        await expect.poll(isReplacedIn(page), opening).toBe(device === desktop);
+        await close(page);
+      }
+    }
+  });
+
+  test(`[KEEP-20] [SEC-20] a ${how} room of 1.2.0 takes the edits of its late members only by the new invitation`, async ({
+    ring,
+  }) => {
+    const rooms = await deployment.newFolder();
+    await restoreFolder(recordedReplacedRoom(how), rooms);
+    await using server = await deployment.serve('this', { rooms });
+    const { invitation, formerInvitations, united, ...devices } = recordedReplacedRoom(how, server.url);
+    async function expectAtKeeper(shown: Shown): Promise<void> {
+      await using guest = await newDevice(ring);
+      await open(guest, server, invitation);
+      await expect.poll(shownIn(guest)).toEqual(shown);
+    }
+
+    for (const former of formerInvitations) {
+      await using stranger = await newDevice(ring);
+      await open(stranger, server, former);
+      await expect.poll(isReplacedIn(stranger)).toBe(true);
+      expect((await shownIn(stranger)()).cards).toEqual({});
+    }
+    const phone = await restored(ring, server, devices.phone);
+    await open(phone, server);
+    await expect.poll(isReplacedIn(phone)).toBe(true);
+    await expectAtKeeper(devices.laptop.shown);
+    await expect.poll(shownIn(phone)).toEqual(devices.phone.shown);
+
+    const late = [phone, await restored(ring, server, devices.desktop)];
+    for (const page of late) await open(page, server, invitation);
+    for (const page of late) await expect.poll(shownIn(page)).toEqual(united);
+    for (const page of late) await expect.poll(savedIn(page)).toBe('server');
+    for (const page of late) await page.close();
+
+    await using restarted = await deployment.serve('this', { rooms, after: server });
+    await expectAtKeeper(united);
+    // The tablet still has the page of 1.2.0.
+    for (const [build, device] of Object.entries({ this: devices.laptop, [ofProtocol11]: devices.tablet })) {
+      const page = await restored(ring, restarted, device);
+      await openHousehold(page, addressOf(restarted, build));
+      await expect.poll(shownIn(page), build).toEqual(united);
+      await expect.poll(savedIn(page), build).toBe('server');
+    }
+  });
+}
