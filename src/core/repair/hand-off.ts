@@ -15,6 +15,7 @@ import type { Needs } from '../capabilities/needs.ts';
 import type { NodeId, Partition } from '../ids.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Ring } from '../ring/fold.ts';
+import { keeperZone } from '../ring/kept.ts';
 import { partitionsOf } from '../ring/preference.ts';
 import type { SlicedWork } from '../slices.ts';
 import type { Alive } from '../storage.ts';
@@ -213,7 +214,11 @@ export class HandOff {
    * on, and gets their keys if they come, so it does not wait for them as the miss of a get does ([KEEP-12]).
    */
   coversWatch(partition: Partition): boolean {
-    if (this.hasAllThatIsLeft(partition)) return true;
+    return this.hasAllThatIsLeft(partition) || this.#isKeptAlone(partition);
+  }
+
+  /** Whether this is a kept node, and no node in the room can bring it more of the partition. */
+  #isKeptAlone(partition: Partition): boolean {
     const expectsMember = this.#env.reach.unlinked.some((node) => this.#env.ring.members.has(node));
     return this.#isKept && !expectsMember && this.#sources(partition).length === 0;
   }
@@ -256,10 +261,14 @@ export class HandOff {
 
   /**
    * Whether this node owns the partition and has its data ([KEY-7]). Unlike a whole partition, it may lack the writes of the time in
-   * which this node was closed.
+   * which this node was closed. The server's keeper may also lack the writes that closed tabs still call unsynced: a visit often ends
+   * before the first comparison, and the tab may never return ([KEEP-12]).
    */
   isFilled(partition: Partition): boolean {
-    return this.#env.placement.owns(partition) && (this.isWhole(partition) || this.#isAsStored(partition));
+    const { placement, options } = this.#env;
+    if (!placement.owns(partition)) return false;
+    if (this.isWhole(partition) || this.#isAsStored(partition)) return true;
+    return options.zone === keeperZone && this.#isKeptAlone(partition) && this.#replica.losses.of(partition) === 0;
   }
 
   /**
