@@ -21,11 +21,11 @@ export const buildBoard = (signaling: '' | false = ''): Promise<string> =>
 
 export const buildList = (): Promise<string> => once('list', async () => build(await copyTemplate('list')));
 
-/** An application from a template of 336c95d3, unchanged. It also writes into rooms that are not sealed. */
-export const buildEarlier = (template: Template): Promise<string> =>
-  once(`earlier-${template}`, async () => {
+/** An application from a template of an earlier build, unchanged. One of 336c95d3 also writes into rooms that are not sealed. */
+export const buildEarlier = (template: Template, version = '336c95d3'): Promise<string> =>
+  once(`${version}-${template}`, async () => {
     const folder = await mkdtemp(join(project(), 'earlier-'));
-    await run(folder, 'tar', '-xzf', join(root, 'e2e/builds/tabring-336c95d3.templates.tar.gz'), template);
+    await run(folder, 'tar', '-xzf', join(root, `e2e/builds/tabring-${version}.templates.tar.gz`), template);
     return build(join(folder, template));
   });
 

@@ -22,6 +22,8 @@ const entries = {
   filesReact: './files/react',
   filesLit: './files/lit',
   yjs: './yjs',
+  yjsReact: './yjs/react',
+  elements: './elements',
 };
 
 /** Differences that docs/COMPATIBILITY.md leaves open, or that no program notices. */
@@ -36,7 +38,7 @@ const unnoticed = [
   /^lit\.StoreController\..*followed\.options\.signaling may be false$/,
 ];
 
-for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0', 'tabring-336c95d3']) {
+for (const build of ['tabring-12d161e', 'tabring-4fdff1c', 'tabring-1.0.0', 'tabring-336c95d3', 'tabring-1.2.0']) {
   test(`a program written against ${build} still compiles`, async () => {
     const installed = join(project(), 'node_modules/tabring');
     const { exports } = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8'));
