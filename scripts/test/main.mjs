@@ -1,12 +1,14 @@
 /**
- * Runs a suite of suites.mjs: `npm test` the short one, `npm run test:long` the long one. The parts run one after the
- * other, since each keeps all cores busy. If a part fails, the later ones still run. A part that gives no result or
- * counts no test is a failure. The last line is the sum.
+ * Runs a suite of suites.mjs: `npm test` the short one, `npm run test:long` the long one. If a part fails, the later ones
+ * still run. A part that gives no result or counts no test is a failure. The last line is the sum.
  */
 import '../setup.mjs';
 import { fileURLToPath } from 'node:url';
 import { providePrograms } from '../install-programs.mjs';
+import { runCommand } from './run-script.mjs';
+import { runInOrder } from './schedule.mjs';
 import { suites } from './suites.mjs';
+import { slowest, stopwatch } from './times.mjs';
 
 /** @typedef {import('./reports.mjs').Count} Count */
 
@@ -44,12 +46,14 @@ function messageOf(error) {
 
 /**
  * @param {import('./suites.mjs').Part} part
+ * @param {(text: string) => void} print
  * @returns {Promise<Count>}
  */
-async function countOf({ run, needsBrowser }) {
+async function countOf({ run, needsBrowser, inBackground }, print) {
   if (needsBrowser && whyNoBrowser !== undefined) return { passed: 0, failed: [`did not run. ${whyNoBrowser}`] };
   try {
-    const { ok, count } = await run();
+    const { ok, count, times = [] } = await run((command) => runCommand(command, inBackground ? print : undefined));
+    for (const line of slowest(times)) print(`${line}\n`);
     if (count === undefined) return { passed: 0, failed: ok ? [] : ['see above'] };
     if (count.failed.length > 0) return count;
     if (!ok) return { ...count, failed: ['see above'] };
@@ -59,23 +63,31 @@ async function countOf({ run, needsBrowser }) {
   }
 }
 
-/** @param {number} begun */
-const secondsSince = (begun) => Math.round((Date.now() - begun) / 1000);
-
 /** @type {Required<Count>} */
 const sum = { passed: 0, failed: [], retried: [], skipped: [] };
-const suiteBegun = Date.now();
-for (const [name, part] of Object.entries(suite)) {
-  console.log(`\n── ${name}`);
-  const begun = Date.now();
-  const count = await countOf(part);
-  console.log(
-    `── ${name}: ${count.failed.length === 0 ? 'ok' : 'FAILED'}, ${count.passed} passed, ${secondsSince(begun)} s`,
-  );
+/** One line for each part that has ended. @type {string[]} */
+const results = [];
+const suiteTime = stopwatch();
+await runInOrder(suite, async (name, part) => {
+  // The output of a part in the background comes in one piece, at its end.
+  let kept = '';
+  /** @param {string} text */
+  const print = (text) => {
+    if (part.inBackground) kept += text;
+    else process.stdout.write(text);
+  };
+  const title = part.inBackground ? `${name}, in the background` : name;
+  if (part.inBackground) console.log(`── ${title}: begun`);
+  print(`\n── ${title}\n`);
+  const time = stopwatch();
+  const count = await countOf(part, print);
+  const result = `${title}: ${count.failed.length === 0 ? 'ok' : 'FAILED'}, ${count.passed} passed, ${time()}`;
+  console.log(`${kept}── ${result}`);
+  results.push(result);
   sum.passed += count.passed;
   for (const list of /** @type {const} */ (['failed', 'retried', 'skipped']))
     sum[list].push(...(count[list] ?? []).map((test) => `${name}: ${test}`));
-}
+});
 
 /**
  * @param {string} heading
@@ -85,9 +97,10 @@ function list(heading, tests) {
   if (tests.length > 0) console.log(`\n── ${heading}\n${tests.join('\n')}`);
 }
 
+list('parts', results);
 list('skipped, since this machine cannot run them', sum.skipped);
 list('passed only at the second try: find the cause', sum.retried);
 list('failures', sum.failed);
-console.log(`\n── ${secondsSince(suiteBegun)} s in all`);
+console.log(`\n── ${suiteTime()} in all`);
 console.log(`${sum.passed} passed, ${sum.failed.length} failed`);
 process.exitCode = sum.failed.length === 0 ? 0 : 1;

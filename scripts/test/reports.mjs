@@ -1,4 +1,5 @@
 /** Reads the reports of Vitest, Playwright and the simulator into one shape. */
+import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 /**
@@ -10,9 +11,9 @@ import { stripVTControlCharacters } from 'node:util';
  */
 
 /**
- * @typedef {{ status: string, annotations: { type: string, description?: string }[], results: { error?: { message?: string } }[] }} BrowserTest
+ * @typedef {{ status: string, annotations: { type: string, description?: string }[], results: { duration?: number, error?: { message?: string } }[] }} BrowserTest
  * @typedef {{ specs?: { file: string, title: string, tests: BrowserTest[] }[], suites?: BrowserSuite[], errors?: { message?: string }[] }} BrowserSuite
- * @typedef {{ status: string, fullName: string, failureMessages: string[] }} UnitTest
+ * @typedef {{ status: string, fullName: string, duration?: number, failureMessages: string[] }} UnitTest
  * @typedef {{ name: string, status: string, message: string, assertionResults: UnitTest[] }} UnitFile
  */
 
@@ -28,10 +29,10 @@ function described(name, message) {
 
 /**
  * @param {BrowserSuite} suite
- * @returns {{ name: string, test: BrowserTest }[]}
+ * @returns {{ file: string, title: string, test: BrowserTest }[]}
  */
 function testsIn({ specs = [], suites = [] }) {
-  const own = specs.flatMap(({ file, title, tests }) => tests.map((test) => ({ name: `${file}: ${title}`, test })));
+  const own = specs.flatMap(({ file, title, tests }) => tests.map((test) => ({ file, title, test })));
   return [...own, ...suites.flatMap(testsIn)];
 }
 
@@ -43,7 +44,8 @@ export function countBrowserTests(report) {
   /** @type {Required<Count>} */
   const count = { passed: 0, failed: [], retried: [], skipped: [] };
   for (const { message } of report.errors ?? []) count.failed.push(described('outside of the tests', message));
-  for (const { name, test } of testsIn(report)) {
+  for (const { file, title, test } of testsIn(report)) {
+    const name = `${file}: ${title}`;
     const firstError = test.results.find(({ error }) => error)?.error?.message;
     const whySkipped = test.annotations.find(({ type }) => type === 'skip')?.description;
     if (test.status === 'expected' || test.status === 'flaky') count.passed += 1;
@@ -73,6 +75,27 @@ export function countUnitTests({ testResults }) {
   }
   return count;
 }
+
+/**
+ * All tries of a test count.
+ * @param {BrowserSuite} report
+ */
+export const timesOfBrowserTests = (report) =>
+  testsIn(report).map(({ file, title, test }) => ({
+    file,
+    title,
+    ms: test.results.reduce((sum, { duration = 0 }) => sum + duration, 0),
+  }));
+
+/** @param {{ testResults: UnitFile[] }} report */
+export const timesOfUnitTests = ({ testResults }) =>
+  testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults.map(({ fullName, duration }) => ({
+      file: relative('.', name),
+      title: fullName,
+      ms: duration ?? 0,
+    })),
+  );
 
 /**
  * @param {{ seeds: number, failedSeeds: number[] }} report the last line of `npm run sim -- --json`

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { countBrowserTests, countUnitTests } from './reports.mjs';
+import { countBrowserTests, countUnitTests, timesOfBrowserTests } from './reports.mjs';
+import { slowest } from './times.mjs';
 
 const spec = (title: string, status: string, error?: string, skip?: string) => ({
   file: 'a.spec.ts',
@@ -22,6 +23,19 @@ test('a browser test that passes at its second try counts, and is named with its
     retried: ['a.spec.ts: two\n  too late'],
     skipped: ['a.spec.ts: four\n  needs root'],
   });
+});
+
+test('the slowest files and tests come first, and all tries of a test count', () => {
+  const timed = (file: string, title: string, ...tries: number[]) => ({
+    file,
+    title,
+    tests: [{ status: 'expected', annotations: [], results: tries.map((duration) => ({ duration })) }],
+  });
+  const specs = [timed('a', 'one', 4000), timed('b', 'two', 2000), timed('b', 'three', 1500, 1500)];
+  expect(slowest(timesOfBrowserTests({ specs })).map((line) => line.trim())).toEqual([
+    ...['The slowest files:', '5.0 s  b', '4.0 s  a'],
+    ...['The slowest tests:', '4.0 s  a: one', '3.0 s  b: three', '2.0 s  b: two'],
+  ]);
 });
 
 test('a file of tests that cannot be loaded is a failure', () => {

@@ -1,5 +1,6 @@
-/** Runs the scripts of package.json for the test runner. No process that a script starts outlives the runner. */
+/** Runs commands for the test runner. No process that a command starts outlives the runner. */
 import { spawn, spawnSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
 
 /** Windows has none, and opens a console window for a detached process. */
 const hasProcessGroups = process.platform !== 'win32';
@@ -31,23 +32,35 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
 /** Each script prints a line when a test or a file of tests ends. So a slow machine only takes longer. */
 const silenceMinutes = 10;
 
-/**
- * Runs a script and prints its output. Returns whether it succeeded, and its last line. Rejects if it hangs.
- * @param {string} name
- * @param {string[]} parameters without quotes, `$` or `%`
- */
-export function runScript(name, ...parameters) {
-  // On Windows, only a shell can start npm. Double quotes work in both cmd and sh.
-  return runCommand(['npm run --silent', name, '--', ...parameters.map((parameter) => `"${parameter}"`)].join(' '));
-}
+/** A command in the background gets about a quarter of a core that another one wants, and all of an idle one. */
+const niceness = 5;
 
 /**
  * @param {string} command
+ * @param {boolean} inBackground
+ */
+function start(command, inBackground) {
+  const yields = inBackground && hasProcessGroups;
+  // On Windows, only a shell can start npm.
+  const child = spawn(yields ? `nice -n ${niceness} ${command}` : command, {
+    shell: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: hasProcessGroups,
+  });
+  // Linux may weigh each detached process as a group, whatever the niceness within it. Other systems have no such file.
+  if (yields) writeFile(`/proc/${child.pid}/autogroup`, `${niceness}`).catch(() => undefined);
+  return child;
+}
+
+/**
+ * Runs a command and prints its output. Returns whether it succeeded, and its last line. Rejects if it hangs.
+ * @param {string} command
+ * @param {(output: string) => void} [keep] makes it run in the background, and takes its output in place of the terminal
  * @returns {Promise<{ ok: boolean, lastLine: string }>}
  */
-export function runCommand(command) {
+export function runCommand(command, keep) {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'pipe'], detached: hasProcessGroups });
+    const child = start(command, keep !== undefined);
     running.add(child);
     let tail = '';
     const lastLine = () => tail.trimEnd().split('\n').at(-1) ?? '';
@@ -58,15 +71,14 @@ export function runCommand(command) {
       const where = `\n  its last line: ${lastLine()}\n  to run it alone: ${command}`;
       reject(new Error(`it made no progress for ${silenceMinutes} minutes, and was ended${where}`));
     }, silenceMinutes * 60_000);
-    child.stdout.on('data', (data) => {
-      watchdog.refresh();
-      process.stdout.write(data);
-      tail = (tail + data).slice(-100_000);
-    });
-    child.stderr.on('data', (data) => {
-      watchdog.refresh();
-      process.stderr.write(data);
-    });
+    for (const stream of /** @type {const} */ (['stdout', 'stderr'])) {
+      child[stream].setEncoding('utf8').on('data', (text) => {
+        watchdog.refresh();
+        if (keep) keep(text);
+        else process[stream].write(text);
+        if (stream === 'stdout') tail = (tail + text).slice(-100_000);
+      });
+    }
     child.on('error', reject);
     child.on('close', (code) => {
       clearTimeout(watchdog);

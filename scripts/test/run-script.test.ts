@@ -1,3 +1,4 @@
+import { getPriority } from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
 import { runCommand } from './run-script.mjs';
 
@@ -18,6 +19,13 @@ test.each(['stdout', 'stderr'] as const)('a part may take hours while it prints 
   // A pipe delivers this in many pieces.
   expect(await runCommand(node(`process.${stream}.write('.'.repeat(2e6))`))).toMatchObject({ ok: true });
   expect(write.mock.calls.length).toBeGreaterThan(20);
+});
+
+test('a part in the background has a lower priority, and its output is kept', async () => {
+  const kept: string[] = [];
+  const { lastLine } = await runCommand(node('console.log(String(os.getPriority()))'), (text) => kept.push(text));
+  expect(kept.join('')).toBe(`${lastLine}\n`);
+  if (process.platform !== 'win32') expect(Number(lastLine)).toBe(Math.min(19, getPriority() + 5));
 });
 
 test('a part that makes no progress is ended, and the error says so', async () => {

@@ -1,9 +1,22 @@
 /** The parts of `npm test` and of `npm run test:long`, in their order. Together they have every test. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { countBrowserTests, countPlantedBugs, countSeeds, countUnitTests } from './reports.mjs';
-import { runScript } from './run-script.mjs';
+import {
+  countBrowserTests,
+  countPlantedBugs,
+  countSeeds,
+  countUnitTests,
+  timesOfBrowserTests,
+  timesOfUnitTests,
+} from './reports.mjs';
+import { quickScript, script } from './tools.mjs';
 
-/** `count` is absent for the static checks, which have no tests to count. @typedef {{ ok: boolean, count?: import('./reports.mjs').Count }} Result */
+/**
+ * `count` is absent for the static checks, which have no tests to count.
+ * @typedef {{ ok: boolean, count?: import('./reports.mjs').Count, times?: import('./times.mjs').Time[] }} Result
+ * @typedef {(command: string) => Promise<{ ok: boolean, lastLine: string }>} Shell
+ * @typedef {import('./schedule.mjs').Place & { run: (shell: Shell) => Promise<Result>, needsBrowser?: boolean }} Part
+ * @typedef {import('./tools.mjs').Tool} Tool
+ */
 
 /** @param {string} text */
 function reportIn(text) {
@@ -12,72 +25,98 @@ function reportIn(text) {
 }
 
 /**
- * Runs a script that writes its report to a file.
+ * Runs a command that writes its report to a file.
  * @param {string} file
- * @param {Parameters<typeof runScript>} script
+ * @param {Shell} shell
+ * @param {string} command
  */
-async function withReport(file, ...script) {
+async function withReport(file, shell, command) {
   // The report of an earlier run must not pass for this one's.
   rmSync(file, { force: true });
-  const { ok } = await runScript(...script);
+  const { ok } = await shell(command);
   return { ok, report: reportIn(existsSync(file) ? readFileSync(file, 'utf8') : '') };
 }
 
-async function staticChecks() {
-  const { ok } = await runScript('check');
-  return { ok };
-}
+/**
+ * @param {Tool} vitest
+ * @param {string} name of the report
+ * @param {string[]} options
+ * @returns {Part}
+ */
+const unitTests = (vitest, name, ...options) => ({
+  async run(shell) {
+    const file = `test-results/${name}.json`;
+    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
+    const { ok, report } = await withReport(file, shell, vitest(...options, ...reporters));
+    return { ok, count: countUnitTests(report), times: timesOfUnitTests(report) };
+  },
+});
 
-/** @param {'!long-*' | 'long-*'} project */
-async function unitTests(project) {
-  const file = 'test-results/unit.json';
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`];
-  const { ok, report } = await withReport(file, 'test:unit', '--project', project, ...reporters);
-  return { ok, count: countUnitTests(report) };
-}
+/**
+ * @param {Tool} playwright
+ * @param {'e2e' | 'consumers'} name of the report, as Playwright's configuration has it
+ * @param {string[]} options
+ * @returns {Part}
+ */
+const browserTests = (playwright, name, ...options) => ({
+  needsBrowser: true,
+  async run(shell) {
+    const { ok, report } = await withReport(`test-results/${name}.json`, shell, playwright(...options));
+    return { ok, count: countBrowserTests(report), times: timesOfBrowserTests(report) };
+  },
+});
 
-/** @param {string[]} options */
-async function simulation(...options) {
-  const { ok, lastLine } = await runScript('sim', ...options, '--json');
-  return { ok, count: countSeeds(reportIn(lastLine)) };
-}
+/**
+ * @param {Tool} sim
+ * @param {string[]} options
+ * @returns {Part}
+ */
+const simulation = (sim, ...options) => ({
+  inBackground: true,
+  async run(shell) {
+    const { ok, lastLine } = await shell(sim(...options, '--json'));
+    return { ok, count: countSeeds(reportIn(lastLine)) };
+  },
+});
 
-async function plantedBugs() {
-  const { ok, lastLine } = await runScript('sim', 'mutants', '--quick');
-  return { ok, count: countPlantedBugs(reportIn(lastLine)) };
-}
+// These are for parts whose subject is not Node.js. All others stay on the version that runs the tests, the oldest in CI.
+const quickSim = quickScript('sim', 'scripts/commands/sim.ts');
+const quickVitest = quickScript('test:unit', 'node_modules/vitest/vitest.mjs', 'run');
+const quickE2e = quickScript('test:e2e', 'node_modules/@playwright/test/cli.js', 'test', '-c', 'e2e');
 
-/** @param {'short' | 'alone' | 'long-*'} project */
-async function browserTests(project) {
-  const { ok, report } = await withReport('test-results/e2e.json', 'test:e2e', '--project', project);
-  return { ok, count: countBrowserTests(report) };
-}
-
-async function consumers() {
-  const { ok, report } = await withReport('test-results/consumers.json', 'test:consumers');
-  return { ok, count: countBrowserTests(report) };
-}
-
-/** @typedef {{ run: () => Promise<Result>, needsBrowser?: boolean }} Part */
+/** @type {Part} */
+const plantedBugs = {
+  inBackground: true,
+  async run(shell) {
+    const { ok, lastLine } = await shell(quickSim('mutants', '--quick'));
+    return { ok, count: countPlantedBugs(reportIn(lastLine)) };
+  },
+};
 
 /** The short suite needs only npm's packages and a Chromium. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */
 export const suites = {
   short: {
-    'static checks': { run: staticChecks },
-    'unit tests': { run: () => unitTests('!long-*') },
-    simulation: { run: () => simulation('--seeds', '16', '--events', '2000') },
-    'browser tests': { run: () => browserTests('short'), needsBrowser: true },
+    simulation: simulation(script('sim'), '--seeds=16', '--events=2000'),
+    'static checks': { run: (shell) => shell(script('check')()) },
+    'unit tests': unitTests(script('test:unit'), 'unit', '--project=!long-*'),
+    'browser tests': { ...browserTests(script('test:e2e'), 'e2e', '--project=short'), needsAllCores: true },
   },
   long: {
-    'long unit tests': { run: () => unitTests('long-*') },
-    consumers: { run: consumers, needsBrowser: true },
-    'browser tests that run alone': { run: () => browserTests('alone'), needsBrowser: true },
-    'long browser tests': { run: () => browserTests('long-*'), needsBrowser: true },
-    'long simulation': { run: () => simulation('--seeds', '16', '--events', '10000') },
-    'simulation of collections': {
-      run: () => simulation('--collections', '--churn', '--seeds', '8', '--nodes', '5', '--events', '2000'),
-    },
-    'simulation of everyday rooms': { run: () => simulation('--everyday', '--seeds', '24') },
-    'planted bugs': { run: plantedBugs },
+    'long unit tests': { ...unitTests(quickVitest, 'long-shared', '--project=long-shared'), inBackground: true },
+    'simulation of everyday rooms': simulation(quickSim, '--everyday', '--seeds=24'),
+    'long simulation': simulation(quickSim, '--seeds=16', '--events=10000'),
+    'simulation of collections': simulation(
+      quickSim,
+      '--collections',
+      '--churn',
+      '--seeds=8',
+      '--nodes=5',
+      '--events=2000',
+    ),
+    'planted bugs': plantedBugs,
+    'servers and commands': unitTests(script('test:unit'), 'long-isolated', '--project=long-isolated'),
+    consumers: browserTests(script('test:consumers'), 'consumers'),
+    'browser tests that run alone': { ...browserTests(quickE2e, 'e2e', '--project=alone'), needsAllCores: true },
+    'long browser tests': browserTests(quickE2e, 'e2e', '--project=long-*'),
   },
 };

@@ -3,7 +3,7 @@ import { Cluster } from '../scenarios/cluster.ts';
 import { allFaultKinds } from '../world/plan.ts';
 import { faults } from './faults.ts';
 
-test.each(allFaultKinds)('after the end of %s, the ring is as whole as before', { timeout: 60_000 }, (kind) => {
+test.each(allFaultKinds)('after the end of %s, the ring is as whole as before', (kind) => {
   const cluster = new Cluster(4);
   const { world } = cluster;
   for (let at = 0; at < 5; at++) cluster.put(cluster.host(at % 4), `key${at}`, 'apple', { w: 3 });

@@ -43,7 +43,7 @@ test('each mutant has its own name', () => {
   expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
 });
 
-test('the checkers find a planted bug', { timeout: 120_000 }, async () => {
+test('the checkers find a planted bug', async () => {
   const mutant = mutants.find(({ name }) => name === 'a replica acks before its commit');
   if (mutant === undefined) throw new Error('there is no such mutant');
   const finding = hunt(mutant, await changedCore(mutant), { seeds: 5, nodes: 5, events: 2000 });

@@ -8,7 +8,7 @@ const run = (plan: Plan) => simulate(withCollections(plan), (options) => new Rin
 /** Tabs on two sides of a cut edit the same items, whatever else the seed draws. */
 const withCuts = (plan: Plan): Plan => ({ ...plan, faults: ['halves', 'isolate', 'loss', 'reload'], faultEvery: 1500 });
 
-test('[COLL-5] [COLL-6] [COLL-7] collections keep all edits through cuts and reloads', { timeout: 120_000 }, () => {
+test('[COLL-5] [COLL-6] [COLL-7] collections keep all edits through cuts and reloads', () => {
   for (const seed of [1, 2]) {
     const { violations, coverage } = run({ ...withCuts(makePlan(seed, 4, 4000)), workloads: [] });
     expect(violations).toEqual([]);
@@ -23,7 +23,7 @@ test.each([
   ['a crowd', withCrowd(makePlan(2, 12, 4000))],
   ['a partial mesh', withMesh(makePlan(3, 5, 2000))],
   ['liars', withLiars(makePlan(4, 5, 2000))],
-])('[PREFIX-1] collections keep all promises with %s', { timeout: 120_000 }, (_, plan) => {
+])('[PREFIX-1] collections keep all promises with %s', (_, plan) => {
   const { violations, coverage } = run(plan);
   expect(violations).toEqual([]);
   expect(coverage['collection live']).toBeGreaterThan(0);

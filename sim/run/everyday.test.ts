@@ -4,7 +4,7 @@ import { drawCalendar, type Occasion, type Visit } from '../everyday/calendar.ts
 import { simulateEveryday } from './everyday.ts';
 import { commandOf, outcomeOf, parseSettings } from './replay.ts';
 
-test('an everyday run is the same when it is replayed with a trace', { timeout: 120_000 }, () => {
+test('an everyday run is the same when it is replayed with a trace', () => {
   const settings = parseSettings({ nodes: '2', events: '1', without: '', everyday: true });
   const lines: string[] = [];
   expect(outcomeOf(8, settings, (line) => lines.push(line))).toEqual(outcomeOf(8, settings));
@@ -24,7 +24,7 @@ const counting = (devices: readonly Visit['device'][], until: number): Occasion 
   keeperAt: undefined,
 });
 
-test('[COLL-7] [COLL-9] a counter is exact and small after 200 visits of three devices', { timeout: 120_000 }, () => {
+test('[COLL-7] [COLL-9] a counter is exact and small after 200 visits of three devices', () => {
   const occasions = Array.from({ length: 201 }, (_, day) =>
     day % 50 === 0 ? counting([0, 1, 2], 8000) : counting([day % 3], 1500),
   );
@@ -34,14 +34,14 @@ test('[COLL-7] [COLL-9] a counter is exact and small after 200 visits of three d
   expect(coverage['lists compared']).toBeGreaterThan(0);
 });
 
-test('[MEM-34] one-timers who each meet one regular do not pile up in its ring', { timeout: 120_000 }, () => {
+test('[MEM-34] one-timers who each meet one regular do not pile up in its ring', () => {
   const occasions = Array.from({ length: 25 }, () => counting([0, 'private'], 8000));
   const { violations, coverage } = run(occasions);
   expect(violations).toEqual([]);
   expect(coverage['lists compared']).toBeGreaterThan(0);
 });
 
-test('[ID-2] edits and deletes of a second tab show in the next visit', { timeout: 120_000 }, () => {
+test('[ID-2] edits and deletes of a second tab show in the next visit', () => {
   const edits = Array.from({ length: 12 }, (_, at) => ({ at: 3000 + 200 * at, of: 'note' }) as const);
   const first = counting([0], 2500);
   const second: Visit = { device: 0, from: 500, until: 6000, edits, end: 'close' };

@@ -125,4 +125,4 @@ test('[API-3] an opening that is aborted at any of its steps leaves no link, no 
   for (const call of calls) {
     for (const step of [0, 1, steps]) expect(moments).toContain(`${call} ${step}`);
   }
-}, 120_000);
+});

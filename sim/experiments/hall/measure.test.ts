@@ -8,4 +8,4 @@ test('[CROWD-2] [CROWD-4] a small hall loses no write in its faults, and keeps i
   expect(memberLinks).toBeLessThanOrEqual(16 + 1.1 * share);
   expect(Math.max(...Object.values(lateMs))).toBeLessThanOrEqual(2000);
   expect(writes).toBeGreaterThan(100);
-}, 120_000);
+});
