@@ -16,9 +16,9 @@ import { buildWebEntries } from './web-entries/build.mjs';
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 rmSync('lib', { recursive: true, force: true });
 
-const { status } = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.lib.json'], {
-  stdio: 'inherit',
-});
+// `npm run check` checks the types. The output is the same without that, and takes half the time.
+const compiler = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.lib.json', '--noCheck'];
+const { status } = spawnSync(process.execPath, compiler, { stdio: 'inherit' });
 if (status !== 0) process.exit(1);
 
 buildSimplePeer('lib/src/browser/simple-peer.js');
