@@ -61,3 +61,90 @@ for (const build of ['this', ofProtocol9])
     await wakeFresh();
     for (const page of [old, fresh]) await expect.poll(shownIn(page)).toEqual(after);
   });
+
+/** Stops the page before it takes the first answer of each transaction, and before it makes a database. */
+function stopAtEachStep(): void {
+  const stop = new Function('debugger') as () => void;
+  const met = new WeakSet<IDBTransaction>();
+  const { addEventListener } = IDBRequest.prototype;
+  IDBRequest.prototype.addEventListener = function (...given: Parameters<typeof addEventListener>) {
+    if (given[0] === 'upgradeneeded') addEventListener.call(this, 'upgradeneeded', stop);
+    if (this.transaction && !met.has(this.transaction)) {
+      met.add(this.transaction);
+      addEventListener.call(this, 'success', stop);
+    }
+    addEventListener.apply(this, given);
+  };
+}
+
+/** Resolves when each database has taken a transaction that may write. */
+async function writeEverywhere(): Promise<void> {
+  const resultOf = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)));
+  for (const { name = '' } of await indexedDB.databases()) {
+    const database = await resultOf(indexedDB.open(name));
+    const stores = [...database.objectStoreNames];
+    await resultOf(
+      database
+        .transaction(stores, 'readwrite')
+        .objectStore(stores[0] ?? '')
+        .get(''),
+    );
+    database.close();
+  }
+}
+
+async function stoppingTab(device: BrowserContext) {
+  const page = await device.newPage();
+  await page.addInitScript(stopAtEachStep);
+  const session = await device.newCDPSession(page);
+  await session.send('Debugger.enable');
+  return { page, session };
+}
+
+test('[ID-12] a tab that is frozen within any transaction blocks no database', async ({ ring, deployment }) => {
+  await using server = await deployment.serve('this', { rooms: await deployment.newFolder() });
+  const phone = await ring.newContext();
+  const other = await phone.newPage();
+  let link = addressOf(server, 'this');
+  await other.goto(link);
+  let stops = 0;
+  // The first tab makes the shared databases, and the second one copies from the first.
+  for (const photo of ['first', 'second']) {
+    const { page, session } = await stoppingTab(phone);
+    session.on('Debugger.paused', () => {
+      stops += 1;
+      // If a database is blocked, the tab never goes on.
+      other
+        .evaluate(writeEverywhere)
+        .then(() => session.send('Debugger.resume'))
+        .catch(() => undefined);
+    });
+    await openHousehold(page, link);
+    await attach(page, photo, 1000);
+    await shownIn(page)();
+    link = page.url();
+    await session.detach();
+    await pause(page);
+  }
+  expect(stops).toBeGreaterThan(20);
+});
+
+test('[ID-12] [ID-7] a tab opens beside one that was frozen while it made the shared databases', async ({
+  ring,
+  deployment,
+}) => {
+  await using server = await deployment.serve('this', { rooms: await deployment.newFolder() });
+  const phone = await ring.newContext();
+  const { page, session } = await stoppingTab(phone);
+  const stopped = new Promise((resolve) => session.once('Debugger.paused', resolve));
+  const opening = openHousehold(page, addressOf(server, 'this'));
+  await stopped;
+  const fresh = await visit(phone, addressOf(server, 'this'));
+  await attach(fresh, 'photo', 1000);
+  await expect.poll(savedIn(fresh)).toBe('server');
+  await session.detach();
+  await opening;
+  const zoneOf = (tab: Page) => tab.evaluate(() => tabring.view().self.zone);
+  expect(await zoneOf(page)).toBe(await zoneOf(fresh));
+});

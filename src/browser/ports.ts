@@ -6,6 +6,7 @@ import type { StoreOptions } from '../api/api.ts';
 import type { Ports, TransportPort } from '../api/ports.ts';
 import { abortable } from '../async/abortable.ts';
 import type { NodeId } from '../core/ids.ts';
+import { BorrowingStorage } from '../runtime/borrowing-storage.ts';
 import { type NodeClaim, type Orphans, randomSeed, type StoreHost } from '../runtime/host.ts';
 import { clockOfHost } from './clock.ts';
 import { editGuardOf } from './edit-guard.ts';
@@ -21,7 +22,16 @@ import {
   surveyProfile,
 } from './identity/identity.ts';
 import { namespaceOf } from './identity/namespace.ts';
-import { abandoned, inherit, nodesOf, peekAt, silentFor, unsyncedOf } from './identity/orphans.ts';
+import {
+  abandoned,
+  inherit,
+  isBlocked,
+  lendersOf,
+  nodesOf,
+  peekAt,
+  silentFor,
+  unsyncedOf,
+} from './identity/orphans.ts';
 import { answerRollCalls, isRunning } from './identity/roll-call.ts';
 import { remember } from './identity/web-storage.ts';
 import { copiesOf } from './indexeddb/copies.ts';
@@ -86,11 +96,18 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     checkMark();
     return holdAgain(...reopening);
   };
-  const ports = { clock, random, transport, storage: new IdbStorage(database, beforeReopen) };
+  const storage = new BorrowingStorage(
+    new IdbStorage(database, beforeReopen),
+    lendersOf(() => room.namespace, database),
+  );
+  const ports = { clock, random, transport, storage };
   // Another node needs links of its own, and there is only the one transport that was given.
   const others =
     given.transport === undefined
-      ? { isHistoryFree: () => isHistoryFree(namespace, node), orphans: { ...orphansOf(room, transport), onHurry } }
+      ? {
+          isHistoryFree: () => isHistoryFree(namespace, node),
+          orphans: { ...orphansOf(room, transport), onHurry, loans: storage },
+        }
       : {};
   const claim = claimOf(lost);
   const rememberAgain = (): void => {
@@ -153,6 +170,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
     all: () => nodesOf(room.namespace),
     unsynced: (node) => unsyncedOf(room.namespace, node),
     isRunning: async (node, answerMs) => mayLink(node, transport) && isRunning(node, answerMs),
+    isBlocked: (node, answerMs) => isBlocked(room.namespace, node, answerMs),
     peek: (node, use) =>
       peekAt(room.namespace, node, (data, database) => use({ ...data, isRevoked: isRevoked(database) })),
     lock: async (node) => {

@@ -4,11 +4,14 @@ import type { Ports, StoragePort, Stored } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { PagedState, SeenKey } from '../core/message.ts';
+import type { BorrowingStorage } from './borrowing-storage.ts';
 import type { Bucket } from './quota.ts';
 import { timerClock } from './timer-clock.ts';
 
 /** The nodes of this profile's other tabs: closed ones for an heir ([ID-2]), and frozen ones ([ID-11]). */
 export interface Orphans {
+  /** Set if this tab's storage can borrow chunks ([ID-13]). */
+  readonly loans?: Loans;
   free(): Promise<readonly NodeId[]>;
   /** Whether this page has closed the node itself: then no reload is about to open it again. */
   isClosedHere(node: NodeId): boolean;
@@ -20,6 +23,8 @@ export interface Orphans {
   unsynced(node: NodeId): Promise<readonly SeenKey[]>;
   /** Whether the node's tab answers in time, and may link with this one. Never rejects. */
   isRunning(node: NodeId, answerMs: number): Promise<boolean>;
+  /** Whether the node's database is silent for so long, as when a frozen tab has a transaction open. Never rejects. */
+  isBlocked?(node: NodeId, answerMs: number): Promise<boolean>;
   /** Lends the node's database for reading, whether or not a tab has it. */
   peek(node: NodeId, use: (data: NodeData) => Promise<void>): Promise<void>;
   /** Sets the function to call when all free nodes are to be taken over now ([ID-9]). */
@@ -27,6 +32,8 @@ export interface Orphans {
   /** Undefined if the node is not free. */
   lock(node: NodeId): Promise<Orphan | undefined>;
 }
+
+export type Loans = Pick<BorrowingStorage, 'redeem' | 'lapses' | 'checksFetched'>;
 
 /** The database of another node, open for reading. */
 export interface NodeData extends Pick<StoragePort, 'read'> {

@@ -4,19 +4,26 @@
  */
 import type { Stored } from '../api/ports.ts';
 import type { ClientRequest, InheritedState } from '../core/client-requests.ts';
-import type { NodeId } from '../core/ids.ts';
+import { isChunk } from '../core/file-keys.ts';
+import type { Dot, NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
-import type { Entry, StoredEntries } from '../core/storage.ts';
+import type { Entry, Found, StoredEntries } from '../core/storage.ts';
 import { isUnsynced, mayLackOwnWrite } from '../core/sync-note.ts';
-import { type KeyState, partOf, sizeOf } from '../core/version/state.ts';
+import { type KeyState, partOf, sizeOf, type Version } from '../core/version/state.ts';
 import { readInPieces, soundFound, soundStored } from './damaged-records.ts';
-import type { NodeData, Orphan } from './host.ts';
+import type { Loans, NodeData, Orphan } from './host.ts';
 
 /** Passes a request to this tab's node, and rejects if that fails. */
 type Ask = (request: ClientRequest) => Promise<unknown>;
 
 /** The orphan is released in any case. */
-export async function inherit(node: NodeId, { storage, lost, release, isRevoked }: Orphan, ask: Ask): Promise<void> {
+export async function inherit(
+  node: NodeId,
+  { storage, lost, release, isRevoked }: Orphan,
+  ask: Ask,
+  loans?: Loans,
+): Promise<void> {
+  const lapses = loans?.lapses;
   const held = new AbortController();
   const lose = (): void => held.abort(new Error('another tab has taken the database, or the browser has closed it'));
   void lost.then(lose);
@@ -29,6 +36,9 @@ export async function inherit(node: NodeId, { storage, lost, release, isRevoked 
       };
       await mergeNotes(data.stored, askWhileHeld);
       for await (const entries of entriesOf(data)) await mergeEntries(entries, data, askWhileHeld);
+      // The merge has passed over the chunks that the node had borrowed.
+      await loans?.redeem(async (key, dot) => (await valuesOf(data, key, [dot]))[0]);
+      if (loans?.lapses !== lapses) throw new Error('this tab has lost track of files that it had borrowed');
       await askWhileHeld({ kind: 'inherited', node, history: data.stored.history });
     } finally {
       await storage.close();
@@ -42,25 +52,31 @@ export async function inherit(node: NodeId, { storage, lost, release, isRevoked 
 
 export interface Copier {
   readonly ask: Ask;
+  /** Whether the node's storage can borrow chunks ([ID-13]). */
+  readonly mayBorrow?: boolean;
   lacks(key: string, state: KeyState): boolean;
   /** The node has the ring, and all keys but those with long values. */
   hasShortValues(): void;
 }
 
-/** In bytes. Longer values are copied last, so that no list waits for photos. */
+/** In bytes. Longer values are copied last, so that no list waits for them. */
 const shortBytes = 65_536;
 
 /** Gives the node what it lacks of the other database. */
-export async function copy(other: NodeData, { ask, lacks, hasShortValues }: Copier): Promise<void> {
+export async function copy(other: NodeData, { ask, lacks, mayBorrow, hasShortValues }: Copier): Promise<void> {
   const data = await sound(other);
   const isLong = ([, { live }]: StoredEntries[number]): boolean => sizeOf(live) > shortBytes;
+  const isLent = ([key, { live, heldOnly }]: StoredEntries[number]) =>
+    mayBorrow && !data.isRevoked && isChunk(key) && heldOnly && live.length === 1;
   const long: StoredEntries[] = [];
   await mergeNotes(data.stored, ask);
   for await (const entries of entriesOf(data)) {
     const lacking = entries.filter(([key, entry]) => lacks(key, entry));
-    long.push(lacking.filter(isLong));
+    await borrow(lacking.filter(isLent), data, ask);
+    const copied = lacking.filter((each) => !isLent(each));
+    long.push(copied.filter(isLong));
     await mergeEntries(
-      lacking.filter((each) => !isLong(each)),
+      copied.filter((each) => !isLong(each)),
       data,
       ask,
     );
@@ -91,6 +107,20 @@ async function mergeEntries(entries: StoredEntries, data: NodeData, ask: Ask): P
   }
 }
 
+/** Reads no bytes: the storage takes an empty value for a loan. */
+async function borrow(entries: StoredEntries, data: NodeData, ask: Ask): Promise<void> {
+  const states = entries.map(([key, entry]) =>
+    stateOf(
+      data,
+      key,
+      entry,
+      entry.live.map((version) => ({ ...version, value: new Uint8Array() })),
+    ),
+  );
+  for (let at = 0; at < states.length; at += limits.pageKeys)
+    await ask({ kind: 'inherit', states: states.slice(at, at + limits.pageKeys), reaped: [] });
+}
+
 async function* entriesOf({ stored, isRevoked }: NodeData): AsyncGenerator<StoredEntries> {
   const trusted = (entries: StoredEntries): StoredEntries =>
     isRevoked ? entries.filter(([, entry]) => mayLackOwnWrite(entry, stored.alive?.synced)) : entries;
@@ -114,13 +144,25 @@ function* split(entries: StoredEntries): Generator<StoredEntries> {
 
 /** Leaves out the versions whose values the disk has lost, so that other replicas keep theirs. */
 async function withValues(data: NodeData, key: string, entry: Entry): Promise<InheritedState> {
-  const note = data.stored.alive?.synced;
-  const read = { id: 0, key, dots: entry.live.map(({ dot }) => dot), withEntry: false };
-  const { values } = soundFound(await data.read(read).catch(() => readInPieces(data, read)));
+  const values = await valuesOf(
+    data,
+    key,
+    entry.live.map(({ dot }) => dot),
+  );
   const versions = entry.live.flatMap((version, at) => {
     const value = values[at] ?? new Uint8Array();
     return value.length === version.size ? [{ ...version, value }] : [];
   });
+  return stateOf(data, key, entry, versions);
+}
+
+async function valuesOf(data: NodeData, key: string, dots: readonly Dot[]): Promise<Found['values']> {
+  const read = { id: 0, key, dots, withEntry: false };
+  return soundFound(await data.read(read).catch(() => readInPieces(data, read))).values;
+}
+
+function stateOf(data: NodeData, key: string, entry: Entry, versions: readonly Version[]): InheritedState {
+  const note = data.stored.alive?.synced;
   const syncedBy = isUnsynced(entry, note) ? undefined : note;
   return {
     key,

@@ -98,7 +98,7 @@ export function becomeHeir(parts: StoreParts): void {
       deadlines: parts.driver.deadlines,
       closed: parts.driver.closed,
       after: () => parts.node.env.times.heirAfter,
-      inherit: (node, orphan) => inherit(node, orphan, (request) => parts.driver.request(request)),
+      inherit: (node, orphan) => inherit(node, orphan, (request) => parts.driver.request(request), orphans.loans),
       changed: () => parts.changeEvents.membership(),
       scanned: () => void parts.otherTabs?.look(),
     });

@@ -8,6 +8,7 @@ import type { Context } from '../api/request-options.ts';
 import { abortable } from '../async/abortable.ts';
 import type { GetOutcome, Search } from '../core/client-requests.ts';
 import type { Times } from '../core/config.ts';
+import { isChunk } from '../core/file-keys.ts';
 import type { CopiedWrite } from '../core/version/copy.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { Cipher } from '../sealed/sealing.ts';
@@ -36,8 +37,8 @@ interface Parts {
   readonly isReadOnly: boolean;
   /** Those of the ring. */
   times(): Times;
-  /** Set while the node takes keys from the database of a frozen tab ([ID-11]). */
-  copying(): Promise<unknown> | undefined;
+  /** Set while the node takes keys from the database of a frozen tab ([ID-11]). `fetchesChunk`: the get may bring a second copy ([ID-13]). */
+  copying(fetchesChunk?: boolean): Promise<unknown> | undefined;
 }
 
 export class KeyRequests {
@@ -73,7 +74,7 @@ export class KeyRequests {
   /** Sends a get to the core. Without `r`, it takes the ring's R. */
   async read(key: string, options: Options): Promise<GetOutcome> {
     const { r = 0, signal, isBulk, search } = options;
-    const copying = this.#copying();
+    const copying = this.#copying(isChunk(key) && search !== 'here');
     if (copying !== undefined) await abortable(copying, signal, this.#driver.closed);
     // A request may wait for its turn, and the session may see more meanwhile. So the driver builds it again then.
     const request = () =>

@@ -1,6 +1,7 @@
 /**
  * Stands in for those tabs of the profile that cannot speak for themselves: frozen tabs, and closed tabs that have no heir yet. It reads
- * their databases, and gives this tab's node their unsynced keys ([SYNC-5]) and the states that it lacks ([ID-11]).
+ * their databases, and gives this tab's node their unsynced keys ([SYNC-5]) and the states that it lacks ([ID-11]). The bytes of files
+ * stay where they are ([ID-13]).
  *
  * The invariant: the other database stays as it is, so its tab may wake at any moment. It then finds its own writes on one more replica.
  */
@@ -23,7 +24,9 @@ const wait = {
   links: 1500,
   /** For a linked tab to name its unsynced keys. */
   keys: 300,
-  /** For the database of a frozen tab, which that tab may block. The work goes on after that. */
+  /** For a first answer of a database, which a frozen tab of an earlier build may block. */
+  blocked: 2000,
+  /** For all of the database of a frozen tab. The work goes on after that. */
   database: 10_000,
   /** Before a copy that has failed is tried again. */
   again: 30_000,
@@ -41,18 +44,28 @@ export class OtherTabs {
   readonly #copies = new Map<NodeId, Promise<unknown>>();
   /** The stalls of this tab up to the last look. */
   #stalls: number;
+  #renewal = { lapses: 0, nextAt: 0 };
   #timers = 0;
+  #looked = (): void => undefined;
+  /** Resolves when the node has met the tabs that were frozen or closed at its opening. */
+  #firstLook: Promise<unknown> | undefined;
 
   constructor(driver: Driver, orphans: Orphans, node: RingNode) {
     this.#driver = driver;
     this.#orphans = orphans;
     this.#node = node;
     this.#stalls = driver.deadlines.stalls;
+    if (orphans.loans) orphans.loans.checksFetched = true;
   }
 
   /** What a get waits for, so that it misses no value that this device has. Undefined if no copy is under way. */
   get copying(): Promise<unknown> | undefined {
     return this.#copies.size > 0 ? Promise.all(this.#copies.values()) : undefined;
+  }
+
+  /** The same for a get that would fetch a chunk from another node. After a reload, the node first has to borrow again. */
+  get borrowing(): Promise<unknown> | undefined {
+    return this.#firstLook?.then(() => this.copying);
   }
 
   /**
@@ -69,6 +82,12 @@ export class OtherTabs {
 
   /** Resolves when the node knows which keys were unsynced in the other tabs at its opening. */
   check(): Promise<unknown> {
+    const looked = new Promise<void>((resolve) => {
+      this.#looked = resolve;
+    });
+    this.#firstLook = this.#inTime(looked).then(() => {
+      if (this.#orphans.loans) this.#orphans.loans.checksFetched = false;
+    });
     return this.#inTime(this.#check());
   }
 
@@ -79,6 +98,7 @@ export class OtherTabs {
       ...closed.map((node) => this.#tellUnsynced(node)),
       ...open.map((node) => this.#lookAtOpen(node)),
     ]);
+    if (closed.length === 0) this.#looked();
     const running = [...this.#running];
     if (running.length === 0) return;
     const { env } = this.#node;
@@ -102,11 +122,22 @@ export class OtherTabs {
       this.#read.clear();
     }
     this.#stalls = stalls;
+    this.#renewLoans();
     const { open, closed } = await this.#others();
     await Promise.all([
       ...open.map((node) => this.#lookAtOpen(node, wasFrozen)),
       ...closed.map((node) => this.#lookAtClosed(node)),
     ]);
+    this.#looked();
+  }
+
+  /** Reads the databases again if the node has lost loans. A damaged chunk is lost each time, so there is a pause. */
+  #renewLoans(): void {
+    const lapses = this.#orphans.loans?.lapses ?? 0;
+    const now = this.#driver.deadlines.now();
+    if (lapses === this.#renewal.lapses || now < this.#renewal.nextAt) return;
+    this.#renewal = { lapses, nextAt: now + wait.again };
+    this.#read.clear();
   }
 
   async #others(): Promise<{ open: NodeId[]; closed: readonly NodeId[] }> {
@@ -154,9 +185,10 @@ export class OtherTabs {
     this.#read.add(node);
     await new Promise<void>((resolve) => {
       const ended = this.#copyAll(node, resolve).finally(() => this.#copies.delete(node));
+      const unlessBlocked = async () => (await this.#orphans.isBlocked?.(node, wait.blocked)) || ended;
       this.#copies.set(
         node,
-        this.#inTime(ended).then(() => resolve()),
+        this.#inTime(unlessBlocked()).then(() => resolve()),
       );
     });
   }
@@ -166,6 +198,7 @@ export class OtherTabs {
     const copier: Copier = {
       ask: (request) => this.#driver.request(request),
       lacks: (key, state) => lacks(this.#node.state(key), state),
+      mayBorrow: this.#orphans.loans !== undefined,
       hasShortValues,
     };
     try {

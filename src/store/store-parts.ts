@@ -86,7 +86,7 @@ export class StoreParts {
       unsynced: keys,
       isReadOnly,
       times: () => this.node.env.times,
-      copying: () => this.otherTabs?.copying,
+      copying: (fetchesChunk) => (fetchesChunk ? this.otherTabs?.borrowing : this.otherTabs?.copying),
     });
     this.sync = new StoreSync({
       keys,

@@ -27,7 +27,8 @@ export function breakableDisks(): void {
   };
   const { commit } = IDBTransaction.prototype;
   IDBTransaction.prototype.commit = function () {
-    if (!refusing) return commit.call(this);
+    const writesKeys = this.mode === 'readwrite' && this.objectStoreNames.contains('entries');
+    if (!refusing || !writesKeys) return commit.call(this);
     disks.failed++;
     this.abort();
   };

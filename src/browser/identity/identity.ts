@@ -61,7 +61,7 @@ export interface IdentityApis {
   /** The storage of this profile, which is soon on its disk. */
   local(): Pick<Storage, 'getItem' | 'setItem'>;
   /** The profile as its disk has it; `made` if that has nothing sound. */
-  profile(made: Profile, isSound: (profile: Profile) => boolean): Promise<Profile>;
+  profile: typeof agreeOnProfile;
 }
 
 /** In ms. A reloaded page finds its own node still held by the closing page. A lock passes on in some 20 ms. */
@@ -312,7 +312,9 @@ async function loadProfile(
   const made = notedOr(madeUp);
   const missing = (): undefined => undefined;
   const waitMs = made.zone === madeUp.zone ? patienceMs : profileMs;
-  const profile = await withTimeout<Profile | undefined>(waitMs, apis.profile(made, isSound), missing).catch(missing);
+  const profile = await withTimeout<Profile | undefined>(waitMs, apis.profile(made, isSound, notedOr), missing).catch(
+    missing,
+  );
   if (profile !== undefined) return { profile, isOnDisk: true };
   // Another tab may have given up sooner. The note is made at once, for the tabs that give up later.
   const agreed = notedOr(made);

@@ -2,11 +2,13 @@
  * Orphans ([ID-2]): the nodes of this profile's closed tabs in a room. They are the databases whose lock no tab holds. The
  * invariant: only one tab hands over a node. It holds the node's lock, which the browser frees when that tab ends.
  */
+import { withTimeout } from '../../async/timeout.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { SeenKey } from '../../core/message.ts';
+import type { FindValue } from '../../runtime/borrowing-storage.ts';
 import type { NodeData } from '../../runtime/host.ts';
 import { lastContactOf } from '../indexeddb/contents.ts';
-import { peek } from '../indexeddb/peek.ts';
+import { peek, peekKey } from '../indexeddb/peek.ts';
 import { unsyncedIn } from '../indexeddb/unsynced.ts';
 import {
   browserApis,
@@ -47,6 +49,42 @@ export async function peekAt(
 ): Promise<void> {
   const database = await databaseOf(namespace, node);
   if (database !== undefined) await peek(database, (data) => use(data, database));
+}
+
+export async function isBlocked(namespace: Namespace, node: NodeId, answerMs: number): Promise<boolean> {
+  const database = await databaseOf(namespace, node).catch(() => undefined);
+  return (
+    database !== undefined &&
+    withTimeout(
+      answerMs,
+      lastContactOf(database).then(() => false),
+      () => true,
+    )
+  );
+}
+
+/** In ms. A chunk that no database has given by then is fetched from another node, or borrowed again later. */
+const lendingMs = 10_000;
+
+/** Looks in all other databases of the room, since an heir may have taken over the lender ([ID-13]). */
+export function lendersOf(namespace: () => Namespace, own: string): FindValue {
+  let lender: string | undefined;
+  return (key, dot) => {
+    const readFrom = async (database: string): Promise<Uint8Array> => {
+      const [value] = (await peekKey(database, { id: 0, key, dots: [dot], withEntry: false })).values;
+      if (!(value instanceof Uint8Array)) throw new Error('the database lacks the value');
+      lender = database;
+      return value;
+    };
+    const search = async () =>
+      Promise.any((await roomDatabases(namespace(), browserApis)).filter((name) => name !== own).map(readFrom));
+    const found = lender === undefined ? search() : readFrom(lender).catch(search);
+    return withTimeout(
+      lendingMs,
+      found.catch(() => undefined),
+      () => (lender = undefined),
+    );
+  };
 }
 
 const databaseOf = async (namespace: Namespace, node: NodeId): Promise<string | undefined> =>

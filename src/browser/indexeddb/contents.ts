@@ -6,6 +6,8 @@
 import { deleteDB, openDB } from 'idb';
 import { sleep } from '../../async/sleep.ts';
 import { soundAlive } from '../../wire/stored.ts';
+import { atOnce } from './at-once.ts';
+import { BlockedError, unlessBeingDeleted } from './blocked.ts';
 import { databaseVersion } from './version.ts';
 
 /**
@@ -22,6 +24,7 @@ const againMs = 250;
 export async function contentsOf(name: string): Promise<Contents> {
   for (let tries = 1; ; tries++) {
     const contents = await readContents(name);
+    if (contents === 'blocked') return 'closed';
     if (contents !== 'closed' || tries === triesMax) return contents;
     await sleep(againMs);
   }
@@ -33,7 +36,8 @@ export async function lastContactOf(name: string): Promise<number | undefined> {
   try {
     // The records of other versions may mean something else.
     if (database === undefined || database.version < 3 || database.version > databaseVersion) return undefined;
-    return soundAlive(await database.get('meta', 'alive'))?.at;
+    const [alive] = await atOnce(database.transaction('meta'), ({ store }) => [store.get('alive')]);
+    return soundAlive(alive)?.at;
   } catch {
     return undefined;
   } finally {
@@ -43,15 +47,18 @@ export async function lastContactOf(name: string): Promise<number | undefined> {
 
 /** Calls `onMissing`, and rejects, if there is no such database. */
 export const openExisting = (name: string, onMissing?: () => void) =>
-  openDB(name, undefined, {
-    upgrade(_, __, ___, transaction) {
-      onMissing?.();
-      transaction.done.catch(() => undefined);
-      transaction.abort();
-    },
-  });
+  unlessBeingDeleted(
+    name,
+    openDB(name, undefined, {
+      upgrade(_, __, ___, transaction) {
+        onMissing?.();
+        transaction.done.catch(() => undefined);
+        transaction.abort();
+      },
+    }),
+  );
 
-async function readContents(name: string): Promise<Contents> {
+async function readContents(name: string): Promise<Contents | 'blocked'> {
   let isThere = true;
   let isOpen = false;
   try {
@@ -62,17 +69,20 @@ async function readContents(name: string): Promise<Contents> {
     try {
       const stores = [...database.objectStoreNames];
       if (stores.length === 0) return database.version > databaseVersion ? 'data' : 'nothing';
-      const transaction = database.transaction(stores);
-      transaction.done.catch(() => undefined);
-      const history: unknown = stores.includes('meta') && (await transaction.objectStore('meta').get('history'));
+      const [history]: unknown[] = stores.includes('meta')
+        ? await atOnce(database.transaction('meta'), ({ store }) => [store.get('history')])
+        : [];
       if (Array.isArray(history) && history.length > 0) return 'history';
       if (database.version > databaseVersion) return 'data';
-      const counts = stores.map((store) => (store === 'meta' ? 0 : transaction.objectStore(store).count()));
-      return (await Promise.all(counts)).some((count) => count > 0) ? 'data' : 'nothing';
+      const counts = await atOnce(database.transaction(stores), (transaction) =>
+        stores.map((store) => (store === 'meta' ? 0 : transaction.objectStore(store).count())),
+      );
+      return counts.some((count) => count > 0) ? 'data' : 'nothing';
     } finally {
       database.close();
     }
-  } catch {
+  } catch (error) {
+    if (error instanceof BlockedError) return 'blocked';
     if (!isThere) return 'nothing';
     return isOpen ? 'data' : 'closed';
   }
@@ -88,7 +98,7 @@ export async function clearDatabase(name: string): Promise<void> {
     if (database === undefined || database.objectStoreNames.length === 0) return;
     const stores = [...database.objectStoreNames];
     const transaction = database.transaction(stores, 'readwrite', { durability: 'strict' });
-    await Promise.all([...stores.map((store) => transaction.objectStore(store).clear()), transaction.done]);
+    await atOnce(transaction, () => stores.map((store) => transaction.objectStore(store).clear()));
   } finally {
     database?.close();
   }

@@ -11,6 +11,7 @@ import type { PagedState } from '../../core/message.ts';
 import { checksumOf, utf8Of } from '../../core/utf8.ts';
 import type { Copies } from '../../runtime/host.ts';
 import { decodeToken } from '../../wire/token.ts';
+import { atOnce } from './at-once.ts';
 
 /** In ms. A frozen tab that has the database open delays its deletion, which the browser then completes by itself. */
 const deletionMs = 1000;
@@ -61,8 +62,10 @@ async function read(name: string): Promise<(readonly [prefix: string, record: un
     },
   });
   try {
-    const { store, done } = database.transaction('buckets');
-    const [keys, records] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
+    const [keys, records] = await atOnce(database.transaction('buckets'), ({ store }) => [
+      store.getAllKeys(),
+      store.getAll(),
+    ]);
     return keys.map((key, at) => [String(Object(key)[0]), records[at]]);
   } finally {
     database.close();

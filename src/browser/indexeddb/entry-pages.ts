@@ -1,6 +1,7 @@
 /** Reads the entries of a node's database in pages: those of a prefix when a list needs them, and all others after that ([STO-7]). */
 import { limits } from '../../core/limits.ts';
 import type { OpenedEntry, StoredEntries } from '../../core/storage.ts';
+import { atOnce } from './at-once.ts';
 import { KeyOrder, type RecordKey } from './record-keys.ts';
 import { type Database, entryOf, type KeyRecord } from './records.ts';
 
@@ -24,7 +25,10 @@ export class EntryPages {
   }
 
   async areMany(): Promise<boolean> {
-    return (await this.#database.getAllKeys('entries', undefined, fewEntries + 1)).length > fewEntries;
+    const [keys] = await atOnce(this.#database.transaction('entries'), ({ store }) => [
+      store.getAllKeys(undefined, fewEntries + 1),
+    ]);
+    return keys.length > fewEntries;
   }
 
   /** With their small values, and without deleted keys. */
@@ -77,18 +81,22 @@ interface Page {
 }
 
 function readPage(database: Database, range: IDBKeyRange | undefined): Page {
-  const { store, done } = database.transaction('entries');
+  const transaction = database.transaction('entries');
+  const { store, done } = transaction;
   const keys = store.getAllKeys(range, pageLength);
   const records = store.getAll(range, pageLength).catch(async () => readEach(database, await keys));
   // The caller may stop before it has awaited this page.
   void Promise.allSettled([done, keys, records]);
+  transaction.commit();
   return { keys, records };
 }
 
 /** If a block of the disk is damaged, each record is read by itself. An unreadable one is undefined, which is no sound entry ([STO-14]). */
 async function readEach(database: Database, keys: RecordKey[]): Page['records'] {
-  const records = keys.map((key) => database.get('entries', key).catch(() => undefined));
+  const read = async (key: RecordKey) =>
+    (await atOnce(database.transaction('entries'), ({ store }) => [store.get(key)]))[0];
+  const records = keys.map((key) => read(key).catch(() => undefined));
   // No key is empty: this fails only if nothing can be read.
-  await database.get('entries', '');
+  await read('');
   return Promise.all(records);
 }

@@ -2,7 +2,9 @@
  * The namespaces of rooms with a secret, as this device knows them, in a database of its own: a record
  * for each, by the namespace's prefix ([SEC-3]). A record is on the disk before any tab is told.
  */
-import { type DBSchema, openDB } from 'idb';
+import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import { atOnce, isTaken } from './at-once.ts';
+import { BlockedError, unlessBeingMade } from './blocked.ts';
 
 export interface NamespaceRecord {
   /** The prefixes of older databases. */
@@ -27,55 +29,73 @@ interface Schema extends DBSchema {
   places: { key: string; value: NamespaceRecord };
 }
 
-/** Changes these records in one transaction, and resolves when they are on the disk. */
-export async function changeRecords(
+const name = 'tabring/places';
+
+/**
+ * The n-th change of a record also adds its n-th *turn*, which only one tab can do. So a change needs no transaction that lasts from its read
+ * to its write ([ID-12]). To earlier builds, a turn is the empty record of a namespace without databases.
+ */
+const allTurns = 'turn of ';
+const turnOf = (prefix: string, number: number | string): string => `${allTurns}${prefix} ${number}`;
+const turnsOf = (prefix: string): IDBKeyRange => IDBKeyRange.bound(turnOf(prefix, ''), turnOf(prefix, '~'));
+
+/** A try fails only if that of another tab has succeeded. */
+const triesMax = 100;
+
+const beginWriting = (database: IDBPDatabase<Schema>) =>
+  database.transaction('places', 'readwrite', { durability: 'strict' });
+
+/** Changes these records in one transaction, and resolves when they are on the disk. If another tab is faster, `change` is called again. */
+export function changeRecords(
   prefixes: readonly string[],
   change: (record: NamespaceRecord, prefix: string) => NamespaceRecord,
 ): Promise<void> {
-  const database = await openNamespaces();
-  try {
-    const transaction = database.transaction('places', 'readwrite', { durability: 'strict' });
-    // It rejects as well when one of its requests does, as while the site's data are cleared.
-    transaction.done.catch(() => undefined);
-    for (const prefix of prefixes) {
-      const known = (await transaction.store.get(prefix)) ?? { former: [] };
-      await transaction.store.put(change(known, prefix), prefix);
+  return withDatabase(async (database) => {
+    for (let tries = 1; ; tries++) {
+      const changes = await atOnce(database.transaction('places'), ({ store }) =>
+        [...new Set(prefixes)].map(async (prefix) => {
+          const [known = { former: [] }, turns] = await Promise.all([store.get(prefix), store.count(turnsOf(prefix))]);
+          return { prefix, record: change(known, prefix), turn: turnOf(prefix, turns) };
+        }),
+      );
+      try {
+        await atOnce(beginWriting(database), ({ store }) =>
+          changes.flatMap(({ prefix, record, turn }) => [store.add({ former: [] }, turn), store.put(record, prefix)]),
+        );
+        return;
+      } catch (error) {
+        if (!isTaken(error) || tries === triesMax) throw error;
+      }
     }
-    await transaction.done;
-  } finally {
-    database.close();
-  }
+  });
 }
 
-const openNamespaces = () =>
-  openDB<Schema>('tabring/places', 1, { upgrade: (opened) => void opened.createObjectStore('places') });
-
-export async function recordOf(prefix: string): Promise<NamespaceRecord | undefined> {
-  const database = await openNamespaces();
-  try {
-    return await database.get('places', prefix);
-  } finally {
-    database.close();
-  }
-}
+export const recordOf = async (prefix: string): Promise<NamespaceRecord | undefined> =>
+  (await allRecords()).get(prefix);
 
 export async function allRecords(): Promise<Map<string, NamespaceRecord>> {
-  const database = await openNamespaces();
-  try {
-    const { store, done } = database.transaction('places');
-    const [prefixes, records] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
-    return new Map(records.map((record, at) => [prefixes[at] ?? '', record]));
-  } finally {
-    database.close();
-  }
+  const [keys = [], records = []] =
+    (await withDatabase((database) =>
+      atOnce(database.transaction('places'), ({ store }) => [store.getAllKeys(), store.getAll()]),
+    ).catch(noneIfBlocked)) ?? [];
+  const all = records.map((record, at) => [keys[at] ?? '', record] as const);
+  return new Map(all.filter(([key]) => !key.startsWith(allTurns)));
 }
 
 export async function deleteRecords(prefixes: readonly string[]): Promise<void> {
-  const database = await openNamespaces();
-  try {
-    const { store, done } = database.transaction('places', 'readwrite', { durability: 'strict' });
-    await Promise.all([...prefixes.map((prefix) => store.delete(prefix)), done]);
-  } finally {
-    database.close();
-  }
+  await withDatabase((database) =>
+    atOnce(beginWriting(database), ({ store }) =>
+      prefixes.flatMap((prefix) => [store.delete(prefix), store.delete(turnsOf(prefix))]),
+    ),
+  ).catch(noneIfBlocked);
+}
+
+function noneIfBlocked(error: unknown): undefined {
+  if (!(error instanceof BlockedError)) throw error;
+}
+
+async function withDatabase<T>(use: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+  const opening = openDB<Schema>(name, 1, { upgrade: (opened) => void opened.createObjectStore('places') });
+  const database = await unlessBeingMade(name, opening);
+  return use(database).finally(() => database.close());
 }

@@ -4,6 +4,7 @@ import { isStoreId } from '../../core/ids.ts';
 import type { ReapedShard, StoredEntries } from '../../core/storage.ts';
 import { randomId } from '../../runtime/random-id.ts';
 import { soundAlive } from '../../wire/stored.ts';
+import { atOnce } from './at-once.ts';
 import { EntryPages } from './entry-pages.ts';
 import type { Database, Schema } from './records.ts';
 
@@ -15,8 +16,8 @@ export const readAll = (database: Database, pages: EntryPages): Promise<Stored> 
   readWith(database, pages, takeEpoch(database));
 
 /** As `readAll`, for the database of another node: it writes nothing, and leaves out the store id and the epoch. */
-export function peekAll(database: Database): Promise<Stored> {
-  const notes = Promise.all([database.get('meta', 'history'), database.get('meta', 'alive')]);
+export async function peekAll(database: Database): Promise<Stored> {
+  const notes = atOnce(database.transaction('meta'), ({ store }) => [store.get('history'), store.get('alive')]);
   return readWith(
     database,
     new EntryPages(database),
@@ -54,7 +55,9 @@ async function firstOf(pages: AsyncGenerator<StoredEntries, void>): Promise<Pick
 
 /** Shards that cannot be read do not keep the database from opening: every member has a copy. */
 async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
-  const records: unknown[] = await database.getAll('meta', IDBKeyRange.bound('reaped ', 'reaped ~')).catch(() => []);
+  const read = async () =>
+    atOnce(database.transaction('meta'), ({ store }) => [store.getAll(IDBKeyRange.bound('reaped ', 'reaped ~'))]);
+  const [records = []]: unknown[][] = await read().catch(() => []);
   const reaped = records.filter(
     (record): record is ReapedShard => typeof record === 'object' && record !== null && 'shard' in record,
   );
@@ -63,10 +66,7 @@ async function readShards(database: Database): Promise<Pick<Stored, 'reaped'>> {
 
 /** A power cut may take the epoch back, so a writer is not named by it alone ([VER-1]). */
 async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
-  const transaction = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
-  transaction.done.catch(() => undefined);
-  const { store } = transaction;
-  const [storedId, lastEpoch, history, alive] = await Promise.all([
+  const [storedId, lastEpoch, history, alive] = await atOnce(database.transaction('meta'), ({ store }) => [
     store.get('storeId'),
     store.get('epoch'),
     store.get('history'),
@@ -75,7 +75,9 @@ async function takeEpoch(database: Database): Promise<Omit<Stored, 'entries'>> {
   const isNew = typeof storedId !== 'string' || !isStoreId(storedId);
   const storeId = isNew ? randomId() : storedId;
   const epoch = !isNew && Number.isSafeInteger(lastEpoch) ? Number(lastEpoch) + 1 : 1;
-  await Promise.all([store.put(storeId, 'storeId'), store.put(epoch, 'epoch'), transaction.done]);
+  // The node's lock keeps other tabs from writing between the two transactions.
+  const writing = database.transaction('meta', 'readwrite', { durability: 'relaxed' });
+  await atOnce(writing, ({ store }) => [store.put(storeId, 'storeId'), store.put(epoch, 'epoch')]);
   return { storeId, epoch, ...notesOf(history, alive) };
 }
 

@@ -21,7 +21,7 @@ test('[ID-1] tabs that ask at the same time get the same profile, and so do all 
 test('[SIG-4] a profile is on the disk before any tab uses it', async () => {
   const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction');
   await agreeOnProfile(made('a'), isSound);
-  expect(transaction.mock.lastCall).toEqual(['profile', 'readwrite', { durability: 'strict' }]);
+  expect(transaction.mock.calls).toContainEqual(['profile', 'readwrite', { durability: 'strict' }]);
 });
 
 test('an unsound profile is replaced', async () => {

@@ -4,6 +4,8 @@
  * and loses it if it is killed. Its tabs would then be in another zone, and would not get their ids back.
  */
 import { type DBSchema, openDB } from 'idb';
+import { atOnce, isTaken } from './at-once.ts';
+import { unlessBeingMade } from './blocked.ts';
 
 export interface Profile {
   /** Failure domain. */
@@ -16,24 +18,31 @@ interface Schema extends DBSchema {
   profile: { key: 'profile'; value: Profile };
 }
 
-/** The stored profile. If there is no sound one, `made` is stored. Tabs that ask at the same time get the same one. */
-export async function agreeOnProfile(made: Profile, isSound: (profile: Profile) => boolean): Promise<Profile> {
-  const database = await openDB<Schema>('tabring/profile', 1, {
-    upgrade: (opened) => void opened.createObjectStore('profile'),
-  });
+const name = 'tabring/profile';
+
+/**
+ * The stored profile. If there is no sound one, `made` is stored, or the one that `notedOr` gives: other tabs may have agreed on that
+ * while this one was frozen. Tabs that ask at the same time get the same one.
+ */
+export async function agreeOnProfile(
+  made: Profile,
+  isSound: (profile: Profile) => boolean,
+  notedOr = (profile: Profile) => profile,
+): Promise<Profile> {
+  const opening = openDB<Schema>(name, 1, { upgrade: (opened) => void opened.createObjectStore('profile') });
+  const database = await unlessBeingMade(name, opening);
+  const read = async () => (await atOnce(database.transaction('profile'), ({ store }) => [store.get('profile')]))[0];
   try {
     // Only a profile's first opening needs the strict transaction.
-    const { store, done } = database.transaction('profile');
-    const [stored] = await Promise.all([store.get('profile'), done]);
+    const stored = await read();
     if (stored && isSound(stored)) return stored;
-    const transaction = database.transaction('profile', 'readwrite', { durability: 'strict' });
-    // It rejects as well when one of its requests does, as while the site's data are cleared.
-    transaction.done.catch(() => undefined);
-    const known = await transaction.store.get('profile');
-    const profile = known && isSound(known) ? known : made;
-    if (profile === made) await transaction.store.put(made, 'profile');
-    await transaction.done;
-    return profile;
+    const profile = notedOr(made);
+    await atOnce(database.transaction('profile', 'readwrite', { durability: 'strict' }), ({ store }) => [
+      stored === undefined ? store.add(profile, 'profile') : store.put(profile, 'profile'),
+    ]).catch((error: unknown) => {
+      if (!isTaken(error)) throw error;
+    });
+    return (await read()) ?? profile;
   } finally {
     database.close();
   }

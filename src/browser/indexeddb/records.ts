@@ -7,6 +7,7 @@ import { dotName } from '../../core/ids.ts';
 import type { MembershipHistory } from '../../core/ring/history.ts';
 import type { Alive, Entry, Found, Read, ReapedShard, Write, WriteBatch } from '../../core/storage.ts';
 import { lastShards } from '../../runtime/last-shards.ts';
+import { atOnce } from './at-once.ts';
 import { deletedKey, type RecordKey } from './record-keys.ts';
 
 export interface Schema extends DBSchema {
@@ -74,19 +75,28 @@ export function entryOf(record: KeyRecord): Entry {
 /** A transaction that reads keys. */
 export type Reading = IDBPTransaction<Schema, ('entries' | 'values')[]>;
 
+/** It takes requests until the next microtask, and is then committed, for the reason in at-once.ts. */
 export function beginReading(database: Database): Reading {
   const transaction = database.transaction(['entries', 'values']);
   transaction.done.catch(() => undefined);
+  Promise.resolve()
+    .then(() => transaction.commit())
+    .catch(() => undefined);
   return transaction;
 }
 
 /** The entry and these values of a key, as they were stored. */
 export async function readKey(transaction: Reading, { key, dots, withEntry }: Read): Promise<Found> {
   const entries = transaction.objectStore('entries');
-  const record = (await entries.get(key)) ?? (withEntry ? await entries.get(deletedKey(key)) : undefined);
-  const large = transaction.objectStore('values');
-  const values = dots.map((dot) => record?.values?.get(dotName(dot)) ?? large.get([key, dotName(dot)]));
-  return { entry: withEntry && record ? entryOf(record) : undefined, values: await Promise.all(values) };
+  const names = dots.map(dotName);
+  const [live, deleted, ...large] = await Promise.all([
+    entries.get(key),
+    withEntry ? entries.get(deletedKey(key)) : undefined,
+    ...names.map((name) => transaction.objectStore('values').get([key, name])),
+  ]);
+  const record = live ?? deleted;
+  const values = names.map((name, at) => record?.values?.get(name) ?? large[at]);
+  return { entry: withEntry && record ? entryOf(record) : undefined, values };
 }
 
 type KeyWrite = Extract<Write, { kind: 'key' }>;
@@ -128,8 +138,8 @@ function keptSmall({ entry, values, wasRemoved }: KeyChange): string[] {
 }
 
 async function recordsOf(database: Database, keys: readonly string[]): Promise<Map<string, KeyRecord | undefined>> {
-  const entries = beginReading(database).objectStore('entries');
-  return new Map(await Promise.all(keys.map(async (key) => [key, await entries.get(key)] as const)));
+  const records = await atOnce(database.transaction('entries'), ({ store }) => keys.map((key) => store.get(key)));
+  return new Map(keys.map((key, at) => [key, records[at]]));
 }
 
 function putKey(transaction: IDBTransaction, key: string, change: KeyChange, before: KeyRecord | undefined): void {

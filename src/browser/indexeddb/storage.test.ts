@@ -36,6 +36,7 @@ storageContract('IndexedDB', () => {
 /** Makes commits fail as on a disk that cannot take them: the transaction aborts with an error of this name. */
 function failCommits(error: string): void {
   vi.spyOn(IDBTransaction.prototype, 'commit').mockImplementation(function (this: IDBTransaction) {
+    if (this.mode === 'readonly') return;
     Object.defineProperty(this, 'error', { value: new DOMException(undefined, error) });
     this.abort();
   });
@@ -133,10 +134,12 @@ test('[STO-19] a record that cannot be read fails no other read of its turn', as
   const storage = await openStorage();
   const keys = ['a', 'damaged', 'c'];
   await storage.write({ id: 1, writes: keys.map((key) => put(key, 1)), strict: true });
+  // Unlike a browser, a test cannot abort a transaction after its commit.
+  vi.spyOn(IDBTransaction.prototype, 'commit').mockReturnValue();
   const { get } = IDBObjectStore.prototype;
   vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(function (this: IDBObjectStore, key) {
     const request = get.call(this, key);
-    if (key === 'damaged') this.transaction.abort();
+    if (key === 'damaged') queueMicrotask(() => this.transaction.abort());
     return request;
   });
   const outcomes = await Promise.allSettled(keys.map((key) => storage.read({ id: 1, key, dots: [], withEntry: true })));

@@ -12,11 +12,12 @@
  *
  *   write write write ─► one group ─(the turn and the last transaction have ended)─► one transaction ─► complete
  */
-import { deleteDB, openDB, unwrap } from 'idb';
+import { openDB, unwrap } from 'idb';
 import { StorageFailure, type StoragePort, type Stored } from '../../api/ports.ts';
 import { abortable } from '../../async/abortable.ts';
 import { withTimeout } from '../../async/timeout.ts';
 import type { Found, Read, StoredEntries, WriteBatch } from '../../core/storage.ts';
+import { deleteMarked } from './blocked.ts';
 import { EntryPages } from './entry-pages.ts';
 import { readAll } from './opening.ts';
 import { commit, type Database, type Schema } from './records.ts';
@@ -169,7 +170,7 @@ export class IdbStorage implements StoragePort {
     const late = (): never => {
       throw new StorageFailure('failed', heldOpen);
     };
-    await withTimeout(deletingMs, deleteDB(this.#name), late).catch((error: unknown) => {
+    await withTimeout(deletingMs, deleteMarked(this.#name), late).catch((error: unknown) => {
       throw failure(error);
     });
   }

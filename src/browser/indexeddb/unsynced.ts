@@ -2,6 +2,8 @@
 import type { SeenKey } from '../../core/message.ts';
 import { isUnsynced } from '../../core/sync-note.ts';
 import { isKey, soundAlive, soundEntry } from '../../wire/stored.ts';
+import { atOnce } from './at-once.ts';
+import { BlockedError } from './blocked.ts';
 import { openExisting } from './contents.ts';
 import { KeyOrder, type RecordKey } from './record-keys.ts';
 
@@ -15,22 +17,20 @@ export async function unsyncedIn(name: string): Promise<{ states: SeenKey[] }> {
     isThere = false;
   };
   const database = await openExisting(name, missing).catch((error: unknown) => {
-    if (isThere) throw error;
+    if (isThere && !(error instanceof BlockedError)) throw error;
   });
   const states: SeenKey[] = [];
   try {
     if (!database?.objectStoreNames.contains('entries')) return { states };
-    // One transaction, so that the note and the entries are of the same moment.
-    const transaction = database.transaction(['meta', 'entries']);
-    transaction.done.catch(() => undefined);
-    const note = soundAlive(await transaction.objectStore('meta').get('alive'))?.synced;
-    const entries = transaction.objectStore('entries');
     const order = new KeyOrder();
     for (let range: IDBKeyRange | undefined; ; ) {
-      const [keys, records] = await Promise.all([
-        entries.getAllKeys(range, pageLength),
-        entries.getAll(range, pageLength),
+      // Each page comes with the note of the same moment.
+      const [alive, keys, records] = await atOnce(database.transaction(['meta', 'entries']), (transaction) => [
+        transaction.objectStore('meta').get('alive'),
+        transaction.objectStore('entries').getAllKeys(range, pageLength),
+        transaction.objectStore('entries').getAll(range, pageLength),
       ]);
+      const note = soundAlive(alive)?.synced;
       for (const [at, recordKey] of keys.entries()) {
         const key = order.keyOf(recordKey as RecordKey);
         const entry = isUnsynced(Object(records[at]), note) ? soundEntry(records[at]) : undefined;

@@ -1,0 +1,28 @@
+/**
+ * Transactions that need their tab no more once its task has ended ([ID-12]). Without `commit`, a browser keeps a transaction open until
+ * the tab has taken all answers. In a frozen tab, even one that only reads would then block the database for all tabs.
+ */
+
+interface Transaction {
+  readonly done: Promise<void>;
+  commit(): void;
+}
+
+/** `ask` makes all requests of the transaction. Resolves with their results when the transaction is complete. */
+export async function atOnce<T extends Transaction, R extends readonly unknown[] | []>(
+  transaction: T,
+  ask: (transaction: T) => R,
+) {
+  // A request's own error says more than that of its transaction.
+  transaction.done.catch(() => undefined);
+  const answers = Promise.all(ask(transaction));
+  // If the transaction has ended already, `commit` throws.
+  answers.catch(() => undefined);
+  transaction.commit();
+  const results = await answers;
+  await transaction.done;
+  return results;
+}
+
+/** Whether an `add` has found its key taken. That stands in for a read and a write in one transaction. */
+export const isTaken = (error: unknown): boolean => Object(error).name === 'ConstraintError';
