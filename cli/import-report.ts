@@ -1,5 +1,6 @@
 /** What `tabring import` prints. Problems and counts go to standard error, and the keys of a dry run to standard output. */
 import { type ImportOptions, type LineEffect, type LineOutcome, OtherFileError, type Receipt } from '../src/index.ts';
+import { documentOf } from '../src/store/document-tools.ts';
 import { counted, formatted, messageOf, printable, progress } from './output.ts';
 
 /** Further problems are only counted. */
@@ -13,7 +14,7 @@ const changes = [
   { effect: 'deleted', verb: 'delete', counted: 'deleted' },
 ] as const;
 
-type Wanted = Required<Pick<ImportOptions, 'prefix' | 'dryRun'>>;
+type Wanted = Required<Pick<ImportOptions, 'prefix' | 'dryRun'>> & Pick<ImportOptions, 'restore'>;
 
 export class ImportReport {
   readonly #self: string;
@@ -31,6 +32,8 @@ export class ImportReport {
   #underQuorum = 0;
   #failedLines = 0;
   #otherFiles = 0;
+  /** Whether the room had a document of the file. Its later deletions may be in keys that the file does not have. */
+  #hadDocument = false;
 
   /** `self`: the node of this command. */
   constructor(self: string, wanted: Wanted) {
@@ -64,6 +67,7 @@ export class ImportReport {
 
   #count(key: string | undefined, effect: LineEffect, receipt: Receipt | undefined): void {
     this.#taken += 1;
+    this.#hadDocument ||= effect !== 'added' && documentOf(key ?? '') !== undefined;
     this.#effects[effect] += 1;
     this.#showProgress(`${counted(this.#taken, 'key')} so far`);
     const change = changes.find((each) => each.effect === effect);
@@ -75,7 +79,7 @@ export class ImportReport {
   end(): void {
     if (this.#taken > 0) console.error(this.#counts());
     else if (!this.hasFailed) console.error(this.#nothingFound());
-    if (this.#effects.newer > 0)
+    if (!this.#wanted.restore && (this.#effects.newer > 0 || this.#hadDocument))
       console.error('Newer changes and deletions in the room stay. To replace them, import the file with --restore.');
     if (this.#underQuorum > 0) {
       const keys = counted(this.#underQuorum, 'key');

@@ -15,7 +15,7 @@ A line needs no more than {"key": "a", "value": 1}. Another node must be in the 
 node.
 
   --restore         makes the values of the file the present ones, also where the room has newer
-                    ones. Keys that are not in the file stay
+                    ones. Keys that are not in the file stay. Deleted text comes back if yjs is installed
   --prefix TEXT     only keys that begin with this
   --dry-run         lists the keys that would change, and changes nothing
 ${visitHelp}`;
@@ -35,6 +35,8 @@ export async function run(args: readonly string[]): Promise<void> {
   for (const file of files) if (file !== standardInput) await checkReadable(file);
   const { prefix = '', restore = false, 'dry-run': dryRun = false } = values;
   const wanted = { prefix, restore, dryRun };
+  // Yjs is optional. Without it, the import names each document whose text it cannot bring back.
+  if (restore) await import('../src/yjs/provide-tools.ts').catch(() => undefined);
   await visit(link, values, async (store) => {
     const report = new ImportReport(store.view().self.id, wanted);
     for (const file of files.length > 0 ? files : [standardInput]) {

@@ -115,6 +115,7 @@ export type KeeperState = 'unknown' | 'none' | 'offered' | 'kept';
 export interface KeeperAnswer {
   readonly refusal?: string | undefined;
   readonly overflows?: number | undefined;
+  readonly space?: { readonly usedBytes: number; readonly limitBytes: number } | undefined;
 }
 
 /** The way to a keeper. */

@@ -30,6 +30,8 @@ export class Uptime {
   #bornOnWall = Number.POSITIVE_INFINITY;
   /** `#wallOffset`, if the first other device of this run has confirmed it. Infinity if its clock differed. */
   #confirmedOffset: number | undefined;
+  /** Wall time at node time 0, by the other device that has told its time last. */
+  #otherOffset: number | undefined;
   /** How many ms the node has stood still in this run. */
   #stalled = 0;
   /** How many ms the room may have run without this node, beside those that it has learnt of since. */
@@ -57,9 +59,15 @@ export class Uptime {
 
   /** Another device has told its wall time. */
   compareClocks(now: number, theirs: number): void {
+    this.#otherOffset = theirs - now;
     const own = this.wall(now);
     if (own === undefined) return;
     this.#confirmedOffset ??= Math.abs(own - theirs) < AGREEMENT_MS ? own - now : Number.POSITIVE_INFINITY;
+  }
+
+  /** The wall time by the clock of another device, to the minute ([BLOB-14]). */
+  otherWall(now: number): number | undefined {
+    return this.#otherOffset === undefined ? undefined : this.#otherOffset + now;
   }
 
   /** The room's time by the calendar, for `learnt`. Undefined without a confirmed clock, or if less than a break is missing. */

@@ -164,6 +164,8 @@ export interface SyncView {
   readonly freshness: Subsystems['freshness']['state'];
   /** Wall time in ms. */
   readonly heardAt: number | undefined;
+  /** The present wall time in ms by the clock of another device, if one has told it. */
+  readonly otherWall: number | undefined;
   /** The nodes that are not known to be on this device, and have not left. `unseenMs` is Infinity if this node has never met one. */
   readonly others: readonly {
     readonly id: NodeId;
@@ -181,6 +183,7 @@ export function syncViewOf({
   attendance,
   detector,
   membership,
+  uptime,
 }: Subsystems): SyncView {
   const nodes = new Set([...env.ring.members.keys(), ...env.ring.out, ...env.reach.reached()]);
   const others = [...nodes]
@@ -198,6 +201,7 @@ export function syncViewOf({
     syncedAt: unsynced.syncedAt,
     freshness: freshness.state,
     heardAt: freshness.heardAt,
+    otherWall: uptime.otherWall(env.now),
     others,
   };
 }

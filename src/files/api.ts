@@ -52,6 +52,8 @@ export interface FileCopy extends FileProgress {
 export interface FreeOptions {
   /** How long a file must have been unused, in milliseconds. Default: 30 days. A device that is away for longer may miss its files. */
   afterMs?: number | undefined;
+  /** Files of `findUnusedFiles` that go at once, if they are still unused. Ask the user first: no undo brings them back. */
+  now?: readonly FileReference[] | undefined;
   signal?: AbortSignal | undefined;
 }
 
@@ -59,6 +61,12 @@ export interface FreeOptions {
 export interface TransferOptions {
   signal?: AbortSignal | undefined;
   onProgress?: ((progress: FileProgress) => void) | undefined;
+}
+
+/** The options of `put`. */
+export interface PutOptions extends TransferOptions {
+  /** Gives the blob to store in place of the chosen one, such as a smaller photo. Meanwhile the file already counts as unsaved. */
+  prepare?: ((blob: Blob) => Blob | Promise<Blob>) | undefined;
 }
 
 /**
@@ -71,7 +79,7 @@ export interface Files {
    * another device or the keeper has all of it; `openTransfers` has that progress. With `join: 'visit'`, it also waits for the nodes within
    * reach. If it fails or is aborted, its chunks are freed.
    */
-  put(blob: Blob, options?: TransferOptions): Promise<FileReference>;
+  put(blob: Blob, options?: PutOptions): Promise<FileReference>;
   /**
    * Reads a file from this device, fetches and stores the chunks that it lacks, and checks each chunk ([BLOB-2]).
    * A type in which a browser could run scripts, such as

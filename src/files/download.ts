@@ -67,12 +67,13 @@ export async function* download(
   file: FileReference,
   fetches: () => void,
 ): AsyncGenerator<Uint8Array, undefined> {
-  const { size, chunks } = await manifestOf(transfer, file);
+  const { size, chunks, restoredBy } = await manifestOf(transfer, file);
   const chunkOf = async ({ sha256 }: Chunk, index: number): Promise<Uint8Array> => {
     let isSpoilt = false;
     for await (const { values, found } of copiesOf(transfer, chunkKey(file.id, index))) {
       for (const bytes of values) if ((await sha256Of(bytes)) === sha256) return bytes;
-      isSpoilt = found !== 'never';
+      // The chunk of a restore may still be on its way to a node that has the deletion of the old one.
+      isSpoilt = found === 'value' || (found === 'deleted' && restoredBy === undefined);
       fetches();
     }
     throw await whyMissing(transfer, file, chunkKey(file.id, index), isSpoilt);
@@ -92,12 +93,17 @@ export async function* download(
 /** `isSpoilt`: the chunk was deleted, or has other bytes. */
 async function whyMissing(transfer: Transfer, file: FileReference, key: string, isSpoilt: boolean): Promise<FileError> {
   const { store, port, signal } = transfer;
-  const record = await read(transfer, recordKey(file.id), 'everywhere');
-  if (recordIn(record.values)?.state === 'deleted') return problemOf(file, 'deleted');
+  const record = recordIn((await read(transfer, recordKey(file.id), 'everywhere')).values);
+  if (record?.state === 'deleted') return problemOf(file, 'deleted');
   if (isSpoilt) return problemOf(file, 'damaged');
   // The ring does not record visitors. So the answers of all members prove a loss only with that of the uploader.
   const members = store.view().members.flatMap(({ id, status }) => (status === 'left' ? [] : [id]));
   const keys = await port.keysByNode(key, signal);
-  const isLost = [uploaderOf(file.id), ...members, ...keys.keys()].every((node) => keys.get(node)?.length === 0);
+  const restorer = record?.state === 'whole' ? record.restoredBy : undefined;
+  // A restore writes its manifest first, and the contexts of the chunks last.
+  const isRestoring = restorer !== undefined && record?.state === 'whole' && record.chunks[0]?.context === '';
+  const isLost =
+    !isRestoring &&
+    [restorer ?? uploaderOf(file.id), ...members, ...keys.keys()].every((node) => keys.get(node)?.length === 0);
   return problemOf(file, isLost ? 'damaged' : 'unreachable');
 }

@@ -417,6 +417,15 @@ test('[BLOB-8] an import names each file that it leaves unreadable', async () =>
   expect(await problems(lines, { restore: true })).toEqual([]);
 });
 
+test('[BLOB-1] put stores the result of `prepare`, and the file is unsaved meanwhile', async () => {
+  const { a } = await room(1);
+  const prepare = async () => {
+    expect(openSync(a.store).snapshot().saving).toBe(true);
+    return photo(0.01);
+  };
+  expect(await digestAt(a, await within(a.files.put(photo(), { prepare })))).toBe(await digestOf(photo(0.01)));
+});
+
 test('[BLOB-13] a file goes when no item has named it for long, and an item that returns has its file', async () => {
   const { hub, a, b } = await room(2);
   const cards = await within(openCollection<{ photo: object }>(a.store, 'card/'));

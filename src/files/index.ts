@@ -12,6 +12,7 @@ export type {
   FileTransfer,
   FreeOptions,
   ListedFile,
+  PutOptions,
   TransferOptions,
   Transfers,
 } from './api.ts';
@@ -19,5 +20,5 @@ export { FileError } from './errors.ts';
 export { maxFileBytes } from './limits.ts';
 export { locateFile } from './locate.ts';
 export { openFiles, openTransfers } from './open-files.ts';
-export { freeUnusedFiles } from './unused.ts';
+export { findUnusedFiles, freeUnusedFiles } from './unused.ts';
 // biome-ignore-end lint/performance/noBarrelFile: this is an entry of the package.

@@ -90,21 +90,27 @@ function filesOf(store: Store<unknown>, sweeper: Sweeper, list: TransferList): F
     });
   };
 
+  const put = async (id: string, blob: Blob, options: TransferOptions | undefined): Promise<FileReference> => {
+    const file = { id, ...describe(blob) };
+    await list.writing(file, () =>
+      writing(file, options, async (transfer) => {
+        sweeper.uploads.add(id);
+        await upload(transfer, file, blob).catch((error: unknown) => {
+          transfer.end();
+          sweeper.abandon(id);
+          throw error;
+        });
+      }),
+    );
+    return { ...file };
+  };
+
   return {
     get,
     async put(blob, options) {
-      const file = { id: newId(store.view().self.id), ...describe(blob) };
-      const write = () =>
-        writing(file, options, async (transfer) => {
-          sweeper.uploads.add(file.id);
-          await upload(transfer, file, blob).catch((error: unknown) => {
-            transfer.end();
-            sweeper.abandon(file.id);
-            throw error;
-          });
-        });
-      await unsynced().during(recordKey(file.id), () => list.writing(file, write), 'edit');
-      return { ...file };
+      const id = newId(store.view().self.id);
+      const write = async () => put(id, options?.prepare ? await options.prepare(blob) : blob, options);
+      return unsynced().during(recordKey(id), write, 'edit');
     },
     stream(reference, options) {
       const [file, transfer] = [checked(reference), beginTransfer(store, options)];

@@ -9,7 +9,7 @@ import { pause } from './transfer.ts';
 export interface FileUrl {
   /** For `src` or `href`. It is released when the component goes, or shows another file. */
   readonly url: string | undefined;
-  /** Why there is no URL. If it is a FileError with the reason 'unreachable', the component goes on trying. */
+  /** Why there is no URL. The component goes on trying if the file is 'unreachable', or 'deleted', since a restore may bring it back. */
   readonly error: unknown;
   /** Set while the file loads. */
   readonly progress: FileProgress | undefined;
@@ -34,7 +34,7 @@ export function showFile(store: Store<unknown>, reference: FileReference, show: 
       try {
         return tell({ url: await openFiles(store).url(reference, { signal, onProgress }) });
       } catch (failure) {
-        if (!(failure instanceof FileError && failure.reason === 'unreachable')) throw failure;
+        if (!(failure instanceof FileError && ['unreachable', 'deleted'].includes(failure.reason))) throw failure;
         error = failure;
         tell({ error });
       }

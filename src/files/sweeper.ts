@@ -9,14 +9,20 @@ import { fileOf, isChunk } from '../core/file-keys.ts';
 import { type NodeView, releasePrefix, type Store } from '../index.ts';
 import type { Entry } from './catalog.ts';
 import { deleteFile, freeChunks } from './delete.ts';
-import { chunksOf, uploaderOf } from './keys.ts';
-import { type Transfer, withTransfer } from './transfer.ts';
+import { chunksOf, recordKey, uploaderOf } from './keys.ts';
+import { recordIn } from './record.ts';
+import { read, type Transfer, withTransfer } from './transfer.ts';
 
 /** In ms. A sweep waits from this long to twice as long, so that the deleting tab, or one other tab, does the work. */
 const sweepAfterMs = 2000;
 const retryAfterMs = 30_000;
 /** In ms. A closed tab that was opened again has had this long to pass on its manifests. */
 const inheritedAfterMs = 5000;
+
+/** The chunks of a restore may reach this node before its manifest does ([BACK-3]). */
+async function isRestored(transfer: Transfer, id: string): Promise<boolean> {
+  return 'restoredBy' in (recordIn((await read(transfer, recordKey(id), 'everywhere')).values) ?? {});
+}
 
 export class Sweeper {
   /** The uploads of this store that are under way or have succeeded. The catalog may show their manifests later. */
@@ -86,9 +92,12 @@ export class Sweeper {
       if (entry.state === 'deleted' ? entry.hasSiblings : entry.state === 'uploading' && this.#isAbandoned(id, view))
         due.add(id);
     }
-    for (const id of due) await deleteFile(transfer, id);
+    for (const id of due) if (failed.includes(id) || !(await isRestored(transfer, id))) await deleteFile(transfer, id);
     const left = transfer.port.chunks().filter((key) => this.#isDeleted(key));
-    await freeChunks(transfer, left, 'here');
+    for (const id of new Set(left.flatMap((key) => fileOf(key) ?? []))) {
+      const ofFile = left.filter((key) => fileOf(key) === id);
+      if (!(await isRestored(transfer, id))) await freeChunks(transfer, ofFile, 'here');
+    }
   }
 
   #isDeleted(chunkKey: string): boolean {

@@ -1,94 +1,118 @@
 /**
- * Frees files by mark and sweep ([BLOB-13]). The invariant: a file goes only if two tabs that were up to date, a long time apart, have
- * found no value that names it, and no tab has found one in between.
+ * Frees files by mark and sweep ([BLOB-13]). The invariant: unless the user has chosen it, a file goes only if two tabs that were up to
+ * date, a long time apart, have found no value that names it, and no tab has found one in between.
  */
 import { allFiles, allRecords } from '../core/file-keys.ts';
 import { type KeyChange, openSync, type Store } from '../index.ts';
-import type { FileReference, FreeOptions } from './api.ts';
-import { linksMade } from './download.ts';
-import { unusedKey } from './keys.ts';
+import { offerToFree } from '../store/free-offer.ts';
+import { isUpToDate } from '../store/up-to-date.ts';
+import type { FileReference, FreeOptions, ListedFile } from './api.ts';
+import { bytesOfChunks, checked, unusedKey } from './keys.ts';
 import { unusedMs } from './limits.ts';
 import { openFiles } from './open-files.ts';
-import { type Transfer, until, withTransfer } from './transfer.ts';
+import { keysOf, ReferenceSearch } from './references.ts';
+import { type Transfer, withTransfer } from './transfer.ts';
 
-/** In ms. A tab that is not up to date by then frees nothing. */
-const catchUpMs = 60_000;
+/** In ms. Nodes tell their time in minutes, so two clocks that differ by less count as one. */
+const agreementMs = 120_000;
 
 /**
- * Deletes the files that no value under these prefixes has named for 30 days, and resolves with them. Call it at each start, with the
- * prefixes of all collections and JSON values that have references. The tab holds these prefixes. It frees nothing while it is offline.
+ * Deletes the files that no value of the room has named for 30 days, and resolves with them. Call it at each start, with the prefixes of
+ * the collections that have references. The tab holds these prefixes, and reads all other keys if they leave a file unnamed. It frees
+ * nothing while it is offline, or cannot read a value. From this call on, the room's menu offers to free unused files at once.
  */
 export async function freeUnusedFiles(
   store: Store<unknown>,
   prefixes: readonly string[],
-  { afterMs = unusedMs, signal }: FreeOptions = {},
+  { afterMs = unusedMs, now = [], signal }: FreeOptions = {},
 ): Promise<FileReference[]> {
-  if (!Array.isArray(prefixes) || prefixes.length === 0 || !prefixes.every(isOfItems))
-    throw new TypeError("freeUnusedFiles needs the prefixes of all items that name files, such as ['card/']");
+  checkPrefixes('freeUnusedFiles', prefixes);
   if (typeof afterMs !== 'number' || !(afterMs >= 0))
     throw new TypeError('afterMs must be a number of milliseconds, from 0 on');
+  if (!Array.isArray(now)) throw new TypeError('now must be an array of files: pass the result of findUnusedFiles');
+  const chosen = new Set(now.map((file) => checked(file).id));
   const files = openFiles(store);
+  offerToFree(store, {
+    find: (signal) => findUnusedFiles(store, prefixes, { signal }),
+    free: (now, signal) => freeUnusedFiles(store, prefixes, { afterMs, now, signal }),
+  });
   return withTransfer(store, { signal }, async (transfer) => {
-    const whole = (await files.list({ signal })).filter(({ state }) => state === 'whole');
-    if (whole.length === 0) return [];
-    const wasCurrent = await isUpToDate(transfer);
+    const { whole, search, isSure } = await survey(transfer, prefixes);
     const marks = await keysOf(transfer, allRecords);
-    const used = await idsIn(transfer, prefixes);
-    const mayFree = wasCurrent && (await isUpToDate(transfer));
+    const time = timeByTwoClocks(transfer);
     const freed: FileReference[] = [];
-    for (const { id, name, type, size } of whole) {
-      const mark = marks.get(unusedKey(id));
+    for (const file of whole) {
+      const mark = marks.get(unusedKey(file.id));
       const since = timeIn(mark);
       const setMark = (value?: Uint8Array) =>
-        transfer.port.putLocally(unusedKey(id), value, mark?.context, transfer.signal);
-      const isUsed = used.has(id.slice(id.lastIndexOf('.')));
-      if (isUsed && since !== undefined) await setMark();
-      if (isUsed || !mayFree) continue;
-      if (since === undefined) await setMark(new TextEncoder().encode(String(Date.now())));
-      else if (Date.now() - since >= afterMs) {
-        await setMark();
-        await files.delete({ id, name, type, size }, { signal });
-        freed.push({ id, name, type, size });
+        transfer.port.putLocally(unusedKey(file.id), value, mark?.context, transfer.signal);
+      const isUsed = !search.unnamed.has(file.id);
+      const isDue = chosen.has(file.id) || (time && since !== undefined && time.earliest - since >= afterMs);
+      if (mark?.values.length && (isUsed || (isSure && isDue))) await setMark();
+      if (isUsed || !isSure) continue;
+      if (isDue) {
+        await files.delete(file, { signal });
+        freed.push(checked(file));
+      } else if (time && (since === undefined || since > time.latest + agreementMs)) {
+        await setMark(markOf(time.isConfirmed ? time.latest : Math.max(time.latest, file.time)));
       }
     }
     return freed;
   });
 }
 
+/**
+ * The files that no value of the room names now. Show them to the user, and pass them to `freeUnusedFiles` as `now`. Resolves with
+ * undefined if the tab cannot tell, as while it is offline.
+ */
+export async function findUnusedFiles(
+  store: Store<unknown>,
+  prefixes: readonly string[],
+  { signal }: Pick<FreeOptions, 'signal'> = {},
+): Promise<FileReference[] | undefined> {
+  checkPrefixes('findUnusedFiles', prefixes);
+  const { whole, search, isSure } = await withTransfer(store, { signal }, (transfer) => survey(transfer, prefixes));
+  // If a file is still on its way, so may be the item that names it.
+  const hasArrived = (file: ListedFile): boolean => bytesOfChunks(search.chunks, file) === file.size;
+  return isSure ? whole.filter((file) => search.unnamed.has(file.id) && hasArrived(file)).map(checked) : undefined;
+}
+
+async function survey(transfer: Transfer, prefixes: readonly string[]) {
+  const { store, signal } = transfer;
+  const whole = (await openFiles(store).list({ signal })).filter(({ state }) => state === 'whole');
+  const ids = whole.map(({ id }) => id);
+  const search = new ReferenceSearch(transfer, ids);
+  if (whole.length === 0) return { whole, search, isSure: true };
+  const wasCurrent = await isUpToDate(store, signal);
+  await search.run(prefixes);
+  return { whole, search, isSure: wasCurrent && search.isComplete && (await isUpToDate(store, signal)) };
+}
+
+function checkPrefixes(caller: string, prefixes: readonly string[]): void {
+  if (!Array.isArray(prefixes) || prefixes.length === 0 || !prefixes.every(isOfItems))
+    throw new TypeError(`${caller} needs the prefixes of the items that name files, such as ['card/']`);
+}
+
 /** A prefix that covers the files would bring all their bytes. */
 const isOfItems = (prefix: unknown): boolean =>
   typeof prefix === 'string' && !allFiles.startsWith(prefix) && !prefix.startsWith(allFiles);
 
+/**
+ * The time by this device and by another one. A mark gets the later, and is judged by the earlier, so one wrong clock only delays
+ * ([BLOB-14]). Undefined if the room has other devices, and none has told its time.
+ */
+function timeByTwoClocks({ store, port }: Transfer) {
+  const [own, told] = [Date.now(), port.otherWall()];
+  if (told === undefined && openSync(store).devices().length > 0) return undefined;
+  const other = told === undefined || Math.abs(told - own) < agreementMs ? own : Math.round(told);
+  return { earliest: Math.min(own, other), latest: Math.max(own, other), isConfirmed: told !== undefined };
+}
+
+/** Tabs of 1.2.0 write a bare number, by one clock and after reading only some prefixes. Neither build trusts the other's marks. */
+const markOf = (since: number): Uint8Array => new TextEncoder().encode(`since ${since}`);
+
 function timeIn(mark: KeyChange<Uint8Array> | undefined): number | undefined {
-  const latest = Math.max(...(mark?.values ?? []).map((value) => Number(new TextDecoder().decode(value))));
+  const times = (mark?.values ?? []).map((value) => Number(/^since (\d+)$/.exec(new TextDecoder().decode(value))?.[1]));
+  const latest = Math.max(...times);
   return latest > 0 ? latest : undefined;
-}
-
-async function isUpToDate(transfer: Transfer): Promise<boolean> {
-  const { snapshot, devices } = openSync(transfer.store);
-  await linksMade(transfer);
-  await until(() => snapshot().freshness !== 'receiving', catchUpMs, transfer.signal);
-  return snapshot().freshness === 'current' || (devices().length === 0 && !snapshot().waiting);
-}
-
-/** The random ends of all ids in the stored bytes. So it also finds those in siblings, and in fields that this version does not know. */
-async function idsIn(transfer: Transfer, prefixes: readonly string[]): Promise<Set<string>> {
-  const ids = new Set<string>();
-  for (const prefix of prefixes) {
-    for (const { values, error } of (await keysOf(transfer, prefix)).values()) {
-      if (error) throw error;
-      for (const value of values)
-        for (const [id] of new TextDecoder().decode(value).matchAll(/\.[0-9a-f]{24}/g)) ids.add(id);
-    }
-  }
-  return ids;
-}
-
-async function keysOf({ store, signal }: Transfer, prefix: string): Promise<Map<string, KeyChange<Uint8Array>>> {
-  const keys = new Map<string, KeyChange<Uint8Array>>();
-  for await (const { changes, status } of store.bytes.watchPrefix(prefix, { hold: true, signal })) {
-    for (const [key, change] of changes) keys.set(key, change);
-    if (status !== 'loading') return keys;
-  }
-  throw signal.reason ?? store.closed.reason;
 }

@@ -83,7 +83,7 @@ function unchanged({ key, values }: KeyLine, present: Present): Change {
   return { effect: 'same', copy: copyOf(key, { context: present.context, values: present.values ?? values }) };
 }
 
-function isAmong(values: readonly Uint8Array[], others: readonly Uint8Array[]): boolean {
+export function isAmong(values: readonly Uint8Array[], others: readonly Uint8Array[]): boolean {
   const checksums = new Set(others.map((value) => checksumOf([value])));
   return values.every((value) => checksums.has(checksumOf([value])));
 }

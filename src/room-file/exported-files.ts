@@ -1,6 +1,6 @@
 /** Finds the files whose chunks an export lacks ([BLOB-8]). Chunks have no owners, so the coverage of the ring says nothing about them. */
 import { chunkKey, fileOf, isChunk } from '../core/file-keys.ts';
-import { recordOf } from './imported-files.ts';
+import { standingRecord } from './imported-files.ts';
 
 export class ExportedFiles {
   readonly #whole = new Map<string, { readonly name: unknown; readonly chunks: number }>();
@@ -13,10 +13,8 @@ export class ExportedFiles {
   read(key: string, values: readonly Uint8Array[]): void {
     const id = fileOf(key);
     if (id === undefined || isChunk(key)) return;
-    const records = values.map(recordOf);
-    if (records.some(({ state }) => state === 'deleted')) return;
-    const { name, chunks } = records.find(({ state }) => state === 'whole') ?? {};
-    if (Array.isArray(chunks)) this.#whole.set(id, { name: name || id, chunks: chunks.length });
+    const { state, name, chunks } = standingRecord(values);
+    if (state === 'whole' && Array.isArray(chunks)) this.#whole.set(id, { name: name || id, chunks: chunks.length });
   }
 
   /** The first missing chunk of each file. */

@@ -16,6 +16,7 @@ import { ImportedFiles } from './imported-files.ts';
 import type { FileSource } from './lines.ts';
 import { type ParsedLine, parseFile } from './parse.ts';
 import type { KeyLine } from './record.ts';
+import { ImportedDocuments } from './saved-documents.ts';
 import { isClosedError, isHalfReadError } from './store-errors.ts';
 
 /** The options of `importRoom`. */
@@ -52,7 +53,8 @@ const againMs = 100;
 /**
  * Merges an exported file into a room, and yields the outcome of each line. Newer versions in the room stay, as with `putCopy`, unless
  * `restore` is set. A damaged line does not stop the others. A file of another kind has one outcome, with an OtherFileError. Leaving
- * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome.
+ * the loop ends the import. At the end, each file of `tabring/files` that cannot be opened has a further, rejected outcome. With
+ * `restore`, a Yjs document has a further outcome if its deleted text comes back, and a rejected one if that needs `tabring/yjs`.
  */
 export function importRoom<T>(
   store: Target<T>,
@@ -87,6 +89,7 @@ async function* importLines<T>(
   // If files were joined, a key has several lines. Each of them is judged after the one before.
   const turns = new KeyedQueue(Number.POSITIVE_INFINITY);
   const files = new ImportedFiles(async (key) => (await read(store, key, options.signal)).values ?? []);
+  const documents = new ImportedDocuments(store, dryRun, options.signal);
 
   async function apply(at: number, line: KeyLine, signal: AbortSignal, came: (bytes: number) => void): Promise<Done> {
     // A dry run names the values that a put would refuse, too.
@@ -97,6 +100,7 @@ async function* importLines<T>(
     const receipt = dryRun ? undefined : await store.putCopy(line.key, copy, { ...ofWrites, signal });
     const staying = ['same', 'newer', 'sibling'].includes(effect) ? (present.values ?? []) : [];
     files.took(at, line.key, effect === 'same' || effect === 'newer' ? staying : [...staying, ...line.values]);
+    if (restore) documents.took(at, line, effect);
     return { effect, receipt };
   }
 
@@ -128,6 +132,7 @@ async function* importLines<T>(
     }
   }
   for await (const file of files.unreadable()) yield { ...file, status: 'rejected' };
+  yield* documents.restore();
 }
 
 const sizeOf = (values: readonly Uint8Array[]): number => values.reduce((sum, { length }) => sum + length, 0);

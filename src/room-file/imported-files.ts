@@ -6,20 +6,28 @@ import { allRecords, chunkKey, fileOf, isChunk } from '../core/file-keys.ts';
 type Values = readonly Uint8Array[];
 
 /** As much of a file's record as says whether the file opens. */
-interface FileRecord {
+export interface FileRecord {
   readonly state?: unknown;
   readonly name?: unknown;
   readonly chunks?: unknown;
+  readonly restoredBy?: unknown;
 }
 
-const hashOf = (bytes: Uint8Array): string => bytesToHex(sha256(bytes));
+export const hashOf = (bytes: Uint8Array): string => bytesToHex(sha256(bytes));
 
-export function recordOf(bytes: Uint8Array): FileRecord {
+function recordOf(bytes: Uint8Array): FileRecord {
   try {
     return Object(JSON.parse(new TextDecoder().decode(bytes)));
   } catch {
     return {};
   }
+}
+
+/** The sibling that holds, by the rule of src/files/record.ts. */
+export function standingRecord(values: Values): FileRecord {
+  const records = values.map(recordOf);
+  const inState = (wanted: string) => records.find(({ state }) => state === wanted);
+  return records.find(({ restoredBy }) => restoredBy) ?? inState('deleted') ?? inState('whole') ?? records[0] ?? {};
 }
 
 export class ImportedFiles {
@@ -46,9 +54,8 @@ export class ImportedFiles {
   async *unreadable(): AsyncGenerator<{ line: number; key: string; reason: TypeError }> {
     for (const [id, line] of this.#lines) {
       const key = allRecords + id;
-      const records = (this.#records.get(id) ?? (await this.#read(key))).map(recordOf);
-      if (records.some(({ state }) => state === 'deleted')) continue;
-      const record = records.find(({ state }) => state === 'whole') ?? records[0] ?? {};
+      const record = standingRecord(this.#records.get(id) ?? (await this.#read(key)));
+      if (record.state === 'deleted') continue;
       const flaw = await this.#flawOf(id, record);
       if (flaw === undefined) continue;
       const name = JSON.stringify(record.name || id);

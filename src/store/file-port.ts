@@ -1,6 +1,7 @@
 /** The functions that a store offers to `tabring/files`, beside its public methods. */
 import type { NodeId, Receipt, Versions } from '../api/api.ts';
 import { raw } from '../api/codec.ts';
+import type { KeeperLink, TransportPort } from '../api/ports.ts';
 import type { Context } from '../api/request-options.ts';
 import type { Search } from '../core/client-requests.ts';
 import type { RingNode } from '../core/node.ts';
@@ -24,9 +25,17 @@ export interface FilePort extends Pick<RingNode, 'chunks' | 'unsentOf' | 'isAske
   waitForFirstLinks(signal: AbortSignal): Promise<void>;
   /** Whether the node is to hold no data, as that of a script whose storage ends with it. */
   isPassing(): boolean;
+  /** The wall time in ms by the clock of another device, if one has told it. */
+  otherWall(): number | undefined;
+  keeper(): KeeperLink | undefined;
 }
 
-export const createFilePort = (driver: Driver, requests: KeyRequests, node: () => RingNode): FilePort => ({
+export const createFilePort = (
+  driver: Driver,
+  requests: KeyRequests,
+  node: () => RingNode,
+  transport: TransportPort,
+): FilePort => ({
   putLocally: (key, value, context, signal) =>
     requests.write(key, value ?? new Uint8Array(), value === undefined, { context, signal, isLocal: true }),
   search: (key, search, signal) => requests.get(key, { search, signal }, raw),
@@ -41,6 +50,8 @@ export const createFilePort = (driver: Driver, requests: KeyRequests, node: () =
   },
   waitForFirstLinks: (signal) => requests.waitForFirstLinks(signal),
   isPassing: () => node().env.options.join === 'visit',
+  otherWall: () => node().syncView().otherWall,
+  keeper: () => transport.keeper?.(),
   chunks: () => node().chunks(),
   unsentOf: (file) => node().unsentOf(file),
   isAskedToHold: (prefix) => node().isAskedToHold(prefix),

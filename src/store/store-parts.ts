@@ -77,7 +77,7 @@ export class StoreParts {
     this.attachments = createAttachments(
       () => this.storeId,
       this.driver,
-      () => createFilePort(this.driver, this.requests, () => this.node),
+      () => createFilePort(this.driver, this.requests, () => this.node, host.ports.transport),
     );
     const keys = this.attachments.unsynced();
     this.requests = new KeyRequests({

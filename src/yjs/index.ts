@@ -4,6 +4,8 @@
  *
  * @module
  */
+import './provide-tools.ts';
+
 // biome-ignore lint/performance/noBarrelFile: this is an entry of the package.
 export { deleteDocument } from './delete-document.ts';
 export {

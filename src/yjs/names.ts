@@ -1,7 +1,6 @@
 import type { ByteStore, PrefixChanges } from '../index.ts';
+import { allDocuments } from '../store/document-tools.ts';
 import { limits } from './limits.ts';
-
-const allDocuments = 'yjs/';
 
 /** Throws a TypeError for wrong arguments. `call`: how the caller should have written it. */
 export function prefixOf(

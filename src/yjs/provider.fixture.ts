@@ -6,7 +6,7 @@ import { attachments, attachmentsOf } from '../store/attachments.ts';
 import { type CartItems, open, within } from '../store/store.fixture.ts';
 import type { MemoryDisk } from '../testing/memory-storage.ts';
 import { MemoryHub } from '../testing/memory-transport.ts';
-import { TabringProvider } from './provider.ts';
+import { TabringProvider } from './index.ts';
 
 let count = 0;
 

@@ -4,6 +4,7 @@
  * @module
  */
 'use client';
+import './provide-tools.ts';
 import { useEffect, useRef, useState } from 'react';
 import { Doc } from 'yjs';
 import type { Store } from '../index.ts';

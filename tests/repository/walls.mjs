@@ -39,6 +39,7 @@ export const walls = {
       'src/api',
       'src/store',
       'src/collection',
+      'src/restore',
       'src/room-file',
       'src/runtime',
       'src/reconcile',
@@ -131,12 +132,14 @@ export const walls = {
       'src/index.ts',
       'src/async/subscribers.ts',
       'src/core/{file-keys,client-requests}.ts',
-      'src/store/{attachments,file-port}.ts',
+      'src/store/{attachments,document-tools,file-port,free-offer,up-to-date}.ts',
       hashes,
     ],
     tests: [
       'src/files/{react,lit}.ts',
-      'src/core/random.ts',
+      'src/core/{random,uptime}.ts',
+      'src/yjs/index.ts',
+      'yjs',
       'src/store/key-requests.ts',
       'src/yjs',
       'yjs',
@@ -226,6 +229,26 @@ export const walls = {
     imports: ['src/core', 'src/core/ring', 'src/core/version', 'src/schema'],
     tests: ['@msgpack/msgpack'],
   },
+  'src/restore': {
+    is: 'brings the items, files and documents of a backup back, as new writes',
+    imports: [
+      'src/api',
+      'src/core',
+      'src/collection/**',
+      'src/room-file',
+      'src/runtime/random-id.ts',
+      'src/store/{attachments,document-tools,file-port,up-to-date,validation}.ts',
+    ],
+    tests: [
+      'src/index.ts',
+      'src/files',
+      'src/files/files.fixture.ts',
+      'src/store/store.fixture.ts',
+      'src/testing',
+      'src/yjs/index.ts',
+      'yjs',
+    ],
+  },
   'src/room-file': {
     is: 'a room as a file, and back',
     imports: [
@@ -233,7 +256,7 @@ export const walls = {
       'src/core',
       'src/core/version',
       'src/runtime/random-id.ts',
-      'src/store/{attachments,bulk-requests,keyed-queue,validation}.ts',
+      'src/store/{attachments,bulk-requests,document-tools,keyed-queue,validation}.ts',
       hashes,
       'src/wire/token.ts',
     ],
@@ -307,7 +330,7 @@ export const walls = {
   },
   'src/yjs': {
     is: 'the entry `tabring/yjs`: a provider for Yjs',
-    imports: ['src/index.ts', 'src/store/attachments.ts', 'yjs', 'y-protocols', hashes],
+    imports: ['src/index.ts', 'src/store/{attachments,document-tools}.ts', 'yjs', 'y-protocols', hashes],
     tests: [
       'src/store/store.fixture.ts',
       'src/testing',
@@ -626,7 +649,7 @@ export const walls = {
   },
   'web/elements': {
     is: 'the entry `tabring/elements`: the badge and the menu of a room, for any page',
-    imports: ['src/index.ts', 'web/room-parts', 'lit'],
+    imports: ['src/index.ts', 'src/store/free-offer.ts', 'web/room-parts', 'lit'],
   },
   'web/inspector': {
     is: 'the entry `tabring/inspector`: the ring view as an element for any page',
@@ -770,6 +793,8 @@ export const walls = {
     imports: [
       'cli/check',
       'cli/init',
+      'src/store/document-tools.ts',
+      'src/yjs/provide-tools.ts',
       'cli/keeper',
       'src/api/ice-servers.ts',
       'src/core/ring/kept.ts',

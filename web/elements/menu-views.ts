@@ -13,34 +13,11 @@ import {
 } from '../../src/index.ts';
 import { isLoopback, qrCode } from '../room-parts/qr-code.ts';
 import { saveRoom } from '../room-parts/save-room.ts';
-import type { RoomProperties } from './api.ts';
 import type { TextName } from './english.ts';
 import { promptToInstall, wayToInstall } from './installation.ts';
-import type { Words } from './words.ts';
-
-export interface View {
-  readonly title: TextName;
-  content(menu: Menu): unknown;
-}
-
-/** The members that a view needs of the element. */
-export interface Menu {
-  readonly name: string;
-  /** Undefined unless it is open. */
-  readonly store: Store<unknown> | undefined;
-  readonly options: RoomProperties['options'];
-  /** The room's invitation; undefined if the address names no room. */
-  readonly link: string | undefined;
-  readonly words: Words;
-  /** The menu shows the failure of `press`, and takes no other press meanwhile. The signal aborts when the menu closes. */
-  button(text: string, press: (signal: AbortSignal) => unknown, kind?: 'primary' | 'danger'): unknown;
-  field(): HTMLTextAreaElement | null;
-  show(view: View): void;
-  tell(...texts: TextName[]): void;
-  progress(done: number): void;
-  reload(prepare: () => void): Promise<void>;
-  erase(force: boolean): Promise<void>;
-}
+import { openBackup } from './restore-views.ts';
+import { hasSpaceView, showSpace } from './space-views.ts';
+import type { Menu, View } from './view.ts';
 
 /** Without a store, as after a damaged link, it still leads to other rooms. */
 export const firstView: View = {
@@ -51,18 +28,32 @@ export const firstView: View = {
     const opens = (view: View, kind?: 'primary' | 'danger') => button(say(view.title), () => show(view), kind);
     const install = wayToInstall();
     return [
-      link && opens(invitation('invite', 'inviteNote'), 'primary'),
-      opens(paste),
-      button(say('rooms'), async () => show(rooms(await pageRooms(menu.name)))),
-      install === 'prompt' && button(say('install'), promptToInstall),
-      install === 'by-hand' && opens(invitation('install', 'installOnIos')),
-      store && button(say('persist'), () => persist(menu, store)),
-      store && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
-      store && options?.secret && opens(shutOut(store), 'danger'),
-      options && opens(remove, 'danger'),
-    ].map((item) => item || nothing);
+      link ? opens(invitation('invite', 'inviteNote'), 'primary') : nothing,
+      group(say('groupRooms'), [
+        opens(paste),
+        button(say('rooms'), async () => show(rooms(await pageRooms(menu.name)))),
+      ]),
+      group(say('groupData'), [
+        store && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
+        store && button(say('openBackup'), (signal) => openBackup(menu, store, signal)),
+        store && hasSpaceView(store) && button(say('space'), (signal) => showSpace(menu, store, signal)),
+      ]),
+      group(say('groupDevices'), [
+        install === 'prompt' && button(say('install'), promptToInstall),
+        install === 'by-hand' && opens(invitation('install', 'installOnIos')),
+        store && button(say('persist'), () => persist(menu, store)),
+        store && options?.secret && opens(shutOut(store), 'danger'),
+        options && opens(remove, 'danger'),
+      ]),
+    ];
   },
 };
+
+const group = (title: string, entries: readonly unknown[]) =>
+  entries.some(Boolean)
+    ? html`<p class="label" aria-hidden="true">${title}</p>
+      <div class="group" role="group" aria-label=${title}>${entries.map((entry) => entry || nothing)}</div>`
+    : nothing;
 
 /** The menu does not wait, since Firefox's question may stay unanswered. */
 function persist({ tell }: Menu, store: Store<unknown>): void {

@@ -6,9 +6,10 @@ import { qrStyles } from '../room-parts/qr-code.ts';
 import type { RoomMenuElement } from './api.ts';
 import type { TextName } from './english.ts';
 import { isInstalled } from './installation.ts';
-import { firstView, type Menu, type View } from './menu-views.ts';
+import { firstView } from './menu-views.ts';
 import { RoomElement } from './room-element.ts';
 import { menuStyles } from './styles.ts';
+import type { Menu, View } from './view.ts';
 
 interface Action {
   readonly stop: AbortController;

@@ -20,6 +20,13 @@ export class Words {
   readonly say = (name: TextName, values: Readonly<Record<string, string>> = {}): string =>
     (this.#own?.[name] ?? this.#builtIn[name]).replace(/\{(\w+)\}/g, (whole, value: string) => values[value] ?? whole);
 
+  readonly number = (count: number): string => count.toLocaleString(this.#locale);
+
+  readonly bytes = (count: number): string => {
+    const [unit, size] = count < 1e6 ? ['kilobyte', Math.ceil(count / 1e3)] : ['megabyte', count / 1e6];
+    return size.toLocaleString(this.#locale, { style: 'unit', unit, maximumFractionDigits: 1 });
+  };
+
   dayAndTime(moment: number): string {
     return new Date(moment).toLocaleString(this.#locale, { dateStyle: 'medium', timeStyle: 'short' });
   }

@@ -3,6 +3,7 @@ import type { Store } from 'tabring';
 import { type FileProgress, type FileReference, openFiles } from 'tabring/files';
 import { useFileUrl } from 'tabring/files/react';
 import * as v from 'valibot';
+import { shrink } from './shrink.ts';
 
 export const photoSchema = v.object({ id: v.string(), name: v.string(), type: v.string(), size: v.number() });
 
@@ -23,7 +24,8 @@ export function Photo({ store, photo, onAdd, onRemove }: Props) {
   async function add(file: File | undefined) {
     if (!file) return;
     const files = openFiles(store);
-    const added = await files.put(file, { onProgress: setUpload }).finally(() => setUpload(undefined));
+    setUpload({ loaded: 0, total: file.size });
+    const added = await files.put(file, { prepare: shrink, onProgress: setUpload }).finally(() => setUpload(undefined));
     await onAdd(added).catch((error) => {
       // The card was deleted during the upload.
       if (error?.name === 'MissingItemError') return files.delete(added);

@@ -1,0 +1,253 @@
+/** Restores into rooms of real stores. */
+import { expect, onTestFinished, test } from 'vitest';
+import { Doc } from 'yjs';
+import {
+  chunksOn,
+  close,
+  type Device,
+  device,
+  digestAt,
+  digestOf,
+  keeperOn,
+  pass,
+  photo,
+  reasonOf,
+  room,
+} from '../files/files.fixture.ts';
+import { type FileUrl, showFile } from '../files/shown-file.ts';
+import {
+  createSealedSecret,
+  exportRoom,
+  importRoom,
+  openCollection,
+  openSync,
+  type RestoreOptions,
+  restoreRoom,
+} from '../index.ts';
+import { documentTools, provideDocumentTools } from '../store/document-tools.ts';
+import { until, within } from '../store/store.fixture.ts';
+import { MemoryHub } from '../testing/index.ts';
+import { TabringProvider } from '../yjs/index.ts';
+
+type Card = { title: string; done?: boolean; tags?: string[]; likes?: number };
+
+async function pageOf(opened: Device) {
+  const cards = await within(openCollection<Card>(opened.store, 'card/'));
+  const provider = new TabringProvider(opened.store, 'my/note', new Doc());
+  await within(provider.whenSynced);
+  const text = provider.doc.getText();
+  const write = (words: string) => {
+    text.delete(0, text.length);
+    text.insert(0, words);
+    return within(provider.flush());
+  };
+  return { ...opened, cards, text, write, shown: () => [Object.fromEntries(cards.snapshot().items), `${text}`] };
+}
+
+function all<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const gather = async () => {
+    const found: T[] = [];
+    for await (const item of items) found.push(item);
+    return found;
+  };
+  return within(gather());
+}
+
+const alone = async () => pageOf(await device(new MemoryHub()));
+const backupOf = ({ store }: Device) => all(exportRoom(store));
+
+async function restore({ store }: Device, lines: string[], options?: RestoreOptions) {
+  const report = await within(restoreRoom(store, lines, options));
+  await pass(200);
+  return report;
+}
+
+function withoutYjs(): void {
+  const tools = documentTools();
+  provideDocumentTools(undefined as never);
+  onTestFinished(() => tools && provideDocumentTools(tools));
+}
+
+test.each([true, false])(
+  '[BACK-1] a wiped room comes back, and stays when all phones return; kept: %s',
+  async (isKept) => {
+    const [hub, options] = [new MemoryHub(), { secret: createSealedSecret() }];
+    const open = async (earlier?: Device) => pageOf(await device(hub, earlier?.disk, options));
+    if (isKept) await keeperOn(hub, undefined, options);
+    const [ada, ben, cleo] = [await open(), await open(), await open()];
+    const file = await within(ada.files.put(photo(1.1)));
+    await within(ada.cards.set('tea', { title: 'tea' }));
+    await ada.write('Buy tea.');
+    await pass(5000);
+    const backup = await backupOf(ada);
+    await close(cleo);
+    await within(
+      Promise.all([ben.cards.delete('tea'), ben.cards.set('rum', { title: 'rum' }), ben.files.delete(file)]),
+    );
+    await ben.write(' And rum.');
+    await pass(10_000);
+    await close(ben);
+
+    const wiped = await backupOf(ada);
+    const one = { missing: 1, changed: 0, present: 0 };
+    const preview = await restore(ada, backup, { dryRun: true });
+    expect(preview).toMatchObject({ items: one, files: one, documents: one, problems: [], wasCurrent: isKept });
+    expect(await backupOf(ada)).toEqual(wiped);
+    const progress: number[] = [];
+    expect(await restore(ada, backup, { onProgress: (keys) => progress.push(keys) })).toEqual(preview);
+    expect([progress[0], progress.at(-1)]).toEqual([1, preview.keys]);
+
+    const phones = [ada, await open(ben), await open(cleo)];
+    await pass(20_000);
+    const there = { missing: 0, changed: 0, present: 1 };
+    for (const phone of phones) {
+      expect(await digestAt(phone, file)).toBe(await digestOf(photo(1.1)));
+      expect(await restore(phone, backup)).toMatchObject({ items: there, files: there, documents: there });
+      expect(phone.shown()).toEqual([{ tea: { title: 'tea' }, rum: { title: 'rum' } }, 'Buy tea. And rum.']);
+    }
+    await within(ada.files.delete(file));
+    await until(() => phones.every(({ disk }) => chunksOn(disk).length === 0));
+  },
+);
+
+test('[BACK-2] changed fields go back for good, beside later additions and the edits of an absent phone', async () => {
+  const { hub, a, b } = await room(2);
+  const ada = await pageOf(a);
+  await pageOf(b);
+  await within(ada.cards.set('tea', { title: 'tea', tags: ['hot'], likes: 1 }));
+  await within(ada.cards.set('rum', { title: 'rum' }));
+  const backup = await backupOf(ada);
+  const { patch, add, remove } = ada.cards;
+  await within(
+    Promise.all([patch('tea', { title: '', done: true }), add('tea', 'tags', 'new'), remove('tea', 'tags', 'hot')]),
+  );
+  await pass(1000);
+  await close(b);
+  const ben = await pageOf(await device(new MemoryHub(), b.disk));
+  await within(Promise.all([ben.cards.increment('tea', 'likes', 1), ben.cards.delete('rum')]));
+  await close(ben);
+
+  expect((await restore(ada, backup, { keepChanges: true })).items).toEqual({ missing: 0, changed: 1, present: 1 });
+  expect(ada.cards.get('tea')?.title).toBe('');
+  await restore(ada, backup);
+  await within(openSync((await pageOf(await device(hub, b.disk))).store).whenSynced());
+  await pass(1000);
+  expect(ada.shown()[0]).toEqual({
+    tea: { title: 'tea', tags: ['hot', 'new'], likes: 2, done: true },
+    rum: { title: 'rum' },
+  });
+});
+
+test('[BACK-2] plain keys and seeded items come back, and a deleted line deletes nothing', async () => {
+  const ada = await alone();
+  const set = (key: string, value: string) => within(ada.store.update(key, () => [value]));
+  for (const key of ['changed', 'made again']) await set(key, 'old');
+  await within(Promise.all([ada.store.delete('made again'), ada.cards.seed('tea', { title: 'tea' })]));
+  const backup = await backupOf(ada);
+  for (const key of ['changed', 'made again']) await set(key, 'new');
+  await within(ada.cards.delete('tea'));
+  expect((await restore(ada, backup)).items).toEqual({ missing: 1, changed: 1, present: 0 });
+  expect((await within(ada.store.get('changed'))).values).toEqual([['old']]);
+  expect((await within(ada.store.get('made again'))).values).toEqual([['new']]);
+  expect(ada.cards.get('tea')).toEqual({ title: 'tea' });
+});
+
+test('[BACK-1] a restore that is cut off before any of its puts is completed by the next one', async () => {
+  for (let cut = 0; cut < 5; cut++) {
+    const ada = await alone();
+    const file = await within(ada.files.put(photo(0.01)));
+    await within(ada.cards.set('tea', { title: 'tea' }));
+    await ada.write('Buy tea.');
+    const [backup, shown] = [await backupOf(ada), ada.shown()];
+    await within(Promise.all([ada.cards.delete('tea'), ada.files.delete(file)]));
+    await ada.write('');
+    const [stop, { put }] = [new AbortController(), ada.store.bytes];
+    let puts = 0;
+    ada.store.bytes.put = (...given) => {
+      if (puts++ === cut) stop.abort(new Error('cut off'));
+      return put(...given);
+    };
+    await expect(restore(ada, backup, { signal: stop.signal })).rejects.toThrow('cut off');
+    await close(ada);
+    const again = await pageOf(await device(new MemoryHub(), ada.disk));
+    await pass(5000);
+    expect((await restore(again, backup)).problems).toEqual([]);
+    expect([again.shown(), await digestAt(again, file)]).toEqual([shown, await digestOf(photo(0.01))]);
+  }
+});
+
+test('[BACK-3] a restored file outlasts the second deletion of an absent phone, and a component shows it', async () => {
+  const { hub, a, b } = await room(2);
+  const file = await within(a.files.put(photo(0.1)));
+  await pass(5000);
+  const backup = await backupOf(a);
+  await close(b);
+  const ben = await device(new MemoryHub(), b.disk);
+  for (const { files } of [a, ben]) await within(files.delete(file));
+  await close(ben);
+  let shown: FileUrl | undefined;
+  onTestFinished(
+    showFile(a.store, file, (state) => {
+      shown = state;
+    }),
+  );
+  await until(() => shown?.error !== undefined);
+  await restore(a, backup);
+  const back = await device(hub, b.disk);
+  await pass(20_000);
+  expect(await digestAt(back, file)).toBe(await digestOf(photo(0.1)));
+  await until(() => shown?.url !== undefined);
+});
+
+test('[BACK-1] the report names all that does not come back', async () => {
+  const [ada, other] = [await alone(), await alone()];
+  const file = await within(ada.files.put(photo(1.1)));
+  await within(ada.cards.set('tea', { title: 'tea' }));
+  const lines = (await backupOf(ada)).filter((line) => !line.includes('/0001"'));
+  const damaged = [
+    '{"key":"card/rum","error":"away"}',
+    '{"key":"","value":1}',
+    '{"key":"yjs/a%2Fb/1","text":"?"}',
+    '{"ke',
+  ];
+  const { problems } = await restore(other, [...lines, damaged.join('\n')]);
+  expect(problems.map(({ kind, name, reason }) => `${kind} ${name} ${reason}`).sort()).toEqual([
+    'document a/b damaged',
+    'file receipt.jpg damaged',
+    'item  failed',
+    'item card/rum damaged',
+    'line 7 damaged',
+  ]);
+  expect([other.shown(), await reasonOf(other.files.get(file))]).toEqual([ada.shown(), 'unreachable']);
+  await expect(restore(other, ['a,b\n1,2'])).rejects.toMatchObject({ name: 'OtherFileError' });
+  await expect(restore(other, lines, { dryrun: true } as never)).rejects.toThrow('"dryrun"');
+});
+
+async function wipedNote() {
+  const ada = await alone();
+  await ada.write('Buy tea.');
+  const backup = await backupOf(ada);
+  await ada.write('');
+  return { ada, backup, imported: async () => (await all(importRoom(ada.store, backup, { restore: true }))).at(-1) };
+}
+
+test('[FILE-5] an import with `restore` brings a wiped note back', async () => {
+  const { ada, imported } = await wipedNote();
+  expect(await imported()).toMatchObject({
+    key: 'yjs/my%2Fnote/',
+    effect: 'replaced',
+    value: { acks: [expect.any(String)] },
+  });
+  await until(() => `${ada.text}` === 'Buy tea.');
+});
+
+test('[BACK-5] without Yjs, a wiped note is reported, and still comes back in a new room', async () => {
+  const { ada, backup, imported } = await wipedNote();
+  withoutYjs();
+  expect((await restore(ada, backup)).problems).toMatchObject([{ name: 'my/note', reason: 'needs-yjs' }]);
+  expect(await imported()).toMatchObject({ status: 'rejected', reason: { message: expect.stringContaining('Yjs') } });
+  const other = await alone();
+  for (const missing of [1, 0])
+    expect(await restore(other, backup)).toMatchObject({ documents: { missing }, problems: [] });
+  expect(`${other.text}`).toBe('Buy tea.');
+});

@@ -1,0 +1,6 @@
+/** Importing this module lets restores and `freeUnusedFiles` read documents. package.json lists it and its importers in `sideEffects`. */
+import { provideDocumentTools } from '../store/document-tools.ts';
+import { restoreDocument } from './restore-document.ts';
+import { contentOf } from './stored-document.ts';
+
+provideDocumentTools({ restore: restoreDocument, contentOf });

@@ -1,0 +1,113 @@
+/** The way back from a wiped board, by the room's menu and beside the packed keeper. */
+import { appendFile, mkdtemp, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { skip } from '../../e2e/support/fixtures.ts';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { test } from '../../src/testing/playwright.ts';
+import { add, cardsOf, packedCommand } from './board.ts';
+import { build, copyTemplate } from './builds.ts';
+import { project } from './pack.ts';
+import { asPhone, badgeOf, choose, misfitsOf, press } from './phone.ts';
+
+const slow = { timeout: 60_000 };
+
+/** A shared text below the board. */
+const note = `
+import { TabringProvider } from 'tabring/yjs';
+import { Doc } from 'yjs';
+globalThis.showNote = () => {
+  const text = (globalThis.note = new TabringProvider(tabring, 'note', new Doc()).doc.getText());
+  const quote = document.body.appendChild(document.createElement('blockquote'));
+  text.observe(() => (quote.textContent = text));
+};`;
+
+async function cameraPhoto(page: Page) {
+  const base64 = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 4096, height: 1024 });
+    return canvas.toDataURL('image/jpeg').replace(/.*,/, '');
+  });
+  const buffer = Buffer.concat([Buffer.from(base64, 'base64'), Buffer.alloc(1_000_000)]);
+  return { name: 'receipt.jpg', mimeType: 'image/jpeg', buffer };
+}
+
+async function openBackup(page: Page, buffer: Buffer): Promise<void> {
+  await page.keyboard.press('Escape');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), choose(page, 'Open a backup')]);
+  await chooser.setFiles({ name: 'board.jsonl', mimeType: 'text/plain', buffer });
+}
+
+async function expectBoard(page: Page, cards: number): Promise<void> {
+  await expect(page.getByLabel('Title')).toHaveCount(cards, slow);
+  await expect(cardsOf(page).locator('img')).toHaveJSProperty('naturalWidth', 2048, slow);
+  await expect(page.locator('blockquote')).toHaveText('Buy tea.', slow);
+  await expect(badgeOf(page).locator('output')).toHaveText('Saved on the server', slow);
+}
+
+test('[BACK-6] [BLOB-16] one phone wipes a board and frees its photo, and another one brings all back', async ({
+  ring,
+}) => {
+  test.setTimeout(300_000);
+  const node = findNewerNode();
+  if (node === undefined) return skip(withoutNewerNode);
+  const [template, rooms] = [await copyTemplate('board'), await mkdtemp(join(project(), 'rooms-'))];
+  await appendFile(join(template, 'src/main.tsx'), note);
+  await using served = await packedCommand(node).serve(['--static', await build(template), '--keep', rooms]);
+  const visit = async (url: string) => {
+    const tab = await ring.openIn(await ring.newContext(), { url });
+    await asPhone(tab.page);
+    return { ...tab, dialog: tab.page.getByRole('dialog') };
+  };
+  const showNote = async (page: Page): Promise<void> => {
+    await page.waitForFunction('globalThis.tabring');
+    await page.evaluate('showNote()');
+  };
+
+  const ada = await visit(served.url);
+  await showNote(ada.page);
+  await add(ada, 'tea');
+  await ada.page.getByLabel('Attach photo').setInputFiles(await cameraPhoto(ada.page));
+  await ada.page.evaluate("note.insert(0, 'Buy tea.')");
+  await expectBoard(ada.page, 1);
+  const [download] = await Promise.all([ada.page.waitForEvent('download'), choose(ada.page, 'Save a backup')]);
+  const backup = await readFile(await download.path());
+  const link = ada.page.url();
+  const ben = await visit(link);
+
+  await test.step('the wipe', async () => {
+    await showNote(ben.page);
+    await expectBoard(ben.page, 1);
+    await ben.page.evaluate('note.delete(0, note.length)');
+    await press(ben.page, 'Delete');
+    await add(ben, 'rum');
+    await choose(ben.page, 'Storage');
+    await expect(ben.dialog).toContainText(/of 50\sMB on the server.*receipt\.jpg/s, slow);
+    await press(ben.page, /^Delete them/);
+    await expect(ben.dialog).toContainText(/Freed: [1-9]/, slow);
+    await expect(badgeOf(ben.page).locator('output')).toHaveText('Saved on the server', slow);
+    await ben.page.goto('about:blank');
+  });
+
+  await test.step('into this room', async () => {
+    await openBackup(ada.page, Buffer.from('Dear all'));
+    await expect(ada.dialog).toContainText('is no backup', slow);
+    await openBackup(ada.page, Buffer.concat([backup, Buffer.from('{"key":"<b>","error":"away"}')]));
+    await expect(ada.dialog.getByRole('row')).toHaveText(['Missing', 'Items1', 'Files1', 'Texts1'], slow);
+    expect(await misfitsOf(ada.page)).toEqual([]);
+    await press(ada.page, 'Bring back what is missing');
+    await expect(ada.dialog).toContainText(/Only a part.*<b>: /s, slow);
+    await press(ada.page, 'Close');
+    await ben.page.goto(link);
+    await showNote(ben.page);
+    for (const { page } of [ben, ada]) await expectBoard(page, 2);
+  });
+
+  await test.step('as a new room', async () => {
+    await openBackup(ada.page, backup);
+    await expect(ada.dialog).toContainText('The room has everything', slow);
+    await Promise.all([ada.page.waitForEvent('load', slow), press(ada.page, 'Open as a new room')]);
+    await showNote(ada.page);
+    expect(ada.page.url()).not.toBe(link);
+    await expectBoard(ada.page, 1);
+  });
+});

@@ -1,0 +1,153 @@
+/** The menu's way from a backup to a restored room: reading, preview, progress and result ([BACK-6]). */
+import { html, nothing } from 'lit';
+import {
+  createInvitation,
+  eraseRoom,
+  type FileSource,
+  formatInvitation,
+  openStore,
+  type RestoreCounts,
+  type RestoreProblem,
+  type RestoreReport,
+  restoreRoom,
+  type Store,
+} from '../../src/index.ts';
+import { chooseFile } from './choose-file.ts';
+import type { TextName } from './english.ts';
+import type { Menu, View } from './view.ts';
+import type { Words } from './words.ts';
+
+/** An earlier state of a room, from any source. */
+interface Backup {
+  readonly title: TextName;
+  readonly name: string;
+  /** Gives the lines of an export, anew at each call. `progress` gets the share that is read, from 0 to 1. */
+  open(progress?: (done: number) => void): FileSource;
+}
+
+const kinds = { items: 'restoreItems', files: 'restoreFiles', documents: 'restoreTexts' } as const;
+const allKinds = Object.keys(kinds) as (keyof typeof kinds)[];
+const reasons = { damaged: 'restoreDamaged', 'needs-yjs': 'restoreNeedsText', failed: 'restoreFailed' } as const;
+const problemsShown = 100;
+
+export async function openBackup(menu: Menu, store: Store<unknown>, signal: AbortSignal): Promise<void> {
+  const file = await chooseFile(signal);
+  if (file) await showPreview(menu, store, backupIn(file), signal);
+}
+
+const backupIn = (file: File): Backup => ({
+  title: 'openBackup',
+  name: file.name,
+  async *open(progress) {
+    const pieceBytes = 262_144;
+    for (let at = 0; at < file.size; at += pieceBytes) {
+      progress?.(at / file.size);
+      yield new Uint8Array(await file.slice(at, at + pieceBytes).arrayBuffer());
+    }
+  },
+});
+
+const note = ({ title, name }: Backup, text: TextName): View => ({
+  title,
+  content: ({ words }) => html`<p>${words.say(text, { name })}</p>`,
+});
+
+async function showPreview(menu: Menu, store: Store<unknown>, backup: Backup, signal: AbortSignal): Promise<void> {
+  menu.show(note(backup, 'restoreReading'));
+  try {
+    const report = await restoreRoom(store, backup.open(menu.progress), { dryRun: true, signal });
+    menu.show(report.keys + report.problems.length > 0 ? preview(store, backup, report) : note(backup, 'backupEmpty'));
+  } catch (error) {
+    if (Object(error).name !== 'OtherFileError') throw error;
+    menu.show(note(backup, 'noBackup'));
+  }
+}
+
+const sumOf = (report: RestoreReport, found: keyof RestoreCounts): number =>
+  allKinds.reduce((sum, kind) => sum + report[kind][found], 0);
+
+const preview = (store: Store<unknown>, backup: Backup, report: RestoreReport): View => ({
+  title: backup.title,
+  content(menu) {
+    const { button, words, options } = menu;
+    const { say } = words;
+    // It takes no signal: a tap beside the dialog must not leave half a room.
+    const restore = (target: Store<unknown>, keepChanges = false) => {
+      menu.show(note(backup, 'restoring'));
+      menu.progress(0);
+      const onProgress = (keys: number): void => menu.progress(keys / Math.max(1, report.keys));
+      return restoreRoom(target, backup.open(), { keepChanges, onProgress });
+    };
+    const here = (keepChanges: boolean) => async () =>
+      menu.show(result(backup, await restore(store, keepChanges), keepChanges));
+    const [isMissing, isChanged] = [sumOf(report, 'missing') > 0, sumOf(report, 'changed') > 0];
+    const hasAll = !isMissing && !isChanged && report.problems.length === 0;
+    const mayWrite = !options?.readOnly;
+    return [
+      html`<p>${say('restoreCompared', { name: backup.name })}</p>`,
+      table(report, words, { missing: 'restoreMissing', changed: 'restoreChanged', present: 'restorePresent' }),
+      html`<p>${say(hasAll ? 'restoreNothing' : 'restoreNote')}</p>`,
+      warnings(report, words),
+      mayWrite && isMissing && button(say('restoreDeleted'), here(true), 'primary'),
+      mayWrite && isChanged && button(say(isMissing ? 'restoreAll' : 'restoreChanges'), here(false), 'danger'),
+      options && button(say('restoreAsNew'), () => fillNewRoom(menu, backup, restore)),
+    ].map((part) => part || nothing);
+  },
+});
+
+/** The page enters the room only when this device has all of it. The keeper gets it then. */
+async function fillNewRoom(
+  menu: Menu,
+  backup: Backup,
+  restore: (target: Store<unknown>) => Promise<RestoreReport>,
+): Promise<void> {
+  const invitation = createInvitation(menu.name);
+  const { onSecret: _, ...ofPage } = menu.options ?? {};
+  const options = { ...ofPage, ...invitation, invited: false, readOnly: false, keep: false };
+  const store = await openStore(options);
+  const report = await restore(store).catch(async (error: unknown) => {
+    await eraseRoom(options, { force: true });
+    throw error;
+  });
+  await store.close();
+  const link = formatInvitation(invitation, location.href);
+  const enter = () => menu.reload(() => history.replaceState(history.state, '', link));
+  if (report.problems.length === 0) await enter();
+  else menu.show(result(backup, report, false, enter));
+}
+
+const result = ({ title }: Backup, report: RestoreReport, keepChanges: boolean, enter?: () => unknown): View => ({
+  title,
+  content: ({ words, button }) =>
+    html`<p>${words.say(report.problems.length === 0 ? 'restored' : 'restoredPartly')}</p>
+      ${table(report, words, { missing: 'restoreReturned', changed: keepChanges ? 'restoreKept' : 'restoreReverted' })}
+      ${warnings(report, words)}
+      ${enter ? button(words.say('join'), enter, 'primary') : nothing}`,
+});
+
+/** Leaves out rows and columns that have only zeros. */
+function table(report: RestoreReport, words: Words, titles: Partial<Record<keyof RestoreCounts, TextName>>) {
+  const all = Object.entries(titles) as [keyof RestoreCounts, TextName][];
+  const columns = all.filter(([found]) => sumOf(report, found) > 0);
+  const rows = allKinds.filter((kind) => columns.some(([found]) => report[kind][found] > 0));
+  if (rows.length === 0) return nothing;
+  const row = (kind: keyof typeof kinds) =>
+    html`<tr><th scope="row">${words.say(kinds[kind])}</th>${columns.map(([found]) => html`<td>${words.number(report[kind][found])}</td>`)}</tr>`;
+  return html`<table>
+    <tr><td></td>${columns.map(([, title]) => html`<th scope="col">${words.say(title)}</th>`)}</tr>
+    ${rows.map(row)}
+  </table>`;
+}
+
+function warnings({ problems, wasCurrent }: RestoreReport, { say, number }: Words) {
+  const entry = ({ kind, name, reason, message }: RestoreProblem) =>
+    html`<li><bdi>${kind === 'line' ? say('restoreLine', { name }) : name}</bdi>: ${say(reasons[reason], { message })}</li>`;
+  const list = html`<div class="warning">
+    <p>${say('restoreProblems', { count: number(problems.length) })}</p>
+    <ul tabindex="0">${problems.slice(0, problemsShown).map(entry)}${problems.length > problemsShown ? html`<li>…</li>` : nothing}</ul>
+  </div>`;
+  return [
+    wasCurrent ? nothing : html`<p part="notice">${say('restoreStale')}</p>`,
+    problems.length > 0 ? list : nothing,
+  ];
+}
