@@ -1,5 +1,6 @@
 /** The parts of `npm test` and of `npm run test:long`, in their order. Together they have every test. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { findNewerNode, withoutNewerNode } from '../newer-node.mjs';
 import {
   countBrowserTests,
   countPlantedBugs,
@@ -93,6 +94,15 @@ const plantedBugs = {
   },
 };
 
+/** @type {Part} */
+const histories = {
+  inBackground: true,
+  run: async (shell) =>
+    findNewerNode()
+      ? simulation(quickSim, 'histories', '--seeds=30', '--workers=1').run(shell)
+      : { ok: true, count: { passed: 0, failed: [], skipped: [withoutNewerNode] } },
+};
+
 /** The short suite needs only npm's packages and a Chromium. @type {Readonly<Record<string, Readonly<Record<string, Part>>>>} */
 export const suites = {
   short: {
@@ -104,6 +114,7 @@ export const suites = {
   long: {
     'long unit tests': { ...unitTests(quickVitest, 'long-shared', '--project=long-shared'), inBackground: true },
     'simulation of everyday rooms': simulation(quickSim, '--everyday', '--seeds=24'),
+    'histories of the whole product': histories,
     'long simulation': simulation(quickSim, '--seeds=16', '--events=10000'),
     'simulation of collections': simulation(
       quickSim,

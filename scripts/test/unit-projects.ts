@@ -21,6 +21,7 @@ const long = [
   ...['sim/run/', 'sim/experiments/', 'sim/mutants/', 'cli/', 'tests/servers/', 'tests/robustness/'],
   // These need more than npm's packages: a Node.js with SQLite, and actionlint.
   'src/node/',
+  'sim/histories/',
   ...under('tests/repository', 'workflow'),
   // Each of these takes some seconds.
   ...['sim/scenarios/', 'sim/faults/', 'src/room-file/', 'web/replay/', 'web/helpers/'],

@@ -17,15 +17,7 @@ export interface Visit {
   readonly edits: readonly { readonly at: number; readonly of: 'counter' | 'note' }[];
   /** `crash`: the page gets no last event, as when a phone ends the browser. */
   readonly end: 'close' | 'crash';
-  /** Only in a room on slow lines. */
-  readonly photo?: PhotoUse;
 }
-
-/** `open`: the tab reads the last photo. `hold`: its node stores all photos from now on. */
-export type PhotoUse = { readonly at: number } & (
-  | { readonly kind: 'put'; readonly chunks: number; readonly chunkBytes: number }
-  | { readonly kind: 'open' | 'hold' }
-);
 
 /** What happens to the storage of a device or of the keeper while the room is empty. */
 export interface StorageEvent {
@@ -96,27 +88,13 @@ export function drawCalendar(seed: number, devices = drawnDevices(seed)): Calend
   return seed % 3 === 0 && !hasManyLoads ? onSlowLines(new SeededRandom(seed + 3_500_000_011), calendar) : calendar;
 }
 
-/** Many visits end before their photo has arrived. */
 function onSlowLines(random: SeededRandom, calendar: Calendar): Calendar {
-  const withPhoto = (visit: Visit): Visit =>
-    visit.edits.length > 0 && random.chance(0.6) ? { ...visit, photo: drawPhotoUse(random, visit) } : visit;
-  return {
-    ...calendar,
-    lines: Array.from({ length: 5 }, () => drawLine(random)),
-    occasions: calendar.occasions.map((occasion) => ({ ...occasion, visits: occasion.visits.map(withPhoto) })),
-  };
+  return { ...calendar, lines: Array.from({ length: 5 }, () => drawLine(random)) };
 }
 
 function drawLine(random: SeededRandom): LineSpeed {
   const up = pick(random, 0.5, 1, 2, 5);
   return { up, down: up * random.int(2, 8), roundTripMs: random.int(20, 200), bufferMs: random.int(20, 250) };
-}
-
-function drawPhotoUse(random: SeededRandom, { from }: Visit): PhotoUse {
-  const at = from + random.int(300, 2900);
-  if (random.chance(0.6)) return { at, kind: random.chance(0.8) ? 'open' : 'hold' };
-  const chunkBytes = pick(random, 5000, 40_000, 100_000, 262_144, 262_144, 1_000_000);
-  return { at, kind: 'put', chunks: Math.min(12, Math.ceil(random.int(200_000, 1_000_000) / chunkBytes)), chunkBytes };
 }
 
 function drawHabits(random: SeededRandom, devices: number, hasManyLoads: boolean): Habits {

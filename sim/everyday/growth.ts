@@ -2,20 +2,17 @@
  * What must not grow with the age of a room.
  * - `members`: a ring keeps only a few one-timers. A *one-timer* is a node that was opened once, and whose storage is gone.
  * - `metadata`: an item and the writers of its key grow only with the nodes that have edited it.
- * - `traffic`: the bytes of an occasion depend on its nodes, its length, and the keys that differed. sent-once.ts judges the photos.
+ * - `traffic`: the bytes of an occasion depend on its nodes, its length, and the keys that differed.
  */
 import type { NodeId } from '../../src/core/ids.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
 import type { Entry, WriteBatch } from '../../src/core/storage.ts';
-import { sizeOf } from '../../src/core/version/state.ts';
 import type { Host } from '../world/host.ts';
-import { longValuesIn } from '../world/long-values.ts';
 import { shortName } from '../world/names.ts';
 import type { Observer } from '../world/observer.ts';
 import { lengthOnWire } from '../world/wire.ts';
 import type { World } from '../world/world.ts';
 import { dayOf } from './editors.ts';
-import { photoPrefix } from './photos.ts';
 
 export const bounds = {
   oneTimers: 12,
@@ -75,7 +72,6 @@ export class MetadataChecker implements Observer {
       world.report('metadata', `${dayOf(world)}: ${has} after edits by ${editors} nodes (at most ${most})`);
     };
     check(seen.length, 'writers', world.plan.node.limits.writersMax + editors * bounds.writersPerEditor);
-    if (key.startsWith(photoPrefix)) return;
     for (const { size } of live) check(size, 'bytes', bounds.itemBytes.fixed + editors * bounds.itemBytes.perEditor);
   }
 }
@@ -105,8 +101,7 @@ export class TrafficChecker implements Observer {
   stepped(host: Host, _input: Input, { sends }: Ready): void {
     for (const { to, message } of sends) {
       if (!this.#world.network.met(host.id, to)) continue;
-      const photoBytes = sizeOf(longValuesIn(message).filter(({ key }) => key?.startsWith(photoPrefix) ?? true));
-      this.#sent.set(message.type, (this.#sent.get(message.type) ?? 0) + lengthOnWire(message) - photoBytes);
+      this.#sent.set(message.type, (this.#sent.get(message.type) ?? 0) + lengthOnWire(message));
     }
   }
 

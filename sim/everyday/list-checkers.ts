@@ -7,9 +7,12 @@
  */
 import { counterId, type ListEdit, type Report, type ShownItem, type ShownList, withPasts } from './list.ts';
 
-const describe = (item: ShownItem | undefined): string => (item === undefined ? 'missing' : `${item.value}`);
+type Value = Pick<ShownItem, 'value'>;
+type Values = { readonly by: string; readonly items: ReadonlyMap<string, Value> };
 
-export function checkSameList(one: ShownList, other: ShownList, report: Report): void {
+const describe = (item: Value | undefined): string => (item === undefined ? 'missing' : `${item.value}`);
+
+export function checkSameList(one: Values, other: Values, report: Report): void {
   const ids = [...new Set([...one.items.keys(), ...other.items.keys()])];
   const differing = ids.filter((id) => one.items.get(id)?.value !== other.items.get(id)?.value);
   const [id] = differing;

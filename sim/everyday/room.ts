@@ -6,12 +6,11 @@ import { AccessLine, dataCenter, type LineSpeed } from '../world/access-line.ts'
 import type { Host } from '../world/host.ts';
 import { shortName } from '../world/names.ts';
 import type { World } from '../world/world.ts';
-import type { Calendar, Occasion, PhotoUse, StorageEvent, Visit } from './calendar.ts';
+import type { Calendar, Occasion, StorageEvent, Visit } from './calendar.ts';
 import { Device } from './device.ts';
 import { dayOf, Editors } from './editors.ts';
 import { inherit } from './heir.ts';
 import { Lists, type OpenPage } from './lists.ts';
-import { Photos } from './photos.ts';
 
 /** In ms. */
 const pace = {
@@ -37,7 +36,6 @@ export class Room {
   readonly #keeper: Device;
   readonly #devices = new Map<number, Device>();
   readonly #pages = new Map<Host, OpenPage>();
-  readonly #photos: Photos;
   readonly #lines: readonly LineSpeed[];
   #itemsToAdd: number;
 
@@ -49,7 +47,6 @@ export class Room {
     this.#lists = new Lists(world, this.#editors);
     this.#keeper = new Device(world, 'the keeper', keeperZone);
     this.#keeper.line = new AccessLine(dataCenter);
-    this.#photos = new Photos(world);
     this.#lines = lines;
   }
 
@@ -113,8 +110,6 @@ export class Room {
         world.report('no-list', `${dayOf(world)}: ${device.name} shows no list ${pace.opened} ms after it opened`);
     });
     for (const { at, of } of visit.edits) world.after(at - visit.from, () => this.#edit(host, of));
-    const { photo } = visit;
-    if (photo) this.#whileOpen(host, photo.at - visit.from, () => this.#usePhoto(host, photo));
     this.#whileOpen(host, world.plan.node.times.heirAfter, () => this.#inherit(device, host));
     world.after(visit.until - visit.from, () => {
       this.#close(host, visit.end);
@@ -154,11 +149,6 @@ export class Room {
     if (of === 'counter') this.#editors.count(page);
     else this.#editors.editNote(page);
     this.#lists.changed();
-  }
-
-  #usePhoto(host: Host, use: PhotoUse): void {
-    const session = this.#clients.session(host);
-    if (session && this.#pages.has(host)) this.#photos.use(session, use);
   }
 
   #inherit(device: Device, heir: Host): void {

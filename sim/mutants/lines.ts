@@ -17,7 +17,7 @@ const sentTwice: readonly Mutant[] = [
 ];
 
 export const lines: readonly Mutant[] = [
-  ...sentTwice.map((mutant) => ({ ...mutant, isEveryday: true, seed: 3 })),
+  ...sentTwice.map((mutant) => ({ ...mutant, inHistories: { check: 'sent-once' } })),
   {
     name: 'line: the time on the line counts towards deadlines',
     file: 'line/lines.ts',

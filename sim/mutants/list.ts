@@ -6,6 +6,7 @@ import { crowd } from './crowd.ts';
 import { everyday } from './everyday.ts';
 import { files } from './files.ts';
 import { forgetting } from './forgetting.ts';
+import { histories } from './histories.ts';
 import { kept } from './kept.ts';
 import { lines } from './lines.ts';
 import type { Mutant } from './mutant.ts';
@@ -48,4 +49,5 @@ export const mutants: readonly Mutant[] = [
   ...unsynced,
   ...lines,
   ...files,
+  ...histories,
 ];

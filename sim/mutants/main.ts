@@ -14,6 +14,7 @@
  * The last line is JSON. Exits with 1 if a bug was not found.
  */
 import { parseArgs } from 'node:util';
+import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { UsageError, whole } from '../run/replay.ts';
 import type { Hunt, HuntResult } from './hunt.ts';
 import { mutants } from './list.ts';
@@ -40,7 +41,9 @@ function options() {
 
 async function main(): Promise<void> {
   const { only, quick, workers, about } = options();
-  const named = mutants.filter(({ name }) => name.includes(only));
+  const hasSqlite = findNewerNode() !== undefined;
+  if (!hasSqlite) say(`The bugs of histories are left out: ${withoutNewerNode}`);
+  const named = mutants.filter(({ name, inHistories }) => name.includes(only) && (hasSqlite || !inHistories));
   const byTest = named.filter(({ test }) => test);
   const bySeeds = named.filter(({ test }) => !test);
   const some = [...bySeeds.filter((_, at) => at % 4 === 0), ...byTest.filter((_, at) => at % 16 === 0)];

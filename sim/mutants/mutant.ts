@@ -20,6 +20,15 @@ export interface Mutant extends Change {
   readonly isEveryday?: boolean;
   /** A file with a test that shows the bug, if hardly any run of the simulator does. */
   readonly test?: string;
+  /** If set, the seeds are those of `histories`. */
+  readonly inHistories?: InHistories;
+}
+
+export interface InHistories {
+  /** The check that must find the bug. */
+  readonly check: string;
+  /** The title of a story, if few seeded histories show the bug. */
+  readonly story?: string;
 }
 
 export interface Needs {

@@ -1,5 +1,6 @@
 /** Hunts one planted bug after the other, in its own process. */
 import { changedCore } from './build.ts';
+import { huntInHistories } from './history-run.ts';
 import { type Hunt, type HuntResult, hunt } from './hunt.ts';
 import { mutants } from './list.ts';
 import type { Mutant } from './mutant.ts';
@@ -24,7 +25,8 @@ process.on('message', async ({ name, about }: HuntTask) => {
 });
 
 async function find(mutant: Mutant, about: Hunt): Promise<HuntResult> {
-  const { test } = mutant;
+  const { test, inHistories } = mutant;
+  if (inHistories) return huntInHistories(mutant, inHistories, about.seeds);
   if (test === undefined) return hunt(mutant, await changedCore(mutant), about, () => tell({ kind: 'seed' }));
   const killed = await failsTest(mutant, test);
   return { killed, seeds: 0, by: killed ? test : '' };

@@ -12,7 +12,6 @@ import { WritersChecker } from '../checkers/writers.ts';
 import type { Calendar } from '../everyday/calendar.ts';
 import { MembersChecker, MetadataChecker, TrafficChecker } from '../everyday/growth.ts';
 import { Room } from '../everyday/room.ts';
-import { SentOnceChecker } from '../everyday/sent-once.ts';
 import { Clients } from '../load/clients.ts';
 import type { CreateCore } from '../world/host.ts';
 import { World } from '../world/world.ts';
@@ -41,7 +40,6 @@ export function simulateEveryday(calendar: Calendar, create: CreateCore, trace?:
     new MembersChecker(world),
     new MetadataChecker(world),
     new TrafficChecker(world),
-    new SentOnceChecker(world),
   );
   const room = new Room(world, clients, calendar);
   for (const occasion of calendar.occasions) if (!world.broken) world.attempt(() => room.play(occasion));

@@ -494,6 +494,11 @@ export const walls = {
     imports: [core, 'src/collection/**', 'sim/world', 'sim/load'],
     tests: ['sim/checkers/fixture.ts'],
   },
+  'sim/histories/platform': {
+    is: 'browsers and lines on a virtual clock, which know nothing of the product',
+    imports: ['sim/world/events.ts', 'sim/world/random.ts', 'fake-indexeddb', 'ws', 'node:*'],
+  },
+  'sim/histories': { is: 'seeded and scripted histories of the whole product', imports: 'anything' },
   'sim/run': {
     is: 'runs of many seeds, and how they are reported, replayed and shrunk',
     imports: [core, 'sim/world', 'sim/load', 'sim/faults', 'sim/checkers', 'sim/everyday', 'valibot', 'node:*'],
@@ -515,7 +520,17 @@ export const walls = {
   },
   'sim/mutants': {
     is: 'planted bugs, which the checkers must find',
-    imports: [core, 'sim/world', 'sim/everyday', 'sim/run', 'vite', 'vitest/node', 'node:*'],
+    imports: [
+      core,
+      'sim/world',
+      'sim/everyday',
+      'sim/histories',
+      'sim/run',
+      'scripts/newer-node.mjs',
+      'vite',
+      'vitest/node',
+      'node:*',
+    ],
   },
   'sim/experiments/paper': {
     is: "the Dynamo paper's figures",

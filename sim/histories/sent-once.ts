@@ -2,16 +2,12 @@
  * `sent-once`: the bytes of long values that a node sends a peer are hardly more than those that were new to the peer ([NET-18]).
  * A value is new once, unless the peer's disk has had it for a while, or the peer has sent it and keeps a copy. A get may fetch it once more.
  */
-import { dotName, type NodeId } from '../../src/core/ids.ts';
+import { type Dot, dotName, type NodeId } from '../../src/core/ids.ts';
 import type { Message } from '../../src/core/message.ts';
 import type { Input, Ready } from '../../src/core/ready.ts';
-import type { WriteBatch } from '../../src/core/storage.ts';
-import type { Host } from '../world/host.ts';
 import { type LongValue, longValuesIn } from '../world/long-values.ts';
-import { shortName } from '../world/names.ts';
-import type { Observer } from '../world/observer.ts';
-import type { World } from '../world/world.ts';
-import { dayOf } from './editors.ts';
+import { type Log, time } from './log.ts';
+import { clock } from './platform/clock.ts';
 
 /** `slackBytes`: a visit begins with the unsynced writes, which the peer may have. */
 const bound = { factor: 1.1, slackBytes: 65_536 };
@@ -32,26 +28,31 @@ interface Count {
   lastOld: string;
 }
 
-export class SentOnceChecker implements Observer {
-  readonly #world: World;
+export interface ObservedNode {
+  readonly name: string;
+  isLinkedTo(peer: NodeId): boolean;
+  /** Whether its disk knows the write. */
+  knows(key: string, dot: Dot): boolean;
+  committedAt(key: string): number;
+  holds(key: string): boolean;
+}
+
+export class SentOnceChecker {
+  readonly #nodes: ReadonlyMap<NodeId, ObservedNode>;
+  readonly #log: Log;
   readonly #counts = new Map<string, Count>();
-  /** By node and key. */
-  readonly #committedAt = new Map<string, number>();
 
-  constructor(world: World) {
-    this.#world = world;
+  constructor(nodes: ReadonlyMap<NodeId, ObservedNode>, log: Log) {
+    this.#nodes = nodes;
+    this.#log = log;
   }
 
-  committed({ id }: Host, { writes }: WriteBatch): void {
-    for (const write of writes) if (write.kind === 'key') this.#committedAt.set(`${id} ${write.key}`, this.#world.now);
-  }
-
-  stepped({ id }: Host, input: Input, { sends }: Ready): void {
+  stepped(id: NodeId, input: Input, { sends }: Ready): void {
     if (input.type === 'message')
       for (const { key, dot } of longValuesIn(input.message))
         this.#count(id, input.from).got.add(`${key} ${dotName(dot)}`);
     for (const { to, message } of sends) {
-      if (!this.#world.network.met(to, id) || message.type === 'relay') continue;
+      if (!this.#nodes.get(to)?.isLinkedTo(id) || message.type === 'relay') continue;
       for (const value of longValuesIn(message)) this.#sent(this.#count(id, to), value, message);
     }
   }
@@ -72,28 +73,26 @@ export class SentOnceChecker implements Observer {
 
   #sent(count: Count, { key, dot, size }: LongValue, { type }: Message): void {
     if (key === undefined) return;
-    const world = this.#world;
     const name = `${key} ${dotName(dot)}`;
-    const isRecent = world.now - (this.#committedAt.get(`${count.to} ${key}`) ?? 0) < NEWS_MS;
-    const peer = world.host(count.to);
-    const isStored = peer?.disk.knows(key, dot);
-    const comesBack = count.got.has(name) && (isStored || peer?.core?.env.holds.covers(key));
+    const peer = this.#nodes.get(count.to);
+    const isRecent = clock.now - (peer?.committedAt(key) ?? 0) < NEWS_MS;
+    const isStored = peer?.knows(key, dot);
+    const comesBack = count.got.has(name) && (isStored || peer?.holds(key));
     if ((isStored && !isRecent) || comesBack || count.names.has(name))
-      count.lastOld = `${key} in a '${type}' at ${world.now} ms`;
+      count.lastOld = `${key} in a '${type}' at ${time()}`;
     else count.newBytes += size;
     count.names.add(name);
     count.sentBytes += size;
   }
 
-  stopped({ id }: Host): void {
-    const world = this.#world;
+  stopped(id: NodeId): void {
     for (const [link, { from, to, sentBytes, newBytes, lastOld }] of this.#counts) {
       if (from !== id && to !== id) continue;
       this.#counts.delete(link);
-      world.mark('long values counted');
+      this.#log.count('long values counted');
       if (sentBytes <= bound.factor * newBytes + bound.slackBytes) continue;
-      const sent = `${shortName(from)} sent ${shortName(to)} ${sentBytes} bytes of long values, of which ${newBytes} were new`;
-      world.report('sent-once', `${dayOf(world)}: ${sent}; not new was ${lastOld}`);
+      const sent = `${this.#nodes.get(from)?.name} sent ${this.#nodes.get(to)?.name} ${sentBytes} bytes of long values, of which ${newBytes} were new`;
+      this.#log.report('sent-once', `${sent}; not new was ${lastOld}`);
     }
   }
 }

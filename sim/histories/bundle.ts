@@ -1,0 +1,54 @@
+/** Bundles the worker with the product. */
+import { readFileSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
+import { build, type Plugin } from 'esbuild';
+import { buildSimplePeer } from '../../scripts/simple-peer/build.mjs';
+
+/** Changes a source file as it is loaded, to plant a bug. */
+export type Transform = (text: string, path: string) => string;
+
+const root = join(import.meta.dirname, '../..');
+
+/** The core and the codec keep only caches in their modules. */
+const mayHaveState = /^src\/(?!core\/|wire\/)/;
+
+/** A line such as `const openings = new KeyedQueue();`, at the top level of a module. */
+const singleton = /^((?:export )?const \w+(?:: [^=\n]+)? = )(new (?!Weak|RegExp|Text|\w+Array).*\));$/gm;
+
+/** Loading all modules anew for each tab would cost more than its visit. So tabs share them, but for their singletons. */
+function withOwnSingletons(text: string, path: string): string {
+  if (!mayHaveState.test(relative(root, path).replaceAll(sep, '/'))) return text;
+  const program = JSON.stringify(join(import.meta.dirname, 'platform/program.ts'));
+  return `import { perProgram } from ${program};${text.replace(singleton, '$1perProgram(() => $2);')}`;
+}
+
+const transforming = (transform: Transform): Plugin => ({
+  name: 'transform',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+      contents: withOwnSingletons(transform(readFileSync(path, 'utf8'), path), path),
+      loader: 'ts',
+    })),
+});
+
+/** Resolves with the path of the bundle. */
+export async function bundle(folder: string, transform: Transform = (text) => text): Promise<string> {
+  const [outfile, simplePeer] = [join(folder, 'worker.mjs'), join(folder, 'simple-peer.mjs')];
+  buildSimplePeer(simplePeer);
+  await build({
+    entryPoints: [join(import.meta.dirname, 'worker.ts')],
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    target: 'node22',
+    // package.json says that no module has side effects, but those of the platform do.
+    ignoreAnnotations: true,
+    alias: { 'simple-peer': simplePeer },
+    // The bundle does not find it, so the keeper links only by sockets, and opens no real port.
+    external: ['node-datachannel'],
+    banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);" },
+    plugins: [transforming(transform)],
+  });
+  return outfile;
+}

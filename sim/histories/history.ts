@@ -1,0 +1,109 @@
+/**
+ * Some weeks of a room, as a seed draws them: *occasions* with a few short visits, and then a reunion of all devices.
+ * Invariant: no draw depends on the product's timing, so a change of the product changes no visit.
+ */
+import { SeededRandom } from '../world/random.ts';
+import { auditSynced, reunion } from './audits.ts';
+import { actions, interludes, mishaps, oneOf, type Scene, someSteps, type Table } from './events.ts';
+import { sleep } from './platform/clock.ts';
+import type { Device } from './platform/device.ts';
+import type { World } from './world.ts';
+
+/** The probabilities by which one room differs from another. */
+type Habits = Readonly<Record<'meeting' | 'secondTab' | 'offline' | 'mishap' | 'cutOff' | 'interlude', number>>;
+
+export const drawsKeeper = (seed: number): boolean => seed % 3 !== 0;
+
+const fork = ({ world, random }: Scene): Scene => ({ world, random: new SeededRandom(random.int(0, 2 ** 31)) });
+
+export async function playHistory(world: World, seed: number, givenDevices?: number): Promise<void> {
+  const random = new SeededRandom(seed + 3_700_000_003);
+  const scene = { world, random };
+  const drawnDevices = random.chance(0.04) ? random.int(5, 6) : oneOf(random, 2, 2, 3, 3, 4);
+  const devices = givenDevices ?? drawnDevices;
+  const habits: Habits = {
+    meeting: oneOf(random, 0.3, 0.5, 0.7),
+    secondTab: oneOf(random, 0, 0.15, 0.4),
+    offline: oneOf(random, 0, 0.1, 0.3),
+    mishap: oneOf(random, 0, 0.2, 0.5),
+    cutOff: oneOf(random, 0, 0.1, 0.2),
+    interlude: oneOf(random, 0.2, 0.5, 0.8),
+  };
+  for (let left = devices; left > 0; left--) addPhone(scene);
+  await world.found(world.devices[0]);
+  for (let left = devices + random.int(0, 2); left > 0; left--) {
+    await world.pass(oneOf(random, 1, 1, 2, 7, 40));
+    if (random.chance(habits.interlude)) await playOne(interludes, fork(scene), 'between visits,');
+    await playOccasion(fork(scene), habits);
+  }
+  await world.pass(1);
+  if (random.chance(0.5)) await auditSynced(world);
+  await reunion(world);
+}
+
+function addPhone({ world, random }: Scene): void {
+  const up = oneOf(random, 0.5, 1, 2, 5);
+  const speed = { up, down: up * random.int(2, 8), roundTripMs: random.int(20, 200) };
+  const { line } = world.addDevice(speed, oneOf(random, 2, 10, 25));
+  line.hasUdp = random.chance(0.8) || !world.server.hasKeeper;
+}
+
+async function playOne<On>(table: Table<On>, scene: Scene & On, subject: string): Promise<void> {
+  const { world, random } = scene;
+  const rows = Object.entries(table).filter(([, { isPossible }]) => isPossible?.(world) ?? true);
+  let rest = random.fraction() * rows.reduce((sum, [, { weight }]) => sum + weight, 0);
+  for (const [name, { weight, play }] of rows) {
+    rest -= weight;
+    if (rest >= 0) continue;
+    world.log.note(`-- ${subject} ${name}`);
+    world.log.count(name);
+    await play(scene);
+    return;
+  }
+}
+
+async function playOccasion(scene: Scene, habits: Habits): Promise<void> {
+  const { world, random } = scene;
+  let count = 1;
+  while (count < world.devices.length && random.chance(habits.meeting)) count++;
+  const visits = random
+    .shuffle(world.devices)
+    .slice(0, count)
+    .flatMap((device) => {
+      if (random.chance(habits.offline)) device.line.state = 'offline';
+      const starts = [random.int(0, 3000), ...(random.chance(habits.secondTab) ? [random.int(0, 10_000)] : [])];
+      return starts.map((startMs) => playVisit(fork(scene), habits, device, startMs));
+    });
+  await Promise.all(visits);
+}
+
+async function playVisit(scene: Scene, habits: Habits, device: Device, startMs: number): Promise<void> {
+  const { world, random } = scene;
+  await sleep(startMs);
+  const lastsMs = random.int(2500, random.chance(0.15) ? 25_000 : 11_000);
+  const tab = world.newTab(device);
+  const loading = world.load(tab);
+
+  const act = async (own: Scene): Promise<void> => {
+    // Most actions come early, so that tabs have time to become equal. Some come in the last moment.
+    await sleep(own.random.chance(0.8) ? own.random.int(300, 2900) : lastsMs - own.random.int(1, 2000));
+    const page = await loading;
+    if (!page?.isOpen) return;
+    if (own.random.chance(habits.cutOff)) tab.afterSteps(someSteps(own.random, 100));
+    await playOne(actions, { ...own, page }, tab.name);
+  };
+  const suffer = async (own: Scene): Promise<void> => {
+    await sleep(oneOf(own.random, 0, own.random.int(0, 3000), own.random.int(0, lastsMs)));
+    await playOne(mishaps, { ...own, tab }, tab.name);
+  };
+  const end = async (isKilled: boolean): Promise<void> => {
+    await sleep(lastsMs);
+    await (isKilled ? tab.kill() : tab.close());
+  };
+  await Promise.all([
+    loading,
+    ...Array.from({ length: random.int(1, 5) }, () => act(fork(scene))),
+    random.chance(habits.mishap) && suffer(fork(scene)),
+    end(random.chance(0.5)),
+  ]);
+}

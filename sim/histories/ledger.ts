@@ -1,0 +1,75 @@
+/** The oracle's record of a room: each edit, the devices that must have it, and whether it was called synced. */
+import type { FileReference } from '../../src/files/index.ts';
+import { clock } from './platform/clock.ts';
+import type { Device } from './platform/device.ts';
+
+export interface Edit {
+  readonly kind: 'title' | 'text' | 'photo' | 'delete';
+  /** Such as `title7`. The written value has it, so a tab shows which edits have reached it. */
+  readonly name: string;
+  readonly author: Device;
+  /** The edits whose tabs showed this one, and replaced or deleted it. */
+  readonly replacedBy: Edit[];
+  /** The devices that must have it on disk, and since when. */
+  readonly holders: Map<Device, number>;
+  /** When its author first said that the keeper has it, or without one, another device. */
+  syncedAt?: number | undefined;
+  /** Of a photo, once `put` has resolved. */
+  file?: FileReference;
+}
+
+export class Ledger {
+  readonly #edits = new Map<string, Edit>();
+
+  get edits(): Edit[] {
+    return [...this.#edits.values()];
+  }
+
+  add(kind: Edit['kind'], author: Device, replaces: readonly Edit[] = []): Edit {
+    const edit: Edit = { kind, name: `${kind}${this.#edits.size}`, author, replacedBy: [], holders: new Map() };
+    this.#edits.set(edit.name, edit);
+    for (const earlier of replaces) earlier.replacedBy.push(edit);
+    return edit;
+  }
+
+  named(name: string): Edit {
+    const edit = this.#edits.get(name);
+    if (edit === undefined) throw new Error(`a tab shows "${name}", which no tab has written`);
+    return edit;
+  }
+
+  stored(edit: Edit, device: Device): void {
+    if (!edit.holders.has(device)) edit.holders.set(device, clock.now);
+  }
+
+  heldBy(device: Device, at = clock.now): Edit[] {
+    return this.edits.filter(({ holders }) => (holders.get(device) ?? Number.POSITIVE_INFINITY) <= at);
+  }
+
+  /** The device is lost, or its user has agreed to lose its data. */
+  forgetDevice(device: Device): void {
+    for (const { holders } of this.edits) holders.delete(device);
+  }
+
+  /** A witness has lost all that it has got since then. */
+  forgetSynced(since = 0): void {
+    for (const edit of this.edits) if ((edit.syncedAt ?? 0) >= since) edit.syncedAt = undefined;
+  }
+}
+
+export const isSynced = ({ syncedAt }: Edit): boolean => syncedAt !== undefined;
+
+export const isPhoto = ({ kind }: Edit): boolean => kind === 'photo';
+
+/** Whether a tab shows the edit or a later one in its place, or a user has deleted it. */
+export const isAccountedFor = (edit: Edit, shown: ReadonlySet<Edit>): boolean =>
+  edit.kind === 'delete' || shown.has(edit) || edit.replacedBy.some((later) => isAccountedFor(later, shown));
+
+/** What is wrong with the items and the text of a tab that must have the `due` edits. */
+export function flawsOf(shown: ReadonlySet<Edit>, due: readonly Edit[]): string[] {
+  const lacking = due.filter((edit) => !isPhoto(edit) && !isAccountedFor(edit, shown));
+  const back = [...shown].flatMap(({ name, replacedBy }) =>
+    replacedBy.filter((later) => due.includes(later)).map((later) => `shows ${name} after ${later.name}`),
+  );
+  return [...lacking.map(({ name, author }) => `lacks ${name} of ${author.name}`), ...back];
+}

@@ -1,0 +1,85 @@
+/** A tab: its globals, and the events of its life. */
+import { sleep } from './clock.ts';
+import { type Device, TabChannel, WebStorage } from './device.ts';
+import type { tabGlobals } from './globals.ts';
+import type { LineState } from './line.ts';
+import { emit, Program } from './program.ts';
+import { Description, PeerConnection } from './web-rtc.ts';
+import { TabSocket } from './web-socket.ts';
+
+/** In ms. How long a page still runs after `pagehide`. */
+const closingMs = 5;
+
+export class Tab extends Program {
+  readonly device: Device;
+  readonly #window = new EventTarget();
+  readonly #document = Object.assign(new EventTarget(), { hidden: false, visibilityState: 'visible' });
+
+  constructor(name: string, device: Device, address: string) {
+    super(name, device);
+    this.device = device;
+    const { line, locks, localStorage, indexedDB } = device;
+    const location = new URL(address);
+    const navigator = { locks, userAgent: '', onLine: line.state !== 'offline' };
+    const replaceState = (_state: unknown, _title: string, to: string): void => {
+      location.href = new URL(to, location).href;
+      device.lastAddress = location.href;
+    };
+    this.globals = {
+      addEventListener: this.#window.addEventListener.bind(this.#window),
+      removeEventListener: this.#window.removeEventListener.bind(this.#window),
+      document: this.#document,
+      navigator,
+      location,
+      history: { state: null, replaceState },
+      localStorage,
+      sessionStorage: new WebStorage(),
+      indexedDB,
+      BroadcastChannel: TabChannel,
+      WebSocket: TabSocket,
+      RTCPeerConnection: PeerConnection,
+      RTCSessionDescription: Description,
+      RTCIceCandidate: Object,
+    } satisfies Record<(typeof tabGlobals)[number], unknown>;
+
+    const follow = (before: LineState): void => {
+      navigator.onLine = line.state !== 'offline';
+      const type = navigator.onLine ? 'online' : 'offline';
+      if (before === 'offline' || !navigator.onLine) this.after(0, () => emit(this.#window, type));
+    };
+    line.listeners.add(follow);
+    this.atEnd(() => line.listeners.delete(follow));
+  }
+
+  /** The page is hidden, and stops at once. */
+  override freeze(): void {
+    if (this.state !== 'running') return;
+    this.#hide(true);
+    this.#tell('freeze');
+    super.freeze();
+  }
+
+  override resume(): void {
+    if (this.state !== 'frozen') return;
+    super.resume();
+    this.#tell('resume');
+    this.#hide(false);
+  }
+
+  /** As by the user, who is asked no question. */
+  async close(): Promise<void> {
+    this.#hide(true);
+    this.step(() => emit(this.#window, 'pagehide', { persisted: false }));
+    await sleep(closingMs);
+    this.kill();
+  }
+
+  #hide(hidden: boolean): void {
+    Object.assign(this.#document, { hidden, visibilityState: hidden ? 'hidden' : 'visible' });
+    this.#tell('visibilitychange');
+  }
+
+  #tell(type: string): void {
+    for (const target of [this.#window, this.#document]) this.step(() => emit(target, type));
+  }
+}

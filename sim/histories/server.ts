@@ -1,0 +1,90 @@
+/** `tabring serve`: the product's signaling server and keeper, with SQLite in a temporary folder. */
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { Keeper } from '../../cli/keeper/keeper.ts';
+import { keeperSettings } from '../../cli/keeper/settings.ts';
+import { limitsWith } from '../../signaling-server/limits.ts';
+import { Proxies } from '../../signaling-server/proxies.ts';
+import { Signaling } from '../../signaling-server/signaling.ts';
+import { Line } from './platform/line.ts';
+import { type Machine, Program, runningProgram } from './platform/program.ts';
+import { listening } from './platform/web-socket.ts';
+
+export const pageOrigin = 'https://page.invalid';
+
+// The system closes the databases of a killed process.
+const sqlite = Object(process.getBuiltinModule('node:sqlite'));
+sqlite.DatabaseSync = new Proxy(sqlite.DatabaseSync, {
+  construct(real, given) {
+    const database: Disposable = Reflect.construct(real, given);
+    runningProgram()?.atEnd(() => database[Symbol.dispose]());
+    return database;
+  },
+});
+
+export class Server implements Machine {
+  readonly line = new Line({ up: 1000, down: 1000, roundTripMs: 0 });
+  readonly hasKeeper: boolean;
+  /** The keeper's folder. */
+  readonly folder: string;
+  /** These two take effect at the next start. */
+  readonly environment: Record<string, string> = { TABRING_KEEPER_IDLE_MS: '1000' };
+  host = 'server.invalid';
+  skewMs = 0;
+  program: Program | undefined;
+  #close: (() => Promise<void>) | undefined;
+
+  constructor(scratch: string, hasKeeper: boolean) {
+    this.folder = join(scratch, 'keeper');
+    this.hasKeeper = hasKeeper;
+  }
+
+  get isUp(): boolean {
+    return this.program?.state === 'running';
+  }
+
+  async start(): Promise<void> {
+    if (this.isUp) return;
+    const { host } = this;
+    const program = new Program('the server', this);
+    this.program = program;
+    await program.do(async () => {
+      const keeper = this.hasKeeper ? await Keeper.open(this.folder, keeperSettings(this.environment), {}) : undefined;
+      const rule = { origins: [pageOrigin], hosts: [], allowNoOrigin: false };
+      const signaling = new Signaling(limitsWith({}), rule, new Proxies([]), () => [], keeper);
+      listening.set(host, {
+        program,
+        upgrade: (request, socket) => signaling.upgrade(request, socket, Buffer.alloc(0)),
+      });
+      program.atEnd(() => listening.delete(host));
+      this.#close = async () => {
+        signaling.close();
+        await keeper?.close();
+      };
+    });
+  }
+
+  async stop(): Promise<void> {
+    await this.program?.do(() => this.#close?.());
+    this.program?.kill();
+  }
+
+  backUp(): Promise<void> {
+    return this.#replace(`${this.folder}.backup`, this.folder);
+  }
+
+  restore(): Promise<void> {
+    return this.#replace(this.folder, `${this.folder}.backup`);
+  }
+
+  empty(): Promise<void> {
+    return this.#replace(this.folder);
+  }
+
+  async #replace(folder: string, source?: string): Promise<void> {
+    await this.stop();
+    rmSync(folder, { recursive: true, force: true });
+    if (source !== undefined) cpSync(source, folder, { recursive: true });
+    await this.start();
+  }
+}

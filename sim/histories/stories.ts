@@ -1,0 +1,134 @@
+/** Scripted histories. All checks of open tabs apply to them too. Each story must pass with every seed. */
+import assert from 'node:assert/strict';
+import { eraseRoom, listRooms, pageLink, revokeInvitation } from '../../src/index.ts';
+import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
+import type { Edit } from './ledger.ts';
+import { type Page, roomName, storedAfterMs } from './page.ts';
+import { sleep, within } from './platform/clock.ts';
+import type { World } from './world.ts';
+
+interface Story {
+  readonly hasKeeper: boolean;
+  play(world: World): Promise<void>;
+}
+
+const kept = (play: Story['play']): Story => ({ hasKeeper: true, play });
+const unkept = (play: Story['play']): Story => ({ hasKeeper: false, play });
+
+const photoBytes = 600_000;
+
+async function uploadPhoto(world: World, page: Page): Promise<Edit> {
+  const photo = await page.addPhoto(photoBytes);
+  await world.synced(page);
+  return photo;
+}
+
+async function interruptedUpload(world: World): Promise<void> {
+  const [author, other] = [await world.found(), world.addDevice()];
+  for (const isFirst of [true, false]) {
+    const [page] = await Promise.all([world.open(author), world.open(other)]);
+    if (isFirst) await page.addPhoto(2 * photoBytes);
+    await (isFirst ? sleep(4000) : world.synced(page));
+    await world.pass(1);
+    await auditSynced(world);
+  }
+}
+
+export const stories: Readonly<Record<string, Story>> = {
+  '[BLOB-11] the next visit ends an upload to the keeper': kept(interruptedUpload),
+  '[BLOB-11] the next visit ends an upload to another device': unkept(interruptedUpload),
+
+  '[BLOB-10] beside a keeper, a device that opens no photo stores none': kept(async (world) => {
+    const [author, bystander] = [await world.open(await world.found()), await world.open(world.addDevice())];
+    const photo = await uploadPhoto(world, author);
+    await sleep(60_000);
+    assert.equal((await copiesOf(bystander, photo)).length, 2);
+    assert.ok(bystander.tab.device.indexedDB.bytes < photoBytes / 10);
+  }),
+
+  '[SYNC-15] a photo is not called saved before the disk has it': kept(async (world) => {
+    const device = await world.found();
+    for (let steps = 1; steps < 100; steps *= 2) {
+      const page = await world.open(device);
+      page.tab.afterSteps(steps);
+      await page.addPhoto(20_000);
+      await world.pass(1);
+    }
+    await auditDevice(world, device);
+  }),
+
+  'an emptied keeper gets all from a reader, though the author never returns': kept(async (world) => {
+    const author = await world.found();
+    const photo = await world.visit(author, (page) => page.type().then(() => uploadPhoto(world, page)));
+    world.retire(author);
+    await world.visit(world.addDevice(), async (page) => {
+      assert.ok(await page.openPhoto(photo));
+      await sleep(2 * storedAfterMs);
+    });
+    await world.emptyKeeper();
+    await reunion(world);
+  }),
+
+  '[ID-11] a frozen tab costs no second copy of a synced photo': kept(async (world) => {
+    const device = await world.found();
+    const frozen = await world.open(device);
+    await uploadPhoto(world, frozen);
+    await sleep(5000);
+    frozen.tab.freeze();
+    await world.visit(device, () => sleep(30_000));
+    assert.equal(Math.round(device.indexedDB.bytes / photoBytes), 1);
+  }),
+
+  '[ID-11] a tab that freezes at any step blocks no write of another tab': kept(async (world) => {
+    const device = await world.found();
+    for (let steps = 1; steps < 300; steps = Math.ceil(1.5 * steps)) {
+      const tab = world.newTab(device);
+      tab.afterSteps(steps, () => tab.freeze());
+      void world.load(tab).then((page) => page?.addPhoto(20_000));
+      await sleep(3000);
+      const page = await world.open(device);
+      assert.ok(await within(storedAfterMs, page.add()), `a write waits for a tab that froze at step ${steps}`);
+      await world.pass(1);
+    }
+  }),
+
+  '[SEC-21] after a revocation, a lost phone neither reads nor writes': kept(async (world) => {
+    const [owner, lost] = [await world.found(), world.addDevice()];
+    await world.visit(lost, (page) => uploadPhoto(world, page));
+    world.retire(lost);
+    const page = await world.open(owner);
+    await page.tab.do(() => revokeInvitation(page.store));
+    world.invitation = page.tab.call(() => pageLink(roomName));
+    const outside = await world.open(lost);
+    const [ofOwner, ofFinder] = [await page.add(), await outside.add()];
+    await sleep(20_000);
+    assert.deepEqual([outside.shown.has(ofOwner), page.shown.has(ofFinder)], [false, false]);
+    await world.pass(1);
+    await reunion(world);
+  }),
+
+  '[KEEP-20] a device that has missed a rotation brings its edits along': kept(async (world) => {
+    const [owner, absent] = [await world.found(), world.addDevice()];
+    await world.visit(absent, () => sleep(3000));
+    await world.visit(owner, async ({ tab, store }) => {
+      await sleep(3000);
+      await tab.do(() => store.rotate());
+      world.invitation = tab.call(() => pageLink(roomName));
+    });
+    await world.pass(1);
+    await world.visit(absent, (page) => Promise.all([page.type(), page.addPhoto(photoBytes), sleep(3000)]));
+    await reunion(world);
+  }),
+
+  '[ID-9] a log-out empties the device, and the room keeps its edits': kept(async (world) => {
+    const device = await world.found();
+    await world.visit(device, async (page) => {
+      await uploadPhoto(world, page);
+      await page.tab.do(() => eraseRoom(page.options));
+      assert.deepEqual(await page.tab.do(() => listRooms()), []);
+    });
+    assert.ok(device.indexedDB.bytes < 1000);
+    world.ledger.forgetDevice(device);
+    await reunion(world);
+  }),
+};

@@ -1,0 +1,19 @@
+/** What a worker is asked, and what it answers. */
+import type { Violation } from './log.ts';
+
+export interface Task {
+  readonly seed: number;
+  /** The title of a story. Without one, the seed draws a history. */
+  readonly story?: string | undefined;
+  readonly devices?: number | undefined;
+  readonly trace?: 'events' | 'messages' | undefined;
+}
+
+export interface Outcome {
+  readonly violations: readonly Violation[];
+  readonly counts: Readonly<Record<string, number>>;
+  readonly hash: string;
+  readonly processorMs: number;
+}
+
+export type Request = Task | 'titles';

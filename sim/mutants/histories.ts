@@ -1,0 +1,33 @@
+/** Bugs that show in histories of the whole product. files.ts and lines.ts have those for the other checks. */
+import type { Mutant } from './mutant.ts';
+
+export const histories: readonly Mutant[] = [
+  {
+    name: 'histories: an heir drops the data of a closed tab',
+    file: 'repair/inheritance.ts',
+    find: 'states.map(',
+    replace: 'states.slice(0, 0).map(',
+    inHistories: { check: 'lost' },
+  },
+  {
+    name: 'histories: a document leaves out the first stored update',
+    file: '../yjs/provider.ts',
+    find: 'this.#incoming.take(news.added)',
+    replace: 'this.#incoming.take(news.added.slice(this.doc.isLoaded ? 0 : 1))',
+    inHistories: { check: 'shown-lost' },
+  },
+  {
+    name: 'histories: a reader keeps no photo',
+    file: 'compose.ts',
+    find: "options.join !== 'visit' && !env.leaves",
+    replace: 'false',
+    inHistories: { check: 'own-disk' },
+  },
+  {
+    name: 'histories: an open document takes no further updates',
+    file: '../yjs/provider.ts',
+    find: 'if (this.#shared) this.#incoming.take(',
+    replace: 'if (this.#shared && !this.doc.isLoaded) this.#incoming.take(',
+    inHistories: { check: 'same-text' },
+  },
+];
