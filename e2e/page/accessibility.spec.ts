@@ -1,51 +1,12 @@
-/** The page's scenes for people who use no mouse, have the page read out, choose its colours, or want no motion. */
+/** The page for people who choose its colours, or want no motion. scenes.spec.ts checks each scene with axe and the keyboard. */
 import { expect, type Page } from '@playwright/test';
-import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { fixtures } from '../../web/fixtures/fixtures.ts';
 import { problemsOf } from '../support/accessibility.ts';
-import { pageFolder, test } from '../support/fixtures.ts';
-
-const screens = { light: { width: 1280, height: 800 }, dark: { width: 390, height: 844 } };
+import { test } from '../support/fixtures.ts';
 
 async function show(page: Page, address: string, scene: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${address}/#/states/${scene}`);
   await expect(page.locator(`tb-gallery[data-shown="${scene}"]`)).toBeAttached();
-}
-
-/** Presses Tab until the end of the page. Returns the controls that Tab should reach, and did not. */
-async function missedByTab(page: Page): Promise<string[]> {
-  const walk = await page.evaluateHandle(() => {
-    const below = (root: ParentNode): HTMLElement[] =>
-      [...root.querySelectorAll<HTMLElement>('*')].flatMap((one) => [
-        one,
-        ...(one.shadowRoot ? below(one.shadowRoot) : []),
-      ]);
-    const left = new Set(
-      below(document).filter(
-        (one) =>
-          one.matches('a[href], button, input, select, summary, [tabindex]') &&
-          one.tabIndex >= 0 &&
-          !one.matches(':disabled') &&
-          one.checkVisibility({ visibilityProperty: true }),
-      ),
-    );
-    let first: Element | undefined;
-    /** Whether Tab goes on: the focus is on the page, and not back where it began. */
-    const goOn = (): boolean => {
-      let element = document.activeElement;
-      while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
-      if (element === null || element === document.body || element === first) return false;
-      first ??= element;
-      if (element instanceof HTMLElement) left.delete(element);
-      return true;
-    };
-    return { goOn, left };
-  });
-  // A scene may have moved the focus.
-  await page.locator('button.skip').focus();
-  while (await walk.evaluate(({ goOn }) => goOn())) await page.keyboard.press('Tab');
-  return walk.evaluate(({ left }) => [...left].map((one) => `${one.localName} ${one.ariaLabel ?? one.textContent}`));
 }
 
 /** Runs in the page: each animation that a script starts stays at its beginning. */
@@ -57,33 +18,6 @@ function holdHighlights(): void {
     return animation;
   };
 }
-
-test.describe('each scene', () => {
-  // The scenes share one page. After a failure, the next test gets a new one.
-  let server: RunningServer;
-  let page: Page;
-  test.beforeAll(async ({ browser }) => {
-    server = await startServer({ dist: pageFolder() });
-    page = await browser.newPage({ serviceWorkers: 'block' });
-  });
-  test.afterAll(async () => {
-    await page.close();
-    await server.close();
-  });
-
-  for (const scene of Object.keys(fixtures)) {
-    test(`Tab leads to every control, and axe finds nothing, light and dark, large and small: ${scene}`, async () => {
-      await page.setViewportSize(screens.light);
-      await show(page, server.url, scene);
-      for (const colorScheme of ['light', 'dark'] as const) {
-        await page.emulateMedia({ colorScheme });
-        await page.setViewportSize(screens[colorScheme]);
-        expect(await problemsOf(page)).toEqual([]);
-      }
-      expect(await missedByTab(page)).toEqual([]);
-    });
-  }
-});
 
 test('a highlighted line of the cart stays readable if the colours turn dark meanwhile', async ({ page, server }) => {
   await page.addInitScript(holdHighlights);

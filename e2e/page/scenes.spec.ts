@@ -1,5 +1,7 @@
 /**
- * Compares every scene of the gallery with a checked picture: light and dark, on a desktop and on a phone. The pictures
+ * The one walk through the gallery. It checks every scene with axe, with the keyboard, and in narrow windows.
+ *
+ * It also compares every scene with a checked picture: light and dark, on a desktop and on a phone. The pictures
  * are a quarter as large, in a font of the tests. So they do not show how machines draw details, but they do show a
  * label that has moved.
  *
@@ -10,8 +12,10 @@ import { createRequire } from 'node:module';
 import { type Browser, chromium, expect, type Page } from '@playwright/test';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
 import { fixtures } from '../../web/fixtures/fixtures.ts';
+import { problemsOf } from '../support/accessibility.ts';
 import { pageFolder, test } from '../support/fixtures.ts';
 import { launchOptions } from '../support/launch.ts';
+import { missedByTab } from '../support/tab-order.ts';
 
 // The pictures are of the whole Chromium, and its headless shell draws differently.
 test.use({ launchOptions });
@@ -122,7 +126,7 @@ test.describe('each scene', () => {
   });
 
   for (const scene of Object.keys(fixtures)) {
-    test(`looks like its pictures, and does not scroll sideways on small phones or with large letters: ${scene}`, async () => {
+    test(`looks like its pictures, passes axe, fits small phones and large letters, and Tab reaches every control: ${scene}`, async () => {
       await page.setViewportSize(looks.desk);
       await show(page, scene);
       for (const look of ['desk', 'phone'] as const) {
@@ -133,8 +137,12 @@ test.describe('each scene', () => {
           const picture = await pictureOf(page);
           for (const may of [tolerance, tint])
             expect.soft(picture).toMatchSnapshot(`${scene}-${look}-${colorScheme}.png`, may);
+          if (look === 'desk' && colorScheme === 'light') expect.soft(await problemsOf(page)).toEqual([]);
         }
       }
+      // A real phone is lower than the page, so parts that stick to its edge may cover others.
+      await page.setViewportSize(looks.phone);
+      expect.soft(await problemsOf(page)).toEqual([]);
       for (const [width, letters] of narrow) {
         await page.setViewportSize({ width, height: 640 });
         await page.evaluate((letters) => (document.documentElement.style.fontSize = letters), letters);
@@ -144,6 +152,8 @@ test.describe('each scene', () => {
         await softly.poll(excess, `pixels that ${scene} is too wide at ${width} px`).toBeLessThanOrEqual(0);
       }
       await page.evaluate(() => (document.documentElement.style.fontSize = ''));
+      await page.setViewportSize(looks.phone);
+      expect(await missedByTab(page)).toEqual([]);
     });
   }
 });
