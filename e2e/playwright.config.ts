@@ -1,10 +1,11 @@
 /**
- * Real tabs in a real Chromium. Three tests run at a time, since those of the store mostly wait. At most two of them are
+ * Real tabs in a real Chromium. Four tests run at a time, since those of the store mostly wait. At most two of them are
  * tests of the page, which keep a core busy, or short tests, which get no second try.
  *
- * Each test is in exactly one of five projects. `short` is part of `npm test`: the tests with the tag `@short`.
+ * Each test is in exactly one of six projects. `short` is part of `npm test`: the tests with the tag `@short`.
  * Those with the tag `@alone` need both cores, so `npm run test:long` runs their project by itself.
- * Of all others, `long-cuts` has the network partitions, `long-page` has those in page/, and `long-store` the rest.
+ * Of all others, `long-cuts` has the network partitions, `long-gallery` those in page/ that only build or draw, `long-page`
+ * the others there, and `long-store` the rest.
  */
 import { defineConfig } from '@playwright/test';
 import { patienceMs } from './support/cluster.ts';
@@ -13,8 +14,11 @@ import { launchOptions, lightLaunchOptions } from './support/launch.ts';
 const short = /@short\b/;
 const alone = /@alone\b/;
 const ofThePage = '**/e2e/page/*.spec.ts';
+const ofTheGallery = '**/e2e/page/{accessibility,docs-site,picture,scenes}.spec.ts';
 const ofCuts = '**/e2e/cuts.spec.ts';
-const long = { grepInvert: [short, alone], retries: 1, use: { launchOptions: lightLaunchOptions } };
+// The shop's offline copy takes a third of the time in which a tab opens. A test that needs it allows service workers.
+const light = { launchOptions: lightLaunchOptions, serviceWorkers: 'block' } as const;
+const long = { grepInvert: [short, alone], retries: 1, use: light };
 
 export default defineConfig({
   testDir: '.',
@@ -22,20 +26,25 @@ export default defineConfig({
   projects: [
     { name: 'short', grep: short, retries: 0, workers: 2 },
     { ...long, name: 'alone', grep: alone, grepInvert: short, workers: 1 },
-    { name: 'long-cuts', testMatch: ofCuts, grepInvert: long.grepInvert, retries: 0 },
-    { ...long, name: 'long-page', testMatch: ofThePage, workers: 2 },
+    { ...long, name: 'long-gallery', testMatch: ofTheGallery, workers: 1 },
+    { ...long, name: 'long-page', testMatch: ofThePage, testIgnore: ofTheGallery, workers: 1 },
     {
       ...long,
       name: 'long-store',
       testIgnore: [ofThePage, ofCuts],
-      // If one of these tests opens the shop, it needs neither its animations nor its offline copy.
-      use: { ...long.use, serviceWorkers: 'block', contextOptions: { reducedMotion: 'reduce' } },
+      workers: 3,
+      // If one of these tests opens the shop, it does not need its animations.
+      use: { ...light, contextOptions: { reducedMotion: 'reduce' } },
     },
+    // These get no second try, so they come last, when the cores are least busy.
+    { name: 'long-cuts', testMatch: ofCuts, grepInvert: long.grepInvert, retries: 0 },
   ],
   snapshotPathTemplate: '{testDir}/page/scenes/{arg}{ext}',
+  // Git keeps each version of a picture for ever. So only `--update-snapshots` writes one, even if it is missing.
+  updateSnapshots: 'none',
   outputDir: '../test-results/e2e',
-  globalSetup: './support/build-page.ts',
-  workers: 3,
+  globalSetup: ['./support/build-page.ts', './support/built-command.ts'],
+  workers: 4,
   forbidOnly: true,
   timeout: 180_000,
   expect: { timeout: patienceMs },

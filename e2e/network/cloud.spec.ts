@@ -1,8 +1,10 @@
 /** Servers in clouds, set up as docs/OPERATION.md says, and `tabring check` from a mobile network. No test here starts a browser. */
+
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { builtCommand } from '../support/built-command.ts';
 import { startCoturn } from '../support/coturn.ts';
 import { settingsInManual } from '../support/documented-configs.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
@@ -14,13 +16,12 @@ const port = 7420;
 const stunPort = 3478;
 const udpPort = 50_000;
 const onePort = ['--udp-port', `${udpPort}`];
-const node = [findNewerNode() ?? '', '--import', 'tsx'];
-const tabring = [...node, 'cli/main.ts'];
+const node = findNewerNode() ?? '';
 
 const test = base.extend<{ internet: Internet; cloud: Host; phone: Host }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.
   internet: async ({}, use) => {
-    const reason = node[0] === '' ? withoutNewerNode : ((await Namespaces.unavailable()) ?? Turn.unavailable());
+    const reason = node === '' ? withoutNewerNode : ((await Namespaces.unavailable()) ?? Turn.unavailable());
     if (reason !== undefined) return skip(reason);
     await using internet = await Internet.create();
     await mkdir(join(internet.folder, 'page'));
@@ -33,7 +34,7 @@ const test = base.extend<{ internet: Internet; cloud: Host; phone: Host }>({
 });
 
 function serve(internet: Internet, namespace: string, args: readonly string[], environment = {}): Promise<void> {
-  const command = [...tabring, 'serve', '--static', join(internet.folder, 'page'), ...args];
+  const command = [node, builtCommand(), 'serve', '--static', join(internet.folder, 'page'), ...args];
   return internet.start(namespace, command, /Tabring is at/, { HOST: '0.0.0.0', PORT: `${port}`, ...environment });
 }
 
@@ -44,7 +45,7 @@ const serveKeeper = (internet: Internet, { namespace, router }: Host, args: read
   });
 
 const check = (internet: Internet, from: Host, address: string): Promise<string> =>
-  internet.output(from.namespace, [...tabring, 'check', `http://${address}:${port}`]);
+  internet.output(from.namespace, [node, builtCommand(), 'check', `http://${address}:${port}`]);
 
 const inCloud = ({ router }: Host) => settingsInManual('in a cloud', { '203.0.113.7': router.address });
 
@@ -55,7 +56,13 @@ async function expectLinks(internet: Internet, phone: Host, { router }: Host): P
   );
   expect(lines).not.toMatch(/FAIL|exit/);
   expect(await readdir(join(internet.folder, 'kept', 'rooms'))).toEqual([]);
-  const visit = [...node, 'e2e/support/keeper-visit.ts', `http://${router.address}:${port}/#/r/kitchen`];
+  const visit = [
+    node,
+    '--import',
+    'tsx',
+    'e2e/support/keeper-visit.ts',
+    `http://${router.address}:${port}/#/r/kitchen`,
+  ];
   expect(await internet.output(phone.namespace, visit)).toContain('found tea');
 }
 

@@ -1,6 +1,8 @@
 /** Browsers behind real NATs and firewalls, with `tabring serve`, `tabring keep` and coturn as docs/OPERATION.md sets them up. */
+
 import { test as base, expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { builtCommand } from '../support/built-command.ts';
 import { Cluster, nth } from '../support/cluster.ts';
 import { startCoturn } from '../support/coturn.ts';
 import { Carts } from '../support/faults/cart-workload.ts';
@@ -13,7 +15,7 @@ import { Turn } from '../support/turn.ts';
 
 const port = 7420;
 const url = `http://${serverAddress}:${port}`;
-const tabring = (node: string, ...args: string[]) => [node, '--import', 'tsx', 'cli/main.ts', ...args];
+const tabring = (node: string, ...args: string[]) => [node, builtCommand(), ...args];
 
 const test = base.extend<{ internet: Internet; cluster: Cluster }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from this pattern.

@@ -1,7 +1,9 @@
 /** `tabring serve --keep` on real networks. By WebRTC, the keeper ignores the addresses of these tabs, so each link begins with the tab's checks. */
+
 import { join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { builtCommand } from '../support/built-command.ts';
 import { Cluster } from '../support/cluster.ts';
 import { settingsInManual } from '../support/documented-configs.ts';
 import { Namespaces } from '../support/faults/namespaces.ts';
@@ -24,7 +26,7 @@ const test = base.extend<{ internet: Internet }>({
 async function serve(internet: Internet, namespace: string, args: readonly string[], environment = {}): Promise<void> {
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
-  const command = [node, '--import', 'tsx', 'cli/main.ts', 'serve', '--https', '--static', pageFolder(), ...args];
+  const command = [node, builtCommand(), 'serve', '--https', '--static', pageFolder(), ...args];
   const settings = { HOST: '0.0.0.0', PORT: `${port}`, TABRING_KEEPER_IDLE_MS: '0', ...environment };
   return internet.start(namespace, [...command, '--keep', join(internet.folder, 'rooms')], /It keeps/, settings);
 }

@@ -7,6 +7,8 @@ import { nth } from '../support/cluster.ts';
 import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 /**
  * KiB after gzip, for all scripts and styles that a visitor can load. This is no goal: it is far above their size, and
  * catches accidents, such as a compiler or a test library in the bundle.

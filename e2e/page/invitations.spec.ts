@@ -5,6 +5,8 @@ import { type Cluster, nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { invitation, type Tab } from '../support/tab.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 /** A tab in a new room, which has a secret. */
 async function host(cluster: Cluster, url: string): Promise<Tab> {
   const [tab] = await cluster.open(1, { url });

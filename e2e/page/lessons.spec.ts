@@ -5,6 +5,8 @@ import { nth } from '../support/cluster.ts';
 import { test } from '../support/fixtures.ts';
 import { openPanel } from '../support/ring.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 const isLessons = (address: URL | string): boolean => /\/learn-[^/]*\.js$/.test(String(address));
 
 test('the first lesson by keyboard, forwards and back; its question can be failed', async ({ page, server }) => {

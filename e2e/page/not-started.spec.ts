@@ -4,6 +4,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
 import { pageFolder, test } from '../support/fixtures.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 const source = fileURLToPath(new URL('../..', import.meta.url));
 
 /** An animation delays the message. While animations stand still, the message is visible at once or never. */

@@ -8,6 +8,8 @@ import { figure, pageFolder, test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import { openDetails } from '../support/tab.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 const add = (page: Page, product: string) => page.getByRole('button', { name: `Add ${product}` }).click();
 const isKept = (page: Page) => page.evaluate(async () => (await navigator.serviceWorker.ready).active !== null);
 const idOf = (page: Page) => page.evaluate(() => globalThis.tabring.view().self.id);

@@ -9,6 +9,8 @@ import { figure, test } from '../support/fixtures.ts';
 import { openPanel, openRing } from '../support/ring.ts';
 import { heal, nameOf } from '../support/tab.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 declare global {
   /** Directives of the content security policy that were violated. */
   var violations: string[];

@@ -1,4 +1,5 @@
 /** A kept node ("tabring keep") and real tabs in one room. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -7,13 +8,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect } from '@playwright/test';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
+import { builtCommand } from '../support/built-command.ts';
 import { figure, skip, test } from '../support/fixtures.ts';
 import { openRing } from '../support/ring.ts';
 import type { Tab } from '../support/tab.ts';
 
 /** Starts the command, and resolves when its node is a member. The link is not among its arguments. */
 async function keep(node: string, link: string, data: string): Promise<ChildProcess> {
-  const parameters = ['--import', 'tsx', 'cli/main.ts', 'keep', '--data', data];
+  const parameters = [builtCommand(), 'keep', '--data', data];
   const child = spawn(node, parameters, {
     env: { ...process.env, TABRING_LINK: link },
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -1,4 +1,5 @@
 /** A device and its rooms: replaced links, and erasing. Each browser context is one device. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { createInvitation, formatInvitation } from '../../src/invitations/invitation.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
 import type {} from '../support/bare-page/invited.ts';
+import { builtCommand } from '../support/built-command.ts';
 import { pause } from '../support/faults/pause.ts';
 import { pageFolder, skip, test } from '../support/fixtures.ts';
 
@@ -162,9 +164,9 @@ test('[KEEP-20] [SEC-20] [XFER-11] an old bookmark says so, and its writes come 
   if (node === undefined) return skip(withoutNewerNode);
   const folder = await mkdtemp(join(tmpdir(), 'tabring-'));
   try {
-    const command = new Tabring(node, 'cli/main.ts');
+    const command = new Tabring(node, builtCommand());
     const options = ['--static', pageFolder(), '--keep', folder];
-    await using server = await command.serve(options, { NODE_OPTIONS: '--import tsx' });
+    await using server = await command.serve(options);
     const [anns, bens] = [await cluster.newContext(), await cluster.newContext()];
     let ann = await visit(anns, `${server.url}/invited.html`);
     const bookmark = ann.url();

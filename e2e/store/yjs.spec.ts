@@ -1,4 +1,5 @@
 /** `tabring/yjs` below unmodified y-codemirror.next and y-prosemirror. The tests type with the keyboard. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +11,7 @@ import { simplePeerPlugin } from '../../scripts/simple-peer/build.mjs';
 import { createSealedSecret } from '../../src/index.ts';
 import { type RingTab, test } from '../../src/testing/playwright.ts';
 import { Tabring } from '../../tests/servers/keeper.fixture.ts';
+import { builtCommand } from '../support/built-command.ts';
 import type {} from '../support/editors-page/main.ts';
 import { skip } from '../support/fixtures.ts';
 
@@ -60,8 +62,7 @@ test('[YJS-1] [YJS-8] two editors work through a partition, an offline reload, a
   const node = findNewerNode();
   if (node === undefined) return skip(withoutNewerNode);
   const options = ['--static', join(folder, 'dist'), '--keep', await mkdtemp(join(folder, 'rooms-'))];
-  const serve = (port: string) =>
-    new Tabring(node, pathOf('../../cli/main.ts')).serve(options, { NODE_OPTIONS: '--import tsx', PORT: port });
+  const serve = (port: string) => new Tabring(node, builtCommand()).serve(options, { PORT: port });
   await using first = await serve('0');
   const secret = createSealedSecret();
   const errors: string[] = [];

@@ -27,6 +27,7 @@ export default async function buildPage(): Promise<() => Promise<void>> {
       emptyOutDir: false,
       assetsDir: 'bare',
       assetsInlineLimit: 0,
+      chunkSizeWarningLimit: 1000,
       rolldownOptions: { input: [join(bare, 'bare.html'), join(bare, 'invited.html')] },
     },
   });
