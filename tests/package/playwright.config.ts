@@ -12,6 +12,7 @@ export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../../test-results/consumers',
+  updateSnapshots: 'none',
   globalSetup: './pack.ts',
   // The templates' tests take longest, and share a worker. So they begin first.
   projects: [
