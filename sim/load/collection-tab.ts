@@ -135,6 +135,7 @@ export class CollectionTab {
     this.status = reply.status;
     this.hasOpened ||= !reply.isReading;
     this.#listener.watched?.(this, reply.changes, was);
+    if (this.#queued.size > 0) this.#world.after(0, () => this.#isOpen && this.#send());
   }
 
   #send(): void {

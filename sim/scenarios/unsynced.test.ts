@@ -123,6 +123,27 @@ function keptCrowd() {
   return { ...observed, keeper, visitor };
 }
 
+test('[SYNC-17] a visitor in a crowd brings the keeper the last copy of an item, and does not open its list', () => {
+  const { cluster, world, start, keeper, visitor } = keptCrowd();
+  const key = 'todo/a';
+  const author = must(
+    cluster.visitors.find((host) => host !== visitor),
+    'another visitor',
+  );
+  const others = cluster.except(author).filter((host) => host !== visitor);
+  world.closeStore(keeper);
+  for (const host of others) if (host !== keeper) world.stop(host, 'close');
+  cluster.wait(10_000);
+  cluster.put(author, key, 'tea');
+  cluster.until(() => visitor.disk.entry(key) !== undefined, 'the visitor to have the item', 60_000);
+  for (const host of [author, visitor]) cluster.crash(host);
+  for (const host of others) world.start(host);
+  cluster.wait(10_000);
+  expect([visitor.disk.entry(key)?.heldOnly, keeper.disk.entry(key)]).toEqual([true, undefined]);
+  start(visitor);
+  cluster.until(() => keeper.disk.entry(key) !== undefined, 'the keeper to have the item', 5000);
+});
+
 test('[SYNC-4] a keeper behind a gateway gets each write that it has missed within a second', () => {
   const { cluster, world, unsynced, untilSynced, keeper, visitor } = keptCrowd();
   const isPut = (message: Message): boolean =>

@@ -95,6 +95,8 @@ export class Vocabulary {
       }
       case 'put':
         return this.#put(request);
+      case 'save':
+        return `save ${request.put.key}`;
       case 'inspect':
       case 'watch':
         return `${request.kind} ${request.key}`;

@@ -9,7 +9,18 @@ import type { Random } from './random.ts';
 import type { Timers } from './timers.ts';
 
 /** In the order in which the parts hear of a suspicion: clients first. */
-const peerPurposes = ['put', 'get', 'put-page', 'get-page', 'load', 'inspect', 'search', 'list', 'copy'] as const;
+const peerPurposes = [
+  'put',
+  'get',
+  'put-page',
+  'get-page',
+  'load',
+  'inspect',
+  'search',
+  'list',
+  'copy',
+  'second-hand',
+] as const;
 /** The part of a node that made a call. */
 export type PeerPurpose = (typeof peerPurposes)[number];
 

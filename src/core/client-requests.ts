@@ -18,6 +18,24 @@ export type PrefixRefusal = 'watches' | 'inner' | 'size' | 'peer';
 /** A get without regard to owners ([GET-17]). It asks only this node, all nodes within reach until one has a value, or waits for all. */
 export type Search = 'here' | 'nearest' | 'everywhere';
 
+export interface PutRequest {
+  readonly kind: 'put';
+  readonly key: string;
+  /** Empty for a delete. */
+  readonly value: Uint8Array;
+  readonly deleted: boolean;
+  readonly context: KeyContext;
+  /** 0 for the ring's W. */
+  readonly w: number;
+  readonly time: number;
+  /** The name of the write, if it has one already. Otherwise it gets a new name. */
+  readonly dot?: Dot;
+  /** Set if this repeats an earlier write, which the owners may have reaped ([REAP-5]). */
+  readonly isCopy?: true;
+  /** Set if the receipt waits only for this node's disk ([PUT-17]). */
+  readonly isLocal?: true;
+}
+
 /** A request of a client to its own node. */
 export type ClientRequest =
   | {
@@ -27,23 +45,9 @@ export type ClientRequest =
       readonly session: KeyContext;
       readonly search?: Search;
     }
-  | {
-      readonly kind: 'put';
-      readonly key: string;
-      /** Empty for a delete. */
-      readonly value: Uint8Array;
-      readonly deleted: boolean;
-      readonly context: KeyContext;
-      /** 0 for the ring's W. */
-      readonly w: number;
-      readonly time: number;
-      /** The name of the write, if it has one already. Otherwise it gets a new name. */
-      readonly dot?: Dot;
-      /** Set if this repeats an earlier write, which the owners may have reaped ([REAP-5]). */
-      readonly isCopy?: true;
-      /** Set if the receipt waits only for this node's disk ([PUT-17]). */
-      readonly isLocal?: true;
-    }
+  | PutRequest
+  /** Commits the put of a held key that waits for admission ([PUT-18]). The put itself must follow, with the id `client`. */
+  | { readonly kind: 'save'; readonly client: number; readonly put: PutRequest }
   | {
       readonly kind: 'inspect';
       readonly key: string;
@@ -100,7 +104,6 @@ export type InheritedState = PagedState & {
 };
 
 export type HoldRequest = Extract<ClientRequest, { kind: 'hold' }>;
-export type PutRequest = Extract<ClientRequest, { kind: 'put' }>;
 
 /** The result of a get. */
 export interface GetOutcome {

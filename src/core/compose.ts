@@ -8,11 +8,13 @@ import { Bulk } from './coordinator/bulk.ts';
 import { Gets } from './coordinator/get.ts';
 import { GetPages } from './coordinator/get-pages.ts';
 import { HedgeBudget } from './coordinator/hedging.ts';
+import { HeldPuts } from './coordinator/held-puts.ts';
 import { Inspections } from './coordinator/inspect.ts';
 import { Listings } from './coordinator/listings.ts';
 import { Loads } from './coordinator/loads.ts';
 import { Puts } from './coordinator/put.ts';
 import { PutPages } from './coordinator/put-pages.ts';
+import { underPolicy } from './coordinator/quorum.ts';
 import { Searches } from './coordinator/searches.ts';
 import { Watches } from './coordinator/watch.ts';
 import { Writer } from './coordinator/writer.ts';
@@ -69,6 +71,7 @@ import { Confirmations } from './unsynced/confirmations.ts';
 import { Devices } from './unsynced/devices.ts';
 import { Freshness } from './unsynced/freshness.ts';
 import { OwnRuns } from './unsynced/keeper-runs.ts';
+import { SecondHand } from './unsynced/second-hand.ts';
 import { Unsynced } from './unsynced/unsynced.ts';
 import { Uptime } from './uptime.ts';
 import { versionAt } from './version/state.ts';
@@ -97,6 +100,7 @@ export function compose(options: NodeOptions) {
     changed: (key, origin, isOnlyNews) => {
       feeds.entered(key, origin, isOnlyNews);
       answers.notify(key);
+      secondHand.entered(key, origin);
     },
   });
   const loader = new EntryLoader(env.disk, replica, entrance);
@@ -137,11 +141,22 @@ export function compose(options: NodeOptions) {
     watches: prefixWatches,
     refills,
     entrance,
+    isAboutToBePut: (key) => heldPuts.isWaiting(key),
     beingPut: (key) => puts.versionsOf(key),
     note: () => noteAlive(),
     // The keeper needs no watch: the sync state of each device brings it the files.
     collectsFiles: () => replica.index.hasFiles && unsynced.isOn && chunks.storesAllFiles(env.self),
     released: (prefix) => chunks.release(prefix),
+  });
+  const secondHand: SecondHand = new SecondHand({
+    env,
+    replica,
+    devices,
+    unsynced,
+    outgoing,
+    hasCompared: (keeper) => !holds.isCatchingUp && !prefixWatches.awaits(keeper),
+    isRefusing: (peer) => refusing.isPaused(peer),
+    note: () => loader.whenAllKnown(noteAlive),
   });
   Object.assign(sources, { ...peers, replica, unsynced, holds } satisfies Sources);
   const noteAlive = (): number | undefined => {
@@ -154,6 +169,7 @@ export function compose(options: NodeOptions) {
       ...peers.runs.toStore(),
       ...unsynced.toStore(),
       ...freshness.toStore(),
+      ...secondHand.toStore(),
     };
     return env.out.write({ kind: 'alive', alive: { ...alive, ...notes } }, false);
   };
@@ -167,19 +183,35 @@ export function compose(options: NodeOptions) {
     store: (key, state, from) => loader.whenKnown(key, () => entrance.enter(key, state, { way: 'fetched', from })),
   });
   const seenHere = (key: string) => replica.state(key).seen;
-  const puts = new Puts(env, writer, budget, seenHere, (key, write, acks, reply) => {
-    unsynced.acknowledged(key, write.seen, acks);
-    if (unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => entrance.enter(key, write, { way: 'receipt' }));
-    holds.wrote(key, write, () => {
-      prefixClients.wrote(key, write);
-      reply();
-    });
+  const puts: Puts = new Puts(env, writer, budget, seenHere, (...ended) => heldPuts.ended(...ended));
+  const heldPuts: HeldPuts = new HeldPuts({
+    env,
+    replica,
+    holds,
+    isHidden: () => peers.membership.isHidden(env.self),
+    name: (client, request) => puts.begin(client, request),
+    send: (client, request, { mayWait, isBulk }) => {
+      if (!isBulk || !bulk.gather(client, request)) puts.request(client, request, mayWait);
+    },
+    reply: (client, key, outcome, write) => {
+      const reply = (): void =>
+        env.out.reply(client, { kind: 'put', outcome: underPolicy(outcome, options.underQuorum) });
+      if (write === undefined) return reply();
+      const { acks } = outcome;
+      unsynced.acknowledged(key, write.seen, acks);
+      if (unsynced.needsCopy(key, acks)) loader.whenKnown(key, () => entrance.enter(key, write, { way: 'receipt' }));
+      holds.wrote(key, write, () => {
+        prefixClients.wrote(key, write);
+        reply();
+      });
+    },
   });
   const gets = new Gets(env, writer, loads, budget, replica);
   const takesPages = (node: NodeId) => node === env.self || knowsDirectly(node, 'requestPages');
   const isReady = (node: NodeId) => takesPages(node) && env.reach.isUsable(node);
   const putPages = new PutPages(env, puts, isReady);
   const getPages = new GetPages(env, gets, writer, replica, isReady);
+  const bulk = new Bulk(env.limits, { pages: putPages, singles: puts }, { pages: getPages, singles: gets });
   const inspections = new Inspections(env, loads);
   const searches = new Searches({ env, loads, replica });
   const listings = new Listings(env, loader);
@@ -223,6 +255,7 @@ export function compose(options: NodeOptions) {
     search: searches,
     list: listings,
     copy: outgoing,
+    'second-hand': secondHand,
   };
   return {
     env,
@@ -245,7 +278,8 @@ export function compose(options: NodeOptions) {
     gets,
     putPages,
     getPages,
-    bulk: new Bulk(env.limits, { pages: putPages, singles: puts }, { pages: getPages, singles: gets }),
+    bulk,
+    heldPuts,
     pageAnswers: new PageAnswers(env, replica, answers, entrance, takesPages),
     inspections,
     searches,
@@ -260,6 +294,7 @@ export function compose(options: NodeOptions) {
     devices,
     unsynced,
     freshness,
+    secondHand,
     confirmations: new Confirmations({
       env,
       replica,
@@ -267,7 +302,8 @@ export function compose(options: NodeOptions) {
       devices,
       unsynced,
       busy,
-      isWriting: (key) => puts.isWriting(key) || putPages.isWriting(key),
+      isWritingHeld: (key) => heldPuts.isWriting(key),
+      isWriting: (key) => heldPuts.isWriting(key) || puts.isWriting(key) || putPages.isWriting(key),
       refill: (owner, key, known) => refills.add(owner, key, known),
       isRefilling: (owner, key) => outgoing.has(owner, key, 'repair'),
       isRefusing: (owner) => refusing.isPaused(owner),

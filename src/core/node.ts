@@ -9,7 +9,7 @@ import type { Needs } from './capabilities/needs.ts';
 import type { ClientRequest } from './client-requests.ts';
 import { compose, type Subsystems } from './compose.ts';
 import type { NodeOptions } from './config.ts';
-import { putLocally } from './coordinator/local-puts.ts';
+import type { Pace } from './coordinator/put.ts';
 import { isChunk } from './file-keys.ts';
 import type { NodeId, Partition } from './ids.ts';
 import { postponeCall } from './line/late-calls.ts';
@@ -92,8 +92,7 @@ export class RingNode {
       case 'message':
         return this.#heard(input.from, input.message);
       case 'request':
-        if (input.isBulk && this.#parts.bulk.gather(input.id, input.request)) return;
-        return this.#request(input.id, input.request, input.mayWait === true);
+        return this.#request(input.id, input.request, input);
       case 'written':
         return this.#reactions.writeEnded(input.id, true);
       case 'write-failed':
@@ -129,15 +128,17 @@ export class RingNode {
     }
   }
 
-  #request(id: number, request: ClientRequest, mayWait: boolean): void {
-    const { gets, puts, inspections, listings, watches, membership } = this.#parts;
+  #request(id: number, request: ClientRequest, pace: Pace): void {
+    const { gets, heldPuts, inspections, listings, watches, membership } = this.#parts;
     switch (request.kind) {
       case 'get':
+        if (pace.isBulk && this.#parts.bulk.gather(id, request)) return;
         if (request.search || isChunk(request.key)) return this.#parts.searches.request(id, request);
-        return gets.request(id, request, mayWait);
+        return gets.request(id, request, pace.mayWait);
       case 'put':
-        if (request.isLocal) return putLocally(this.#parts, id, request);
-        return puts.request(id, request, mayWait);
+        return heldPuts.request(id, request, pace);
+      case 'save':
+        return heldPuts.save(id, request.client, request.put);
       case 'inspect':
         return inspections.request(id, request);
       case 'keys':

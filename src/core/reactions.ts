@@ -74,6 +74,7 @@ export class Reactions {
     writer.open(opened);
     this.#parts.runs.opened(opened.alive);
     this.#parts.unsynced.opened(opened.alive);
+    this.#parts.secondHand.opened(opened.alive);
     this.#parts.freshness.opened(opened.alive);
     loader.begin(opened, more);
     for (const part of [env.slices, sync, pulls, scrub, handOff, forgetting]) part.clear();
@@ -400,6 +401,7 @@ export class Reactions {
     const { unsynced, confirmations, freshness, holds } = this.#parts;
     unsynced.witnessesMayHaveChanged();
     confirmations.tick();
+    this.#parts.secondHand.tick();
     freshness.mayHaveChanged();
     if (!holds.isCatchingUp) unsynced.mayBeInStep();
   }
@@ -506,6 +508,7 @@ export class Reactions {
     this.#parts.unsynced.mayEnd();
     if (!this.#parts.freshness.isNoted) this.noteAlive();
     this.#parts.subscriptions.flush();
+    this.#parts.heldPuts.flush();
   }
 
   /** The node closes after this step. */
@@ -544,8 +547,12 @@ export class Reactions {
 
   leave(request: number): void {
     this.#leaving.push(request);
+    this.#parts.heldPuts.flush();
     this.#parts.lifecycle.leave();
-    this.#parts.loader.whenAllKnown(() => this.#parts.chunks.leaves());
+    this.#parts.loader.whenAllKnown(() => {
+      this.#parts.chunks.leaves();
+      this.#parts.holds.leaves(this.#parts.unsynced.keys.keys());
+    });
     this.#parts.prefixWatches.update();
     this.#parts.holds.reassign();
     this.ringMayHaveChanged();

@@ -30,6 +30,7 @@ import { SyncAnswers } from './repair/sync-answers.ts';
 import { PageAnswers } from './replica/page-answers.ts';
 import { ReplicaAnswers } from './replica/replica-answers.ts';
 import { Confirmations } from './unsynced/confirmations.ts';
+import { SecondHand } from './unsynced/second-hand.ts';
 
 const peer = 'bbbbbbbbbbbb';
 const store = { type: 'store', id: 1, key: 'k', seen: [], live: [], hintFor: [], reason: 'put', strict: true } as const;
@@ -104,6 +105,7 @@ const callers: Readonly<Record<PeerPurpose, { readonly name: string; readonly pr
   search: Searches,
   list: Listings,
   copy: Outgoing,
+  'second-hand': SecondHand,
 };
 const messageParts = [
   ReplicaAnswers,

@@ -99,6 +99,8 @@ export interface Alive {
   readonly synced?: SyncNote;
   /** Wall time in ms at which the node last had all writes of the other devices ([SYNC-14]); left out if it never had. */
   readonly heardAt?: number;
+  /** The prefixes with keys from other devices that the keeper may lack ([SYNC-17]). Earlier builds leave it out. */
+  readonly secondHand?: readonly string[];
   /** At a keeper: the runs of which this disk has all writes, the latest first ([SYNC-12]). */
   readonly runs?: readonly string[];
 }

@@ -11,7 +11,10 @@ import { inOrder, read, type Transfer } from './transfer.ts';
 
 export async function deleteFile(transfer: Transfer, id: string): Promise<void> {
   const { port, signal } = transfer;
-  const { values, context } = await read(transfer, recordKey(id), 'nearest');
+  // With the manifest at hand, the delete waits for no other node ([PUT-18]).
+  const own = await read(transfer, recordKey(id), 'here');
+  const { values, context } =
+    recordIn(own.values)?.state === 'whole' ? own : await read(transfer, recordKey(id), 'nearest');
   if (recordIn(values)?.state === 'deleted' && values.length === 1) return;
   await port.putLocally(recordKey(id), encodeRecord({ state: 'deleted' }), context, signal);
   const manifest = values.map((value) => recordIn([value])).find((record) => record?.state === 'whole');

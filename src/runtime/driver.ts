@@ -79,6 +79,7 @@ export class Driver {
   /** The last message: it is encoded once for all its receivers. */
   #encoded: { readonly message: Message; readonly bytes: Uint8Array } | undefined;
   #node: Pick<RingNode, 'step'> | undefined;
+  #holds: RingNode['env']['holds'] | undefined;
   #self: NodeId = '';
   #unlinked: readonly NodeId[] = [];
   /** Whether the core takes the signaling server to have answered since the start ([PUT-15]). */
@@ -138,7 +139,7 @@ export class Driver {
   }
 
   /** Opens storage, which names the node, and starts the transport. Rejects with StorageFailure. */
-  async start<N extends Pick<RingNode, 'step'>>(
+  async start<N extends Pick<RingNode, 'step'> & Partial<Pick<RingNode, 'env'>>>(
     create: (storeId: string) => { readonly self: NodeId; readonly node: N },
   ): Promise<{ readonly node: N; readonly stored: 'history' | 'data' | 'nothing' }> {
     const opening = this.#disk.open();
@@ -148,6 +149,7 @@ export class Driver {
     this.closed.throwIfAborted();
     const { self, node } = create(stored.storeId);
     this.#self = self;
+    this.#holds = node.env?.holds;
     this.#node = this.traces.around(self, node);
     this.quota.refresh();
     this.#opened(stored);
@@ -246,7 +248,9 @@ export class Driver {
       });
       if (isBulk) this.#endBulkSoon();
     };
-    return this.requests.ask(request, send, signal, mayWait);
+    const isHeld = request.kind === 'put' && !request.isLocal && !request.dot && this.#holds?.covers(request.key);
+    const save = isHeld ? (client: number) => this.request({ kind: 'save', client, put: request }) : undefined;
+    return this.requests.ask(request, send, signal, mayWait, save);
   }
 
   /**

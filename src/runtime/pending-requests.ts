@@ -20,6 +20,9 @@ export const requestBytesMax = 16_777_216;
 /** Bytes of requests that wait, and of updates. */
 export const waitingBytesMax = 67_108_864;
 
+/** The commits that may be under way ahead of the ring ([PUT-18]). More would hold up the messages of peers. */
+const savesMax = 256;
+
 /** Bytes that a request takes beside its key and value: a promise, a listener, entries in tables. */
 const overhead = 512;
 /** Bytes that an entry of a context takes in memory. */
@@ -37,6 +40,9 @@ interface Pending {
   readonly mayWait: boolean;
   /** Undefined if the request does not count, and never waits. */
   readonly bytes: number | undefined;
+  readonly admission: Admission;
+  /** Whether the node has begun to commit this put ahead of its turn. */
+  isSaved: boolean;
   /** When the node got the request. */
   begunAt: number | undefined;
   readonly resolve: (reply: ClientReply) => void;
@@ -50,6 +56,12 @@ export class PendingRequests {
   readonly #limit = new ConcurrencyLimit();
   readonly #admission = new Admission({
     requests: () => this.#limit.value,
+    bytes: requestBytesMax,
+    waitingBytes: waitingBytesMax,
+  });
+  /** For work that needs only this node's disk, and so must not wait behind a silent line. */
+  readonly #ownDisk = new Admission({
+    requests: () => savesMax,
     bytes: requestBytesMax,
     waitingBytes: waitingBytesMax,
   });
@@ -73,44 +85,63 @@ export class PendingRequests {
   /**
    * `send` hands the request to the node under the given id, at once or in its
    * turn. It is not called if the request is refused, or ends while it waits.
-   * `mayWait`: nodes may batch the request ([BATCH-1]).
+   * `mayWait`: nodes may batch the request ([BATCH-1]). `save` commits a put on this node's disk while it waits ([PUT-18]).
    */
   async ask(
     request: ClientRequest,
     send: (id: number) => void,
     signal: AbortSignal | undefined,
     mayWait: boolean,
+    save?: (id: number) => Promise<unknown>,
   ): Promise<ClientReply> {
     this.#closed.throwIfAborted();
     throwIfAborted(signal);
     const { kind } = request;
     const bytes = bytesOf(request);
-    if (bytes !== undefined) this.#admission.check(bytes);
+    const admission = needsNoPeer(request) ? this.#ownDisk : this.#admission;
+    if (bytes !== undefined) admission.check(bytes);
     const id = this.#next++;
     let giveUp = (): boolean => false;
+    let dropSave = (): boolean => false;
     const abort = (reason: unknown): void => {
       // If the signal ends with the store, `close` has the right error for each request.
       if (this.#closed.aborted) return;
       const pending = this.#pending.get(id);
-      if (giveUp()) this.#pending.delete(id);
+      dropSave();
+      if (!pending?.isSaved && giveUp()) this.#pending.delete(id);
       pending?.reject(reason);
     };
     const answer = new Promise<ClientReply>((resolve, reject) => {
-      this.#pending.set(id, { kind, since: this.#now(), mayWait, bytes, begunAt: undefined, resolve, reject });
+      const waiting = { since: this.#now(), isSaved: false, begunAt: undefined };
+      this.#pending.set(id, { kind, mayWait, bytes, admission, ...waiting, resolve, reject });
     });
     const stop = onAbort([signal], abort);
     const begin = (): void => {
       const pending = this.#pending.get(id);
       if (pending) pending.begunAt = this.#now();
+      dropSave();
       send(id);
     };
     if (bytes === undefined) begin();
-    else giveUp = this.#admission.enter(bytes, begin);
+    else giveUp = admission.enter(bytes, begin);
+    if (save) dropSave = this.#saveIfWaiting(id, save);
     try {
       return await answer;
     } finally {
       stop();
     }
+  }
+
+  /** Returns a function that drops the commit, unless it has begun. */
+  #saveIfWaiting(id: number, save: (id: number) => Promise<unknown>): () => boolean {
+    const pending = this.#pending.get(id);
+    if (pending?.bytes === undefined || pending.begunAt !== undefined) return () => false;
+    const { bytes } = pending;
+    const leave = (): void => this.#ownDisk.leave(bytes);
+    return this.#ownDisk.enter(bytes, () => {
+      pending.isSaved = true;
+      save(id).then(leave, leave);
+    });
   }
 
   /** Resolves in the caller's turn, when a request would begin at once. ClosedError, the signal's reason. */
@@ -147,10 +178,10 @@ export class PendingRequests {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;
     this.#pending.delete(id);
-    const { begunAt, bytes, mayWait } = pending;
-    if (begunAt !== undefined && measuresLoad(reply))
+    const { begunAt, bytes, mayWait, admission } = pending;
+    if (begunAt !== undefined && admission === this.#admission && measuresLoad(reply))
       this.#limit.answered(begunAt, this.#now(), this.#admission.load.waiting > 0, mayWait);
-    if (bytes !== undefined) this.#admission.leave(bytes);
+    if (bytes !== undefined) admission.leave(bytes);
     if (reply.kind === 'failed') pending.reject(failure(reply.error));
     else pending.resolve(reply);
     return pending;
@@ -158,10 +189,11 @@ export class PendingRequests {
 
   close(error: ClosedError): void {
     this.#admission.close();
+    this.#ownDisk.close();
     const message = `${error.message}; the write had begun, and may be stored`;
     const unsure = new ClosedError(message, { cause: error, mayHaveApplied: true });
-    for (const { kind, begunAt, reject } of this.#pending.values())
-      reject(kind === 'put' && begunAt !== undefined ? unsure : error);
+    for (const { kind, begunAt, isSaved, reject } of this.#pending.values())
+      reject(kind === 'put' && (begunAt !== undefined || isSaved) ? unsure : error);
     this.#pending.clear();
   }
 }
@@ -173,6 +205,9 @@ export class PendingRequests {
 const measuresLoad = (reply: ClientReply): boolean =>
   reply.kind === 'get' ||
   (reply.kind === 'put' && (reply.outcome.ok || reply.outcome.error === 'quorum' || reply.outcome.error === 'unknown'));
+
+const needsNoPeer = (request: ClientRequest): boolean =>
+  request.kind === 'put' ? request.isLocal === true : request.kind === 'get' && request.search === 'here';
 
 /** The size of a request; undefined for those that change the ring, which are few and never wait. */
 function bytesOf(request: ClientRequest): number | undefined {

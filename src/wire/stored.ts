@@ -50,6 +50,7 @@ export const storedSchemas = {
         }),
       ),
       runs: v.exactOptional(runs),
+      secondHand: v.exactOptional(v.array(keyOrNone)),
       heardAt: v.exactOptional(wallTime),
       synced: v.exactOptional(
         v.object({

@@ -33,6 +33,8 @@ export class Batches {
   });
   #isEnded = false;
   #retry: ReturnType<typeof setTimeout> | undefined;
+  /** Set during the pause that follows a batch, if many are under way. */
+  #pause: ReturnType<typeof setTimeout> | undefined;
   #retryMs: number = limits.retryMs;
 
   constructor(log: UpdateLog, doc: Doc, listener: Listener) {
@@ -97,10 +99,12 @@ export class Batches {
   end(): void {
     this.#isEnded = true;
     clearTimeout(this.#retry);
+    clearTimeout(this.#pause);
   }
 
   #sendIfFree(): void {
-    const isFree = this.#retry === undefined && this.#underWay.size < limits.batchesAtOnce;
+    const isPaused = this.#pause !== undefined && this.#underWay.size >= limits.batchesAtOnce;
+    const isFree = this.#retry === undefined && !isPaused;
     if (isFree && this.#isLoaded && !this.#isEnded) this.#send();
     if (this.#edits.length + this.#offers.length + this.#underWay.size === 0) this.#listener.idle();
   }
@@ -121,6 +125,16 @@ export class Batches {
     this.#underWay.set(sending, batch);
     // The listener has the error, also if no flush waits.
     sending.catch(() => undefined);
+    if (this.#underWay.size >= limits.batchesAtOnce && !this.#isEnded) this.#beginPause();
+  }
+
+  /** The next edits must not wait for a receipt: on a silent line, they would be on no disk for seconds. */
+  #beginPause(): void {
+    clearTimeout(this.#pause);
+    this.#pause = setTimeout(() => {
+      this.#pause = undefined;
+      this.#sendIfFree();
+    }, limits.paceMs);
   }
 
   /** Leaves out the changes that are stored or on their way, since no compaction removes a second copy from another slot. */

@@ -19,8 +19,9 @@ export const limits = {
   sweptBytes: 1024,
   /** [YJS-5] With so much deleted content, a sweep does not wait until the edits are synced. */
   wasteBytes: 1_048_576,
-  /** Batches that wait for their receipts. Further edits share the next batch. */
+  /** [PUT-18] While so many batches wait for their receipts, further edits share one batch in each such time. */
   batchesAtOnce: 4,
+  paceMs: 100,
   /** [YJS-7] The first and the longest wait after a write has failed. */
   retryMs: 1000,
   longestRetryMs: 30_000,

@@ -66,13 +66,15 @@ interface Flight<Ticket> {
   readonly replaces: readonly string[];
   readonly tickets: readonly Ticket[];
   attempts: number;
+  /** `saved`: the watch has shown its effect, so the next put can build on it without a receipt. `overtaken`: such a put has left. */
+  stage: 'sent' | 'saved' | 'overtaken';
 }
 
 /** The state of an item that this tab has edited. */
 interface Editing<Ticket> {
   readonly writer: ItemWriter;
   queue: { readonly edit: Edit; readonly ticket: Ticket }[];
-  /** Puts under way. There is more than one only after a flush. */
+  /** Puts without a receipt. More than one of them is unsaved only after a flush. */
   flights: Flight<Ticket>[];
   /** Begins when a put is sent. */
   readonly pause: Pause;
@@ -143,6 +145,7 @@ export class CollectionModel<Ticket> {
     const stored = storedItemOf(key, versions);
     if (isForgotten(key, stored)) this.#stored.delete(id);
     else this.#stored.set(id, stored);
+    for (const flight of unsavedOf(this.#editing.get(id))) if (isSavedIn(stored, flight)) flight.stage = 'saved';
     this.#show(id);
   }
 
@@ -205,7 +208,7 @@ export class CollectionModel<Ticket> {
     let wakeAt = Number.POSITIVE_INFINITY;
     for (const id of this.#queued) {
       const editing = this.#editingOf(id);
-      if (isFlush ? !canOvertake(editing) : editing.flights.length > 0) continue;
+      if (isFlush ? !canOvertake(editing) : unsavedOf(editing).length > 0) continue;
       if (!isFlush && editing.pause.isOn(now)) wakeAt = Math.min(wakeAt, editing.pause.endsAt);
       else puts.push(...this.#send(id, editing, now, refused));
     }
@@ -225,8 +228,10 @@ export class CollectionModel<Ticket> {
   /** Returns the edits that have failed, and takes them back. Returns none if `ready` will give the same put again ([COLL-7]). */
   failed(put: ItemPut, error: unknown): readonly Ticket[] {
     const flight = this.#flightOf(put);
-    if (!(error instanceof UnknownOutcomeError) || flight.attempts === limits.putAttempts)
-      return this.#takeBack(flight);
+    // A repeat is a new write, which the later puts have not replaced.
+    const mayRepeat = flight.attempts < limits.putAttempts && flight.stage !== 'overtaken';
+    if (!(error instanceof UnknownOutcomeError) || !mayRepeat) return this.#takeBack(flight);
+    flight.stage = 'sent';
     flight.attempts += 1;
     this.#retries.push(put);
     return [];
@@ -266,7 +271,11 @@ export class CollectionModel<Ticket> {
       value: text === undefined ? undefined : utf8Of(text),
       context: stored?.context ?? (isBlindDelete ? undefined : emptyContext(key)),
     };
-    editing.flights.push({ put, text, replaces: stored?.dots ?? [], tickets, attempts: 1 });
+    for (const earlier of editing.flights) if (earlier.stage === 'saved') earlier.stage = 'overtaken';
+    const flight: Flight<Ticket> = { put, text, replaces: stored?.dots ?? [], tickets, attempts: 1, stage: 'sent' };
+    // The watch shows no delete that replaces nothing.
+    if (isSavedIn(stored ?? { texts: [], dots: [] }, flight)) flight.stage = 'saved';
+    editing.flights.push(flight);
     editing.pause.begin(now);
     return [put];
   }
@@ -298,7 +307,7 @@ export class CollectionModel<Ticket> {
   /** The values that the key will have once the puts under way are stored. A put that the watch has already brought is there twice. */
   siblingsOf(id: string): readonly string[] {
     const { texts = [], dots = [] } = this.#stored.get(id) ?? {};
-    const flight = this.#editing.get(id)?.flights.at(-1);
+    const flight = unsavedOf(this.#editing.get(id)).at(-1);
     if (flight === undefined) return texts;
     if (flight.put.context === undefined) return [];
     const replaced = new Set<string | undefined>(flight.replaces);
@@ -352,8 +361,20 @@ export class CollectionModel<Ticket> {
   }
 }
 
-/** Two puts of an item may be under way at once, since they merge. A delete needs the receipt of the put before it, and the reverse. */
-function canOvertake({ flights, queue }: Editing<unknown>): boolean {
+const unsavedOf = <Ticket>(editing: Editing<Ticket> | undefined): Flight<Ticket>[] =>
+  editing?.flights.filter(({ stage }) => stage === 'sent') ?? [];
+
+/** The state cannot tell a repeat from the first attempt, or say what a delete without a context will remove. */
+function isSavedIn({ texts, dots }: Omit<StoredItem, 'context'>, flight: Flight<unknown>): boolean {
+  const { put, text, replaces, attempts } = flight;
+  if (attempts > 1 || put.context === undefined || dots.some((dot) => replaces.includes(dot))) return false;
+  return text === undefined || texts.includes(text);
+}
+
+/** Two puts of an item may be unsaved at once, since they merge. A delete needs the context of the put before it, and the reverse. */
+function canOvertake(editing: Editing<unknown>): boolean {
+  const { queue } = editing;
+  const flights = unsavedOf(editing);
   if (flights.length === 0) return true;
   return flights.every(({ text }) => text !== undefined) && queue.every(({ edit }) => edit.kind !== 'delete');
 }

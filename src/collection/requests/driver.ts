@@ -130,6 +130,8 @@ export class CollectionDriver {
         if (signal.aborted) return;
         for (const [key, versions] of changes) this.model.watched(key, versions);
         this.#setStatus(status);
+        // Edits may have waited for the commit of the put before them.
+        if (this.model.pending > 0) this.#sendSoon();
         for (const [key, { error, values }] of changes)
           if (error && values.length > 0) this.#events.siblingLeftOut(error, key.slice(this.#prefix.length));
         // The loop keeps its last result until the next one comes, and the first one has all values.

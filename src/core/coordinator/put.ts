@@ -21,10 +21,12 @@ import { contextOf, type KeyState, metadataOf, sizeOf, type Version, writeOf } f
 import { dateAfter, withLastWriters } from '../version/writer-limit.ts';
 import { Fanout, fanoutOf, strictTarget, type Target } from './fanout.ts';
 import type { HedgeBudget } from './hedging.ts';
-import { Tally, underPolicy } from './quorum.ts';
+import { Tally } from './quorum.ts';
 import type { Writer } from './writer.ts';
 
-type Env = Needs<'out' | 'calls' | 'timers' | 'disk' | 'clocks' | 'placement' | 'reach' | 'lines' | 'unsynced'>;
+type Env = Needs<
+  'out' | 'calls' | 'timers' | 'disk' | 'clocks' | 'placement' | 'reach' | 'lines' | 'unsynced' | 'holds'
+>;
 
 interface Put {
   readonly id: number;
@@ -65,8 +67,17 @@ export interface SentPut extends Pick<Put, 'client' | 'key' | 'write' | 'isRepli
   readonly needed: number;
 }
 
-/** Takes each new write that a node has committed. It calls `reply` when the client may have its receipt. */
-type Acknowledged = (key: string, write: KeyState<Version>, acks: readonly NodeId[], reply: () => void) => void;
+/** `write`: set if the put has its name already, since this node commits it first ([PUT-18]). */
+export type NamedPut = PutRequest & { readonly write?: KeyState<Version> };
+
+/** Whether a put may wait for a batch ([BATCH-1]), or for a page ([PAGE-1]). */
+export interface Pace {
+  readonly mayWait?: boolean;
+  readonly isBulk?: boolean;
+}
+
+/** Takes the outcome of each put, for its client. `write`: set if it is a new one that a node has committed. */
+type Ended = (client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>) => void;
 
 /** A new put has met no fault yet. */
 const untroubled = { isLate: false, isDoubtful: false, hasTooManySiblings: false, awaitsDisk: false } as const;
@@ -76,36 +87,29 @@ export class Puts implements CallOwner {
   readonly #writer: Writer;
   readonly #budget: HedgeBudget;
   readonly #seenHere: (key: string) => Seen;
-  readonly #acknowledged: Acknowledged;
+  readonly #ended: Ended;
   readonly #puts = new Map<number, Put>();
 
-  constructor(
-    env: Env,
-    writer: Writer,
-    budget: HedgeBudget,
-    seenHere: (key: string) => Seen,
-    acknowledged: Acknowledged,
-  ) {
+  constructor(env: Env, writer: Writer, budget: HedgeBudget, seenHere: (key: string) => Seen, ended: Ended) {
     this.#env = env;
     this.#writer = writer;
     this.#budget = budget;
     this.#seenHere = seenHere;
-    this.#acknowledged = acknowledged;
+    this.#ended = ended;
   }
 
-  /** `stored`: the write of a local put, whose client has its receipt already. */
-  request(client: number, request: PutRequest, mayWait = false, stored?: KeyState<Version>): void {
+  request(client: number, request: NamedPut, mayWait = false): void {
     const env = this.#env;
     const { key, w } = request;
     const fanout = fanoutOf(env, key);
     if (fanout.targets.length === 0 && !this.#keepHere(key, fanout)) {
-      this.#reply(client, { ok: false, error: 'closed', acks: [], needed: 1 });
+      this.#ended(client, key, { ok: false, error: 'closed', acks: [], needed: 1 });
       return;
     }
     const needed = Math.min(w || env.ring.w, env.reach.copies);
     if (fanout.targets.length < needed && this.#isLastFallback) this.#keepHere(key, fanout);
     const id = env.calls.begin('put');
-    const write = stored ?? this.begin(client, request);
+    const write = this.begin(client, request);
     // If an owner asked for the rest, a long value would be sent twice.
     const isLong = sizeOf(write.live) > env.limits.answerBytes;
     const writer = request.dot?.[0] ?? this.#writer.actor;
@@ -124,7 +128,7 @@ export class Puts implements CallOwner {
       strictAt: strictTarget(env, fanout),
       // A value that fills a frame gains nothing by waiting.
       mayWait: mayWait && sizeOf(write.live) < env.limits.frameBytes,
-      isReplied: stored !== undefined,
+      isReplied: request.isLocal === true,
       ...untroubled,
     };
     this.#puts.set(id, put);
@@ -134,7 +138,8 @@ export class Puts implements CallOwner {
   }
 
   /** Names the write of a request, and returns the state that the owners get. */
-  begin(request: number, { key, value, deleted, time, context, dot: copied }: PutRequest): KeyState<Version> {
+  begin(request: number, { key, value, deleted, time, context, dot: copied, write }: NamedPut): KeyState<Version> {
+    if (write !== undefined) return write;
     this.#budget.earn();
     const known = [context.seen, this.#seenHere(key)];
     const dot = copied ?? this.#writer.next(key, known);
@@ -180,7 +185,7 @@ export class Puts implements CallOwner {
 
   /** A node has committed the put, and its receipt is due. */
   succeed({ client, key, write }: Pick<Put, 'client' | 'key' | 'write'>, outcome: PutOutcome): void {
-    this.#acknowledged(key, write, outcome.acks, () => this.#reply(client, outcome));
+    this.#ended(client, key, outcome, write);
   }
 
   /** A visitor is in no preference list, but stands in for its own writes, unless it is to store no data ([PUT-13]). */
@@ -308,7 +313,15 @@ export class Puts implements CallOwner {
 
   end(id: number): void {
     const put = this.#puts.get(id);
-    if (put) this.#end(put);
+    if (put === undefined) return;
+    const { timers, now, times, self, holds } = this.#env;
+    const mayKeep = put.tally.acks.length === 0 && holds.covers(put.key) && !put.fanout.asks(self);
+    if (!mayKeep) return this.#end(put);
+    // This disk most likely has the write. So the node keeps it for the silent owners, as it does offline ([PUT-13]).
+    put.isDoubtful = true;
+    put.fanout.giveUp();
+    timers.at(now + times.hedgeAfter, { kind: 'end', of: 'put', id });
+    this.#settle(put);
   }
 
   #end(put: Put): void {
@@ -335,7 +348,9 @@ export class Puts implements CallOwner {
     if (!put.isReplied && tally.met && !this.#awaitsOwners(put)) this.#conclude(put);
     if (fanout.waiting.length > 0 || put.awaitsDisk) return;
     if (tally.acks.length > 0 && !tally.met && this.#expectsKeptNode(put)) return;
-    if (tally.acks.length > 0 || put.hasTooManySiblings) return this.#end(put);
+    // A holder has judged the siblings by its own replica, and may have stored the write.
+    const isRefused = put.hasTooManySiblings && !this.#env.holds.covers(put.key);
+    if (tally.acks.length > 0 || isRefused) return this.#end(put);
     const { self } = this.#env;
     const { isClosed: diskIsClosed } = this.#env.disk;
     // None of the nodes that were asked could store the write: this node keeps it.
@@ -408,7 +423,7 @@ export class Puts implements CallOwner {
     if (acks.length === 0) {
       const isUnknown = put.isDoubtful || (fanout.waiting.length > 0 && !put.awaitsDisk);
       const error = put.hasTooManySiblings && !isUnknown ? 'siblings' : isUnknown ? 'unknown' : 'storage';
-      this.#reply(client, { ok: false, error, acks, needed });
+      this.#ended(client, put.key, { ok: false, error, acks, needed });
       return;
     }
     const hinted = this.#hinted(put);
@@ -421,11 +436,6 @@ export class Puts implements CallOwner {
     if (put.reason === 'repair') this.#env.unsynced.acknowledged(put.key, write.seen, acks);
     // Owners may store a copied write under another name ([REAP-5]).
     if (put.reason === 'put') this.succeed(put, outcome);
-    else this.#reply(client, outcome);
-  }
-
-  #reply(client: number, outcome: PutOutcome): void {
-    const { out, options } = this.#env;
-    out.reply(client, { kind: 'put', outcome: underPolicy(outcome, options.underQuorum) });
+    else this.#ended(client, put.key, outcome);
   }
 }

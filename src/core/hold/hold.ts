@@ -38,6 +38,8 @@ export interface HoldParts {
   readonly watches: PrefixWatches;
   readonly refills: Refills;
   readonly entrance: Entrance;
+  /** Whether a put of the key has yet to leave this node. It will bring the key to the owners. */
+  isAboutToBePut(key: string): boolean;
   /** The versions of this node's puts of the key that are under way. */
   beingPut(key: string): readonly Told[];
 }
@@ -236,6 +238,7 @@ export class Hold implements ReplicaSink {
   }
 
   refill(node: NodeId, key: string, theirs: KeyState<Told>): void {
+    if (this.#parts.isAboutToBePut(key)) return;
     this.#parts.refills.add(node, key, dotsInBoth(this.context(key).live, theirs.live));
   }
 

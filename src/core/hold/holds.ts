@@ -96,6 +96,16 @@ export class Holds {
     return this.#releasesAll ? heldOnly.size === 0 || isRefusing : !this.isCatchingUp;
   }
 
+  /** A tab may have ended between its own commit and the receipt. No other node then has the write, so even a visitor owes it to the owners. */
+  leaves(unsynced: Iterable<string>): void {
+    const { env, replica } = this.#parts;
+    for (const key of unsynced) {
+      const { heldOnly, serial } = replica.entryOf(key) ?? {};
+      const isRefilled = env.placement.preferenceOf(key).primaries.some((owner) => env.reach.isUsable(owner));
+      if (heldOnly && serial !== undefined && !isRefilled) replica.setHintFor(key, []);
+    }
+  }
+
   /** Whether a hold has yet to compare with a source, or has keys on their way from or to one. */
   get isCatchingUp(): boolean {
     return this.#parts.refills.isBusy || [...this.#holds.values()].some(({ isCatchingUp }) => isCatchingUp);
@@ -164,7 +174,7 @@ export class Holds {
     });
   }
 
-  /** Another node may have committed a write of this node's client. Its receipt also waits for this disk, unless that stalls. */
+  /** A put has its acks. Its receipt also waits for this disk, unless that stalls. If the disk has refused the write, it gets it again. */
   wrote(key: string, write: KeyState<Version>, reply: () => void): void {
     const { env, loader, replica, entrance } = this.#parts;
     if (!env.holds.covers(key) || !lacks(replica.storedEntry(key) ?? nothing, write)) return reply();
@@ -176,7 +186,7 @@ export class Holds {
     });
   }
 
-  /** Commits a write of this node's client before any other node has it ([PUT-17]). */
+  /** Commits a write of this node's client without waiting for any other node ([PUT-18]). */
   store(key: string, write: KeyState<Version>, reply: Wait['reply']): void {
     const { env, loader, entrance } = this.#parts;
     loader.whenKnown(key, () => {

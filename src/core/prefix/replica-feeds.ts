@@ -31,6 +31,10 @@ const SKIPPED_COST = 1 / 64;
 /** If this node pushed what it has asked for, a new tab would send the whole prefix back ([HOLD-8]). */
 const isFetch = (way: Origin['way'] | undefined): boolean => way === 'fetched' || way === 'pull';
 
+/** A holder has its own write before it stands in for the owners. No other node may then push that write. */
+const hasBecomeHint = ({ before, after }: StoredChange): boolean =>
+  before?.heldOnly === true && after !== undefined && after.hintFor.length > 0;
+
 interface Index {
   readonly prefix: string;
   readonly listeners: Set<FeedListener>;
@@ -171,12 +175,14 @@ export class ReplicaFeeds implements Feeds {
     for (const index of this.#indexes.values()) {
       const keys: string[] = [];
       const held: string[] = [];
-      for (const { key, before = nothing, after } of changes) {
+      for (const change of changes) {
+        const { key, before = nothing, after } = change;
         if (!key.startsWith(index.prefix)) continue;
         index.buckets.set(key, after, this.#replica.place(key).bucket);
         const state = after ?? nothing;
         // A delete of weeks ago takes a version straight into the reaped set, and leaves no news in the entry ([REAP-1]).
         if (lacks(before, state)) (this.#isPushed(after) ? keys : held).push(key);
+        else if (hasBecomeHint(change)) keys.push(key);
         else if (state.live.length < before.live.length && this.#env.holds.covers(key)) held.push(key);
       }
       if (keys.length + held.length > 0) tell(index, keys, held);

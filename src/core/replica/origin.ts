@@ -34,7 +34,7 @@ interface Inherited {
 
 /**
  * - `receipt`: a put of this node's client, which other nodes have acknowledged.
- * - `client`: a state that the client brings along when it holds a prefix, or a local put ([PUT-17]).
+ * - `client`: a state that the client brings along when it holds a prefix, or its put of a held key or a file ([PUT-18]).
  * - `view`: a state that a view has shown, and that the disk has refused or lost ([HOLD-6]).
  */
 interface Local {

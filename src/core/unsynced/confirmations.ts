@@ -46,6 +46,8 @@ interface Parts {
   readonly busy: { readonly until: number };
   /** Whether a put of the key by this node has no reply yet. */
   isWriting(key: string): boolean;
+  /** The same for a held key. That is unsynced from its own commit on, and the put's acks mostly confirm it. */
+  isWritingHeld(key: string): boolean;
   /** Sends the key's state to an owner. Its ack confirms the key. */
   refill(owner: NodeId, key: string, known: readonly Dot[]): void;
   /** Whether such a refill has not ended yet. */
@@ -228,7 +230,7 @@ export class Confirmations {
       if (states.length + copies.length === env.limits.pageKeys) break;
       asking.queue.delete(key);
       const known = unsynced.keys.get(key);
-      if (known === undefined) continue;
+      if (known === undefined || (!isTab && this.#parts.isWritingHeld(key))) continue;
       // A third tab would count a copy that may be synced.
       if (isTab && known.copyOf !== undefined && known.copyOf !== peer && env.reach.isUsable(known.copyOf)) continue;
       known.isShared ||= isTab;

@@ -229,6 +229,8 @@ export class Unsynced implements Serials {
   /** A put of this node's client has these acks. */
   acknowledged(key: string, seen: Seen, acks: readonly NodeId[]): void {
     if (this.isOn && !acks.some((node) => this.#parts.devices.isWitness(node))) this.#count(key, seen);
+    // No witness is asked about a held key while it is being put.
+    if (this.#keys.has(key) && this.#parts.env.holds.covers(key)) this.news.grown.add(key);
   }
 
   /** `syncedBy`: set if the state was synced in the database of the closed tab. */

@@ -1,0 +1,184 @@
+/**
+ * The path of a write that this node stores whoever owns its key: one of a held prefix, or of a file ([PUT-18]).
+ *
+ *   request ─► the write gets its name ─┬► this node's disk ─► views ─┬► receipt
+ *                                       └► the owners (put.ts) ───────┘
+ *
+ * The invariant: the own commit waits for no other node, and for no other put. The key is then unsynced, so the write also travels after a reload.
+ * Tests: src/files/own-disk.test.ts.
+ */
+
+import type { Needs } from '../capabilities/needs.ts';
+import type { PutRequest } from '../client-requests.ts';
+import { isChunk } from '../file-keys.ts';
+import { SHORT_BYTES } from '../line/line.ts';
+import type { PutOutcome } from '../message.ts';
+import type { Replica } from '../replica/replica.ts';
+import { hasTooManySiblings } from '../replica/sibling-limit.ts';
+import { contextOf, type KeyState, merge, sizeOf, type Version } from '../version/state.ts';
+import { withLastWriters } from '../version/writer-limit.ts';
+import type { NamedPut, Pace } from './put.ts';
+
+/** If the puts of a key that are under way reach one of these, further ones gather. A slow line could not carry each of them ([PUT-19]). */
+const WINDOW = { puts: 4, bytes: SHORT_BYTES };
+
+interface Parts {
+  readonly env: Needs<'out' | 'holds'>;
+  readonly replica: Pick<Replica, 'state'>;
+  readonly holds: { store(key: string, write: KeyState<Version>, ended: (isStored: boolean) => void): void };
+  name(client: number, request: PutRequest): KeyState<Version>;
+  /** Sends the put to the key's owners. Its outcome comes to `ended`. */
+  send(client: number, request: NamedPut, pace: Pace): void;
+  reply(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void;
+  isHidden(): boolean;
+}
+
+interface HeldPut {
+  readonly client: number;
+  readonly request: PutRequest;
+  readonly write: KeyState<Version>;
+  /** Whether this node has not stored the write: its disk has refused it, or the key has too many siblings. */
+  isRefused: boolean;
+}
+
+/** Puts that travel as one, under the id of the last. `write`: the merge of theirs. */
+interface Group {
+  readonly earlier: readonly HeldPut[];
+  readonly last: HeldPut;
+  readonly write: KeyState<Version>;
+}
+
+/** The puts of one key that have no outcome yet. */
+interface OpenKey {
+  /** By id, those that wait for admission ([OVR-1]). */
+  readonly waiting: Map<number, HeldPut>;
+  gathered: Group | undefined;
+  readonly underWay: Map<number, Group>;
+}
+
+const hasRoom = ({ underWay }: OpenKey): boolean =>
+  underWay.size < WINDOW.puts && sizeOf([...underWay.values()].flatMap(({ write }) => write.live)) < WINDOW.bytes;
+
+export class HeldPuts {
+  readonly #parts: Parts;
+  readonly #keys = new Map<string, OpenKey>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  isWriting(key: string): boolean {
+    return this.#keys.has(key);
+  }
+
+  /** Whether a write of the key has yet to leave. */
+  isWaiting(key: string): boolean {
+    const open = this.#keys.get(key);
+    return open !== undefined && (open.waiting.size > 0 || open.gathered !== undefined);
+  }
+
+  /** Takes any put. One of a key that this node does not hold only goes to the owners. */
+  request(client: number, request: PutRequest, pace: Pace): void {
+    if (request.isLocal) return this.#putLocally(client, request);
+    const saved = this.#keys.get(request.key)?.waiting.get(client);
+    if (saved === undefined && !this.#isHeld(request)) return this.#parts.send(client, request, pace);
+    const put = saved ?? this.#commit(client, request);
+    const open = this.#open(request.key);
+    open.waiting.delete(client);
+    this.#gather(open, put);
+    if (hasRoom(open) || put.isRefused || this.#parts.isHidden()) this.#send(open, pace);
+  }
+
+  /** Commits a put whose request comes later. */
+  save(id: number, client: number, request: PutRequest): void {
+    const reply = (): void => this.#parts.env.out.reply(id, { kind: 'done' });
+    if (this.#isHeld(request)) this.#open(request.key).waiting.set(client, this.#commit(client, request, reply));
+    else reply();
+  }
+
+  /** The page may end without another step. */
+  flush(): void {
+    for (const open of this.#keys.values()) this.#send(open);
+  }
+
+  /** Owners may store a copied write under another name ([REAP-5]). */
+  #isHeld({ key, dot }: PutRequest): boolean {
+    const { env } = this.#parts;
+    return dot === undefined && !env.leaves && env.holds.covers(key);
+  }
+
+  #open(key: string): OpenKey {
+    const open = this.#keys.get(key) ?? { waiting: new Map(), gathered: undefined, underWay: new Map() };
+    this.#keys.set(key, open);
+    return open;
+  }
+
+  #commit(client: number, request: PutRequest, then?: (put: HeldPut) => void): HeldPut {
+    const { env, replica, holds, name } = this.#parts;
+    const put: HeldPut = { client, request, write: name(client, request), isRefused: false };
+    const ended = (isStored: boolean): void => {
+      put.isRefused = !isStored;
+      then?.(put);
+    };
+    if (hasTooManySiblings(replica.state(request.key), put.write, env.limits)) ended(false);
+    else holds.store(request.key, put.write, ended);
+    return put;
+  }
+
+  /** The own commit is the receipt ([PUT-17]). So the write leaves only after it: no node may have a write that has failed. */
+  #putLocally(client: number, request: PutRequest): void {
+    const { env, send } = this.#parts;
+    const reply = (outcome: PutOutcome): void => env.out.reply(client, { kind: 'put', outcome });
+    if (env.leaves) return reply({ ok: false, error: 'closed', acks: [], needed: 1 });
+    this.#commit(client, request, ({ write, isRefused }) => {
+      if (isRefused) return reply({ ok: false, error: 'storage', acks: [], needed: 1 });
+      const context = contextOf(write);
+      reply({ ok: true, context, acks: [env.self], hinted: [], quorum: 'met', durable: 0, needed: 1 });
+      // The sync state sends the bytes of a chunk, as fast as the line takes them.
+      if (!env.leaves && (request.deleted || !isChunk(request.key))) send(client, { ...request, write }, {});
+    });
+  }
+
+  #gather(open: OpenKey, put: HeldPut): void {
+    const group = open.gathered && this.#joined(open.gathered, put);
+    if (group === undefined) this.#send(open);
+    open.gathered = group ?? { earlier: [], last: put, write: put.write };
+  }
+
+  /** Undefined if the put cannot share the group's message or outcome. */
+  #joined(group: Group, put: HeldPut): Group | undefined {
+    const write = merge(group.write, put.write);
+    const fits = write.live.length <= 1 || sizeOf(write.live) <= this.#parts.env.limits.frameBytes;
+    if (!fits || put.isRefused || put.request.w !== group.last.request.w) return undefined;
+    return { earlier: [...group.earlier, group.last], last: put, write };
+  }
+
+  #send(open: OpenKey, pace: Pace = {}): void {
+    const group = open.gathered;
+    if (group === undefined) return;
+    const { client, request } = group.last;
+    open.gathered = undefined;
+    open.underWay.set(client, group);
+    if (group.earlier.length > 0) this.#parts.env.out.mark('puts-gathered');
+    this.#parts.send(client, { ...request, write: group.write }, pace);
+  }
+
+  /** A put has its outcome. `write`: set if it is a new one that a node has committed. */
+  ended(client: number, key: string, outcome: PutOutcome, write?: KeyState<Version>): void {
+    const { reply } = this.#parts;
+    const open = this.#keys.get(key);
+    const group = open?.underWay.get(client);
+    if (open === undefined || group === undefined) return reply(client, key, outcome, write);
+    open.underWay.delete(client);
+    for (const put of [...group.earlier, group.last])
+      reply(put.client, key, this.#outcomeOf(put, outcome), write && put.write);
+    if (hasRoom(open)) this.#send(open);
+    if (open.waiting.size + open.underWay.size === 0) this.#keys.delete(key);
+  }
+
+  /** The other errors say that no node has the write. */
+  #outcomeOf({ write, isRefused }: HeldPut, outcome: PutOutcome): PutOutcome {
+    if (!outcome.ok) return isRefused ? outcome : { ...outcome, error: 'unknown' };
+    return { ...outcome, context: contextOf(withLastWriters(write, this.#parts.env.limits.writersMax)) };
+  }
+}

@@ -1,0 +1,178 @@
+/**
+ * Brings the keeper the keys that this node has from other devices ([SYNC-17]). Their authors may never return, and no comparison covers
+ * chunks, or the resting holds of a crowd's visitor.
+ *
+ *   a state from another node ─► the note names its file or prefix ─► `fetch` ─► the keeper has it, or gets it ─► the note drops the name
+ *
+ * The invariant: the keeper is asked about a key once, and not at each visit. If it loses the key later, [SYNC-6] or [SYNC-12] applies.
+ * Tests: src/files/second-hand.test.ts.
+ */
+import type { Answer, CallOwner } from '../calls.ts';
+import type { Needs } from '../capabilities/needs.ts';
+import { mustBeStrict } from '../config.ts';
+import { allChunks, isChunk } from '../file-keys.ts';
+import type { NodeId } from '../ids.ts';
+import type { Outgoing } from '../line/outgoing.ts';
+import type { Origin } from '../replica/origin.ts';
+import type { Replica } from '../replica/replica.ts';
+import type { Alive } from '../storage.ts';
+import { dotsInBoth, lacks } from '../version/state.ts';
+import type { Devices } from './devices.ts';
+import type { Unsynced } from './unsynced.ts';
+
+/** The keys that are being asked about or sent. */
+const KEYS_AT_ONCE = 64;
+/** With more files, the note names all chunks. */
+const NOTED_FILES = 100;
+/** In ms. The node from which a key has come may be uploading it. While that node is within reach, it has so long. */
+const HEAD_START_MS = 5000;
+
+interface Parts {
+  readonly env: Needs<'out' | 'calls' | 'reach' | 'crowd' | 'holds' | 'lines'>;
+  readonly replica: Replica;
+  readonly devices: Pick<Devices, 'by' | 'keeper'>;
+  readonly unsynced: Pick<Unsynced, 'isOn' | 'keys'>;
+  readonly outgoing: Pick<Outgoing, 'add' | 'has'>;
+  /** Whether the holds have compared their prefixes with the keeper, and have refilled it. */
+  hasCompared(keeper: NodeId): boolean;
+  isRefusing(peer: NodeId): boolean;
+  /** Writes the node's note, with `toStore`. */
+  note(): void;
+}
+
+/** The keys of one file or held prefix that the keeper may lack. */
+interface Doubt {
+  readonly keys: Set<string>;
+  /** Where and when the last of them came. */
+  readonly from: NodeId | undefined;
+  readonly at: number;
+}
+
+export class SecondHand implements CallOwner {
+  readonly #parts: Parts;
+  /** The prefixes in the note that was opened, until their keys are loaded. */
+  #opened: readonly string[] = [];
+  /** By prefix. */
+  readonly #doubts = new Map<string, Doubt>();
+  /** By id. */
+  readonly #questions = new Map<number, { readonly key: string; readonly dueAt: number }>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  get #isOn(): boolean {
+    return this.#parts.unsynced.isOn && this.#parts.devices.by !== 'devices';
+  }
+
+  /** An earlier build has not noted where its chunks came from. */
+  opened(alive: Alive | undefined): void {
+    this.#opened = alive ? (alive.secondHand ?? [allChunks]) : [];
+  }
+
+  toStore(): Pick<Alive, 'secondHand'> {
+    if (!this.#isOn) return {};
+    const all = [...new Set([...this.#opened, ...this.#doubts.keys()])];
+    const isShort = all.filter(isChunk).length <= NOTED_FILES;
+    return { secondHand: isShort ? all : [allChunks, ...all.filter((prefix) => !isChunk(prefix))] };
+  }
+
+  /** A state has changed the key's entry. While the keeper is within reach, the hold that has brought a key also passes it on ([HOLD-3]). */
+  entered(key: string, origin: Origin): void {
+    const { env, devices, note } = this.#parts;
+    const from = 'from' in origin ? origin.from : undefined;
+    const isOfPeer = from !== undefined && from !== env.self && from !== devices.by;
+    const isInDoubt = origin.way === 'heir' || (isOfPeer && (isChunk(key) || !env.reach.isUsable(devices.by)));
+    if (this.#isOn && isInDoubt && this.#doubt(key, from)) note();
+  }
+
+  /** Returns whether the note lacks the key's prefix. Hints and anti-entropy bring the keys that this node does not hold. */
+  #doubt(key: string, from?: NodeId): boolean {
+    const { env } = this.#parts;
+    const prefix = isChunk(key) ? key.slice(0, key.lastIndexOf('/') + 1) : env.holds.prefixOf(key);
+    if (prefix === undefined) return false;
+    const known = this.#doubts.get(prefix);
+    this.#doubts.set(prefix, { keys: (known?.keys ?? new Set<string>()).add(key), from, at: env.now });
+    return known === undefined;
+  }
+
+  tick(): void {
+    const { env, replica, devices, isRefusing } = this.#parts;
+    const { keeper } = devices;
+    for (const [id, { dueAt }] of this.#questions)
+      if (keeper === undefined || env.lines.isOverdue(keeper, { id, dueAt })) this.#end(id);
+    if (!this.#isOn || keeper === undefined || !replica.isOpen) return;
+    if (!env.reach.isUsable(keeper) || isRefusing(keeper)) return;
+    this.#dropSettled(keeper, this.#findOpened());
+    this.#ask(keeper);
+  }
+
+  /** Returns whether the note had prefixes. */
+  #findOpened(): boolean {
+    const prefixes = this.#opened;
+    if (prefixes.length === 0) return false;
+    this.#opened = [];
+    for (const key of this.#parts.replica.names())
+      if (prefixes.some((prefix) => key.startsWith(prefix))) this.#doubt(key);
+    return true;
+  }
+
+  /** A comparison costs less than a question for each key. */
+  #isCompared(prefix: string): boolean {
+    return !isChunk(prefix) && !this.#parts.env.crowd.isVisitor;
+  }
+
+  #dropSettled(keeper: NodeId, isNoteDue: boolean): void {
+    const { hasCompared, note } = this.#parts;
+    const { size } = this.#doubts;
+    for (const [prefix, { keys }] of this.#doubts)
+      if (keys.size === 0 || (this.#isCompared(prefix) && hasCompared(keeper))) this.#doubts.delete(prefix);
+    if (isNoteDue || this.#doubts.size < size) note();
+  }
+
+  #ask(keeper: NodeId): void {
+    const { env, outgoing } = this.#parts;
+    if (this.#questions.size > 0) return;
+    let room = KEYS_AT_ONCE;
+    for (const key of this.#due()) {
+      if (room-- === 0) return;
+      if (outgoing.has(keeper, key, 'repair')) continue;
+      const id = env.calls.begin('second-hand', keeper);
+      this.#questions.set(id, { key, dueAt: env.now + env.times.requestTimeout });
+      env.out.send(keeper, { type: 'fetch', id, key, brief: true });
+    }
+  }
+
+  /** The sync state is bringing the unsynced keys. */
+  *#due(): Generator<string> {
+    const { env, unsynced } = this.#parts;
+    for (const [prefix, { keys, from, at }] of this.#doubts) {
+      const hasHeadStart = from !== undefined && env.reach.isUsable(from) && env.now < at + HEAD_START_MS;
+      if (hasHeadStart || this.#isCompared(prefix)) continue;
+      for (const key of keys) if (!unsynced.keys.has(key)) yield key;
+    }
+  }
+
+  answered(keeper: NodeId, answer: Answer): void {
+    const { env, replica, outgoing } = this.#parts;
+    const key = this.#questions.get(answer.id)?.key;
+    this.#end(answer.id);
+    if (key === undefined || answer.type !== 'fetched') return;
+    const own = replica.state(key);
+    if (!lacks(answer, own)) return this.#settle(key);
+    if (outgoing.has(keeper, key, 'repair')) return;
+    const known = dotsInBoth(own.live, answer.live);
+    outgoing.add(keeper, key, { reason: 'repair', strict: mustBeStrict(env.options), known }, (outcome) => {
+      if (outcome.kind === 'stored' && !lacks(outcome.state, replica.state(key))) this.#settle(key);
+    });
+  }
+
+  #settle(key: string): void {
+    for (const { keys } of this.#doubts.values()) keys.delete(key);
+  }
+
+  #end(id: number): void {
+    this.#questions.delete(id);
+    this.#parts.env.calls.end(id);
+  }
+}
