@@ -112,3 +112,23 @@ test('[ID-12] a tab opens while a frozen reader holds up the deletion of a datab
   frozenReader.close();
   await deleted;
 });
+
+test('[ID-12] beside a blocked database, a tab opens and writes, and gets the photo when the block ends', async () => {
+  await using frozen = await open('blocked');
+  const file = await openFiles(frozen).put(new Blob([photo]));
+  const [name = ''] = await databasesOf('blocked');
+  const database = await openDB(name);
+  // A tab that waited for the whole copy would give up later.
+  let blockedUntil = performance.now() + 9000;
+  const block = async (): Promise<void> => {
+    const { store } = database.transaction('meta', 'readwrite');
+    while (performance.now() < blockedUntil) await store.get('');
+    database.close();
+  };
+  void block();
+  await using tab = await open('blocked');
+  await tab.put('tea', Uint8Array.of(1));
+  expect(performance.now()).toBeLessThan(blockedUntil);
+  blockedUntil = 0;
+  await expect.poll(() => textOf(tab, file), patient).toBe(photo);
+});

@@ -25,10 +25,17 @@ export function breakableDisks(): void {
     });
     return request;
   };
+  // A disk that refuses a node's writes still opens.
+  const openings = new WeakSet<IDBTransaction>();
+  const { put } = IDBObjectStore.prototype;
+  IDBObjectStore.prototype.put = function (value, key) {
+    if (this.name === 'meta' && key === 'storeId') openings.add(this.transaction);
+    return put.call(this, value, key);
+  };
   const { commit } = IDBTransaction.prototype;
   IDBTransaction.prototype.commit = function () {
-    const writesKeys = this.mode === 'readwrite' && this.objectStoreNames.contains('entries');
-    if (!refusing || !writesKeys) return commit.call(this);
+    const isWrite = this.mode === 'readwrite' && this.objectStoreNames.contains('meta') && !openings.has(this);
+    if (!refusing || !isWrite) return commit.call(this);
     disks.failed++;
     this.abort();
   };

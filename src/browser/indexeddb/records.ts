@@ -32,7 +32,9 @@ const smallMax = 512;
 /** Begins the transaction for these batches. If one of them is strict, the browser flushes to the disk before `complete`. */
 function begin(database: Database, batches: readonly WriteBatch[]): IDBTransaction {
   const durability = batches.some(({ strict }) => strict) ? 'strict' : 'relaxed';
-  return unwrap(database).transaction(['meta', 'entries', 'values'], 'readwrite', { durability });
+  // An idle tab writes only notes. If it is stopped before their commit, other tabs can still read the files that it lends.
+  const hasKeys = batches.some(({ writes }) => writes.some(({ kind }) => kind === 'key'));
+  return unwrap(database).transaction(hasKeys ? ['meta', 'entries', 'values'] : ['meta'], 'readwrite', { durability });
 }
 
 /**
