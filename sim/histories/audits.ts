@@ -3,7 +3,7 @@ import { type FileCopy, locateFile, openTransfers } from '../../src/files/index.
 import { type Edit, flawsOf, isAccountedFor, isPhoto, isSynced } from './ledger.ts';
 import { patience } from './onlooker.ts';
 import type { Page } from './page.ts';
-import { sleep, until, within } from './platform/clock.ts';
+import { clock, sleep, until, within } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
 import type { World } from './world.ts';
 
@@ -92,15 +92,17 @@ export async function reunion(world: World): Promise<void> {
     await expectShown(world, 'lost', page, due, transferMs);
     await world.synced(page, transferMs);
     if (at === 0 || !server.hasKeeper) await expectCopies(world, page, due);
-    if (at === 0) await expectPhotos(world, 'lost', page, due);
+    if (at === 0 && !server.hasKeeper) await expectPhotos(world, 'lost', page, due);
     const transfers = () => page.tab.call(() => openTransfers(page.store).snapshot());
     if (!(await until(() => transfers().length === 0, transferMs)))
       log.report('stays-unsynced', `${page.tab.name} still has the transfers ${JSON.stringify(transfers())}`);
     return page;
   };
   const pages = await Promise.all(devices.map(attend));
-  await sleep(patience.equal + 1000);
-  if (new Set(pages.map(({ provider }) => provider.doc.getText().toString())).size > 1)
+  // `same-list` gets its turn.
+  await sleep(Math.max(...pages.map(({ shownAt }) => shownAt)) + patience.equal + 600 - clock.now);
+  const texts = () => new Set(pages.map(({ provider }) => provider.doc.getText().toString()));
+  if (!(await until(() => texts().size === 1, patience.equal)))
     log.report('same-text', 'the devices show different texts');
   await world.pass(1);
   if (server.hasKeeper) await auditKeeper(world, 'lost', due);

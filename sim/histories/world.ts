@@ -21,7 +21,7 @@ export class World {
   readonly ledger = new Ledger();
   readonly onlooker: Onlooker;
   /** Those that remain in the room. */
-  readonly devices: Device[] = [];
+  devices: readonly Device[] = [];
   /** The address that a new device opens. */
   invitation = `${pageOrigin}/`;
   /** When the keeper's folder was last copied. */
@@ -43,14 +43,14 @@ export class World {
       this.log.note(`the line of ${device.name} is ${device.line.state}`);
       if (this.#tabs.size > 0) this.onlooker.excuse(patience.linked);
     });
-    this.devices.push(device);
+    this.devices = [...this.devices, device];
     return device;
   }
 
   /** The room must do without the device and its data. */
   retire(device: Device): void {
     this.log.note(`${device.name} never returns`);
-    this.devices.splice(this.devices.indexOf(device), 1);
+    this.devices = this.devices.filter((other) => other !== device);
     this.ledger.forgetDevice(device);
     if (!this.server.hasKeeper) this.ledger.forgetSynced();
   }
@@ -116,7 +116,7 @@ export class World {
       this.log.report('stays-unsynced', `${page.tab.name} still says ${JSON.stringify(page.state)}`);
   }
 
-  /** All tabs are killed, all outages end, and the keeper falls asleep. Then the days pass, at no cost. */
+  /** All tabs are killed, all outages end, and the keeper falls asleep. Then so many whole days pass, at no cost. */
   async pass(days: number): Promise<void> {
     for (const tab of this.#tabs.keys()) tab.kill();
     for (const { line } of this.devices) line.state = 'up';
