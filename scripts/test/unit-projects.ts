@@ -32,7 +32,7 @@ const long = [
   ...under('src/bindings', 'react-18'),
   ...under('src/wire', 'codec.property'),
   ...under('web/shop', 'cart-session', 'helper-shopping'),
-  ...under('src/files', 'components', 'files', 'earlier-build', 'everyday', 'slow-lines', 'visits'),
+  ...under('src/files', 'components', 'files', 'earlier-build', 'slow-lines', 'visits'),
   ...under('src/store', 'aborted-opening', 'large-reads', 'store-load', 'store-outages', 'store-visits'),
   ...under('src/store', 'reopening.property'),
   ...under('src/yjs', 'compaction', 'earlier-build', 'excerpt.property', 'compaction.property'),

@@ -36,9 +36,11 @@ function withOne<T>(random: SeededRandom, choices: Iterable<T>, use: (choice: T)
 /** What a user does in an open page. The tab may be killed at any step of it. */
 export const actions: Table<{ readonly page: Page }> = {
   'adds an item': { weight: 5, play: ({ page }) => page.add() },
-  'adds a long item': {
+  // Beside the list, for `sent-once`. As an item, it could not cross a thin line as soon as `same-list` asks.
+  'puts a long value': {
     weight: 0.5,
-    play: ({ page, random }) => page.add({ details: '.'.repeat(oneOf(random, 5000, 40_000, 100_000)) }),
+    play: ({ page: { tab, store }, random }) =>
+      tab.do(() => store.put(`long/${random.name()}`, '.'.repeat(oneOf(random, 5000, 40_000, 100_000, 260_000)))),
   },
   'renames an item': {
     weight: 4,
@@ -107,10 +109,10 @@ export const mishaps: Table<{ readonly tab: Tab }> = {
       tab.resume();
     },
   },
-  'sees the server crash': {
+  'sees the server stop or crash': {
     weight: 1,
     async play({ world: { server }, random }) {
-      server.program?.kill();
+      await (random.chance(0.5) ? server.stop() : server.program?.kill());
       await sleep(random.int(1000, 15_000));
       await server.start();
     },

@@ -25,7 +25,6 @@ export const storedAfterMs = 1000;
 
 interface Item {
   readonly title: string;
-  readonly details?: string;
   readonly photo?: FileReference;
 }
 

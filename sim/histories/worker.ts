@@ -7,6 +7,7 @@ import { format } from 'node:util';
 import { defaultOptions } from '../../src/core/config.ts';
 import { drawsKeeper, playHistory } from './history.ts';
 import { Log } from './log.ts';
+import { outageStories } from './outage-stories.ts';
 import { clock } from './platform/clock.ts';
 import { seedPlatform } from './platform/globals.ts';
 import { stories } from './stories.ts';
@@ -14,13 +15,14 @@ import type { Outcome, Request, Task } from './task.ts';
 import { tapCores } from './wiretap.ts';
 import { World } from './world.ts';
 
+const allStories: typeof stories = { ...stories, ...outageStories };
 const { partitions } = defaultOptions;
 const print = console.log;
 let log = new Log();
 
 async function play({ seed, story: title, devices, trace }: Task): Promise<Outcome> {
   const before = process.cpuUsage();
-  const story = title === undefined ? undefined : stories[title];
+  const story = title === undefined ? undefined : allStories[title];
   if (title !== undefined && !story) throw new Error(`there is no story "${title}"`);
   const scratch = mkdtempSync(join(import.meta.dirname, 'run-'));
   log = new Log(trace && print);
@@ -47,7 +49,7 @@ console.warn = console.log;
 console.error = (...parts) => log.failed(format(...parts));
 process.on('uncaughtException', (error) => log.failed(error));
 process.on('message', (request: Request) => {
-  if (request === 'titles') return process.send?.(Object.keys(stories));
+  if (request === 'titles') return process.send?.(Object.keys(allStories));
   return play(request).then(
     (outcome) => process.send?.(outcome),
     (error) => {

@@ -1,6 +1,8 @@
 /** Bugs in files and shared text. */
 import type { Mutant } from './mutant.ts';
 
+const interruptedUpload = '[BLOB-11] the next visit ends an upload to the keeper';
+
 export const files: readonly Mutant[] = [
   {
     name: 'files and text: each witness confirms its part of a file',
@@ -14,14 +16,14 @@ export const files: readonly Mutant[] = [
     file: 'unsynced/unsynced.ts',
     find: "origin.way === 'client' || (",
     replace: "(origin.way === 'client' && key.startsWith(allRecords)) || (",
-    test: 'src/files/everyday.test.ts',
+    inHistories: { check: 'says-synced', story: interruptedUpload },
   },
   {
     name: 'files and text: an upload does not go on',
     file: 'unsynced/confirmations.ts',
     find: 'if (!devices.isHere(from)) this.#sendFiles(from, asking);',
     replace: '',
-    test: 'src/files/everyday.test.ts',
+    inHistories: { check: 'stays-unsynced', story: interruptedUpload },
   },
   {
     name: 'files and text: a reader does not store its chunks',

@@ -8,6 +8,7 @@ export const histories: readonly Mutant[] = [
     find: 'states.map(',
     replace: 'states.slice(0, 0).map(',
     inHistories: { check: 'lost' },
+    seed: 6,
   },
   {
     name: 'histories: a document leaves out the first stored update',
@@ -21,7 +22,20 @@ export const histories: readonly Mutant[] = [
     file: 'compose.ts',
     find: "options.join !== 'visit' && !env.leaves",
     replace: 'false',
-    inHistories: { check: 'own-disk' },
+    inHistories: {
+      check: 'photo-stays-away',
+      story: '[SYNC-17] the keeper gets from a reader what it has missed, though the author never returns',
+    },
+  },
+  {
+    name: 'histories: an edit reaches its own disk last',
+    file: 'coordinator/held-puts.ts',
+    find: 'dot === undefined && !env.leaves && env.holds.covers(key)',
+    replace: 'false',
+    inHistories: {
+      check: 'own-disk',
+      story: '[PUT-18] [YJS-3] in a group, edits on a silent line outlast a killed tab',
+    },
   },
   {
     name: 'histories: an open document takes no further updates',

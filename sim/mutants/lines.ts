@@ -7,12 +7,14 @@ const sentTwice: readonly Mutant[] = [
     file: 'line/carried-values.ts',
     find: 'const LEAST_BYTES = 512;',
     replace: 'const LEAST_BYTES = Infinity;',
+    seed: 6,
   },
   {
     name: 'line: a copy carries a value that a put has taken along',
     file: 'line/outgoing.ts',
     find: 'if (takesOffers(to) && sizeOf(part.versions) > unofferedBytes) this.#offer(part);',
     replace: 'this.#parts.lines.carried.lost(to); if (false) this.#offer(part);',
+    seed: 7,
   },
 ];
 
