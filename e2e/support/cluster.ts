@@ -7,7 +7,8 @@ import { namespaceOf } from '../../src/browser/identity/namespace.ts';
 import { type OpenOptions, TabRing } from '../../src/testing/playwright.ts';
 import { Tab } from './tab.ts';
 
-const intervals = [50];
+/** In ms; the last one repeats. To ask four tabs every 50 ms takes a third of a core, so a longer wait asks less often. */
+const intervals = [50, 50, 100, 100, 100, 200];
 
 /** How long a test waits for a state. The bound ends a test that has failed, and says nothing about speed. */
 export const patienceMs = 30_000;
