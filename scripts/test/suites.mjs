@@ -113,8 +113,8 @@ export const suites = {
   },
   long: {
     'long unit tests': { ...unitTests(quickVitest, 'long-shared', '--project=long-shared'), inBackground: true },
-    'simulation of everyday rooms': simulation(quickSim, '--everyday', '--seeds=24'),
     'histories of the whole product': histories,
+    'simulation of everyday rooms': simulation(quickSim, '--everyday', '--seeds=24'),
     'long simulation': simulation(quickSim, '--seeds=16', '--events=10000'),
     'simulation of collections': simulation(
       quickSim,
