@@ -29,6 +29,7 @@ import { World } from '../world/world.ts';
 export interface Setup extends Partial<Omit<NodeOptions, 'self' | 'seed' | 'weight' | 'zone' | 'times' | 'limits'>> {
   readonly limits?: Partial<Limits>;
   readonly times?: Partial<Times>;
+  /** With some seeds, every second node commits relaxed. A scenario that names none has no such nodes. */
   readonly seed?: number;
   readonly keysAtOnce?: number;
   /** Whether all gets and puts come in bulk. Those that begin at one moment then share pages. */
@@ -92,7 +93,7 @@ export class Cluster {
   constructor(
     nodes: number,
     {
-      seed = 1,
+      seed,
       limits = {},
       times = {},
       keysAtOnce = 0,
@@ -102,7 +103,7 @@ export class Cluster {
       ...options
     }: Setup = {},
   ) {
-    const plan = makePlan(seed, nodes, 0);
+    const plan = makePlan(seed ?? 1, nodes, 0);
     this.world = new World(
       {
         ...plan,
@@ -116,6 +117,7 @@ export class Cluster {
         },
         zones,
         missingLinks,
+        mixed: seed !== undefined && plan.mixed,
         weights: [1],
         diskLatency: 2,
         keysAtOnce,

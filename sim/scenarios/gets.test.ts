@@ -230,18 +230,25 @@ describe('repair and late replicas', () => {
 
   test('[GET-11] a silent replica delays one get, and later gets ask other nodes first', () => {
     const cluster = new Cluster(5);
+    // While an owner is new, a get waits for all owners ([GET-9]).
+    cluster.wait(5000);
+    // On such quick links, no other node is late by chance.
+    cluster.world.network.delay = 1;
     const { first, second, third, outsider } = cluster.roles('cart');
     cluster.put(first, 'cart', 'apple', { w: 3 });
     for (let i = 0; i < 50; i++) cluster.read(outsider, 'cart', 3);
     const silent = [first, second].find((host) => host !== third) ?? first;
     cluster.cut([silent], [outsider], 'filter');
-    const times = Array.from({ length: 4 }, () => {
+    const asksSilentFirst = Array.from({ length: 4 }, () => {
       const since = cluster.world.now;
       expect(cluster.read(outsider, 'cart')).toEqual(['apple']);
-      return cluster.world.now - since;
+      expect(cluster.world.now - since).toBeLessThan(150);
+      return cluster
+        .sends('fetch', since)
+        .slice(0, 2)
+        .some(({ to }) => to === silent.id);
     });
-    expect(times[0]).toBeLessThan(150);
-    for (const ms of times.slice(1)) expect(ms).toBeLessThan(20);
+    expect(asksSilentFirst).toEqual([true, false, false, false]);
   });
 
   test('[GET-3] a get goes on to further nodes until one answers', () => {

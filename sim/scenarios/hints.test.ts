@@ -103,6 +103,7 @@ describe('a hint', () => {
   test('[HINT-1] is delivered again if it has grown during its delivery', () => {
     const { cluster, first, second, third, spare } = hintHeld();
     third.disk.latency = 8000;
+    third.disk.isSteady = true;
     cluster.world.start(third);
     cluster.until(() => cluster.dots(third, 'cart').length > 0, 'the delivery to be received');
     cluster.cut([first, second], [third]);

@@ -24,7 +24,8 @@ const allRead = (cluster: Cluster, host: Host): void =>
   cluster.until(() => cluster.view(host).keys >= names.length, 'all to be read');
 
 test('[STO-7] a node alone answers gets of keys that it has not read yet', () => {
-  const { cluster, host } = opening(1);
+  const { cluster, host } = opening(1, {}, 2);
+  Object.assign(host.disk, { latency: 50, isSteady: true });
   const since = cluster.world.now;
   expect(cluster.read(host, last)).toEqual(['old']);
   expect(cluster.get(host, 'none')).toMatchObject({ quorum: 'met', siblings: [] });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ringTimesOf } from '../../src/core/config.ts';
+import { defaultTimes, ringTimesOf } from '../../src/core/config.ts';
 import { checkpointOf } from '../../src/core/ring/history.ts';
 import type { Host } from '../world/host.ts';
 import { Cluster, must, type Setup } from './cluster.ts';
@@ -73,15 +73,30 @@ describe('a member of which no node has heard for `outAfterMs`', () => {
     cluster.until(() => isOut(cluster, cluster.host(0), gone), 'it to be out', 2 * outAfter);
   });
 
-  test('[MEM-6] is put out by one event, though each member could say it', () => {
-    // Taking turns makes a second event rare, not impossible: on such slow links, some seeds have one.
-    const cluster = ring(7, { seed: 2 });
-    // The links are so slow that each member would say it before it hears of it.
+  test.each([1, 2, 3])('[MEM-6] is voted on by one member after the other, so not all say it (seed %i)', (seed) => {
+    const cluster = ring(7, { seed });
+    const gone = cluster.host(6);
+    const missedAt = new Map<string, number>();
+    cluster.world.observe({
+      stepped(host) {
+        if (missedAt.has(host.id) || cluster.status(host, gone) !== 'unreachable') return;
+        missedAt.set(host.id, cluster.world.now);
+      },
+    });
+    cluster.crash(gone);
+    // The links are so slow that each member would say it before it hears of it. A second event does no harm.
     cluster.world.network.delay = 250;
-    cluster.crash(cluster.host(6));
-    cluster.until(() => isOut(cluster, cluster.host(0), cluster.host(6)), 'it to be out');
-    cluster.wait(outAfter);
-    expect(said(cluster, 'out')).toBe(1);
+    cluster.wait(2 * outAfter);
+    const voters = cluster
+      .except(gone)
+      .map(({ id }) => id)
+      .sort();
+    for (const { from, at } of cluster.sends('absence')) {
+      const waitedMs = at - must(missedAt.get(from), 'the crash to be noticed');
+      expect(waitedMs).toBeGreaterThan(outAfter + voters.indexOf(from) * defaultTimes.gossip);
+    }
+    expect(said(cluster, 'out')).toBeLessThan(voters.length);
+    expect([isOut(cluster, cluster.host(0), gone), cluster.agreed()]).toEqual([true, true]);
   });
 
   test('[MEM-5] is dialled still', () => {

@@ -80,6 +80,8 @@ type Answer = (found: Found) => void;
 export class Disk {
   /** Mean ms for one batch. */
   latency: number;
+  /** If true, each batch and each read takes exactly `latency`. */
+  isSteady = false;
   /** If true, every batch fails: the disk is full. */
   full = false;
   /** Probability that a batch fails for an unknown reason. */
@@ -138,7 +140,7 @@ export class Disk {
     this.#pending.push(batch);
     const fails = this.full || (this.failing > 0 && this.#random.chance(this.failing));
     const now = this.#events.now();
-    this.#lastCompletion = Math.max(this.#lastCompletion, now + this.#random.around(this.latency));
+    this.#lastCompletion = Math.max(this.#lastCompletion, now + this.#duration());
     this.#events.after(this.#lastCompletion - now, () => {
       if (opening !== this.#opening) return;
       this.#pending.shift();
@@ -164,10 +166,14 @@ export class Disk {
       const stored = this.#completed.keys.get(read.key);
       const entry = read.withEntry ? stored?.entry : undefined;
       const found = { entry, values: read.dots.map((dot) => stored?.values.get(dotName(dot))) };
-      this.#events.after(this.#random.around(this.latency), () => {
+      this.#events.after(this.#duration(), () => {
         if (opening === this.#opening) answer(found);
       });
     });
+  }
+
+  #duration(): number {
+    return this.isSteady ? this.latency : this.#random.around(this.latency);
   }
 
   /** Ends the process. Incomplete batches are lost, except for a random first part. */
