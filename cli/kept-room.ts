@@ -112,8 +112,8 @@ export class KeptRoom {
     this.#log(`takes over the data of ${predecessor.file}, which has an earlier link of this room`);
     try {
       removeStatus(predecessor.file);
-      await node.takeOver(predecessor);
-      this.#log(`has taken over the data of ${predecessor.file}, and deleted that file`);
+      if (await node.takeOver(predecessor))
+        this.#log(`has taken over the data of ${predecessor.file}, and deleted that file`);
     } catch (error) {
       this.#log(`takes over the data of ${predecessor.file} at its next start: ${messageOf(error)}`);
     }

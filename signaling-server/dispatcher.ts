@@ -4,11 +4,13 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { ClientMessage, KeepRequest } from '../src/signaling/client-messages.ts';
+import type { ClientMessage } from '../src/signaling/client-messages.ts';
 import { closeCodes, type KeepAnswer, type ServerMessage } from '../src/signaling/protocol.ts';
 import type { Delivery, Rooms } from './rooms.ts';
 
 export type Join = Extract<ClientMessage, { type: 'join' }>;
+
+type KeeperMessage = Extract<ClientMessage, { type: 'keep' | 'ask-keeper' }>;
 
 /** The fields of a welcome that depend on the host and its settings. */
 export type HostFields = Omit<Extract<ServerMessage, { type: 'welcome' }>, 'type' | 'peers' | 'isPart'>;
@@ -43,7 +45,7 @@ export interface DispatcherHost<Socket> {
   /** Lets a join wait, for example for the room's kept node. The promise MUST resolve; with false, the join is refused. */
   prepare?(from: Socket, room: string): Promise<boolean> | undefined;
   /** Undefined, or missing, on a host without a keeper. */
-  keep?(from: Socket, room: string, request: KeepRequest): KeepAnswer | undefined;
+  keep?(from: Socket, room: string, message: KeeperMessage): KeepAnswer | undefined;
 }
 
 /** The server keeps only this hash of a client's token. */
@@ -89,7 +91,7 @@ export class Dispatcher<Socket extends ClientSocket> {
       delivery?.to.relay(delivery.message);
       return undefined;
     }
-    if (message.type === 'keep') return this.#keep(from, message);
+    if (message.type === 'keep' || message.type === 'ask-keeper') return this.#keep(from, message);
     if (this.#rooms.has(from) || this.#waiting.has(from)) return 'joined already';
     const prepared = this.#host.prepare?.(from, message.room);
     if (prepared === undefined) this.#join(from, message);
@@ -97,12 +99,12 @@ export class Dispatcher<Socket extends ClientSocket> {
     return undefined;
   }
 
-  #keep(from: Socket, { type: _, id, ...request }: Extract<ClientMessage, { type: 'keep' }>): string | undefined {
+  #keep(from: Socket, message: KeeperMessage): string | undefined {
     const room = this.#rooms.roomOf(from);
     if (room === undefined) return 'join first';
-    const answer = this.#host.keep?.(from, room, request);
+    const answer = this.#host.keep?.(from, room, message);
     if (answer === undefined) return 'no keeper';
-    this.#deliver([{ to: from, message: { type: 'keep-answer', id, ...answer } }]);
+    this.#deliver([{ to: from, message: { type: 'keep-answer', id: message.id, ...answer } }]);
     return undefined;
   }
 

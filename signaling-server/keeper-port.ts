@@ -1,5 +1,5 @@
 /** The interface between the signaling server and the keeper of `tabring serve --keep`. `room` is a room's name at the server. */
-import type { KeepRequest } from '../src/signaling/client-messages.ts';
+import type { KeeperQuestion, KeepRequest } from '../src/signaling/client-messages.ts';
 import type { LinkSocket } from '../src/signaling/link-request.ts';
 import type { KeepAnswer, KeeperWelcome } from '../src/signaling/protocol.ts';
 
@@ -15,10 +15,12 @@ export interface KeeperPort {
   has(room: string): boolean;
   /** Whether the room has another secret by now ([KEEP-20]). */
   isReplaced(room: string): boolean;
-  /** What the keeper tells each client of the room. */
-  welcome(room: string): KeeperWelcome;
+  /** What the keeper tells each client of the room. `handle`: as in its join. */
+  welcome(room: string, handle?: string): KeeperWelcome;
   /** A client of the room asks for a kept node. */
   keep(room: string, request: KeepRequest, address: string): KeepAnswer;
+  /** `client` is the same object for all questions of one socket. */
+  ask(room: string, question: KeeperQuestion, address: string, client: object): KeepAnswer;
   /** For the public health report: what keeps the keeper from storing, a line each. */
   problems?(): readonly string[];
   /** Prometheus text: counts only, no names. */

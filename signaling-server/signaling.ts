@@ -28,6 +28,8 @@ type IceServersFor = (node: string, hostHeader: string | undefined) => readonly 
 interface Upgrade {
   readonly hostHeader: string | undefined;
   readonly address: string;
+  /** Of the client's secret, as its join has named it. */
+  handle?: string | undefined;
 }
 
 export class Signaling {
@@ -65,7 +67,10 @@ export class Signaling {
       now: () => performance.now(),
       welcomeFields: (to, node) => this.#welcomeFields(to, node),
       prepare: (from, room) => (from instanceof Connection ? keeper?.wake(room, this.#addressOf(from)) : undefined),
-      keep: (from, room, request) => keeper?.keep(room, request, this.#addressOf(from)),
+      keep: (from, room, message) =>
+        message.type === 'keep'
+          ? keeper?.keep(room, message, this.#addressOf(from))
+          : keeper?.ask(room, message, this.#addressOf(from), from),
     });
     this.#links =
       keeper &&
@@ -100,7 +105,7 @@ export class Signaling {
     const room = this.#rooms.roomOf(to) ?? '';
     return {
       ...(iceServers.length > 0 && { iceServers }),
-      ...(this.#keeper && { keeper: this.#keeper.welcome(room) }),
+      ...(this.#keeper && { keeper: this.#keeper.welcome(room, this.#upgradeOf(to)?.handle) }),
     };
   }
 
@@ -170,6 +175,8 @@ export class Signaling {
 
   /** Tabs of earlier builds would go on linking under a replaced secret, also with a device that was shut out ([KEEP-20]). */
   #message(from: Connection, message: ClientMessage): string | undefined {
+    const upgrade = this.#connections.get(from);
+    if (upgrade && message.type === 'join') upgrade.handle = message.handle;
     const isDropped = message.type === 'signal' && this.#keeper?.isReplaced(this.#rooms.roomOf(from) ?? '');
     return isDropped ? undefined : this.#dispatcher.message(from, message);
   }

@@ -40,7 +40,15 @@ export {
   ValueTooLargeError,
 } from './api/errors.ts';
 export type { NodeDigest } from './api/node-digest.ts';
-export type { ClockPort, KnownLink, Ports, StoragePort, TransportHandlers, TransportPort } from './api/ports.ts';
+export type {
+  ClockPort,
+  KnownLink,
+  Ports,
+  Revocation,
+  StoragePort,
+  TransportHandlers,
+  TransportPort,
+} from './api/ports.ts';
 export { StorageFailure } from './api/ports.ts';
 export type { KeyChange, PrefixChanges, WatchPrefixOptions } from './api/prefix-changes.ts';
 export type { ReplicaState } from './api/replica-state.ts';
@@ -94,7 +102,7 @@ export { createSealedSecret, keeperSecretOf } from './secret/sealed-secret.ts';
 export { createEditor } from './store/editor.ts';
 export { holdPrefix, releasePrefix } from './store/hold-prefix.ts';
 export { openStore } from './store/open-store.ts';
-export { revokeInvitation } from './store/revoke-invitation.ts';
+export { joinBranches, resolveSetAside, revocationOf, revokeInvitation } from './store/revoke-invitation.ts';
 export { type RoomSpace, roomSpace } from './store/room-space.ts';
 export { eraseRoom, listRooms, type PageRoom, pageRooms } from './store/rooms-on-device.ts';
 export type { Sync, SyncDevice, SyncState } from './sync/api.ts';

@@ -26,8 +26,12 @@ const recordSchema = v.object({
   app: v.string(),
   room: v.string(),
   secret: v.optional(v.custom<string>(isSecret)),
-  /** The replaced secrets, oldest first, by two of their keys that admit nobody. Earlier builds leave it out. */
+  /** The replaced secrets, oldest first, by two keys that admit nobody. `name` is the handle of a secret that the keeper never had. */
   former: v.optional(v.array(v.object({ name: v.string(), lineage: v.string() }))),
+  /** By lineage key, the wall time in ms of the revocation. */
+  revokedAt: v.optional(v.record(v.string(), v.number())),
+  /** Wall time in ms since which a revoked secret has admitted to the file. It goes when the file is sifted ([SEC-26]). */
+  doubtedSince: v.optional(v.number()),
   /** The token by which the room was kept. It keeps no second room. */
   token: v.optional(v.string()),
   /** Wall time in ms at which a tab was last there, to within an hour. */

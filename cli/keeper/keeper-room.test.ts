@@ -23,6 +23,8 @@ test('[KEEP-10] a tab that waits for the node keeps its room from being closed a
     // The server does not count a tab whose join waits.
     server: () => ({ connect: vi.fn(), hasClients: () => false, disconnect: vi.fn() }),
     renamed: vi.fn(),
+    twinsOf: () => [],
+    forget: vi.fn(),
     log: vi.fn(),
   });
   const joining = room.wake();

@@ -8,23 +8,22 @@
 import { once } from 'node:events';
 import type { KeeperServer } from '../../signaling-server/keeper-port.ts';
 import type { NodeView, Store } from '../../src/api/api.ts';
-import { namespaceOf } from '../../src/browser/identity/namespace.ts';
 import { roomsOf } from '../../src/browser/rooms.ts';
 import type { Natives } from '../../src/browser/webrtc/connection.ts';
 import { keeperZone } from '../../src/core/ring/kept.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { SqliteStorage } from '../../src/node/sqlite-storage.ts';
 import { isBlankFile } from '../../src/node/sqlite-tables.ts';
-import { keysOf } from '../../src/secret/keys.ts';
-import { markRevoked } from '../../src/secret/revocation.ts';
-import type { KeepRequest } from '../../src/signaling/client-messages.ts';
-import { type KeepAnswer, lineageMax } from '../../src/signaling/protocol.ts';
+import { joinLineages, withReplaced } from '../../src/secret/lineage.ts';
+import type { KeepAnswer } from '../../src/signaling/protocol.ts';
 import { openStore } from '../../src/store/open-store.ts';
 import { messageOf } from '../output.ts';
 import type { KeeperFolder, RoomRecord } from './folder.ts';
 import { Healing } from './healing.ts';
+import { mergeRooms } from './merging.ts';
 import { keeperNatives } from './natives.ts';
 import { install } from './replacements.ts';
+import { keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
 
 /** A node needs an address of its signaling server. Its sockets ignore it. */
 const signaling = 'ws://keeper.invalid/';
@@ -39,8 +38,10 @@ export interface RoomHost {
   readonly natives: Natives;
   readonly roomBytes: number;
   server(): KeeperServer;
-  /** The room has another secret, and so another name at the server. */
-  renamed(room: KeeperRoom, before: string): void;
+  /** The room has another secret or lineage. */
+  renamed(room: KeeperRoom): void;
+  twinsOf(room: KeeperRoom): readonly KeeperRoom[];
+  forget(id: string): void;
   log(id: string, line: string): void;
 }
 
@@ -54,10 +55,6 @@ interface Run {
   isRevoked?: true;
   isDamaged?: true;
 }
-
-/** The name under which tabs with these options meet at the server. */
-export const nameAtServer = ({ app, room, secret }: KeepRequest): string =>
-  namespaceOf({ app, room, signaling, ...(secret !== undefined && { secret }) }).room;
 
 export class KeeperRoom {
   readonly id: string;
@@ -220,6 +217,8 @@ export class KeeperRoom {
       signal.throwIfAborted();
       await this.#prepareFiles();
       signal.throwIfAborted();
+      await this.#merge();
+      signal.throwIfAborted();
       await using store = await this.#open(run, joined);
       run.store = store;
       if (!store.closed.aborted) await once(store.closed, 'abort');
@@ -239,6 +238,29 @@ export class KeeperRoom {
     this.#install();
     await this.#healing.check(this.record);
     this.#install();
+  }
+
+  /** The twins go last, so the next opening repeats a merge that was cut short. */
+  async #merge(): Promise<void> {
+    const { folder, twinsOf, forget, log } = this.#host;
+    const twins = twinsOf(this);
+    const { doubtedSince } = this.record;
+    if (twins.length === 0 && doubtedSince === undefined) return;
+    for (const twin of twins) await twin.sleep().then(() => twin.#prepareFiles());
+    const line = await mergeRooms(folder, this, twins);
+    this.#install();
+    if (line !== undefined) log(this.id, line);
+    // The room has heard of an earlier revocation meanwhile, and opens again.
+    if (this.record.doubtedSince !== doubtedSince) return;
+    const { secret } = this.record;
+    const lineage = joinLineages(...[this, ...twins].map(({ record }) => lineageIn(record)));
+    const record = { ...(secret ? withSecret(this.record, secret, lineage) : this.record), doubtedSince: undefined };
+    folder.save(this.id, record);
+    for (const { id } of twins) {
+      folder.askToForget(id);
+      forget(id);
+    }
+    this.#rename(record);
   }
 
   async #open(run: Run, joined: () => void): Promise<Store<Uint8Array>> {
@@ -269,36 +291,27 @@ export class KeeperRoom {
 
   /** The secret was replaced. From here on, the old one does not lead to this room ([KEEP-9]). */
   #follow(secret: string): void {
-    this.#rename({ ...this.record, secret, former: this.#allSecrets() });
+    this.#rename(withSecret(this.record, secret, withReplaced(lineageIn(this.record), keyOf(this.record) ?? '')));
     this.#save();
   }
 
-  /** Takes a secret that the node's peers do not get, so the caller must close the node. Returns false, with nothing changed, if the disk refuses. */
-  revoke(secret: string): boolean {
-    const former = this.#allSecrets().map(({ name, lineage }) => ({ name, lineage: markRevoked(lineage) }));
-    const record = { ...this.record, secret, former };
+  /** If the record has another secret, the caller must close the node. Returns false, with nothing changed, if the disk refuses. */
+  succeed(record: RoomRecord): boolean {
     try {
       this.#host.folder.save(this.id, record);
     } catch (error) {
       this.#host.log(this.id, `cannot take a new secret: ${messageOf(error)}`);
       return false;
     }
-    if (this.#run !== undefined) this.#run.isRevoked = true;
+    if (this.#run !== undefined && record.secret !== this.record.secret) this.#run.isRevoked = true;
     this.#rename(record);
     return true;
   }
 
-  /** The former secrets and the present one. */
-  #allSecrets(): NonNullable<RoomRecord['former']> {
-    const { app, room, secret = '', former = [] } = this.record;
-    return [...former, { name: this.name, lineage: keysOf(secret, app, room).lineage }].slice(-lineageMax);
-  }
-
   #rename(record: RoomRecord): void {
-    const before = this.name;
     this.record = record;
     this.name = nameAtServer(record);
-    this.#host.renamed(this, before);
+    this.#host.renamed(this);
   }
 
   #failed(message: string): void {

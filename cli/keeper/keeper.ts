@@ -8,20 +8,23 @@ import type { NodeNetwork } from '../../src/node/ice-config.ts';
 import { sqliteOfNode } from '../../src/node/sqlite.ts';
 import { isTrialRoom } from '../../src/node/trial-link.ts';
 import { isSecret } from '../../src/secret/keys.ts';
-import { mayReplace, withAdmission } from '../../src/secret/rotation.ts';
-import type { KeepRequest } from '../../src/signaling/client-messages.ts';
-import { type KeepAnswer, type KeeperWelcome, lineageMax } from '../../src/signaling/protocol.ts';
+import { handleOf, toTold } from '../../src/secret/lineage.ts';
+import type { KeeperQuestion, KeepRequest } from '../../src/signaling/client-messages.ts';
+import type { KeepAnswer, KeeperWelcome } from '../../src/signaling/protocol.ts';
 import { keepError, refusalError } from '../../src/store/keeper-errors.ts';
 import { fileError, messageOf, printable } from '../output.ts';
 import { Admission } from './admission.ts';
 import { damagedRecord, KeeperFolder, type KeeperReport, newRoomId, type RoomRecord } from './folder.ts';
 import { damagedFiles, healRecord } from './healing.ts';
 import { diskProblem, roomsProblem } from './health.ts';
-import { KeeperRoom, nameAtServer, type RoomHost } from './keeper-room.ts';
+import { KeeperRoom, type RoomHost } from './keeper-room.ts';
 import { nativesOfKeeper } from './natives.ts';
 import { OpenRooms } from './open-rooms.ts';
 import { install, replacementsIn } from './replacements.ts';
+import { RoomIndex } from './room-index.ts';
+import { keyOf, lineageIn, nameAtServer } from './same-room.ts';
 import type { KeeperSettings } from './settings.ts';
+import { Successions } from './successions.ts';
 import { Trials } from './trials.ts';
 
 /** In ms. */
@@ -41,10 +44,11 @@ export class Keeper implements KeeperPort {
   readonly #unlock: () => void;
   readonly #host: RoomHost;
   readonly #rooms = new Map<string, KeeperRoom>();
-  /** By name at the server. A name has two rooms if a tab has kept a new secret before the keeper has followed it. */
-  readonly #named = new Map<string, readonly KeeperRoom[]>();
-  /** By each name that a room had before its secret was replaced ([KEEP-20]). */
-  readonly #replaced = new Map<string, KeeperRoom>();
+  readonly #index = new RoomIndex();
+  readonly #successions = new Successions(this.#index, {
+    close: (room) => void this.#open.close(room),
+    rejoin: (name) => this.#rejoin(name),
+  });
   readonly #open: OpenRooms;
   /** The ids of the rooms whose files are being deleted, and of those whose records cannot be read. */
   readonly #deleting = new Map<string, Promise<void>>();
@@ -86,10 +90,9 @@ export class Keeper implements KeeperPort {
       natives,
       roomBytes: settings.roomBytes,
       server: () => this.#requireServer(),
-      renamed: (room, before) => {
-        this.#unname(room, before);
-        this.#name(room);
-      },
+      renamed: (room) => this.#renamed(room),
+      twinsOf: (room) => this.#index.twinsOf(room),
+      forget: (id) => this.#forget(id),
       log,
     };
     for (const id of folder.toForget()) folder.delete(id);
@@ -115,30 +118,42 @@ export class Keeper implements KeeperPort {
   }
 
   has(name: string): boolean {
-    return this.#named.has(name);
+    return this.#index.named(name).length > 0;
   }
 
   wake(name: string, address: string): Promise<boolean> | undefined {
     if (isTrialRoom(name)) return this.#trials.begin(name, this.#requireServer());
-    const rooms = this.#named.get(name) ?? [];
+    const rooms = this.#index.named(name);
     const joining = rooms.flatMap((room) => this.#open.wake(room, address) ?? []);
     return joining.length === 0 ? undefined : Promise.all(joining).then(() => true);
   }
 
-  welcome(name: string): KeeperWelcome {
-    if (this.isReplaced(name)) return { isKept: false, isReplaced: true };
-    const rooms = this.#named.get(name) ?? [];
-    const lineage = rooms.flatMap(({ record }) => record.former ?? []).map((former) => former.lineage);
-    const isKept = rooms.some((room) => room.isAwake || this.#open.isWaiting(room));
-    return { isKept, ...(lineage.length > 0 && { lineage: lineage.slice(-lineageMax) }) };
+  welcome(name: string, handle?: string): KeeperWelcome {
+    if (this.#index.isReplaced(name, handle)) return { isKept: false, hasRoom: false, isReplaced: true };
+    const [room] = this.#index.named(name);
+    // A room without a secret may have the name of the client's room.
+    if (room === undefined || (handle && !room.record.secret)) return { isKept: false, hasRoom: false };
+    const isKept = room.isAwake || this.#open.isWaiting(room);
+    return { isKept, hasRoom: true, ...(room.record.former && toTold(lineageIn(room.record))) };
   }
 
   isReplaced(name: string): boolean {
-    return this.#replaced.has(name) && !this.#named.has(name);
+    return this.#index.isReplaced(name);
   }
 
   keep(name: string, request: KeepRequest, address: string): KeepAnswer {
-    const answer = this.#keep(name, request, address);
+    return this.#logged(this.#keep(name, request, address));
+  }
+
+  ask(name: string, { handles, sealed }: KeeperQuestion, address: string, client: object): KeepAnswer {
+    if (handles !== undefined) return this.#successions.begin(client, handles);
+    if (sealed !== undefined) return this.#successions.finish(client, sealed);
+    const [room] = this.#index.named(name);
+    if (room === undefined) return { refusal: this.isReplaced(name) ? 'replaced' : 'unkept' };
+    return this.#logged(this.#stateOf(room, address));
+  }
+
+  #logged(answer: KeepAnswer): KeepAnswer {
     if (answer.overflows) this.#logRefusal('too-large', keepError('too-large'));
     if (answer.refusal === undefined) return answer;
     this.#countRefusal(answer.refusal);
@@ -162,31 +177,16 @@ export class Keeper implements KeeperPort {
     // A client speaks only for the room that it is in. The name of a room with a secret is derived from that secret.
     const isSound = request.secret === undefined || isSecret(request.secret);
     if (!isSound || nameAtServer(request) !== name) return { refusal: 'other-room' };
-    if (request.successor !== undefined) return this.#revoke(name, request, request.successor);
-    if (this.isReplaced(name)) return { refusal: 'replaced' };
-    const known = this.#named.get(name)?.find(({ record }) => record.secret === request.secret);
-    if (known === undefined) return this.#keepNew(request, address);
-    void this.#open.wake(known, address);
-    return known.problem() === undefined ? { overflows: known.overflows, space: known.space } : { refusal: 'failed' };
+    if (request.successor !== undefined) return this.#successions.takePlain(request);
+    const key = keyOf(request);
+    if (this.#index.isReplaced(name, key && handleOf(key))) return { refusal: 'replaced' };
+    const known = this.#index.named(name).find(({ record }) => record.secret === request.secret);
+    return known === undefined ? this.#keepNew(request, address) : this.#stateOf(known, address);
   }
 
-  /** The first request wins, and its client may repeat it ([SEC-21]). */
-  #revoke(name: string, request: KeepRequest, successor: string): KeepAnswer {
-    const { secret } = request;
-    if (secret === undefined || !isSecret(successor)) return { refusal: 'other-room' };
-    const next = nameAtServer({ ...request, secret: successor });
-    if (this.isReplaced(name))
-      return this.#replaced.get(name)?.name === next ? { isRevoked: true } : { refusal: 'replaced' };
-    const isNext = withAdmission(secret, successor) === successor && mayReplace(secret, successor);
-    if (!isNext || this.has(next) || this.isReplaced(next)) return { refusal: 'other-room' };
-    for (const room of this.#named.get(name) ?? []) {
-      if (room.record.secret !== secret) continue;
-      if (!room.revoke(successor)) return { refusal: 'failed' };
-      void this.#open.close(room);
-    }
-    // After the answer.
-    setImmediate(() => this.#requireServer().disconnect(name));
-    return { isRevoked: true };
+  #stateOf(room: KeeperRoom, address: string): KeepAnswer {
+    void this.#open.wake(room, address);
+    return room.problem() === undefined ? { overflows: room.overflows, space: room.space } : { refusal: 'failed' };
   }
 
   #keepNew(request: KeepRequest, address: string): KeepAnswer {
@@ -216,20 +216,23 @@ export class Keeper implements KeeperPort {
   #add(id: string, record: RoomRecord): KeeperRoom {
     const room = new KeeperRoom(id, record, this.#host);
     this.#rooms.set(id, room);
-    this.#name(room);
+    this.#index.add(room);
     return room;
   }
 
-  #name(room: KeeperRoom): void {
-    this.#named.set(room.name, [...(this.#named.get(room.name) ?? []), room]);
-    for (const { name } of room.record.former ?? []) this.#replaced.set(name, room);
+  /** Twins close, and their tabs then open the one that merges them. */
+  #renamed(room: KeeperRoom): void {
+    if (!this.#rooms.has(room.id)) return;
+    this.#index.add(room);
+    const twins = this.#index.twinsOf(room);
+    if (twins.length === 0) return;
+    for (const each of [room, ...twins]) void this.#open.close(each);
+    this.#rejoin(room.name);
   }
 
-  #unname(room: KeeperRoom, name: string): void {
-    const others = this.#named.get(name)?.filter((other) => other !== room) ?? [];
-    if (others.length > 0) this.#named.set(name, others);
-    else this.#named.delete(name);
-    for (const [former, owner] of this.#replaced) if (owner === room) this.#replaced.delete(former);
+  /** The answer to the present request leaves first. */
+  #rejoin(name: string): void {
+    setImmediate(() => this.#server?.disconnect(name));
   }
 
   #tick(): void {
@@ -287,7 +290,7 @@ export class Keeper implements KeeperPort {
     const room = this.#rooms.get(id);
     this.#rooms.delete(id);
     this.#damaged.delete(id);
-    if (room !== undefined) this.#unname(room, room.name);
+    if (room !== undefined) this.#index.remove(room);
     const deleted = Promise.resolve(room && this.#open.close(room)).then(() => {
       this.#folder.delete(id);
       this.#deleting.delete(id);

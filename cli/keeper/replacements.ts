@@ -1,5 +1,5 @@
 /**
- * Puts another database in the place of a room's: one from a backup, or what a damaged one still had ([KEEP-31], [KEEP-33]).
+ * Puts another database in the place of a room's: one from a backup, a merged one, or what a damaged one still had ([KEEP-31], [KEEP-33]).
  *
  *   drafts/ID.TIME-CAUSE     is being written, and counts for nothing
  *   incoming/ID.TIME-CAUSE   is whole. The holder of the folder's lock installs it before the room opens again
@@ -16,7 +16,8 @@ import { KeeperFolder, type RoomRecord } from './folder.ts';
 import { newerRecord } from './same-room.ts';
 
 type Stage = 'drafts' | 'incoming' | 'aside';
-type Cause = 'damaged' | 'replaced';
+const causes = ['damaged', 'merged', 'replaced'] as const;
+type Cause = (typeof causes)[number];
 
 export interface Replacement {
   readonly id: string;
@@ -27,8 +28,9 @@ export interface Replacement {
 /** The oldest of each room first. */
 export function replacementsIn(folder: KeeperFolder, stage: Stage): Replacement[] {
   return namesIn(join(folder.path, stage)).flatMap((name) => {
-    const [, id, cause] = /^([\da-f]{16})\..+-(\w+)$/.exec(name) ?? [];
-    if (id === undefined || (cause !== 'damaged' && cause !== 'replaced')) return [];
+    const [, id, word] = /^([\da-f]{16})\..+-(\w+)$/.exec(name) ?? [];
+    const cause = causes.find((each) => each === word);
+    if (id === undefined || cause === undefined) return [];
     return [{ id, cause, files: new KeeperFolder(join(folder.path, stage, name)) }];
   });
 }

@@ -1,18 +1,43 @@
-/** All that a restore knows about the secrets in a room's record ([KEEP-32]). */
+/** The secrets in a room's record: which records are of one room, and how a record takes a new secret ([KEEP-20], [KEEP-32]). */
 import { namespaceOf } from '../../src/browser/identity/namespace.ts';
+import { handleOf, joinLineages, keysIn, type Lineage, lineageKeyOf, unmarked } from '../../src/secret/lineage.ts';
 import type { RoomRecord } from './folder.ts';
 
-const presentName = ({ app, room, secret }: RoomRecord): string =>
-  namespaceOf({ app, room, signaling: 'ws://keeper.invalid/', ...(secret !== undefined && { secret }) }).room;
+type Place = Pick<RoomRecord, 'app' | 'room' | 'secret'>;
 
-const formerNames = ({ former = [] }: RoomRecord): string[] => former.map(({ name }) => name);
+/** The name under which tabs with these options meet at the server. */
+export const nameAtServer = ({ app, room, secret }: Place): string =>
+  namespaceOf({ app, room, signaling: false, ...(secret !== undefined && { secret }) }).room;
+
+/** The lineage key of the present secret; undefined in a room without one. */
+export const keyOf = ({ app, room, secret }: Place): string | undefined =>
+  secret && lineageKeyOf({ app, room, secret });
+
+export const lineageIn = ({ former = [], revokedAt = {} }: RoomRecord): Lineage => ({
+  earlier: former.map(({ lineage }) => lineage),
+  revokedAt,
+});
 
 /** Two records that share one of these are of one room, whatever their ids. */
-export const namesOf = (record: RoomRecord): string[] => [presentName(record), ...formerNames(record)];
+export const namesOf = (record: RoomRecord): string[] => [
+  keyOf(record) ?? `open ${nameAtServer(record)}`,
+  ...keysIn(lineageIn(record)),
+];
+
+export function withSecret(record: RoomRecord, secret: string, lineage: Lineage): RoomRecord {
+  const names = new Map(record.former?.map(({ name, lineage: key }) => [unmarked(key), name]));
+  names.set(keyOf(record) ?? '', nameAtServer(record));
+  const { earlier, revokedAt } = joinLineages(lineage);
+  const former = earlier.map((key) => ({ name: names.get(unmarked(key)) ?? handleOf(unmarked(key)), lineage: key }));
+  return { ...record, secret, former, revokedAt };
+}
 
 /** The keeper's record stays, unless that of the backup has replaced its secret, or has the same secret with more of its past. */
 export function newerRecord(kept: RoomRecord, restored: RoomRecord): RoomRecord {
-  if (formerNames(kept).includes(presentName(restored))) return kept;
-  const knowsMore = kept.secret === restored.secret && formerNames(restored).length > formerNames(kept).length;
-  return knowsMore || formerNames(restored).includes(presentName(kept)) ? restored : kept;
+  const [own, other] = [keysIn(lineageIn(kept)), keysIn(lineageIn(restored))];
+  const key = keyOf(restored) ?? '';
+  // The backup may be of a keeper that had missed the revocation.
+  if (own.includes(key)) return { ...kept, doubtedSince: kept.revokedAt?.[key] };
+  const knowsMore = kept.secret === restored.secret && other.length > own.length;
+  return knowsMore || other.includes(keyOf(kept) ?? '') ? restored : kept;
 }

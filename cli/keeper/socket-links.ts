@@ -39,7 +39,7 @@ async function shakeHands(
 }
 
 /** Any client can make the keeper compute this, and Node's own X25519 is far quicker than that of pages. */
-function createKeyPair(): KeyPair {
+export function createKeyPair(): KeyPair {
   const { publicKey, privateKey } = generateKeyPairSync('x25519');
   return {
     // The last bytes of this format are the bare key (RFC 8410).

@@ -160,7 +160,7 @@ test('[SEC-21] an earlier server refuses, and a tab that dies before the answer 
     const { send } = WebSocket.prototype;
     WebSocket.prototype.send = function (data) {
       send.call(this, data);
-      if (String(data).includes('successor')) tabring.faults.crash();
+      if (String(data).includes('"sealed"')) tabring.faults.crash();
     };
   });
   await expect(revoke(ada)).rejects.toThrow('closed');

@@ -9,7 +9,7 @@ export interface Edit {
   readonly name: string;
   readonly author: Device;
   /** The edits whose tabs showed this one, and replaced or deleted it. */
-  readonly replacedBy: Edit[];
+  replacedBy: Edit[];
   /** The devices that must have it on disk, and since when. */
   readonly holders: Map<Device, number>;
   /** When its author first said that the keeper has it, or without one, another device. */
@@ -49,6 +49,15 @@ export class Ledger {
   /** The device is lost, or its user has agreed to lose its data. */
   forgetDevice(device: Device): void {
     for (const { holders } of this.edits) holders.delete(device);
+  }
+
+  /** A device that is shut out has made these edits. So the room owes none of them, and they excuse no loss. */
+  disown(edits: readonly Edit[]): void {
+    for (const edit of edits) {
+      edit.holders.clear();
+      edit.syncedAt = undefined;
+    }
+    for (const edit of this.edits) edit.replacedBy = edit.replacedBy.filter((later) => !edits.includes(later));
   }
 
   /** A witness has lost all that it has got since then. */

@@ -1,6 +1,7 @@
 /** `tabring serve`: the product's signaling server and keeper, with SQLite in a temporary folder. */
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { KeeperFolder } from '../../cli/keeper/folder.ts';
 import { Keeper } from '../../cli/keeper/keeper.ts';
 import { keeperSettings } from '../../cli/keeper/settings.ts';
 import { limitsWith } from '../../signaling-server/limits.ts';
@@ -41,6 +42,11 @@ export class Server implements Machine {
 
   get isUp(): boolean {
     return this.program?.state === 'running';
+  }
+
+  /** The secrets of the kept rooms, as one text. A story waits for its change to cut a call short. */
+  secrets(): string {
+    return [...new KeeperFolder(this.folder).records().values()].map((record) => record?.secret).join();
   }
 
   async start(): Promise<void> {

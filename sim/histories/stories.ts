@@ -5,15 +5,9 @@ import { auditDevice, auditSynced, copiesOf, reunion } from './audits.ts';
 import type { Edit } from './ledger.ts';
 import { type Page, roomName, storedAfterMs } from './page.ts';
 import { sleep, within } from './platform/clock.ts';
+import { rescueStories } from './rescue-stories.ts';
+import { kept, type Story, unkept } from './story.ts';
 import type { World } from './world.ts';
-
-interface Story {
-  readonly hasKeeper: boolean;
-  play(world: World): Promise<void>;
-}
-
-const kept = (play: Story['play']): Story => ({ hasKeeper: true, play });
-const unkept = (play: Story['play']): Story => ({ hasKeeper: false, play });
 
 const photoBytes = 600_000;
 
@@ -35,6 +29,8 @@ async function interruptedUpload(world: World): Promise<void> {
 }
 
 export const stories: Readonly<Record<string, Story>> = {
+  ...rescueStories,
+
   '[BLOB-11] the next visit ends an upload to the keeper': kept(interruptedUpload),
   '[BLOB-11] the next visit ends an upload to another device': unkept(interruptedUpload),
 

@@ -18,6 +18,7 @@ import { reads } from './reads.ts';
 import { reaped } from './reaped.ts';
 import { relays } from './relays.ts';
 import { repair } from './repair.ts';
+import { rescues } from './rescues.ts';
 import { ring } from './ring.ts';
 import { shortVisits } from './short-visits.ts';
 import { storage } from './storage.ts';
@@ -50,4 +51,5 @@ export const mutants: readonly Mutant[] = [
   ...lines,
   ...files,
   ...histories,
+  ...rescues,
 ];

@@ -112,6 +112,7 @@ export class Vocabulary {
       case 'join':
       case 'leave':
       case 'keeper-lost':
+      case 'witnesses-lost':
         return request.kind;
       case 'unsynced':
         return `a closed tab has ${many(request.states.length, 'unsynced key')}`;

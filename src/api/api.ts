@@ -51,8 +51,8 @@ export interface StoreOptions<T> {
    */
   app?: string;
   /**
-   * The `ws://` or `wss://` address of the signaling server ([SIG-1]); default: the root of the page's own server. Stored data belongs to
-   * the room at this host and path. With another address, the tab is a new node.
+   * The `ws://` or `wss://` address of the signaling server ([SIG-1]); default: the root of the page's own server. Stored data of a room
+   * without a secret belongs to this host and path: with another address, the tab is a new node.
    *
    * With `false`, the store contacts no server, and the room has the tabs of this browser profile alone ([SIG-30]). If the page later
    * opens that room with a server, its data joins the room there ([SIG-31]).

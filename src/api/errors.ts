@@ -153,15 +153,17 @@ export class KeepError extends TabringError {
   }
 }
 
-/** `eraseRoom` has deleted nothing, since only this device has some writes ([ID-9]). */
+/** `eraseRoom` has deleted nothing, since only this device has some writes, or perhaps the room's new invitation ([ID-9]). */
 export class UnsyncedError extends TabringError {
   override readonly name = 'UnsyncedError';
   readonly code = 'unsynced';
   /** The number of keys with such a write or delete. */
   readonly unsynced: number;
-  constructor(unsynced: number) {
+  constructor(unsynced: number, message?: string) {
     const changes = unsynced === 1 ? '1 change is' : `${unsynced} changes are`;
-    super(`${changes} only on this device, and would be lost: let the room sync first, or erase it all the same`);
+    super(
+      message ?? `${changes} only on this device, and would be lost: let the room sync first, or erase it all the same`,
+    );
     this.unsynced = unsynced;
   }
 }

@@ -93,13 +93,25 @@ export interface TransportPort {
    */
   rotate?(secret: string): Promise<void>;
   /** Replaces the room's secret, and tells it to no peer ([SEC-21]). Resolves with the new secret, which may be that of an earlier try. */
-  revoke?(secret: string): Promise<string>;
+  revoke?(secret: string, hasKeeper?: boolean): Promise<string>;
+  /** The revocation that this device has begun, or by which it has made the present secret. */
+  revocation?(): Revocation | undefined;
+  /** Makes a secret for `rotate` or `revoke` that leads to the room's server ([SEC-23]). If it is missing, any secret does. */
+  successor?(): Promise<string>;
   /** The room's present secret, from which a sealed room makes the next one. Missing where there is none. */
   secret?(): string;
   /** The keeper of the room's signaling server ([KEEP-4]). Missing, or undefined, where there can be none. */
   keeper?(): KeeperLink | undefined;
   /** Says goodbye and ends all links ([NET-2]); without a word if it is to look as if the tab had died. */
   stop(isDeath?: boolean): void;
+}
+
+/** A revocation by this device. */
+export interface Revocation {
+  /** The new secret. */
+  readonly secret: string;
+  /** False while the keeper has not answered. The room may then have either secret. */
+  readonly isConfirmed: boolean;
 }
 
 /** Whether the transport can meet all peers that are in the room now. */

@@ -3,7 +3,7 @@
  *
  *   count unsynced keys ─► close its stores in all tabs ─► lock its nodes ─► count again ─► delete databases, records and notes
  *
- * The invariant: without `force`, no unsynced write is deleted. The records go last, so that an erasure that was cut short can be repeated.
+ * The invariant: without `force`, no unsynced write and no unconfirmed secret is deleted. The records go last, so that an erasure that was cut short can be repeated.
  */
 
 import type { StoreOptions } from '../api/api.ts';
@@ -17,7 +17,7 @@ import { browserApis, hold, nodesAmong } from './identity/identity.ts';
 import { forgetRoom } from './identity/room-notes.ts';
 import { findRoom } from './identity/stored-rooms.ts';
 import { clearDatabase, removeDatabase } from './indexeddb/contents.ts';
-import { deleteRecords } from './indexeddb/namespaces.ts';
+import { allRecords, deleteRecords } from './indexeddb/namespaces.ts';
 import { unsyncedIn } from './indexeddb/unsynced.ts';
 
 /** In ms. A store first waits up to 3 s for its collections' edits. A tab that has not closed its store by then is frozen. */
@@ -35,6 +35,7 @@ export async function erase(given: StoreOptions<unknown> | StoredRoom, force: bo
   const here = await answered(findRoom(given));
   const { prefixes } = here;
   const tell = (kind: 'counting' | 'erasing' | 'erased'): void => evict({ kind, ...here, prefixes: [...prefixes] });
+  if (!force) await refuseAfterRevocation(prefixes);
   if (!force && (await countUnsynced(prefixes)) > 0) {
     tell('counting');
     refuseAny(await countAfterHeirs(prefixes));
@@ -78,6 +79,22 @@ async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
     if (count === 0 || performance.now() >= until) return count;
     await sleep(lookMs);
   }
+}
+
+async function refuseAfterRevocation(prefixes: readonly string[]): Promise<void> {
+  const all = await answered(allRecords());
+  const records = prefixes.flatMap((prefix) => all.get(prefix) ?? []);
+  if (records.some(({ intendedAt, successor }) => intendedAt !== undefined && successor === undefined))
+    throw new UnsyncedError(
+      1,
+      'only this device may have the new invitation of this room: open the room online until it is confirmed, and send it to the others',
+    );
+  const { length } = await nodesOf(records.flatMap(({ revoked = [] }) => revoked));
+  if (length > 0)
+    throw new UnsyncedError(
+      length,
+      'this device has data of a revoked invitation that the room may lack: open the room and decide about it, or erase it all the same',
+    );
 }
 
 function refuseAny(unsynced: number): void {

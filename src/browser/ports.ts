@@ -38,6 +38,7 @@ import { copiesOf } from './indexeddb/copies.ts';
 import { IdbStorage } from './indexeddb/storage.ts';
 import type { Room } from './room.ts';
 import { roomsOf } from './rooms.ts';
+import { setAsideNodesOf } from './set-aside-nodes.ts';
 
 /** TypeError if the browser lacks a feature that is needed. */
 export async function browserHost(options: StoreOptions<unknown>): Promise<StoreHost> {
@@ -57,10 +58,8 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
     return { ports, onHidden, guardEdits: editGuardOf() };
   }
   const survey = surveyProfile();
-  const room = await abortable(rooms.find(options), options.signal);
-  // A node of a revoked secret never runs under the new one.
-  const prefixes = room.namespace.prefixes.filter((prefix) => !room.revoked?.includes(prefix));
-  const namespace = { ...room.namespace, prefixes };
+  const room = await abortable(rooms.find(options, survey.databases), options.signal);
+  const { namespace } = room;
   let claimed: ClaimedNode | undefined;
   /** For when the tab is loaded again. */
   const resumeHere = (): void => {
@@ -107,6 +106,7 @@ export async function browserHost(options: StoreOptions<unknown>): Promise<Store
       ? {
           isHistoryFree: () => isHistoryFree(namespace, node),
           orphans: { ...orphansOf(room, transport), onHurry, loans: storage },
+          ...(room.revoked && { setAside: setAsideNodesOf(room) }),
         }
       : {};
   const claim = claimOf(lost);
@@ -157,7 +157,6 @@ const closedHere = new Set<NodeId>();
 /** The nodes of a replaced link count as closed here: no reload is about to open them. */
 function orphansOf(room: Room, transport: TransportPort): Orphans {
   const tried = new Set<NodeId>();
-  const isRevoked = (database: string): boolean => room.revoked?.some((prefix) => database.startsWith(prefix)) ?? false;
   return {
     free: async () => {
       const prefixes = [...(room.replaced ?? [])];
@@ -171,8 +170,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
     unsynced: (node) => unsyncedOf(room.namespace, node),
     isRunning: async (node, answerMs) => mayLink(node, transport) && isRunning(node, answerMs),
     isBlocked: (node, answerMs) => isBlocked(room.namespace, node, answerMs),
-    peek: (node, use) =>
-      peekAt(room.namespace, node, (data, database) => use({ ...data, isRevoked: isRevoked(database) })),
+    peek: (node, use) => peekAt(room.namespace, node, use),
     lock: async (node) => {
       // If that fails, the next try is in no hurry.
       closedHere.delete(node);
@@ -180,7 +178,7 @@ function orphansOf(room: Room, transport: TransportPort): Orphans {
       const inherited = await inherit(room.namespace, node);
       if (inherited === undefined) return undefined;
       const { database, release, lost } = inherited;
-      return { storage: new IdbStorage(database, holdAgain), release, lost, isRevoked: isRevoked(database) };
+      return { storage: new IdbStorage(database, holdAgain), release, lost };
     },
   };
 }

@@ -6,6 +6,8 @@ import { expect, test, vi } from 'vitest';
 import type { StoreOptions } from '../api/api.ts';
 import { createSecret } from '../secret/keys.ts';
 import { openStore } from '../store/open-store.ts';
+import { revokeInvitation } from '../store/revoke-invitation.ts';
+import { eraseRoom, listRooms } from '../store/rooms-on-device.ts';
 import { edges, signaling } from './page.fixture.ts';
 import { FakeChannel } from './signaling/channel.fixture.ts';
 
@@ -66,6 +68,30 @@ test('[SEC-3] if a page cannot keep the new secret, rotate() says where the room
   expect(onSecret.mock.calls).toEqual([[secret]]);
   expect(told).toHaveBeenCalledWith(new Error('localStorage is full'));
   expect(await storedIn({ ...room, secret })).toEqual(value);
+});
+
+test('[ID-20] a room with a secret is the same under another name of its server, also for erasing', async () => {
+  const room = { room: 'renamed', secret: createSecret(), onSecret: () => undefined };
+  const first = await openStore({ ...room, signaling });
+  await first.put('k', value);
+  await first.close();
+  const second = await openStore({ ...room, signaling: 'ws://b.example/' });
+  const secret = await second.rotate();
+  await second.close();
+  for (const each of [room.secret, secret])
+    expect(await storedIn({ ...room, secret: each, signaling: 'ws://c.example/' })).toEqual(value);
+  const listed = async () => (await listRooms()).filter((each) => each.room === room.room);
+  expect(await listed()).toHaveLength(1);
+  await expect(eraseRoom({ ...room, signaling: 'ws://d.example/' })).rejects.toMatchObject({ unsynced: 1 });
+  await eraseRoom({ ...room, signaling: 'ws://d.example/', force: true });
+  expect(await listed()).toEqual([]);
+});
+
+test('[SEC-28] a store that is readOnly neither rotates nor revokes', async () => {
+  await using store = await openStore({ room: 'viewed', signaling, secret: createSecret(), readOnly: true });
+  await expect(store.rotate()).rejects.toThrow('readOnly');
+  await expect(revokeInvitation(store)).rejects.toThrow('readOnly');
+  expect(edges.joined).toHaveLength(1);
 });
 
 test('[API-3] rotate() of a closed store is refused', async () => {

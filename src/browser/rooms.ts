@@ -2,7 +2,7 @@
 import { serverlessPrefixes, withFormer } from './identity/former-namespaces.ts';
 import { namespaceOf } from './identity/namespace.ts';
 import type { RoomOptions, Rooms } from './room.ts';
-import { SecretRooms } from './secret-rooms.ts';
+import { secretRooms } from './secret-rooms.ts';
 import { WebRtcTransport } from './webrtc/transport.ts';
 
 const openRooms: Rooms = {
@@ -17,4 +17,4 @@ const openRooms: Rooms = {
 };
 
 export const roomsOf = ({ secret }: Pick<RoomOptions, 'secret'>): Rooms =>
-  secret === undefined ? openRooms : new SecretRooms();
+  secret === undefined ? openRooms : secretRooms;

@@ -1,191 +1,179 @@
-/** Rooms with a secret ([SEC-1]), which may be replaced while a room is open ([SEC-3]). */
+/** Rooms with a secret ([SEC-1]) on this device: their records follow the secret, and lead to the databases of earlier ones ([SEC-3], [SEC-20]). */
 import type { TransportPort } from '../api/ports.ts';
 import { callListener } from '../async/call-listener.ts';
 import { withTimeout } from '../async/timeout.ts';
-import { SecretGate } from '../secret/gate.ts';
-import { keysOf } from '../secret/keys.ts';
-import { markRevoked } from '../secret/revocation.ts';
-import { withAdmission } from '../secret/rotation.ts';
-import { admissionOf } from '../secret/sealed-secret.ts';
+import { joinLineages, keysIn, type Lineage } from '../secret/lineage.ts';
+import { RoomSecrets, type SecretDisk } from '../secret/room-secrets.ts';
 import { evict } from './evictions.ts';
+import { contactNotesOf, noteRetired } from './identity/contact-notes.ts';
 import {
   announceNamespace,
+  changeRecord,
   findNamespace,
-  intendSuccessor,
   noteNamespace,
   type RoomNow,
   readRecords,
   serverlessPrefixes,
   withFormer,
 } from './identity/former-namespaces.ts';
-import { describeNamespace, descriptionOf, joined, leftBehind, lineageOf } from './identity/lineage.ts';
+import { descriptionOf, relativesOf } from './identity/lineage.ts';
 import { isServerless, type Namespace, namespaceOf } from './identity/namespace.ts';
-import { isRetired, noteRetired } from './identity/retired.ts';
 import { recordOf } from './indexeddb/namespaces.ts';
 import type { Room, RoomOptions, Rooms, Token } from './room.ts';
-import type { Lineage, RendezvousOptions } from './webrtc/rendezvous.ts';
-import { type RevocationHooks, RevokingTransport } from './webrtc/revoking-transport.ts';
-import type { MakeSecretTransport } from './webrtc/rotating-transport.ts';
-import { WebRtcTransport } from './webrtc/transport.ts';
+import { secretTransportOf } from './webrtc/secret-transport.ts';
 
 /** In ms. If the disk has not noted a new secret by then, the application is told it all the same. */
 const noteMs = 3000;
 
-interface SecretHooks extends Omit<RevocationHooks, 'lineageOf'> {
-  /** For the transport of this secret. Missing if the node's storage is not this device's. */
-  notesFor?(secret: string): Pick<RendezvousOptions, 'lineage' | 'retirement'>;
-}
-
-export class SecretRooms implements Rooms {
-  async find(given: RoomOptions): Promise<Room> {
+export const secretRooms: Rooms = {
+  async find(given, databases) {
     // The disk answers while the page derives the room's keys.
     const reading = readRecords();
-    const [now, records] = await Promise.all([findNamespace(given, undefined, reading), reading]);
-    const namespace = withFormer(now.namespace, serverlessPrefixes(now.options, records));
-    return new SecretRoom(given, { ...now, namespace }, records.get(namespace.prefix)?.lineage !== undefined);
-  }
+    const [now, records] = await Promise.all([findNamespace(given, undefined, reading, databases), reading]);
+    const room = new SecretRoom(given, now, serverlessPrefixes(now.options, records));
+    // This device has skipped the secret of the link, and has a later one.
+    const isLater = ([at, record]: [string, Lineage]): boolean =>
+      isServerless(at) === isServerless(now.namespace.prefix) && keysIn(record).includes(room.key);
+    if (now.record === undefined && [...records].some(isLater)) noteRetired(now.namespace.prefix);
+    return room;
+  },
 
-  transportOf(options: RoomOptions, token: Token): TransportPort {
-    return transportOf(options, token);
-  }
-}
+  transportOf(options, token) {
+    const { record = {}, disk = { moved: async (secret: string) => reportSecret(options, secret) } } =
+      options.secrets ?? {};
+    return secretTransportOf({ ...options, token }, new RoomSecrets(namedBy(options), record, disk));
+  },
+};
 
-function transportOf(
-  options: RoomOptions,
-  token: Token,
-  hooks: SecretHooks = { moved: async (secret) => reportSecret(options, secret) },
-): TransportPort {
-  const make: MakeSecretTransport<WebRtcTransport> = (secret, replaced) => {
-    const keys = keysOf(secret, options.app ?? '', options.room);
-    const gateOf = (self: string) => new SecretGate(self, keys);
-    const named = { app: options.app ?? '', room: options.room, secret: admissionOf(secret) };
-    const notes = hooks.notesFor?.(secret);
-    return new WebRtcTransport({ ...options, ...notes, room: keys.room, named, gateOf, token, replaced });
-  };
-  return new RevokingTransport(secretOf(options), make, {
-    ...hooks,
-    lineageOf: (secret) => lineageOf({ ...options, secret }),
-  });
-}
-
-/** A room on this device, and its records, which follow its secret. */
 class SecretRoom implements Room {
   readonly #given: RoomOptions;
-  /** Whether the room's record had its description before this opening. */
-  readonly #wasDescribed: boolean;
+  /** With the newest secret at the opening, and the room's home. */
+  readonly #options: RoomOptions;
+  readonly #secrets: RoomSecrets;
+  /** Whether the room's record said all that this opening knows. */
+  readonly #wasNoted: boolean;
   readonly replaced = new Set<string>();
-  namespace: Namespace;
+  /** With the revoked prefixes. */
+  #whole: Namespace;
   revoked: readonly string[];
-  #secret: string;
-  #earlier: readonly string[];
+  revocations = 0;
+  #branches: readonly Lineage[] = [];
   /** Records are written one after the other. */
   #noted = Promise.resolve();
   /** Whether a `takeAlong` has yet to begin. It covers all that is heard until then. */
   #isDue = false;
+  #onMoved = (): void => undefined;
 
-  constructor(given: RoomOptions, { namespace, options, earlier = [], revoked = [] }: RoomNow, wasDescribed: boolean) {
-    this.#wasDescribed = wasDescribed;
+  constructor(given: RoomOptions, { namespace, options, record, revoked }: RoomNow, serverless: readonly string[]) {
     this.#given = given;
-    this.namespace = namespace;
+    this.#options = options;
+    this.#whole = withFormer(namespace, serverless);
+    this.#wasNoted =
+      record?.lineage !== undefined && namespace.prefixes.slice(1).every((prefix) => record.former.includes(prefix));
     this.revoked = revoked;
-    this.#secret = secretOf(options);
-    this.#earlier = earlier;
+    this.#secrets = new RoomSecrets(namedBy(options), record ?? {}, this.#disk());
   }
 
-  transport(token: Token, moved?: () => void): TransportPort {
-    return transportOf(this.#named(), token, moved && this.#hooks(moved));
+  get key(): string {
+    return this.#secrets.keyOf();
+  }
+
+  get namespace(): Namespace {
+    return { ...this.#whole, prefixes: this.#whole.prefixes.filter((prefix) => !this.revoked.includes(prefix)) };
+  }
+
+  get hasBranch(): boolean {
+    return this.#branches.length > 0;
+  }
+
+  joinBranches(): Promise<void> {
+    this.#secrets.hear(joinLineages(...this.#branches));
+    return this.#noted;
+  }
+
+  transport(token: Token, moved: () => void): TransportPort {
+    this.#onMoved = moved;
+    return secretTransportOf({ ...this.#options, token }, this.#secrets);
   }
 
   entered(): void {
-    if (!this.#wasDescribed) this.#noted = this.#noted.then(() => this.#describe());
+    const { named, record } = this.#secrets;
+    if (!this.#wasNoted) this.note();
+    if (keysIn(record).length > 0) this.#takeAlongSoon();
     // This device knew a newer secret.
-    if (this.#secret !== this.#given.secret) reportSecret(this.#given, this.#secret);
+    if (named.secret !== this.#given.secret) reportSecret(this.#given, named.secret);
   }
 
   note(): void {
-    void this.#note(this.#secret);
+    this.#noted = this.#noted.then(() => tryToWrite(this.#note()));
   }
 
-  #hooks(moved: () => void): SecretHooks {
-    const whole = (admission: string | undefined) => admission && withAdmission(this.#secret, admission);
+  #disk(): SecretDisk {
+    const prefixOf = (secret: string): string => this.#namespaceWith(secret).prefix;
     return {
-      announce: (secret) => announceNamespace(this.#namespaceWith(secret)),
-      moved: (secret, isRevocation) => {
-        const earlier = [...this.#earlier, lineageOf(this.#named())];
-        this.#earlier = joined(isRevocation ? earlier.map(markRevoked) : earlier);
-        this.namespace = this.#namespaceWith(secret);
-        this.#secret = secret;
-        moved();
-        this.#noted = this.#noted.then(() => this.#note(secret)).then(() => reportSecret(this.#given, secret));
+      change: (secret, change) => changeRecord(prefixOf(secret), change),
+      read: async (secret) => {
+        const record = await recordOf(prefixOf(secret));
+        return record?.successor === undefined || record.successor === record.intended ? record : undefined;
+      },
+      announce: (secret) => announceNamespace(this.#namespaceWith(secret), secret, this.revoked),
+      moved: (secret, { isOwn }) => {
+        if (isOwn) this.revocations += 1;
+        this.#whole = this.#namespaceWith(secret);
+        this.#onMoved();
+        this.note();
+        this.#noted = this.#noted.then(() => reportSecret(this.#given, secret));
         return this.#noted;
       },
-      intend: async (secret) => whole(await intendSuccessor(this.namespace, admissionOf(secret))) ?? secret,
-      intended: async () => whole((await recordOf(this.namespace.prefix))?.intended),
+      heard: () => this.#takeAlongSoon(),
       // This tab may have been frozen when another one opened the new link.
       stranded: async () => {
-        const { prefix } = this.namespace;
+        const { prefix } = this.#whole;
         if ((await recordOf(prefix))?.successor !== undefined) evict({ kind: 'replaced', prefixes: [prefix] });
       },
-      notesFor: (secret) => {
-        const { prefix } = namespaceOf(this.#named(secret));
-        return {
-          lineage: this.#lineageFor(secret),
-          retirement: { isNoted: () => isRetired(prefix), note: (voucher) => noteRetired(prefix, voucher) },
-        };
-      },
+      contactNotes: (secret) => contactNotesOf(prefixOf(secret)),
     };
   }
 
-  /** Peers that have only an old secret neither hear the lineage nor add to it. */
-  #lineageFor(secret: string): Lineage {
-    return {
-      known: () => (secret === this.#secret ? this.#earlier : []),
-      heard: (heard) => {
-        if (secret !== this.#secret) return;
-        this.#earlier = joined(heard, this.#earlier);
-        if (!this.#isDue) this.#noted = this.#noted.then(() => tryToWrite(this.#takeAlong()));
-        this.#isDue = true;
-      },
-    };
+  #takeAlongSoon(): void {
+    if (!this.#isDue) this.#noted = this.#noted.then(() => tryToWrite(this.#takeAlong()));
+    this.#isDue = true;
   }
 
-  /** Adds the databases of earlier secrets to the namespace. The store's heir then takes them over. */
+  /** Adds the databases of earlier secrets to the namespace. The store's heir then takes them over, unless they are revoked. */
   async #takeAlong(): Promise<void> {
     this.#isDue = false;
-    const { prefixes, revoked } = await leftBehind(this.namespace, this.#named(), this.#earlier);
-    if (prefixes.length === 0) return this.#describe();
+    const { named, record } = this.#secrets;
+    const { prefixes, revoked, branches } = await relativesOf(this.#whole, named, record);
+    // Another tab may have found them first, and have closed since.
+    const noted = await recordOf(this.#whole.prefix);
+    this.#branches = branches;
+    this.revoked = [...new Set([...this.revoked, ...revoked, ...(noted?.revoked ?? [])])];
+    this.#whole = withFormer(this.#whole, [...prefixes, ...(noted?.former ?? [])]);
+    if (prefixes.length === 0) return;
     for (const prefix of prefixes) {
       this.replaced.add(prefix);
       // A secret that is replaced at a server says nothing about the room without one.
       if (!isServerless(prefix)) noteRetired(prefix);
     }
-    this.revoked = [...this.revoked, ...revoked];
-    this.namespace = withFormer(this.namespace, prefixes);
-    await this.#note(this.#secret);
-    evict({ kind: 'replaced', prefixes });
+    await this.#note();
+    evict({ kind: 'replaced', prefixes: [...prefixes] });
+    this.revocations += 1;
   }
 
-  #describe(): Promise<void> {
-    return tryToWrite(describeNamespace(this.namespace, this.#named(), this.#earlier));
-  }
-
-  #note(secret: string): Promise<void> {
-    const description = { ...descriptionOf(this.#named(secret), this.#earlier), revoked: this.revoked };
-    return tryToWrite(noteNamespace(this.#namespaceWith(secret), secret, description));
-  }
-
-  #named(secret = this.#secret) {
-    return { ...this.#given, secret };
+  #note(): Promise<void> {
+    const { named, record } = this.#secrets;
+    return noteNamespace(this.#whole, named.secret, { ...record, ...descriptionOf(named), revoked: this.revoked });
   }
 
   #namespaceWith(secret: string): Namespace {
-    return withFormer(namespaceOf(this.#named(secret)), this.namespace.prefixes);
+    return withFormer(namespaceOf({ ...this.#options, secret }), this.#whole.prefixes);
   }
 }
 
-function secretOf({ secret }: RoomOptions): string {
-  if (secret === undefined) throw new Error('SecretRooms is used only with a secret');
-  return secret;
+function namedBy({ app, room, secret }: RoomOptions) {
+  if (secret === undefined) throw new Error('secretRooms is used only with a secret');
+  return { app, room, secret };
 }
 
 /** If the disk refuses, an alarm says so. The room has moved all the same, and the application has to know. */

@@ -92,6 +92,8 @@ export type ClientRequest =
   | { readonly kind: 'unsynced'; readonly states: readonly SeenKey[] }
   /** The signaling server says that its keeper does not have the room ([SYNC-6]). `isWanted`: the client asks it to. */
   | { readonly kind: 'keeper-lost'; readonly isWanted: boolean }
+  /** Any device that has confirmed this one's keys may be shut out ([SEC-29]). */
+  | { readonly kind: 'witnesses-lost' }
   | { readonly kind: 'configure'; readonly config: RingSettings };
 
 export type GetRequest = Extract<ClientRequest, { kind: 'get' }>;
@@ -100,7 +102,6 @@ export type WatchPrefixRequest = Extract<ClientRequest, { kind: 'watch-prefix' }
 export type InheritedState = PagedState & {
   readonly heldOnly: boolean;
   readonly syncedBy?: SyncGrounds | undefined;
-  readonly isOwn?: boolean;
 };
 
 export type HoldRequest = Extract<ClientRequest, { kind: 'hold' }>;

@@ -171,6 +171,8 @@ export class RingNode {
         return this.#parts.loader.whenAllKnown(() => this.#parts.confirmations.ofOtherTab(id, request.states));
       case 'keeper-lost':
         return this.#reactions.keeperLost(id, request.isWanted);
+      case 'witnesses-lost':
+        return this.#reactions.witnessesLost(id);
       case 'configure':
         membership.configure(id, request.config);
         return this.#reactions.ringMayHaveChanged();

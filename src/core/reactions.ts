@@ -264,6 +264,11 @@ export class Reactions {
     env.out.reply(request, { kind: 'done' });
   }
 
+  witnessesLost(request: number): void {
+    this.#parts.unsynced.witnessesLost();
+    this.#parts.env.out.reply(request, { kind: 'done' });
+  }
+
   /** In a crowd, a visitor may have other gateways now, and they may reach other members ([CROWD-3]). */
   #linksMayHaveChanged(): void {
     const { env, links, gateways, relay, sync, watches } = this.#parts;

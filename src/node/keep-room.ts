@@ -7,6 +7,7 @@ import type { Store } from '../api/api.ts';
 import { callListener } from '../async/call-listener.ts';
 import { withAdmission } from '../secret/rotation.ts';
 import { admissionOf } from '../secret/sealed-secret.ts';
+import { hasMetRevoked, secretsIn } from './file-secrets.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import { addAlias, findFile, nameFor } from './kept-files.ts';
 import { type OpenNodeOptions, openNode } from './open-node.ts';
@@ -14,7 +15,8 @@ import { findPredecessors, type Predecessor } from './predecessors.ts';
 import { sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 
-export interface KeepOptions<T = Uint8Array> extends Omit<OpenNodeOptions<T>, 'storage' | 'token' | 'secret'> {
+export interface KeepOptions<T = Uint8Array>
+  extends Omit<OpenNodeOptions<T>, 'storage' | 'token' | 'secret' | 'secrets'> {
   readonly folder: string;
   /** The files of the other rooms of this process. */
   readonly filesInUse: readonly string[];
@@ -26,9 +28,15 @@ export interface KeptNode<T = Uint8Array> extends AsyncDisposable {
   readonly link: 'as given' | 'followed' | 'unsaved';
   /** Stopped nodes of this folder that may have been in this room before its secret was replaced. */
   readonly predecessors: readonly Predecessor[];
-  /** Lets a predecessor hand over what only it has, and deletes its file. Its links lead to this node from then on. */
-  takeOver(predecessor: Predecessor): Promise<void>;
+  /**
+   * Lets a predecessor hand over what only it has, and deletes its file. Its links lead to this node from then on. Resolves with false if the
+   * file is set aside instead ([SEC-22]).
+   */
+  takeOver(predecessor: Predecessor): Promise<boolean>;
 }
+
+const setAside =
+  'stays as it is, since a device that was shut out may have changed it: to get its data, open this folder with the old link, and export the room';
 
 /** Path of the file of the link's room. Earlier links of the room lead to the same one. TypeError for anything but a link. */
 export function fileOf(link: string | Invitation, { folder, app = '' }: Pick<KeepOptions, 'folder' | 'app'>): string {
@@ -81,7 +89,11 @@ export async function keepRoom<T = Uint8Array>(
   }
 
   const predecessors = secret === undefined ? [] : findPredecessors(file, filesInUse);
-  const store = await open(storage, secret === undefined ? {} : { onSecret });
+  const { room } = invitation;
+  const store = await open(
+    storage,
+    secret === undefined ? {} : { secrets: secretsIn(storage, { app, room, secret }, onSecret) },
+  );
   if (secret !== undefined && secret !== invitation.secret) callListener(options.onSecret, secret);
   return {
     store,
@@ -91,12 +103,20 @@ export async function keepRoom<T = Uint8Array>(
       return isSaved ? 'followed' : 'unsaved';
     },
     async takeOver(predecessor) {
+      const own = new SqliteStorage(predecessor.file, sqliteOfNode());
+      const isDoubtful = secret !== undefined && hasMetRevoked(own, storage, { app, room, secret });
+      await own.close();
+      if (isDoubtful) {
+        console.warn(`tabring: ${predecessor.file} ${setAside}.`);
+        return false;
+      }
       // An earlier link that leads here must find the present secret.
       if (secret !== undefined) storage.setNote('secret', admissionOf(secret));
       addAlias(basename(predecessor.file), file);
       const quietly = { signal: store.closed, onWaiting: () => undefined };
-      await using earlier = await open(new SqliteStorage(predecessor.file, sqliteOfNode()), quietly);
+      await using earlier = await open(own, quietly);
       await earlier.leave();
+      return true;
     },
     [Symbol.asyncDispose]: () => store.close(),
   };

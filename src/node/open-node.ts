@@ -7,6 +7,7 @@ import type { Store, StoreOptions, WaitsFor } from '../api/api.ts';
 import { SignalingError } from '../api/errors.ts';
 import type { StoragePort, TransportPort } from '../api/ports.ts';
 import { onAbort } from '../async/on-abort.ts';
+import type { RoomOptions } from '../browser/room.ts';
 import { roomsOf } from '../browser/rooms.ts';
 import { nodeIdOf, randomId } from '../runtime/random-id.ts';
 import { isSealed } from '../secret/sealed-secret.ts';
@@ -21,6 +22,7 @@ import { followServer } from './server-search.ts';
 /** Room, secret and signaling server are those of the link, unless they are given. */
 export interface OpenNodeOptions<T>
   extends Partial<Omit<StoreOptions<T>, 'room' | 'ports' | 'signaling'>>,
+    Pick<RoomOptions, 'secrets'>,
     Pick<NodeNetwork, 'udpPorts' | 'udpHost' | 'publicAddress'> {
   signaling?: string | URL;
   /** How long a new node waits for the signaling server; default: for ever. */
@@ -68,6 +70,7 @@ async function open<T>(
     token = madeUp(),
     secret = invited.secret,
     signalingTimeoutMs = Number.POSITIVE_INFINITY,
+    secrets,
     origin,
     udpPorts,
     udpHost,
@@ -95,7 +98,7 @@ async function open<T>(
   const room = { zone: nodeIdOf(hostname()), ...rest, room: invited.room, signaling };
   // Beside a transport, the store takes a secret only to encrypt with it.
   const sealed = secret !== undefined && isSealed(secret) && { secret };
-  const linked = { ...room, ...(secret !== undefined && { secret }), natives };
+  const linked = { ...room, ...(secret !== undefined && { secret }), secrets, natives };
   const transport: TransportPort = roomsOf(linked).transportOf(linked, token);
   let timer: NodeJS.Timeout | undefined;
   const giveUp = (): void => {

@@ -15,6 +15,7 @@ import type { Found, Read, ReapedShard, StoredEntries, Write, WriteBatch } from 
 import { lastShards } from '../runtime/last-shards.ts';
 import { randomId } from '../runtime/random-id.ts';
 import { isDamage, mayLackSpace, type OpenSqlite, type Sqlite, type Statement } from './sqlite.ts';
+import { withArrivals } from './sqlite-arrivals.ts';
 import { prepareTables, rollBack } from './sqlite-tables.ts';
 
 /** An opening waits for this many keys. The others are read while the node already works ([STO-7]). */
@@ -112,6 +113,10 @@ export class SqliteStorage implements StoragePort {
     }
   }
 
+  get isOpen(): boolean {
+    return this.#connection !== undefined;
+  }
+
   /** A note of the host in this file. StorageFailure. */
   note(name: string): string | undefined {
     return this.#try((connection) => {
@@ -200,7 +205,7 @@ export class SqliteStorage implements StoragePort {
   #write(connection: Connection, writes: readonly Write[], shards: readonly ReapedShard[], isStrict: boolean): void {
     this.#transact(connection, isStrict, () => {
       const before = this.#maxBytes === Number.POSITIVE_INFINITY ? undefined : usedBytes(connection);
-      for (const write of writes) apply(connection, write);
+      for (const write of writes) apply(connection, this.#guardian ? dated(connection, write) : write);
       for (const shard of shards) put(connection, `reaped ${shard.shard}`, JSON.stringify(shard));
       if (before !== undefined) this.#checkLimit(writes, before, usedBytes(connection));
     });
@@ -346,6 +351,13 @@ const put = (connection: Connection, name: string, value: string): void =>
 function readShards(connection: Connection): Pick<Stored, 'reaped'> {
   const rows = prepared(connection, "select value from meta where name like 'reaped %' and json_valid(value)").all();
   return rows.length > 0 ? { reaped: rows.map((row) => JSON.parse(Object(row).value)) } : {};
+}
+
+/** Only the keeper needs the times ([SEC-26]). */
+function dated(connection: Connection, write: Write): Write {
+  if (write.kind !== 'key' || write.entry === undefined) return write;
+  const row = prepared(connection, 'select entry from entries where key = ?').get(Buffer.from(write.key));
+  return { ...write, entry: withArrivals(write.entry, row) };
 }
 
 function apply(connection: Connection, write: Write): void {

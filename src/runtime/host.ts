@@ -2,7 +2,7 @@
 
 import type { Ports, StoragePort, Stored } from '../api/ports.ts';
 import type { AlarmCode } from '../core/alarms.ts';
-import type { NodeId } from '../core/ids.ts';
+import type { Actor, NodeId } from '../core/ids.ts';
 import type { PagedState, SeenKey } from '../core/message.ts';
 import type { BorrowingStorage } from './borrowing-storage.ts';
 import type { Bucket } from './quota.ts';
@@ -38,14 +38,30 @@ export type Loans = Pick<BorrowingStorage, 'redeem' | 'lapses' | 'checksFetched'
 /** The database of another node, open for reading. */
 export interface NodeData extends Pick<StoragePort, 'read'> {
   readonly stored: Stored;
-  /** Set if the node may have met a device that was shut out ([SEC-22]). */
-  readonly isRevoked?: boolean | undefined;
 }
 
 /** The database of a closed tab, which no other tab opens until its release. */
-export interface Orphan extends Pick<NodeClaim, 'lost'>, Pick<NodeData, 'isRevoked'> {
+export interface Orphan extends Pick<NodeClaim, 'lost'> {
   readonly storage: StoragePort;
   release(): void;
+}
+
+/** The databases of this profile that a device which was shut out may have reached ([SEC-22]). */
+export interface SetAsideNodes {
+  list(): Promise<readonly { readonly name: string; readonly isFree: boolean }[]>;
+  /** Lends a database for reading. It is then deleted if `take` resolves with true, and no tab has it. */
+  drain(name: string, take: (data: NodeData) => Promise<boolean>): Promise<void>;
+  /** The names under which this device has written into them. */
+  writers(): ReadonlySet<Actor>;
+  /** Whether only tabs of 1.2.0 or earlier have met other devices with them. */
+  isOfEarlierBuild(): boolean;
+  /** For a later revocation. */
+  noteWriter(writer: Actor): void;
+  /** How often this store has revoked the secret, or has found data of an earlier one. */
+  revocations(): number;
+  /** Whether this device also has another branch of the room ([SEC-27]). */
+  hasBranch(): boolean;
+  joinBranches(): Promise<void>;
 }
 
 /** A host's claim to its node ([ID-1], [ID-6]). */
@@ -84,6 +100,8 @@ export interface StoreHost {
    */
   isHistoryFree?(): Promise<boolean>;
   readonly orphans?: Orphans;
+  /** Only in a browser, in a room with a secret. */
+  readonly setAside?: SetAsideNodes;
   /** Missing if the storage is not a browser's. */
   readonly copies?: Copies;
   /** Missing if no other tab can have the node. */

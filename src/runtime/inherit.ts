@@ -8,7 +8,7 @@ import { isChunk } from '../core/file-keys.ts';
 import type { Dot, NodeId } from '../core/ids.ts';
 import { limits } from '../core/limits.ts';
 import type { Entry, Found, StoredEntries } from '../core/storage.ts';
-import { isUnsynced, mayLackOwnWrite } from '../core/sync-note.ts';
+import { isUnsynced } from '../core/sync-note.ts';
 import { type KeyState, partOf, sizeOf, type Version } from '../core/version/state.ts';
 import { readInPieces, soundFound, soundStored } from './damaged-records.ts';
 import type { Loans, NodeData, Orphan } from './host.ts';
@@ -19,7 +19,7 @@ type Ask = (request: ClientRequest) => Promise<unknown>;
 /** The orphan is released in any case. */
 export async function inherit(
   node: NodeId,
-  { storage, lost, release, isRevoked }: Orphan,
+  { storage, lost, release }: Orphan,
   ask: Ask,
   loans?: Loans,
 ): Promise<void> {
@@ -29,7 +29,7 @@ export async function inherit(
   void lost.then(lose);
   try {
     try {
-      const data = await sound({ stored: await storage.open(lose), read: (read) => storage.read(read), isRevoked });
+      const data = await sound({ stored: await storage.open(lose), read: (read) => storage.read(read) });
       const askWhileHeld: Ask = async (request) => {
         held.signal.throwIfAborted();
         await ask(request);
@@ -67,7 +67,7 @@ export async function copy(other: NodeData, { ask, lacks, mayBorrow, hasShortVal
   const data = await sound(other);
   const isLong = ([, { live }]: StoredEntries[number]): boolean => sizeOf(live) > shortBytes;
   const isLent = ([key, { live, heldOnly }]: StoredEntries[number]) =>
-    mayBorrow && !data.isRevoked && isChunk(key) && heldOnly && live.length === 1;
+    mayBorrow && isChunk(key) && heldOnly && live.length === 1;
   const long: StoredEntries[] = [];
   await mergeNotes(data.stored, ask);
   for await (const entries of entriesOf(data)) {
@@ -87,10 +87,32 @@ export async function copy(other: NodeData, { ask, lacks, mayBorrow, hasShortVal
   await ask({ kind: 'inherited', node: '', history: [] });
 }
 
-/** Leaves out what is damaged. A device that was shut out may have changed the ring and the reaped set ([SEC-22]). */
+/** Gives the node the held prefixes of another database, and the chosen part of each key. Its ring and its reaped set stay behind ([SEC-22]). */
+export async function copyParts(
+  other: NodeData,
+  choose: (key: string, entry: Entry) => KeyState | undefined,
+  ask: Ask,
+): Promise<void> {
+  const data = await sound(other);
+  await mergeNotes({ ...data.stored, reaped: [] }, ask);
+  // Without the note, each key is unsynced.
+  const { alive: _, ...stored } = data.stored;
+  for await (const entries of entriesOf(data)) {
+    const parts = entries.flatMap(([key, entry]): StoredEntries => {
+      const part = choose(key, entry);
+      return part ? [[key, { ...entry, ...part }]] : [];
+    });
+    await mergeEntries(parts, { ...data, stored }, ask);
+  }
+  // This waits for the disk, which may not have the keys yet that were left out.
+  await ask({ kind: 'inherit', states: [], reaped: [] });
+  await ask({ kind: 'inherited', node: '', history: [] });
+}
+
+/** Leaves out what is damaged. */
 async function sound(data: NodeData): Promise<NodeData> {
   const { stored } = await soundStored(data.stored, () => undefined);
-  return { ...data, stored: data.isRevoked ? { ...stored, history: [], reaped: [] } : stored };
+  return { ...data, stored };
 }
 
 /** The held prefixes and the reaped set, which decide what becomes of the entries. */
@@ -121,11 +143,9 @@ async function borrow(entries: StoredEntries, data: NodeData, ask: Ask): Promise
     await ask({ kind: 'inherit', states: states.slice(at, at + limits.pageKeys), reaped: [] });
 }
 
-async function* entriesOf({ stored, isRevoked }: NodeData): AsyncGenerator<StoredEntries> {
-  const trusted = (entries: StoredEntries): StoredEntries =>
-    isRevoked ? entries.filter(([, entry]) => mayLackOwnWrite(entry, stored.alive?.synced)) : entries;
-  yield trusted(stored.entries);
-  for await (const more of stored.rest ?? []) yield trusted(more);
+async function* entriesOf({ stored }: NodeData): AsyncGenerator<StoredEntries> {
+  yield stored.entries;
+  yield* stored.rest ?? [];
 }
 
 /** The node takes a page in one step ([OVR-1]). */
@@ -169,6 +189,5 @@ function stateOf(data: NodeData, key: string, entry: Entry, versions: readonly V
     ...partOf(entry, versions),
     heldOnly: entry.heldOnly === true,
     syncedBy,
-    isOwn: mayLackOwnWrite(entry, note),
   };
 }

@@ -44,11 +44,20 @@ export function keysOf(secret: string, app: string, room: string): RoomKeys {
   return last.keys;
 }
 
+/** `keysOf(…).room`, without the cost of the other keys. */
+export const roomNameOf = (secret: string, app: string, room: string): string => nameIn(materialOf(secret), app, room);
+
+const materialOf = (secret: string): Uint8Array =>
+  isSealed(secret) ? utf8Of(admissionOf(secret)) : (fromBase64Url(secret) ?? new Uint8Array());
+
+const nameIn = (material: Uint8Array, app: string, room: string): string =>
+  toBase64Url(deriveKey(material, 16, 'room', app, room));
+
 function deriveKeys(secret: string, app: string, room: string): RoomKeys {
-  const material = isSealed(secret) ? utf8Of(admissionOf(secret)) : (fromBase64Url(secret) ?? new Uint8Array());
+  const material = materialOf(secret);
   const derive = (use: string, length: number): Uint8Array => deriveKey(material, length, use, app, room);
   return {
-    room: toBase64Url(derive('room', 16)),
+    room: nameIn(material, app, room),
     presence: derive('presence', 32),
     signal: derive('signal', 32),
     link: derive('link', 32),

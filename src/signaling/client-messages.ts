@@ -4,7 +4,7 @@
  */
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
-import { addressedSignal, id, instance, requestId } from './protocol.ts';
+import { addressedSignal, id, instance, lineageMax, requestId, shortKey } from './protocol.ts';
 
 /** The options of `openStore` that name a room, and the token of `keep()`. */
 const keepRequest = v.object({
@@ -12,8 +12,14 @@ const keepRequest = v.object({
   room: v.pipe(v.string(), v.minLength(1), v.maxLength(128)),
   secret: v.optional(v.pipe(v.string(), v.maxLength(64))),
   token: v.optional(v.pipe(v.string(), v.maxLength(256))),
-  /** Asks to keep the room under this secret from now on, and to tell it to nobody ([SEC-21]). An earlier server ignores it. */
+  /** A revocation, as tabs and servers of 1.2.0 know it: the room's next secret ([SEC-21]). An earlier server ignores it. */
   successor: v.optional(v.pipe(v.string(), v.maxLength(64))),
+});
+
+/** A step of a succession (src/secret/succession.ts). Without one, it asks how the room fares, and is answered as `keep` is. */
+const keeperQuestion = v.object({
+  handles: v.optional(v.pipe(v.array(shortKey), v.maxLength(lineageMax + 1))),
+  sealed: v.optional(v.string()),
 });
 
 const clientMessage = v.variant('type', [
@@ -21,7 +27,7 @@ const clientMessage = v.variant('type', [
    * The first frame. `instance` is new at every page load. `token` is the node's own, and secret:
    * by it, the signaling server recognizes a node that comes back ([SIG-4]). `isMember`: whether the node is a member of its
    * ring ([SIG-13]). `isKept`: whether it runs outside of a browser ([RELAY-11]). `answersPings`: whether it knows the
-   * signaling server's `ping`. Earlier builds have none of these.
+   * signaling server's `ping`. `handle`: that of the room's secret ([SEC-25]). Earlier builds have none of these.
    */
   v.object({
     type: v.literal('join'),
@@ -32,6 +38,7 @@ const clientMessage = v.variant('type', [
     isMember: v.optional(v.boolean()),
     isKept: v.optional(v.boolean()),
     answersPings: v.optional(v.boolean()),
+    handle: v.optional(shortKey),
   }),
   addressedSignal,
   /** Asks for a `pong`. `isMember`: as in `join`, if it may have changed. */
@@ -39,9 +46,12 @@ const clientMessage = v.variant('type', [
   v.object({ type: v.literal('pong') }),
   /** Asks for a kept node in the sender's room. Sent only after a welcome with `keeper` ([KEEP-4]). */
   v.object({ type: v.literal('keep'), id: requestId, ...keepRequest.entries }),
+  /** Sent only after a welcome with `hasRoom`. */
+  v.object({ type: v.literal('ask-keeper'), id: requestId, ...keeperQuestion.entries }),
 ]);
 
 export type KeepRequest = v.InferOutput<typeof keepRequest>;
+export type KeeperQuestion = v.InferOutput<typeof keeperQuestion>;
 export type ClientMessage = v.InferOutput<typeof clientMessage>;
 
 /** Undefined if the text is no message of a client. */

@@ -48,23 +48,33 @@ const keepAnswer = v.object({
   overflows: v.optional(v.number()),
   /** Answers a request with a `successor`: the keeper has no room under the old secret any longer. */
   isRevoked: v.optional(v.boolean()),
+  /** The keeper's steps of a succession (src/secret/succession.ts). */
+  handle: v.optional(v.string()),
+  sealed: v.optional(v.string()),
 });
 
 /** Keepers and devices remember so many replaced secrets of a room. */
 export const lineageMax = 256;
 
-const lineage = v.pipe(v.array(v.pipe(v.string(), v.maxLength(32))), v.maxLength(lineageMax));
-const revocation = v.object({ voucher: v.optional(v.pipe(v.string(), v.maxLength(32))) });
-const withLineage = v.object({ lineage });
+/** A lineage key, or its handle. */
+export const shortKey = v.pipe(v.string(), v.maxLength(32));
 
-/**
- * `isKept`: the room has a node of the keeper. `isReplaced`: the keeper has followed the room to another secret ([KEEP-20]). `lineage`: that
- * key of each earlier secret of the room ([SEC-20]).
- */
+/** The lineage key of each earlier secret of the room ([SEC-20]). `ages`: by key, the ms since that secret was revoked. */
+export const toldLineage = v.object({
+  lineage: v.optional(v.pipe(v.array(shortKey), v.maxLength(lineageMax))),
+  ages: v.optional(v.record(shortKey, v.pipe(v.number(), v.finite()))),
+});
+
+const revocation = v.object({ voucher: v.optional(shortKey) });
+
 const keeperWelcome = v.object({
+  /** The room has a node of the keeper. */
   isKept: v.boolean(),
+  /** The keeper has the room, even if its node does not open. A keeper that sets this field answers `ask-keeper`. */
+  hasRoom: v.optional(v.boolean()),
+  /** The keeper has followed the room to another secret ([KEEP-20]). */
   isReplaced: v.optional(v.boolean()),
-  lineage: v.optional(lineage),
+  ...toldLineage.entries,
 });
 
 export const requestId = v.pipe(v.number(), v.safeInteger());
@@ -105,6 +115,7 @@ export type PeerName = v.InferOutput<typeof peerName>;
 /** One step of introducing two instances. */
 export type Signal = v.InferOutput<typeof signal>;
 export type KeepAnswer = v.InferOutput<typeof keepAnswer>;
+export type ToldLineage = v.InferOutput<typeof toldLineage>;
 export type KeeperWelcome = v.InferOutput<typeof keeperWelcome>;
 export type ServerMessage = v.InferOutput<typeof serverMessage>;
 export type TabMessage = v.InferOutput<typeof tabMessage>;
@@ -118,8 +129,8 @@ export const parseAddressedSignal = (text: string) => parseJson(addressedSignal,
 /** Undefined if the text is no message of a tab. */
 export const parseTabMessage = (text: string): TabMessage | undefined => parseJson(tabMessage, text);
 
-/** Undefined if a peer's payload has no lineage. */
-export const parseLineage = (text: string): readonly string[] | undefined => parseJson(withLineage, text)?.lineage;
+/** Undefined if a peer's payload is no lineage. */
+export const parseLineage = (text: string): ToldLineage | undefined => parseJson(toldLineage, text);
 
 /** Undefined if a peer's notice of a revocation has no voucher. */
 export const parseVoucher = (text: string): string | undefined => parseJson(revocation, text)?.voucher;

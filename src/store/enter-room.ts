@@ -7,6 +7,7 @@ import { OrphanHandoff } from '../runtime/orphan-handoff.ts';
 import { KeeperCare, type KeepWish } from './keeper-care.ts';
 import { OtherTabs } from './other-tabs.ts';
 import { joinRing } from './ring-changes.ts';
+import { SetAside } from './set-aside.ts';
 import { createNode, type StoreSettings } from './settings.ts';
 import { storageErrorOf } from './shutdown.ts';
 import type { StoreParts } from './store-parts.ts';
@@ -101,6 +102,17 @@ export function becomeHeir(parts: StoreParts): void {
       inherit: (node, orphan) => inherit(node, orphan, (request) => parts.driver.request(request), orphans.loans),
       changed: () => parts.changeEvents.membership(),
       scanned: () => void parts.otherTabs?.look(),
+    });
+  const { setAside: nodes } = parts.host;
+  nodes?.noteWriter(parts.node.view().self.actor);
+  parts.setAside =
+    nodes &&
+    new SetAside({
+      nodes,
+      driver: parts.driver,
+      node: parts.node,
+      inheritAll: async () => parts.orphanHandoff?.takeOverAll(),
+      changed: () => parts.sync.changed(),
     });
 }
 

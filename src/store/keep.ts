@@ -77,7 +77,8 @@ export async function meetKeeper(host: KeepHost): Promise<void> {
 }
 
 /** The ring knows no zone of a node that is out. */
-const keepersIn = ({ members }: NodeView): NodeView['members'] => members.filter(({ zone }) => zone === keeperZone);
+export const keepersIn = ({ members }: NodeView): NodeView['members'] =>
+  members.filter(({ zone }) => zone === keeperZone);
 
 let pauses = 0;
 

@@ -4,8 +4,8 @@ import { MemberError, StorageError } from '../api/errors.ts';
 import { isReplaced } from '../api/link-replaced.ts';
 import type { TransportPort } from '../api/ports.ts';
 import type { Driver } from '../runtime/driver.ts';
-import { createSecret } from '../secret/keys.ts';
-import { isSealed, withNextEpoch } from '../secret/sealed-secret.ts';
+import { isSealed } from '../secret/sealed-secret.ts';
+import { anySuccessorOf } from '../secret/successor.ts';
 import { expectReply } from './answers.ts';
 import { refusalError } from './keeper-errors.ts';
 import { changed } from './ring-config.ts';
@@ -33,7 +33,8 @@ export async function removeMember(driver: Driver, { members }: NodeView, node: 
 
 const withoutSecret = 'this room has no secret that could be replaced';
 
-const successorOf = (secret: string): string => (isSealed(secret) ? withNextEpoch(secret) : createSecret());
+const successorAt = async (transport: TransportPort): Promise<string> =>
+  transport.successor?.() ?? anySuccessorOf(transport.secret?.() ?? '');
 
 /** Resolves with the new secret of the room. TypeError if the room has none, or the store has only a keeper's. */
 export async function rotateSecret(transport: TransportPort): Promise<string> {
@@ -41,14 +42,14 @@ export async function rotateSecret(transport: TransportPort): Promise<string> {
   // A new secret would make a second room of this device's part.
   if (isReplaced(transport)) throw refusalError('replaced');
   const present = transport.secret?.() ?? '';
-  const secret = successorOf(present);
+  const secret = await successorAt(transport);
   await transport.rotate(secret);
   // Of several rotations at once, a sealed room skips those that are not the greatest ([SEAL-4]).
   return isSealed(present) ? (transport.secret?.() ?? secret) : secret;
 }
 
 /** As `rotateSecret`, but no peer gets the new secret. */
-export async function revokeSecret(transport: TransportPort): Promise<string> {
+export async function revokeSecret(transport: TransportPort, hasKeeper: boolean): Promise<string> {
   if (transport.revoke === undefined) throw new TypeError(withoutSecret);
-  return transport.revoke(successorOf(transport.secret?.() ?? ''));
+  return transport.revoke(await successorAt(transport), hasKeeper);
 }

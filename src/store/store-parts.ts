@@ -25,6 +25,7 @@ import { KeyedQueue } from './keyed-queue.ts';
 import { nodeView } from './node-view.ts';
 import type { OtherTabs } from './other-tabs.ts';
 import { digestOf } from './own-digest.ts';
+import type { SetAside } from './set-aside.ts';
 import { Shutdown } from './shutdown.ts';
 
 /** The receivers of a store's events. */
@@ -56,6 +57,7 @@ export class StoreParts {
   otherTabs: OtherTabs | undefined;
   keeperCare: KeeperCare | undefined;
   orphanHandoff: OrphanHandoff | undefined;
+  setAside: SetAside | undefined;
 
   constructor(host: StoreHost, sealing: Sealing, isReadOnly: boolean, events: Events) {
     this.#events = events;
@@ -94,6 +96,7 @@ export class StoreParts {
       transport: host.ports.transport,
       view: () => this.node.syncView(),
       noted: () => this.driver.until(() => this.node.hasNotedSynced, this.node.env.times.requestTimeout),
+      setAside: () => this.setAside,
       keeperTrouble: () => this.keeperCare?.trouble?.kind,
       now: () => deadlines.now(),
     });
@@ -137,7 +140,10 @@ export class StoreParts {
 
   /** Runs when links change, and once a second. */
   lookAround(): void {
-    if (!this.driver.closed.aborted) this.keeperCare?.look();
+    if (!this.driver.closed.aborted) {
+      this.keeperCare?.look();
+      this.setAside?.look();
+    }
     this.sync.changed();
   }
 

@@ -45,10 +45,10 @@ import { leastOf, writesOf } from './copies.ts';
 import { becomeHeir, enterRoom } from './enter-room.ts';
 import { faultsOf } from './faults.ts';
 import { type HoldPort, holdPort } from './hold-prefix.ts';
-import { type KeepHost, keepRoom, meetKeeper } from './keep.ts';
+import { type KeepHost, keepersIn, keepRoom, meetKeeper } from './keep.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
 import { cipherOfWatch } from './lent-values.ts';
-import { revokePort } from './revoke-invitation.ts';
+import { type RevokePort, revokePort } from './revoke-invitation.ts';
 import { configureRing, removeMember, revokeSecret, rotateSecret } from './ring-changes.ts';
 import type { StoreSettings } from './settings.ts';
 import { StoreEventTarget } from './store-events.ts';
@@ -75,18 +75,20 @@ type WriteOptions = RequestOptions & { context?: Context; w?: number };
 export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly #codec: Codec<T>;
   readonly #parts: StoreParts;
+  readonly #isReadOnly: boolean;
   readonly faults: FaultInjection;
   readonly closed: AbortSignal;
   readonly bytes: ByteStore = bytesOf(this as NodeStore<unknown> as NodeStore<Uint8Array>);
   readonly [attachments]: Attachments;
   readonly [holdPort]: HoldPort;
   readonly [presencePort]: PresencePort;
-  readonly [revokePort] = () => revokeSecret(this.#parts.host.ports.transport);
+  readonly [revokePort] = () => this.#revokePort;
   readonly [syncPort] = () => this.#parts.sync.api;
 
   constructor(codec: Codec<T>, host: StoreHost, sealing: Sealing, isReadOnly = false) {
     super();
     this.#codec = codec;
+    this.#isReadOnly = isReadOnly;
     const parts = new StoreParts(host, sealing, isReadOnly, {
       change: (key) => this.emit('change', { key }),
       membership: () => this.emit('membership'),
@@ -290,10 +292,38 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   readonly remove: Store<T>['remove'] = async (node) => removeMember(this.#parts.driver, this.view(), node);
 
   async rotate(): Promise<string> {
-    this.closed.throwIfAborted();
+    this.#checkWritable();
     const { transport } = this.#parts.host.ports;
     if (transport.rotate !== undefined) await meetKeeper(this.#keepHost);
     return rotateSecret(transport);
+  }
+
+  get #revokePort(): RevokePort {
+    const { host, setAside } = this.#parts;
+    const { transport } = host.ports;
+    return {
+      revocation: () => transport.revocation?.(),
+      revoke: () => {
+        this.#checkWritable();
+        return revokeSecret(transport, keepersIn(this.view()).length > 0);
+      },
+      decide: async (decision) => {
+        this.#checkWritable();
+        await setAside?.decide(decision);
+      },
+      joinBranches: async () => {
+        this.#checkWritable();
+        await setAside?.joinBranches();
+      },
+    };
+  }
+
+  #checkWritable(): void {
+    this.closed.throwIfAborted();
+    if (this.#isReadOnly)
+      throw new TypeError(
+        "this store is readOnly, so it cannot change the room's invitation: open the room without that option",
+      );
   }
 
   keep(options: KeepOptions = {}): Promise<void> {

@@ -29,6 +29,15 @@ export interface SyncState {
   readonly waiting: boolean;
   /** Whether the keeper says that the room's link was replaced, so that the user needs the new one ([KEEP-20]). */
   readonly replaced: boolean;
+  /** Set while this device has begun to revoke the invitation, and does not know whether the keeper has done so ([SEC-21]). */
+  readonly revoking?: true | undefined;
+  /**
+   * The number of keys that this device has from a revoked invitation, that the room lacks, and that a device which was shut out may have
+   * written ([SEC-22]). Undefined if there are none. They stay on this device until `resolveSetAside`.
+   */
+  readonly setAside?: number | undefined;
+  /** Set if this device also has the room under another invitation that has replaced the same one. See `joinBranches` ([SEC-27]). */
+  readonly branched?: true | undefined;
   /**
    * The wall time in ms at which this device last reached another one, or the keeper if the room asks for one, and had nothing unsynced.
    * While that lasts, it advances once a minute. Undefined if it never has.

@@ -21,12 +21,13 @@ const wait = {
 
 export interface SyncHost {
   readonly keys: UnsyncedKeys;
-  readonly transport: Pick<TransportPort, 'signaling' | 'keeper' | 'troubles'>;
+  readonly transport: Pick<TransportPort, 'signaling' | 'keeper' | 'troubles' | 'revocation'>;
   readonly closed: AbortSignal;
   view(): SyncView;
   /** Resolves when the disk knows of all keys that have become synced, or has stalled. */
   noted(): Promise<void>;
   keeperTrouble(): 'refused' | 'full' | undefined;
+  setAside(): { readonly count: number; readonly hasBranch: boolean } | undefined;
   /** The node's clock, in ms. */
   now(): number;
 }
@@ -109,8 +110,11 @@ export class StoreSync {
       keeper: this.#keeper(view, reach),
       waiting: view.isWaiting,
       replaced: isReplaced(this.#host.transport),
+      revoking: this.#host.transport.revocation?.()?.isConfirmed === false || undefined,
+      setAside: this.#host.setAside()?.count || undefined,
+      branched: this.#host.setAside()?.hasBranch || undefined,
       freshness: this.#host.closed.aborted ? 'stale' : view.freshness,
-    };
+    } as const;
     const last = this.#state;
     const isSame = last && Object.entries(now).every(([name, value]) => Reflect.get(last, name) === value);
     if (isSame && isNear(view.syncedAt, last.syncedAt) && isNear(view.heardAt, last.heardAt)) return last;

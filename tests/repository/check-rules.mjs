@@ -20,7 +20,7 @@ const titled = new Set();
 const unknown = [];
 for (const folder of codeFolders) {
   for (const file of readdirSync(`${root}/${folder}`, { recursive: true, encoding: 'utf8' })) {
-    if (!/(\.test|\.spec|[.-]contract)\.ts$/.test(file) || file.includes('node_modules')) continue;
+    if (!/(\.test|\.spec|[.-]contract|stories)\.ts$/.test(file) || file.includes('node_modules')) continue;
     const text = readFileSync(`${root}/${folder}/${file}`, 'utf8');
     // A title is a text that begins with ids: '[NET-1] [NET-3] …'.
     for (const [, ids = ''] of text.matchAll(/['"`]((?:\[[A-Z]+-\d+\]\s*)+)/g)) {

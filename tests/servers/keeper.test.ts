@@ -265,7 +265,7 @@ describe('the keeper', { timeout: 180_000 }, () => {
       socket.send(JSON.stringify({ type: 'join', room, id: 'aaaaaaaaaaaa', instance: 'a' }));
       const [welcome] = await once(socket, 'message');
       socket.close();
-      expect(JSON.parse(String(welcome)).keeper).toEqual({ isKept: false, isReplaced: true });
+      expect(JSON.parse(String(welcome)).keeper).toEqual({ isKept: false, hasRoom: false, isReplaced: true });
     },
   );
 

@@ -79,6 +79,7 @@ export async function startRoom({ limits = {} as Partial<Limits>, hasSecret = tr
     isReplaced: () => false,
     welcome: () => ({ isKept: true }),
     keep: () => ({}),
+    ask: () => ({}),
     metrics: () => '',
   };
   const server = await startServer({ limits, keeper: hasKeeper ? port : undefined });

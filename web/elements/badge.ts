@@ -99,7 +99,7 @@ export class Badge extends RoomElement implements BadgeElement {
     return html`<div part="status" class=${state && isAllWell(state) ? 'well' : ''}><slot></slot></div>
       ${this.#progress('up')}${this.#progress('down')}
       <div aria-live="polite">
-        ${this.options?.readOnly ? notice(say('readOnly')) : nothing}
+        ${this.options?.readOnly ? notice(say(this.options.secret?.startsWith('sealed.') ? 'viewOnly' : 'readOnly')) : nothing}
         ${isShown ? notice(say(problem), problem === 'stopped' ? reload : nothing) : nothing}
         ${this.#newVersion.isThere ? notice(say('newVersion'), reload) : nothing}
       </div>

@@ -17,6 +17,10 @@ export const english = {
   waiting: 'Waiting for somebody who has this room.',
   linkReplaced: 'This link was replaced. Ask for the new one, and paste it in the menu: your changes come along.',
   readOnly: 'This room is not encrypted, so you can only read it. To write, choose another room in the menu.',
+  viewOnly: 'You can only read this room.',
+  shutOutUnknown:
+    'It is not known yet whether the other devices are shut out. This device keeps trying, so do not log out.',
+  setAsideNotice: 'Some data from the old invitation is only on this device. Decide about it in the menu.',
   serverFull:
     'The server has no space left for this room. Free some under “Storage” in the menu, or tell its operator.',
   serverRefuses: 'The server refuses to keep this room. Tell its operator.',
@@ -64,6 +68,27 @@ export const english = {
   shutOutYes: 'Shut them out',
   shutOutDone:
     'The old invitation is void. Send this one to everybody who stays, by a way that the lost device cannot read.',
+  unconfirmedNote: 'This will be the new invitation. Keep a copy, since no other device has it.',
+  newInvitation: 'Show the new invitation',
+  setAside: 'Data from the old invitation',
+  setAsideQuestion:
+    'This device has data that the room lacks. A device that was shut out may have written or changed some of it. It stays here until you decide.',
+  bringAlong: 'Add it to the room',
+  broughtAlong: 'The data is in the room now.',
+  discard: 'Delete it',
+  discardQuestion: 'This may be the last copy of that data. Delete it for good?',
+  discarded: 'The data is deleted.',
+  branches: 'Join the two copies of this room',
+  branchesQuestion:
+    'This device also has the room under another new invitation. Move all its data here? Do so only if a member you trust has sent you this invitation: a lost device can make one too.',
+  branchesYes: 'Move the data here',
+  branchesJoined: 'The copies are joined. Send this invitation to everybody who has the other one.',
+  lastCopy:
+    'No other copy of the room is confirmed just now, so this may be the last one. If in doubt, save a backup first.',
+  lastInvitation: 'This device has made the new invitation. If nobody else has it, the room is lost.',
+  unconfirmedQuestion:
+    'The server may already need the new invitation. Without a copy of it, nobody can open the room again. Changes that are only on this device are lost too.',
+  unconfirmedYes: 'I have a copy: remove the room',
   needsServer: 'The server does not answer. Try again when you have a connection.',
   remove: 'Remove from this device',
   removeQuestion: 'Log out, and remove the room from this device? To return, you need its invitation.',

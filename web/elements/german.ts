@@ -19,6 +19,10 @@ export const german: Record<TextName, string> = {
   linkReplaced: 'Dieser Link wurde ersetzt. Bitte um den neuen und füge ihn im Menü ein: Deine Änderungen kommen mit.',
   readOnly:
     'Dieser Raum ist nicht verschlüsselt, darum kannst du ihn nur lesen. Wähle zum Schreiben im Menü einen anderen Raum.',
+  viewOnly: 'Du kannst diesen Raum nur lesen.',
+  shutOutUnknown:
+    'Ob die anderen Geräte ausgesperrt sind, ist noch unbekannt. Dieses Gerät versucht es weiter. Melde dich darum nicht ab.',
+  setAsideNotice: 'Einige Daten der alten Einladung sind nur auf diesem Gerät. Entscheide im Menü darüber.',
   serverFull:
     'Der Server hat keinen Platz mehr für diesen Raum. Gib im Menü unter „Speicherplatz“ etwas frei oder wende dich an den Betreiber.',
   serverRefuses: 'Der Server speichert diesen Raum nicht. Wende dich an den Betreiber.',
@@ -69,6 +73,27 @@ export const german: Record<TextName, string> = {
   shutOutYes: 'Aussperren',
   shutOutDone:
     'Die alte Einladung ist ungültig. Sende diese an alle, die bleiben, und zwar so, dass das verlorene Gerät sie nicht lesen kann.',
+  unconfirmedNote: 'Das wird die neue Einladung. Bewahre eine Kopie auf, denn kein anderes Gerät hat sie.',
+  newInvitation: 'Neue Einladung zeigen',
+  setAside: 'Daten der alten Einladung',
+  setAsideQuestion:
+    'Dieses Gerät hat Daten, die dem Raum fehlen. Ein ausgesperrtes Gerät kann manches davon geschrieben oder geändert haben. Sie bleiben hier, bis du entscheidest.',
+  bringAlong: 'In den Raum übernehmen',
+  broughtAlong: 'Die Daten sind jetzt im Raum.',
+  discard: 'Löschen',
+  discardQuestion: 'Das kann die letzte Kopie dieser Daten sein. Endgültig löschen?',
+  discarded: 'Die Daten sind gelöscht.',
+  branches: 'Beide Kopien dieses Raums vereinen',
+  branchesQuestion:
+    'Dieses Gerät hat den Raum auch unter einer anderen neuen Einladung. Alle seine Daten hierher holen? Tu das nur, wenn diese Einladung von einem Mitglied kommt, dem du vertraust: Auch ein verlorenes Gerät kann eine erstellen.',
+  branchesYes: 'Daten hierher holen',
+  branchesJoined: 'Die Kopien sind vereint. Schicke diese Einladung allen, die die andere haben.',
+  lastCopy:
+    'Gerade ist keine andere Kopie des Raums bestätigt, also kann dies die letzte sein. Speichere im Zweifel vorher eine Sicherung.',
+  lastInvitation: 'Dieses Gerät hat die neue Einladung erstellt. Wenn niemand sonst sie hat, ist der Raum verloren.',
+  unconfirmedQuestion:
+    'Der Server verlangt vielleicht schon die neue Einladung. Ohne eine Kopie davon kann niemand den Raum wieder öffnen. Auch Änderungen, die nur auf diesem Gerät sind, gehen verloren.',
+  unconfirmedYes: 'Ich habe eine Kopie: Raum entfernen',
   needsServer: 'Der Server antwortet nicht. Versuche es noch einmal, wenn du eine Verbindung hast.',
   remove: 'Von diesem Gerät entfernen',
   removeQuestion: 'Abmelden und den Raum von diesem Gerät entfernen? Für die Rückkehr brauchst du seine Einladung.',

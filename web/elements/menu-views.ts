@@ -8,12 +8,10 @@ import {
   pageInvitation,
   pageRooms,
   readInvitation,
-  revokeInvitation,
   type Store,
 } from '../../src/index.ts';
-import { isLoopback, qrCode } from '../room-parts/qr-code.ts';
 import { saveRoom } from '../room-parts/save-room.ts';
-import type { TextName } from './english.ts';
+import { branches, invitation, remove, setAside, showNewInvitation, shutOut } from './access-views.ts';
 import { promptToInstall, wayToInstall } from './installation.ts';
 import { openBackup } from './restore-views.ts';
 import { hasSpaceView, showSpace } from './space-views.ts';
@@ -26,14 +24,19 @@ export const firstView: View = {
     const { store, options, link, button, show } = menu;
     const { say } = menu.words;
     const opens = (view: View, kind?: 'primary' | 'danger') => button(say(view.title), () => show(view), kind);
+    const state = store && openSync(store).snapshot();
+    const writable = !options?.readOnly && store;
     const install = wayToInstall();
     return [
       link ? opens(invitation('invite', 'inviteNote'), 'primary') : nothing,
       group(say('groupRooms'), [
+        store && state?.revoking && button(say('newInvitation'), () => showNewInvitation(menu, store)),
+        writable && state?.branched && opens(branches(writable)),
         opens(paste),
         button(say('rooms'), async () => show(rooms(await pageRooms(menu.name)))),
       ]),
       group(say('groupData'), [
+        writable && state?.setAside && opens(setAside(writable)),
         store && button(say('backup'), (signal) => saveBackup(menu, store, signal)),
         store && button(say('openBackup'), (signal) => openBackup(menu, store, signal)),
         store && hasSpaceView(store) && button(say('space'), (signal) => showSpace(menu, store, signal)),
@@ -42,7 +45,7 @@ export const firstView: View = {
         install === 'prompt' && button(say('install'), promptToInstall),
         install === 'by-hand' && opens(invitation('install', 'installOnIos')),
         store && button(say('persist'), () => persist(menu, store)),
-        store && options?.secret && opens(shutOut(store), 'danger'),
+        writable && options?.secret && opens(shutOut(writable), 'danger'),
         options && opens(remove, 'danger'),
       ]),
     ];
@@ -72,29 +75,6 @@ async function saveBackup({ name, progress, tell }: Menu, store: Store<unknown>,
   if (hasAskedAll && lines.failed === 0 && !waiting) tell('backupSaved');
   else tell('backupSaved', 'backupPartial');
 }
-
-const invitation = (title: TextName, note: TextName): View => ({
-  title,
-  content({ link = '', words: { say }, button, field, tell }) {
-    const copy = async (): Promise<void> => {
-      try {
-        await navigator.clipboard.writeText(link);
-        tell('copied');
-      } catch {
-        // Pages have a clipboard only on https and on localhost.
-        field()?.focus();
-        field()?.select();
-        tell('copyYourself');
-      }
-    };
-    const share = () => navigator.share({ title: document.title, url: link });
-    return html`<p>${say(note)} ${isLoopback(link) ? say('localLink') : nothing}</p>
-      ${'share' in navigator ? button(say('share'), share, 'primary') : nothing}
-      ${button(say('copy'), copy)}
-      ${qrCode(link, say('qrCode'))}
-      <textarea readonly rows="5" dir="ltr" aria-label=${say('invitation')} .value=${link}></textarea>`;
-  },
-});
 
 /** The address is replaced, so that "Back" does not change the room. */
 const enter = (menu: Menu, link: string) => menu.reload(() => history.replaceState(history.state, '', link));
@@ -135,24 +115,3 @@ const rooms = (all: readonly PageRoom[]): View => ({
       ${button(words.say('newRoom'), () => menu.reload(() => pageInvitation(menu.name, { newRoom: true })), 'primary')}`;
   },
 });
-
-const question = (title: TextName, text: TextName, yes: TextName, act: (menu: Menu) => Promise<void>): View => ({
-  title,
-  content(menu) {
-    const { say } = menu.words;
-    return html`<p>${say(text)}</p>${menu.button(say(yes), () => act(menu), 'danger')}`;
-  },
-});
-
-const shutOut = (store: Store<unknown>): View =>
-  question('shutOut', 'shutOutQuestion', 'shutOutYes', async ({ show }) => {
-    await revokeInvitation(store);
-    show(invitation('invite', 'shutOutDone'));
-  });
-
-const remove = question('remove', 'removeQuestion', 'removeYes', ({ erase, show }) =>
-  erase(false).catch((error: unknown) => {
-    if (Object(error).code !== 'unsynced') throw error;
-    show(question('remove', 'unsyncedQuestion', 'unsyncedYes', () => erase(true)));
-  }),
-);

@@ -16,18 +16,20 @@ export function statusOf({ saved, saving, freshness, heardAt }: SyncState, words
 }
 
 /** Whether all is saved elsewhere, and this device is up to date. */
-export const isAllWell = ({ saved, saving, freshness }: SyncState): boolean =>
-  !saving && freshness === 'current' && (saved === 'devices' || saved === 'server');
+export const isAllWell = ({ saved, saving, setAside, freshness }: SyncState): boolean =>
+  !saving && !setAside && freshness === 'current' && (saved === 'devices' || saved === 'server');
 
 /** The most urgent thing that the user should know. To be alone in the room is normal. */
 export function problemOf(state: SyncState, alarms: readonly AlarmCode[]): TextName | undefined {
   const has = (...codes: AlarmCode[]): boolean => codes.some((code) => alarms.includes(code));
   if (has('storage-failed', 'storage-lost', 'taken', 'crashed', 'erased')) return 'stopped';
   if (has('storage-full')) return 'deviceFull';
+  if (state.revoking) return 'shutOutUnknown';
   if (state.replaced) return 'linkReplaced';
   if (state.reach === 'offline') return 'offline';
   if (state.waiting) return 'waiting';
   if (state.keeper === 'full') return 'serverFull';
   if (state.keeper === 'refused') return 'serverRefuses';
+  if (state.setAside) return 'setAsideNotice';
   return has('storage-nearfull') ? 'deviceFull' : undefined;
 }

@@ -36,7 +36,7 @@ describe('[SEC-3] the databases of a room whose secret was replaced', () => {
   });
 
   test('are found by both secrets if the browser was killed before the members were told', async () => {
-    await announceNamespace(withFormer(namespaceWith(second), namespaceWith(first).prefixes));
+    await announceNamespace(withFormer(namespaceWith(second), namespaceWith(first).prefixes), second);
     expect((await find(first)).namespace).toEqual(namespaceWith(first));
     expect((await find(second)).namespace.prefixes).toContain(namespaceWith(first).prefix);
   });
@@ -60,7 +60,7 @@ describe('[SEC-3] the databases of a room whose secret was replaced', () => {
 
   test('are noted on disk before any tab is told', async () => {
     const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction');
-    await announceNamespace(withFormer(namespaceWith(second), namespaceWith(first).prefixes));
+    await announceNamespace(withFormer(namespaceWith(second), namespaceWith(first).prefixes), second);
     expect(transaction.mock.lastCall).toEqual(['places', 'readwrite', { durability: 'strict' }]);
   });
 });

@@ -4,17 +4,19 @@
  *
  * The invariant: if the browser is killed at any moment, the link that it had finds the data again.
  *
- *   1. The new namespace records the former ones. This is on the disk before another tab is told the new secret.
+ *   1. The new namespace records the former ones, and the old one the new secret. This is on the disk before another tab is told.
  *   2. The members are told, and move. Until step 3, the old secret opens the room as before.
- *   3. The old namespaces record the new secret, and lead to it. This is on the disk before the application is told.
+ *   3. The old namespaces lead to the new secret. This is on the disk before the application is told.
  */
 import type { StoreOptions } from '../../api/api.ts';
 import { StorageError } from '../../api/errors.ts';
 import { withTimeout } from '../../async/timeout.ts';
+import { joinLineages } from '../../secret/lineage.ts';
+import type { RecordChange } from '../../secret/room-secrets.ts';
 import { withAdmission } from '../../secret/rotation.ts';
 import { admissionOf } from '../../secret/sealed-secret.ts';
 import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
-import { isServerless, type Namespace, namespaceOf } from './namespace.ts';
+import { type Housed, homeOf, isSameSecret, isServerless, type Namespace, namespaceOf } from './namespace.ts';
 import { type Notes, recall } from './web-storage.ts';
 
 /** In ms. A browser that has not answered by then never will. */
@@ -39,10 +41,10 @@ export const readRecords = (): Promise<Records> =>
 /** The namespace of a room, and the options that lead there. */
 export interface RoomNow {
   readonly namespace: Namespace;
-  readonly options: StoreOptions<unknown>;
-  /** The room's lineage, as far as this device knows it. */
-  readonly earlier?: readonly string[] | undefined;
-  readonly revoked?: readonly string[] | undefined;
+  readonly options: StoreOptions<unknown> & Housed;
+  /** Undefined if this device has none. */
+  readonly record: NamespaceRecord | undefined;
+  readonly revoked: readonly string[];
 }
 
 /**
@@ -52,28 +54,46 @@ export interface RoomNow {
 export async function findNamespace(
   given: StoreOptions<unknown>,
   local: Notes = () => localStorage,
-  records?: Promise<Records>,
+  reading: Promise<Records> = readRecords(),
+  databases: Promise<readonly string[]> = Promise.resolve([]),
 ): Promise<RoomNow> {
-  const seen = new Set<string | undefined>();
-  for (let options = given; ; ) {
+  const seen = new Set<string>();
+  for (let { secret = '' } = given; ; ) {
+    seen.add(secret);
+    const { prefix } = namespaceOf({ ...given, secret });
+    const records = await reading;
+    const prefixes = prefixesOfSecret(
+      prefix,
+      records,
+      await withTimeout(
+        answerMs,
+        databases.catch(() => []),
+        silent,
+      ),
+    );
+    const options = { ...given, secret, home: homeOf(prefixes[0] ?? prefix) };
     const namespace = namespaceOf(options);
-    if (options.secret === undefined) return { namespace, options };
-    seen.add(options.secret);
-    const record = (await (records ?? readRecords())).get(namespace.prefix);
-    const { former = [], earlier, revoked, successor: noted } = record ?? {};
-    const successor = noted === undefined ? undefined : withAdmission(options.secret, noted);
-    if (successor === undefined || seen.has(successor)) {
+    const record = records.get(namespace.prefix);
+    const successor = record?.successor && withAdmission(secret, record.successor);
+    if (!successor || seen.has(successor)) {
       if (isReplacedIn(local, namespace)) throw replaced();
-      return {
-        namespace: withFormer(namespace, [...former, ...formerIn(local, namespace.prefix)]),
-        options,
-        earlier,
-        revoked,
-      };
+      const former = prefixes
+        .concat(prefix)
+        .flatMap((at) => [...(records.get(at)?.former ?? []), ...formerIn(local, at)]);
+      const revoked = prefixes.flatMap((at) => records.get(at)?.revoked ?? []);
+      return { namespace: withFormer(namespace, [...prefixes, ...former]), options, record, revoked };
     }
     if (given.onSecret === undefined) throw replaced();
-    options = { ...options, secret: successor };
+    secret = successor;
   }
+}
+
+/** The prefixes that this device has for the same secret ([ID-20]). Earlier builds have made one for each server. The first is the room's home. */
+function prefixesOfSecret(prefix: string, records: Records, databases: readonly string[]): string[] {
+  const known = new Set([...records.keys(), ...databases.map((name) => name.slice(0, name.lastIndexOf('/') + 1))]);
+  const same = [...known].filter((each) => isSameSecret(each, prefix)).sort();
+  const leadsOn = (at: string): boolean => (records.get(at)?.successor ?? records.get(at)?.intended) !== undefined;
+  return union(same.filter(leadsOn), same);
 }
 
 const replaced = (): TypeError =>
@@ -92,15 +112,23 @@ export function serverlessPrefixes(options: StoreOptions<unknown>, records?: Rec
 }
 
 /** Step 1. No other tab has the new secret yet: if this fails, nothing has changed. StorageError if the disk refuses. */
-export async function announceNamespace({ prefix, prefixes }: Namespace): Promise<void> {
-  const change = changeRecords([prefix], (record) => ({ ...record, former: union(record.former, prefixes.slice(1)) }));
+export async function announceNamespace(
+  { prefix, prefixes }: Namespace,
+  secret: string,
+  revoked: readonly string[] = [],
+): Promise<void> {
+  const change = changeRecords(prefixes.slice(0, 2), (record, at) =>
+    at === prefix
+      ? { ...record, former: union(record.former, prefixes.slice(1)), revoked: union(record.revoked, revoked) }
+      : { ...record, announced: admissionOf(secret) },
+  );
   await stored(change);
 }
 
-/** In place of step 1, for a revocation. Resolves with the admission that a tab of this device has stored first. */
-export async function intendSuccessor({ prefix }: Namespace, admission: string): Promise<string> {
-  await stored(changeRecords([prefix], (record) => ({ intended: admission, ...record })));
-  return (await recordOf(prefix))?.intended ?? admission;
+/** Resolves with the changed record. StorageError if the disk refuses. */
+export async function changeRecord(prefix: string, change: RecordChange): Promise<NamespaceRecord> {
+  await stored(changeRecords([prefix], (record) => ({ ...change(record), former: record.former })));
+  return (await recordOf(prefix)) ?? { former: [] };
 }
 
 async function stored(change: Promise<void>): Promise<void> {
@@ -117,14 +145,14 @@ export async function noteNamespace(
   description: Omit<NamespaceRecord, 'former'> = {},
 ): Promise<void> {
   const [, ...former] = prefixes;
-  if (former.length === 0) return;
   // A secret that is replaced at a server says nothing about the room without one.
-  const moved = prefixes.filter((each) => isServerless(each) === isServerless(prefix));
-  await changeRecords(moved, (record, at) =>
+  const moved = former.filter((each) => isServerless(each) === isServerless(prefix) && !isSameSecret(each, prefix));
+  await changeRecords([prefix, ...moved], (record, at) =>
     at === prefix
       ? {
           ...record,
           ...description,
+          ...joinLineages(record, description),
           former: union(record.former, former),
           revoked: union(record.revoked, description.revoked),
         }

@@ -1,33 +1,38 @@
 import 'fake-indexeddb/auto';
-import { expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createSecret } from '../../secret/keys.ts';
-import { markRevoked, voucherOf } from '../../secret/revocation.ts';
+import { type Lineage, lineageKeyOf, voucherOf, withReplaced } from '../../secret/lineage.ts';
 import { createSealedSecret, withNextEpoch } from '../../secret/sealed-secret.ts';
+import { contactNotesOf, noteRetired } from './contact-notes.ts';
 import { noteNamespace, withFormer } from './former-namespaces.ts';
-import { describeNamespace, leftBehind, lineageOf } from './lineage.ts';
+import { descriptionOf, relativesOf } from './lineage.ts';
 import { namespaceOf } from './namespace.ts';
 import { fakeStorage } from './profile.fixture.ts';
-import { noteRetired } from './retired.ts';
+
+beforeEach(() => void vi.stubGlobal('localStorage', fakeStorage()));
+afterEach(() => void vi.unstubAllGlobals());
 
 const roomWith = (secret: string) => ({ room: '~list', signaling: 'ws://127.0.0.1/', secret });
 type Room = ReturnType<typeof roomWith>;
 
-async function visited(secret: string): Promise<Room> {
+async function visited(secret: string, lineage: Lineage = {}): Promise<Room> {
   const room = roomWith(secret);
-  await describeNamespace(namespaceOf(room), room, []);
+  await noteNamespace(namespaceOf(room), secret, { ...descriptionOf(room), ...lineage });
   return room;
 }
 
 const found = async (room: Room, ...named: Room[]) =>
-  (await leftBehind(namespaceOf(room), room, named.map(lineageOf))).prefixes;
+  (await relativesOf(namespaceOf(room), room, { earlier: named.map(lineageKeyOf) })).prefixes;
 
-test('[SEC-20] a new secret finds only the rooms whose lineage it is told, at its own server and with its own name', async () => {
+test('[SEC-20] a new secret finds only the rooms whose lineage it is told, at any server and with its own name', async () => {
   const old = await visited(createSecret());
   await visited(createSecret());
   const next = roomWith(createSecret());
   expect(await found(next, old)).toEqual([namespaceOf(old).prefix]);
-  expect(await leftBehind(namespaceOf(next), next, ['', namespaceOf(old).room])).toMatchObject({ prefixes: [] });
-  expect(await found({ ...next, signaling: 'ws://127.0.0.2/' }, old)).toEqual([]);
+  expect(await relativesOf(namespaceOf(next), next, { earlier: ['', namespaceOf(old).room] })).toMatchObject({
+    prefixes: [],
+  });
+  expect(await found({ ...next, signaling: 'ws://127.0.0.2/' }, old)).toEqual([namespaceOf(old).prefix]);
   expect(await found({ ...next, room: '~other' }, old)).toEqual([]);
 });
 
@@ -44,16 +49,27 @@ test('[SEC-20] a member who was shut out cannot claim the data of a device that 
   expect(await found(roomWith(createSecret()), old)).toEqual([]);
 });
 
-test("[SEC-22] the data of a revoked secret is trusted only with the revoking tab's voucher for this device", async () => {
-  vi.stubGlobal('localStorage', fakeStorage());
+test('[SEC-22] after a contact since the revocation, data is trusted only with the voucher for this device', async () => {
   const [old, next] = [await visited(createSecret()), roomWith(createSecret())];
   const { prefix } = namespaceOf(old);
-  const revokedWith = async (text: string) => {
+  contactNotesOf(prefix).met(true);
+  const revokedWith = async (text: string, at = Date.now() - 60_000) => {
     noteRetired(prefix, { node: 'ben', text });
-    return (await leftBehind(namespaceOf(next), next, [markRevoked(lineageOf(old))])).revoked;
+    return (await relativesOf(namespaceOf(next), next, withReplaced({}, lineageKeyOf(old), at))).revoked;
   };
-  expect(await revokedWith(voucherOf(lineageOf(next), 'phone'))).toEqual([prefix]);
-  expect(await revokedWith(voucherOf(lineageOf(roomWith(createSecret())), 'ben'))).toEqual([prefix]);
-  expect(await revokedWith(voucherOf(lineageOf(next), 'ben'))).toEqual([]);
-  vi.unstubAllGlobals();
+  expect(await revokedWith('none', Date.now() + 1)).toEqual([]);
+  expect(await revokedWith(voucherOf(lineageKeyOf(next), 'phone'))).toEqual([prefix]);
+  expect(await revokedWith(voucherOf(lineageKeyOf(roomWith(createSecret())), 'ben'))).toEqual([prefix]);
+  expect(await revokedWith(voucherOf(lineageKeyOf(next), 'ben'))).toEqual([]);
+});
+
+test('[SEC-27] a room that continues the same secret is only offered, and a later one is not', async () => {
+  const lineage = withReplaced({}, lineageKeyOf(roomWith(createSecret())), 1);
+  const other = roomWith(createSecret());
+  await visited(createSecret(), withReplaced(lineage, lineageKeyOf(other), 2));
+  const own = await visited(createSecret(), lineage);
+  expect(await relativesOf(namespaceOf(other), other, lineage)).toMatchObject({
+    prefixes: [],
+    branches: [{ earlier: [...lineage.earlier, `${lineageKeyOf(own)}!`] }],
+  });
 });

@@ -1,28 +1,27 @@
 /**
- * The earlier secrets of a room, for a device that was away when they were replaced ([SEC-20]). A new link does not tell which room it
- * continues. So members and the keeper list the key `lineage` of each earlier secret, and a device looks for these in its records.
+ * Finds what this device has of a room under other secrets ([SEC-20]). A new link does not tell which room it continues. So members and the
+ * keeper tell the room's lineage, and a device looks for its keys in the records.
  *
  * The invariant: only a holder of a secret can name it, so no stranger can join two rooms of a device. Nor can the keeper of sealed rooms.
  */
-import type { StoreOptions } from '../../api/api.ts';
 import { utf8Of } from '../../core/utf8.ts';
 import { deriveKey } from '../../secret/derive.ts';
-import { keysOf } from '../../secret/keys.ts';
-import { markRevoked } from '../../secret/revocation.ts';
+import {
+  isRevokedIn,
+  joinLineages,
+  keysIn,
+  type Lineage,
+  lineageKeyOf,
+  type Named,
+  withReplaced,
+} from '../../secret/lineage.ts';
 import { rootOf } from '../../secret/sealed-secret.ts';
-import { lineageMax } from '../../signaling/protocol.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
-import { allRecords, changeRecords, type NamespaceRecord, recordOf } from '../indexeddb/namespaces.ts';
-import { type Namespace, serverPartOf } from './namespace.ts';
-import { isVouchedFor } from './retired.ts';
-
-type Named = Pick<StoreOptions<unknown>, 'app' | 'room'> & { readonly secret: string };
-
-export const lineageOf = ({ app = '', room, secret }: Named): string => keysOf(secret, app, room).lineage;
-
-/** The newest come last, and stay. */
-export const joined = (...lists: readonly (readonly string[])[]): string[] =>
-  [...new Set(lists.flat())].slice(-lineageMax);
+import { noteOf } from '../indexeddb/contents.ts';
+import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
+import { isVouchedFor, metAt } from './contact-notes.ts';
+import { browserApis, nodesAmong } from './identity.ts';
+import { isServerless, type Namespace } from './namespace.ts';
 
 /** Equal for all secrets that a room can have: they have its name, and in a sealed room its root. */
 function familyOf({ app = '', room, secret }: Named): string {
@@ -30,48 +29,54 @@ function familyOf({ app = '', room, secret }: Named): string {
 }
 
 /** The fields of a record that the prefix of a room with a secret does not tell. */
-export function descriptionOf(named: Named, earlier: readonly string[]): Omit<NamespaceRecord, 'former'> {
+export function descriptionOf(named: Named): Pick<NamespaceRecord, 'names' | 'family' | 'lineage'> {
   const { app = '', room } = named;
-  return { names: { app, room }, family: familyOf(named), lineage: lineageOf(named), earlier };
+  return { names: { app, room }, family: familyOf(named), lineage: lineageKeyOf(named) };
 }
 
-/** Writes the description, unless the record has it. */
-export async function describeNamespace(
-  { prefix, prefixes }: Namespace,
-  named: Named,
-  earlier: readonly string[],
-): Promise<void> {
-  const known = await recordOf(prefix);
-  if (known?.lineage !== undefined && earlier.every((each) => known.earlier?.includes(each))) return;
-  await changeRecords([prefix], (record) => ({
-    ...record,
-    ...descriptionOf(named, joined(record.earlier ?? [], earlier)),
-    former: [...new Set([...record.former, ...prefixes.slice(1)])],
-  }));
+export interface Relatives {
+  /** The prefixes of the room's earlier secrets that the namespace lacks. */
+  readonly prefixes: readonly string[];
+  /** Those of them that a device which was shut out may have reached ([SEC-22]). */
+  readonly revoked: readonly string[];
+  /** For each other branch of the room, the lineage by which it would become a part of this one ([SEC-27]). */
+  readonly branches: readonly Lineage[];
 }
 
-/** The prefixes of these earlier secrets that this device has, and that the namespace lacks. `revoked`: as in a record. */
-export async function leftBehind(
-  { prefix, prefixes }: Namespace,
-  named: Named,
-  earlier: readonly string[],
-): Promise<{ prefixes: string[]; revoked: string[] }> {
-  const family = familyOf(named);
-  const isRevoked = ({ lineage = '' }: NamespaceRecord): boolean => earlier.includes(markRevoked(lineage));
-  // A namespace with a successor belongs to that one.
-  const isFormer = ([at, record]: readonly [string, NamespaceRecord]): boolean =>
-    at.startsWith(serverPartOf(prefix)) &&
-    record.family === family &&
-    record.successor === undefined &&
-    (earlier.includes(record.lineage ?? '') || isRevoked(record));
-  const revokedOf = ([at, record]: readonly [string, NamespaceRecord]): readonly string[] =>
-    isRevoked(record) && !isVouchedFor(at, [lineageOf(named), ...earlier])
-      ? [at, ...record.former]
-      : (record.revoked ?? []);
-  const found = [...(await allRecords())].filter(isFormer);
-  const isNew = (each: string): boolean => !prefixes.includes(each);
-  return {
-    prefixes: found.flatMap(([at, { former }]) => [at, ...former]).filter(isNew),
-    revoked: found.flatMap(revokedOf).filter(isNew),
-  };
+export async function relativesOf(own: Namespace, named: Named, lineage: Lineage): Promise<Relatives> {
+  const [family, key, earlier] = [familyOf(named), lineageKeyOf(named), keysIn(lineage)];
+  const isNew = (prefix: string): boolean => !own.prefixes.includes(prefix);
+  const [prefixes, revoked, branches]: [string[], string[], Lineage[]] = [[], [], []];
+  for (const [at, record] of await allRecords()) {
+    // A namespace with a successor belongs to that one.
+    const isFree = isNew(at) && record.successor === undefined && isServerless(at) === isServerless(own.prefix);
+    if (!isFree || record.family !== family || record.lineage === undefined) continue;
+    const all = [at, ...record.former];
+    if (earlier.includes(record.lineage)) {
+      const isTrusted =
+        !isRevokedIn(lineage, record.lineage) ||
+        isVouchedFor(at, [key, ...earlier]) ||
+        (await lastContactUnder(all)) < (lineage.revokedAt?.[record.lineage] ?? 0);
+      prefixes.push(...all);
+      revoked.push(...(isTrusted ? (record.revoked ?? []) : all));
+    } else if (!keysIn(record).includes(key) && keysIn(record).some((each) => earlier.includes(each))) {
+      branches.push(asEarlier(record, record.lineage, lineage));
+    }
+  }
+  return { prefixes: prefixes.filter(isNew), revoked: revoked.filter(isNew), branches };
+}
+
+/** If the branch has only rotated a secret that the room has revoked, the lost device may have followed it since then. */
+function asEarlier(branch: Lineage, key: string, room: Lineage): Lineage {
+  const missed = keysIn(branch).filter((each) => isRevokedIn(room, each) && !isRevokedIn(branch, each));
+  const since = Math.min(Date.now(), ...missed.map((each) => room.revokedAt?.[each] ?? 0));
+  return joinLineages(room, withReplaced(branch, key, since));
+}
+
+/** A killed browser may lose its last notes in localStorage, so the databases count too. */
+async function lastContactUnder(prefixes: readonly string[]): Promise<number> {
+  const notes = await Promise.all(nodesAmong(await browserApis.databaseNames(), prefixes).map(noteOf));
+  const met = metAt(prefixes);
+  if (met === undefined) return Math.max(...notes.map((note) => note?.at ?? Number.POSITIVE_INFINITY));
+  return Math.max(met, ...notes.map((note) => note?.heardAt ?? 0));
 }

@@ -5,13 +5,14 @@
  * no name, of this build or of 0.1.0, can be written in another's place. A room with a secret is named after its keys
  * ([SEC-4]), in a form that no other room has: with that name alone, it cannot be opened as a room without a secret.
  *
- * The one exception is a node that began without a server. It belongs to none, so the same room at any server may open it ([SIG-31]).
+ * The server makes no difference to a room with a secret ([ID-20]). A node that began without a server belongs to none, so the same room at any server may open it ([SIG-31]).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { StoreOptions } from '../../api/api.ts';
-import { jsonBytes, utf8Of } from '../../core/utf8.ts';
+import { jsonBytes } from '../../core/utf8.ts';
 import { keysOf } from '../../secret/keys.ts';
+import { labelOf } from '../../secret/successor.ts';
 
 export interface Namespace {
   /** The room's name at the signaling server. */
@@ -32,19 +33,32 @@ export function serverNameOf(signaling: string | URL | false): string {
 /** Whether this is the prefix of a room with a secret and without a server. */
 export const isServerless = (prefix: string): boolean => prefix.startsWith('tabring+secret:/');
 
-/** The beginning that the prefixes of all rooms with a secret at one server share. */
-export const serverPartOf = (prefix: string): string => prefix.slice(0, prefix.indexOf('/') + 1);
+export interface Housed {
+  /** The name of the server at which this device first had the room. It takes the place of the present one in names on the device. */
+  readonly home?: string | undefined;
+}
+
+/** The server in the prefix of a room with a secret. */
+export const homeOf = (prefix: string): string =>
+  decodeURIComponent(prefix.slice(prefix.indexOf(':') + 1, prefix.indexOf('/')));
+
+/** Whether both prefixes are those of one secret, at any servers. */
+export function isSameSecret(one: string, other: string): boolean {
+  const withoutServer = (prefix: string): string => prefix.replace(/^(tabring\+secret:)[^/]+/, '$1*');
+  return withoutServer(one) === withoutServer(other);
+}
 
 export function namespaceOf({
   app = '',
   signaling = '',
   room,
   secret,
-}: Pick<StoreOptions<unknown>, 'app' | 'signaling' | 'room' | 'secret'>): Namespace {
+  home,
+}: Pick<StoreOptions<unknown>, 'app' | 'signaling' | 'room' | 'secret'> & Housed): Namespace {
   const server = serverNameOf(signaling);
   if (secret !== undefined) {
     const keys = keysOf(secret, app, room);
-    const prefix = `tabring+secret:${encodeURIComponent(server)}/${keys.room}/`;
+    const prefix = `tabring+secret:${encodeURIComponent((signaling && home) || server)}/${keys.room}/`;
     return { room: keys.room, prefix, prefixes: [prefix] };
   }
   const prefix = `tabring:${[app, server, room].map(encodeURIComponent).join('/')}/`;
@@ -53,14 +67,10 @@ export function namespaceOf({
   return { room: bytesToHex(sha256(jsonBytes([app, room]))), prefix, prefixes: [prefix] };
 }
 
-/**
- * The address at which a tab calls the signaling server. A proxy may spread rooms over several servers by the label
- * ([SIG-6]). It is one of 4,096, so that the logs of proxies, which have addresses, do not reveal a room's name.
- */
+/** The address at which a tab calls the signaling server. A proxy may spread rooms over several servers by the label ([SIG-6]). */
 export function addressOf({ signaling, room }: { readonly signaling: string | URL } & Pick<Namespace, 'room'>): URL {
   const address = new URL(signaling);
-  const label = bytesToHex(sha256(utf8Of(room))).slice(0, 3);
   // The query stays as it is written: it may be signed.
-  address.search += `${address.search ? '&' : '?'}room=${label}`;
+  address.search += `${address.search ? '&' : '?'}room=${labelOf(room)}`;
   return address;
 }

@@ -45,10 +45,10 @@ export async function unsyncedOf(namespace: Namespace, node: NodeId): Promise<re
 export async function peekAt(
   namespace: Namespace,
   node: NodeId,
-  use: (data: NodeData, database: string) => Promise<void>,
+  use: (data: NodeData) => Promise<void>,
 ): Promise<void> {
   const database = await databaseOf(namespace, node);
-  if (database !== undefined) await peek(database, (data) => use(data, database));
+  if (database !== undefined) await peek(database, use);
 }
 
 export async function isBlocked(namespace: Namespace, node: NodeId, answerMs: number): Promise<boolean> {

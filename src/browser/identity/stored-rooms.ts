@@ -5,7 +5,7 @@ import { keysOf } from '../../secret/keys.ts';
 import { allRecords, type NamespaceRecord } from '../indexeddb/namespaces.ts';
 import { formerIn } from './former-namespaces.ts';
 import { browserApis, nodeOf, nodePattern } from './identity.ts';
-import { namespaceOf, serverPartOf } from './namespace.ts';
+import { isSameSecret, isServerless, namespaceOf } from './namespace.ts';
 import type { RoomHere } from './room-notes.ts';
 
 type Records = ReadonlyMap<string, NamespaceRecord>;
@@ -48,17 +48,17 @@ function namesOf(prefix: string, records: Records): Pick<StoredRoom, 'app' | 'ro
   return all.map((each) => records.get(each)?.names).find((names) => names !== undefined) ?? {};
 }
 
-/** All prefixes under which this device may have something of a room: also under earlier and later secrets, and without a server. */
+/** All prefixes under which this device may have something of a room: also under earlier and later secrets, at other servers, and without one. */
 export async function findRoom(given: StoreOptions<unknown> | StoredRoom): Promise<RoomHere> {
   const records = await allRecords();
   const { prefix, prefixes } = 'id' in given ? { prefix: given.id, prefixes: [given.id] } : namespaceOf(given);
   const serverless = 'id' in given ? [] : [namespaceOf({ ...given, signaling: false }).prefix];
-  // The same room at another server may have the same former prefix without a server.
-  const server = serverPartOf(prefix);
+  const stored = (await browserApis.databaseNames()).map((name) => name.slice(0, -nodeOf(name).length));
+  const same = [...records.keys(), ...stored].filter((each) => isSameSecret(each, prefix));
   const later = [...records].flatMap(([at, { former }]) =>
-    at.startsWith(server) && former.includes(prefix) ? at : [],
+    isServerless(at) === isServerless(prefix) && former.some((each) => isSameSecret(each, prefix)) ? at : [],
   );
-  const all = [...prefixes, ...serverless, ...later].flatMap((each) => [
+  const all = [...prefixes, ...serverless, ...same, ...later].flatMap((each) => [
     each,
     ...(records.get(each)?.former ?? []),
     ...formerIn(browserApis.local, each),

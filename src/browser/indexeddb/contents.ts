@@ -5,6 +5,7 @@
 
 import { deleteDB, openDB } from 'idb';
 import { sleep } from '../../async/sleep.ts';
+import type { Alive } from '../../core/storage.ts';
 import { soundAlive } from '../../wire/stored.ts';
 import { atOnce } from './at-once.ts';
 import { BlockedError, unlessBeingDeleted } from './blocked.ts';
@@ -31,13 +32,16 @@ export async function contentsOf(name: string): Promise<Contents> {
 }
 
 /** The wall time in ms at which the node last had contact with its room; undefined if the database does not tell. */
-export async function lastContactOf(name: string): Promise<number | undefined> {
+export const lastContactOf = async (name: string): Promise<number | undefined> => (await noteOf(name))?.at;
+
+/** Undefined if the node has no note, or it cannot be read. */
+export async function noteOf(name: string): Promise<Alive | undefined> {
   const database = await openExisting(name).catch(() => undefined);
   try {
     // The records of other versions may mean something else.
     if (database === undefined || database.version < 3 || database.version > databaseVersion) return undefined;
     const [alive] = await atOnce(database.transaction('meta'), ({ store }) => [store.get('alive')]);
-    return soundAlive(alive)?.at;
+    return soundAlive(alive);
   } catch {
     return undefined;
   } finally {

@@ -3,10 +3,11 @@
  * for each, by the namespace's prefix ([SEC-3]). A record is on the disk before any tab is told.
  */
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { SecretRecord } from '../../secret/room-secrets.ts';
 import { atOnce, isTaken } from './at-once.ts';
 import { BlockedError, unlessBeingMade } from './blocked.ts';
 
-export interface NamespaceRecord {
+export interface NamespaceRecord extends SecretRecord {
   /** The prefixes of older databases. */
   readonly former: readonly string[];
   /** The secret that replaced this one. */
@@ -16,10 +17,6 @@ export interface NamespaceRecord {
   /** By these, a later secret finds the namespace (identity/lineage.ts). */
   readonly family?: string;
   readonly lineage?: string;
-  /** The `lineage` of the room's earlier secrets. */
-  readonly earlier?: readonly string[];
-  /** The secret by which this device has begun to revoke this one ([SEC-21]). */
-  readonly intended?: string;
   /** Those former prefixes whose databases may have writes of a device that was shut out ([SEC-22]). */
   readonly revoked?: readonly string[];
 }

@@ -17,6 +17,7 @@ import {
   parseVoucher,
   type ServerMessage,
   type Signal,
+  type ToldLineage,
   typeOf,
 } from '../../signaling/protocol.ts';
 import { TokenBucket } from '../../signaling/token-bucket.ts';
@@ -37,7 +38,7 @@ export interface SignalRouterHost {
   /** A member says that it has revoked the room's secret ([SEC-21]). */
   revoked?(voucher: string | undefined): void;
   /** A member lists the earlier secrets of the room ([SEC-20]). */
-  lineage(heard: readonly string[]): void;
+  lineage(heard: ToldLineage): void;
   /** A payload for the node above. Returns false if it is not valid. */
   other(from: NodeId, payload: Uint8Array): boolean;
 }

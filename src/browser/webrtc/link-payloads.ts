@@ -1,5 +1,6 @@
 /** Payloads between the ends of a link, beside the core's messages. A build ignores those that it does not know ([NET-10]). */
 import { jsonBytes } from '../../core/utf8.ts';
+import type { ToldLineage } from '../../signaling/protocol.ts';
 
 const payload = (type: string): Uint8Array => jsonBytes({ type });
 
@@ -14,10 +15,10 @@ export const ping: Uint8Array = payload('ping');
 export const pong: Uint8Array = payload('pong');
 
 /** Lists the earlier secrets of the room ([SEC-20]). */
-export const lineagePayload = (lineage: readonly string[]): Uint8Array => jsonBytes({ type: 'lineage', lineage });
+export const lineagePayload = (told: ToldLineage): Uint8Array => jsonBytes({ type: 'lineage', ...told });
 
 /** Says that the room's secret was revoked, and not by which one ([SEC-21]). */
-export const revokedPayload = (voucher: string | undefined): Uint8Array => jsonBytes({ type: 'revoked', voucher });
+export const revokedPayload = (voucher: string): Uint8Array => jsonBytes({ type: 'revoked', voucher });
 
 /** Ends an injected cut at the other end of the link. It is the only thing that passes a cut ([faults]). */
 export const healing: Uint8Array = payload('heal');

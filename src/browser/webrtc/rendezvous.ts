@@ -6,37 +6,34 @@ import { NoSignalingServer } from '../../api/no-signaling-server.ts';
 import type { KeeperLink, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { createSecret } from '../../secret/keys.ts';
-import type { Voucher } from '../../secret/revocation.ts';
+import type { Lineage, Voucher } from '../../secret/lineage.ts';
+import type { ContactNotes } from '../../secret/room-secrets.ts';
 import type { KeepRequest } from '../../signaling/client-messages.ts';
-import type { KeepAnswer, PeerName, Signal } from '../../signaling/protocol.ts';
-import { addressOf, type Namespace, serverNameOf } from '../identity/namespace.ts';
+import type { PeerName, Signal } from '../../signaling/protocol.ts';
+import { addressOf, type Housed, type Namespace, serverNameOf } from '../identity/namespace.ts';
 import { SignalingClient, type SignalingEvents } from '../signaling/client.ts';
 import { TabChannel } from '../signaling/tab-channel.ts';
 import type { Natives } from './connection.ts';
 import type { DirectPath } from './link-state.ts';
 import type { Roster } from './roster.ts';
 
-/** The room's earlier secrets, by their key `lineage`. The keeper lists them in each welcome, and a peer on each new link ([SEC-20]). */
-export interface Lineage {
-  known(): readonly string[];
-  heard(lineage: readonly string[]): void;
+/** The keeper tells the room's lineage in each welcome, and a peer on each new link ([SEC-20]). */
+interface LineageExchange {
+  known(): Lineage;
+  heard(lineage: Lineage): void;
 }
 
-/** This device's note that the room's secret is replaced. */
-export interface Retirement {
-  isNoted(): boolean;
-  note(voucher?: Voucher): void;
-}
-
-export interface RendezvousOptions extends Pick<Namespace, 'room'> {
+export interface RendezvousOptions extends Pick<Namespace, 'room'>, Housed {
   /** ws:// or wss://, or false for a room without a server. */
   readonly signaling?: string | URL | false;
   /** The node's own token, which it shows the signaling server again after a reload ([SIG-4]); made up if there is none. */
   readonly token?: (() => string | undefined) | undefined;
   /** The room as the application has named it, for a keeper ([KEEP-4]). */
   readonly named?: Omit<KeepRequest, 'token'>;
-  readonly lineage?: Lineage | undefined;
-  readonly retirement?: Retirement | undefined;
+  /** Of the room's secret. */
+  readonly handle?: string;
+  readonly lineage?: LineageExchange | undefined;
+  readonly contactNotes?: ContactNotes | undefined;
   /** WebRTC and WebSocket of a host that is no browser. */
   readonly natives?: Natives | undefined;
 }
@@ -59,6 +56,9 @@ interface RendezvousEvents extends Pick<SignalingEvents, 'welcome' | 'rejected' 
  */
 const askAgainMs = { known: 8000, newcomer: 20_000 };
 
+/** The least ms between two notes of a contact. */
+const meetingMs = 250;
+
 export class Rendezvous {
   readonly #options: RendezvousOptions;
   readonly #roster: Roster;
@@ -67,6 +67,7 @@ export class Rendezvous {
   #askAgainTimer: ReturnType<typeof setInterval> | undefined;
   #isInRoom = true;
   #isRetired: boolean;
+  #metAt = 0;
   #signalingClient: SignalingClient | undefined;
   #tabs: TabChannel | undefined;
 
@@ -74,7 +75,7 @@ export class Rendezvous {
     this.#options = options;
     this.#roster = roster;
     this.#events = events;
-    this.#isRetired = options.retirement?.isNoted() ?? false;
+    this.#isRetired = options.contactNotes?.isRetired() ?? false;
   }
 
   /** Whether the room's secret is known to be replaced. A device that was shut out has it too, so the node meets no other device ([SEC-21]). */
@@ -84,14 +85,24 @@ export class Rendezvous {
 
   /** As `isRetired`, after a look at what the keeper and the other tabs of this browser have said. */
   checkRetired(): boolean {
-    if (!this.#isRetired && (this.#signalingClient?.keeper.isReplaced || this.#options.retirement?.isNoted()))
+    if (!this.#isRetired && (this.#signalingClient?.keeper.isReplaced || this.#options.contactNotes?.isRetired()))
       this.retire();
     return this.#isRetired;
   }
 
+  /** Notes a contact with the peer, unless that is a tab of this browser. Returns false if the node must not listen to it ([SEC-22]). */
+  meets(peer: NodeId, isNewLink: boolean): boolean {
+    if (this.#roster.browser.has(peer)) return true;
+    if (!isNewLink && Math.abs(Date.now() - this.#metAt) < meetingMs) return !this.#isRetired;
+    if (this.checkRetired()) return false;
+    this.#metAt = Date.now();
+    this.#options.contactNotes?.met(isNewLink);
+    return true;
+  }
+
   retire(voucher?: Voucher): void {
     this.#isRetired = true;
-    this.#options.retirement?.note(voucher);
+    this.#options.contactNotes?.retire(voucher);
     this.#events.retired();
   }
 
@@ -131,14 +142,14 @@ export class Rendezvous {
     const { welcome, joined, left, signal, signalingChanged, rejected } = this.#events;
     const events: SignalingEvents = {
       welcome: (peers, iceServers, isSample) => {
-        const { lineage = [] } = this.#signalingClient?.keeper ?? {};
-        if (lineage.length > 0) this.#options.lineage?.heard(lineage);
+        const { lineage } = this.#signalingClient?.keeper ?? {};
+        if (lineage?.earlier?.length) this.#options.lineage?.heard(lineage);
         if (this.checkRetired()) welcome([], iceServers, false);
         else welcome(peers, iceServers, isSample);
       },
       joined: (peer) => {
         // Another tab may have asked for the keeper.
-        if (peer.takesSockets && this.#signalingClient) this.#signalingClient.keeper.state = 'kept';
+        if (peer.takesSockets) this.#signalingClient?.keeper.kept();
         if (!this.checkRetired()) joined(peer, 'room');
       },
       left: ({ id, instance }) => {
@@ -158,18 +169,18 @@ export class Rendezvous {
   }
 
   joinRoom(self: PeerName, isMember: boolean): void {
-    const { room, natives } = this.#options;
+    const { room, natives, handle } = this.#options;
     this.#isInRoom = true;
     this.connect();
     this.#signalingClient?.setMember(isMember);
-    this.#signalingClient?.join({ room, ...self, token: this.token, ...(natives && { isKept: true }) });
+    this.#signalingClient?.join({ room, ...self, token: this.token, handle, ...(natives && { isKept: true }) });
   }
 
   joinTabs(self: PeerName): void {
-    const { room, signaling = '', natives } = this.#options;
+    const { room, signaling = '', natives, home } = this.#options;
     // A host that is no browser has no other tabs, and no user who would go on alone: it waits for the signaling server.
     if (natives !== undefined) return;
-    this.#tabs ??= new TabChannel(JSON.stringify(['tabring', serverNameOf(signaling), room]), self, {
+    this.#tabs ??= new TabChannel(JSON.stringify(['tabring', home ?? serverNameOf(signaling), room]), self, {
       joined: (peer) => {
         if (this.#roster.browser.get(peer.id) !== peer.instance) this.#events.joined(peer, 'browser');
       },
@@ -201,15 +212,6 @@ export class Rendezvous {
       state: client?.keeper.state ?? 'unknown',
       ask: async (token) => (this.#isRetired ? { refusal: 'replaced' } : client?.keeper.ask({ ...named, token })),
     };
-  }
-
-  /** Gives the new secret to the server only if that has the old one. Resolves with undefined if the server has not answered. */
-  async revokeAtKeeper(successor: string): Promise<KeepAnswer | undefined> {
-    const { named } = this.#options;
-    const keeper = this.#signalingClient?.keeper;
-    if (this.hasServer && this.state !== 'open') return undefined;
-    const hasSecret = keeper !== undefined && (keeper.state === 'kept' || keeper.isReplaced);
-    return named && hasSecret ? keeper.ask({ ...named, successor }) : { isRevoked: true };
   }
 
   leaveTabs(): void {

@@ -22,7 +22,7 @@ import { mayReplace, withAdmission } from '../../secret/rotation.ts';
 
 /** The transport of one secret. */
 export interface SecretTransport
-  extends Required<Omit<TransportPort, 'rotate' | 'revoke' | 'secret' | 'keeper'>>,
+  extends Required<Omit<TransportPort, 'rotate' | 'revoke' | 'revocation' | 'successor' | 'secret' | 'keeper'>>,
     Pick<TransportPort, 'keeper'> {
   /** Tells all linked peers that this secret replaces the transport's own. */
   announceSecret(secret: string): void;
@@ -32,11 +32,13 @@ export interface SecretTransport
 export type MakeSecretTransport<T> = (secret: string, replaced: (admission: string) => void) => T;
 
 /** Stores a new secret on this device, so that the room's data is found under it. */
-export interface RotationHooks {
+interface RotationHooks {
   /** Runs before any other tab is told a secret that this tab has made. If it rejects, the room keeps its secret. */
   announce?(secret: string): Promise<void>;
+  /** False while the tab must keep its secret, whatever peers say. */
+  mayMove?(): boolean;
   /** This secret has replaced the one before. */
-  moved(secret: string, isRevocation?: true): Promise<void>;
+  moved(secret: string): Promise<void>;
 }
 
 /** The transport of one secret, and the secret that has replaced that one. */
@@ -93,25 +95,23 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
   async rotate(secret: string): Promise<void> {
     if (this.#hooks.announce) await this.#hooks.announce(secret);
     // A peer that has no link with the last secret yet would not be told.
-    while (this.#isRotating) await this.#rotationDone();
+    while (this.isRotating) await this.#rotationDone();
     if (this.isStopped) throw new ClosedError('the store was closed before the secret was replaced');
     this.#replaceSecret(this.#newest, secret);
-    if (this.#isRotating) await this.#rotationDone();
+    if (this.isRotating) await this.#rotationDone();
     await this.#stored;
   }
 
-  /** Ends all links, and goes on under this secret. Resolves when this device has stored it. */
-  protected moveAlone(secret: string): Promise<void> {
-    if (!this.isStopped) {
-      const old = this.#stages;
-      const next = this.#addStage(secret);
-      clearTimeout(this.#graceTimer);
-      this.#end(old);
-      this.#startStage(next);
-      next.transport.dial(...this.#dialled);
-      this.#wakeWaiters();
-    }
-    return this.#hooks.moved(secret, true);
+  /** Ends all links, and goes on under this secret. */
+  protected moveAlone(secret: string): void {
+    if (this.isStopped) return;
+    const old = this.#stages;
+    const next = this.#addStage(secret);
+    clearTimeout(this.#graceTimer);
+    this.#end(old);
+    this.#startStage(next);
+    next.transport.dial(...this.#dialled);
+    this.#wakeWaiters();
   }
 
   /** The transport of the newest secret. */
@@ -123,7 +123,7 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
     return this.#newest.secret;
   }
 
-  get #isRotating(): boolean {
+  protected get isRotating(): boolean {
     return this.#stages.length > 1 && !this.isStopped;
   }
 
@@ -210,7 +210,7 @@ export class RotatingTransport<T extends SecretTransport = SecretTransport> impl
   #addStage(secret: string): Stage<T> {
     const transport = this.#make(secret, (admission) => {
       const successor = withAdmission(secret, admission);
-      if (successor !== undefined) this.#replaceSecret(stage, successor);
+      if (successor !== undefined && this.#hooks.mayMove?.() !== false) this.#replaceSecret(stage, successor);
     });
     const stage: Stage<T> = { secret, transport, successor: undefined };
     this.#stages = [...this.#stages, stage];

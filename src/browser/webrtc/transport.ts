@@ -13,9 +13,11 @@ import type { StoreOptions } from '../../api/api.ts';
 import { linkReplaced } from '../../api/link-replaced.ts';
 import type { KeeperLink, KnownLink, Lane, TransportHandlers, TransportPort } from '../../api/ports.ts';
 import type { NodeId } from '../../core/ids.ts';
+import { fromTold, toTold } from '../../secret/lineage.ts';
 import { type Gate, openGate } from '../../secret/open-gate.ts';
 import { newSecretPayload } from '../../secret/rotation.ts';
-import type { KeepAnswer, PeerName } from '../../signaling/protocol.ts';
+import type { PeerName } from '../../signaling/protocol.ts';
+import type { KeeperRequests } from '../signaling/keeper-requests.ts';
 import { KeeperDialer } from '../socket/keeper-dialer.ts';
 import { Bootstrap, type Contacts } from './bootstrap.ts';
 import { channelConnections } from './channel-connection.ts';
@@ -102,7 +104,7 @@ export class WebRtcTransport implements SecretTransport {
         // A room without a secret has none to revoke.
         if (this.#options.gateOf) this.#rendezvous.retire(text === undefined ? undefined : { node: self, text });
       },
-      lineage: (heard) => this.#options.lineage?.heard(heard),
+      lineage: (heard) => this.#options.lineage?.heard(fromTold(heard)),
       other: (from, payload) => handlers.payload?.(from, payload) !== false,
       rejected: (reason) => this.#reject(reason),
     });
@@ -232,7 +234,7 @@ export class WebRtcTransport implements SecretTransport {
       interrupted: () => this.#linkInterrupted(),
       // No server reports a tab of this browser that has crashed: its silence is the only sign.
       unanswered: (peer) => this.#peerLeft(peer, 'browser'),
-      message: (peer, bytes) => handlers.message(peer, bytes),
+      message: (peer, bytes) => !this.#rendezvous.meets(peer, false) || handlers.message(peer, bytes),
       payload: (from, bytes) => signals.router.payload(from, bytes),
       rejected: (reason) => this.#reject(reason),
       changed: () => this.#linkChanged(),
@@ -247,11 +249,11 @@ export class WebRtcTransport implements SecretTransport {
   }
 
   #linkUp(peer: NodeId, afterFailures: boolean, handlers: TransportHandlers): void {
-    if (this.#rendezvous.checkRetired() && !this.#roster.browser.has(peer)) return this.#links.get(peer)?.end();
+    if (!this.#rendezvous.meets(peer, true)) return this.#links.get(peer)?.end();
     this.#cuts.linkUp(peer);
     handlers.up(peer);
-    const lineage = this.#options.lineage?.known() ?? [];
-    if (lineage.length > 0) this.#links.linkTo(peer)?.sendPayload(lineagePayload(lineage));
+    const lineage = this.#options.lineage?.known();
+    if (lineage?.earlier?.length) this.#links.linkTo(peer)?.sendPayload(lineagePayload(toTold(lineage)));
     this.#bootstrap.changed();
     const isFirstLink = this.#links.neighbours().length === 1;
     for (const link of this.#links.all) {
@@ -346,12 +348,12 @@ export class WebRtcTransport implements SecretTransport {
     return this.#rendezvous.keeper();
   }
 
-  revokeAtKeeper(successor: string): Promise<KeepAnswer | undefined> {
-    return this.#rendezvous.revokeAtKeeper(successor);
+  get keeperRequests(): KeeperRequests | undefined {
+    return this.#rendezvous.signalingClient?.keeper;
   }
 
-  announceRevocation(voucherFor: (peer: NodeId) => string | undefined): void {
-    this.#options.retirement?.note();
+  announceRevocation(voucherFor: (peer: NodeId) => string): void {
+    this.#options.contactNotes?.retire();
     for (const link of this.#links.all) link.sendPayload(revokedPayload(voucherFor(link.peer)));
   }
 

@@ -30,8 +30,8 @@ export class Inheritance {
     if (this.#env.leaves) return this.#env.out.reply(id, { kind: 'failed', error: 'closed' });
     const replica = this.#replica;
     if (replica.reaped.add(reaped)) this.#forgetting.purge();
-    const merged = states.map(({ key, heldOnly, syncedBy, isOwn, ...state }) =>
-      this.#entrance.enter(key, state, { way: 'heir', heldOnly, syncedBy, isOwn }),
+    const merged = states.map(({ key, heldOnly, syncedBy, ...state }) =>
+      this.#entrance.enter(key, state, { way: 'heir', heldOnly, syncedBy }),
     );
     const writes = [...merged, replica.reaped.save(true), replica.flush()];
     this.#waiting.set(id, new Set(writes.filter((write) => write !== undefined)));

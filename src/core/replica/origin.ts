@@ -28,8 +28,6 @@ interface Inherited {
   readonly way: 'heir';
   readonly heldOnly: boolean;
   readonly syncedBy: SyncGrounds | undefined;
-  /** Whether the entry needs a serial though it is synced, by which a revocation finds this device's writes ([SEC-22]). */
-  readonly isOwn?: boolean | undefined;
 }
 
 /**

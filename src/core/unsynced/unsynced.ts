@@ -162,7 +162,6 @@ export class Unsynced implements Serials {
     if (!this.isOn) return undefined;
     const { env, replica } = this.#parts;
     if (origin.way === 'heir') this.#inherited(key, seen, origin.syncedBy);
-    if (origin.way === 'heir' && origin.isOwn && !this.#keys.has(key)) return this.#syncedSerial();
     const tab = this.#tabOf(key, origin);
     if (tab !== undefined && seen.some((sighting) => replica.retention.isUnknown(key, replica.state(key), sighting))) {
       const unsynced = this.#grow(key, seen, tab === env.self ? undefined : tab);
@@ -195,12 +194,6 @@ export class Unsynced implements Serials {
       if (entry?.serial) this.#addEntry(key, entry, true);
     }
     note();
-  }
-
-  /** A serial that the next note calls synced. */
-  #syncedSerial(): number {
-    this.#isNoteDue = true;
-    return ++this.#lastSerial;
   }
 
   /** The node of this device whose unsynced writes a state of this origin may have. Receipts and heirs count their keys themselves. */
@@ -340,19 +333,28 @@ export class Unsynced implements Serials {
    */
   witnessesMayHaveChanged(): void {
     if (!this.isOn) return;
-    const { env, devices, replica, note } = this.#parts;
+    const { env, devices, note } = this.#parts;
     const before = devices.by;
     devices.by = devices.choose();
     if (devices.by !== before) devices.runs.reset([]);
     const mayBeRestored = !devices.runs.follow(devices.by);
     if (devices.by === before && !mayBeRestored) return;
     env.out.notice({ kind: 'membership' });
-    if (before !== 'keeper') {
-      this.#opened = undefined;
-      this.news.confirmed.length = 0;
-      for (const [key, { entry }] of replica.keys()) this.#addEntry(key, entry, mayBeRestored);
-    }
+    if (before !== 'keeper') this.#addAll(mayBeRestored);
     note();
+  }
+
+  /** The confirmations of other devices say nothing any more. Those of a keeper still hold. */
+  witnessesLost(): void {
+    if (!this.isOn || this.#parts.devices.by !== 'devices') return;
+    this.#addAll(true);
+    this.#parts.note();
+  }
+
+  #addAll(isDoubted: boolean): void {
+    this.#opened = undefined;
+    this.news.confirmed.length = 0;
+    for (const [key, { entry }] of this.#parts.replica.keys()) this.#addEntry(key, entry, isDoubted);
   }
 
   /** Notes the time if a witness is within reach, and has all. */

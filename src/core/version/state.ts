@@ -7,7 +7,7 @@
  */
 import { compareDots, type Dot, dotName } from '../ids.ts';
 import { placeIn } from '../sorted.ts';
-import { covers, digestOf, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
+import { covers, dateOf, digestOf, includes, joinSeen, type Seen, seenOf, without } from './seen.ts';
 
 /** The least that is known of a version. */
 export interface Dotted {
@@ -110,6 +110,12 @@ export function partOf<T extends Dotted>({ seen, live }: KeyContext, versions: r
     ),
     live: versions,
   };
+}
+
+/** These versions of a state, without its other writes. A receiver that merges the result drops nothing. */
+export function onlyVersions<T extends Dotted>({ seen }: KeyContext, versions: readonly T[]): KeyState<T> {
+  const sightings = versions.map(({ dot }) => seenOf([dot], dateOf(seen, dot[0]) ?? 0));
+  return { seen: sightings.reduce(joinSeen, []), live: versions };
 }
 
 /**

@@ -1,0 +1,99 @@
+/**
+ * Gives rooms the secrets and lineages that devices tell ([SEC-21], [SEC-25]). src/secret/succession.ts draws the session.
+ * The invariant: a room takes a secret only from a client that names the lineage key of its present one.
+ */
+import { isSecret } from '../../src/secret/keys.ts';
+import {
+  fromTold,
+  handleOf,
+  joinLineages,
+  keysIn,
+  lacksOf,
+  lineageKeyOf,
+  toTold,
+  withReplaced,
+} from '../../src/secret/lineage.ts';
+import { withAdmission } from '../../src/secret/rotation.ts';
+import { KeepersEnd, type Outcome, type Succession } from '../../src/secret/succession.ts';
+import type { KeepRequest } from '../../src/signaling/client-messages.ts';
+import type { KeepAnswer } from '../../src/signaling/protocol.ts';
+import type { RoomRecord } from './folder.ts';
+import type { KeeperRoom } from './keeper-room.ts';
+import type { RoomIndex } from './room-index.ts';
+import { keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
+import { createKeyPair } from './socket-links.ts';
+
+interface Host {
+  close(room: KeeperRoom): void;
+  /** The clients under this name join again, and get a new welcome. */
+  rejoin(name: string): void;
+}
+
+export class Successions {
+  readonly #index: RoomIndex;
+  readonly #host: Host;
+  readonly #sessions = new WeakMap<object, KeepersEnd>();
+
+  constructor(index: RoomIndex, host: Host) {
+    this.#index = index;
+    this.#host = host;
+  }
+
+  begin(client: object, handles: readonly string[]): KeepAnswer {
+    for (const handle of handles) {
+      const key = this.#index.keyWith(handle);
+      if (key === undefined) continue;
+      const session = new KeepersEnd(key, createKeyPair());
+      this.#sessions.set(client, session);
+      return { handle, sealed: session.hello };
+    }
+    return {};
+  }
+
+  finish(client: object, sealed: string): KeepAnswer {
+    const session = this.#sessions.get(client);
+    this.#sessions.delete(client);
+    return { sealed: session?.answer(sealed, (told) => this.#take(told)) };
+  }
+
+  /** A tab of 1.2.0 sends both secrets as plain text. */
+  takePlain(request: KeepRequest): KeepAnswer {
+    const { app, room, successor } = request;
+    const key = keyOf(request);
+    if (key === undefined || !isSecret(successor)) return { refusal: 'other-room' };
+    const lineage = toTold(withReplaced({}, key, Date.now()));
+    const outcome = this.#take({ app, room, secret: successor, ...lineage, isRepeated: false });
+    const isUnkept = this.#index.keyWith(handleOf(key)) === undefined;
+    return outcome === 'taken' || isUnkept ? { isRevoked: true } : { refusal: outcome };
+  }
+
+  /** Of two secrets that replace the same one, the first wins. Its client may tell it again. */
+  #take(told: Succession): Outcome {
+    const [key, earlier] = [lineageKeyOf(told), keysIn(fromTold(told))];
+    // The room has taken this secret, and a later one since.
+    if (this.#index.isReplaced(nameAtServer(told), handleOf(key))) return 'taken';
+    const fits = ({ record: { app, room, secret = '' } }: KeeperRoom): boolean =>
+      app === told.app && room === told.room && withAdmission(secret, told.secret) === told.secret;
+    // The room with the new secret goes last: once that has the lineage, no device repeats it.
+    const rooms = [...earlier, key].flatMap((each) => this.#index.withKey(each)).filter(fits);
+    if (rooms.length === 0 || earlier.includes(key)) return 'replaced';
+    for (const room of rooms) {
+      const { name, record } = room;
+      if (record.secret === told.secret && !lacksOf(lineageIn(record), fromTold(told))) continue;
+      if (!room.succeed(recordAfter(record, told))) return 'failed';
+      if (room.name !== name) this.#host.close(room);
+      for (const each of new Set([name, room.name])) this.#host.rejoin(each);
+    }
+    return 'taken';
+  }
+}
+
+function recordAfter(record: RoomRecord, told: Succession): RoomRecord {
+  const [key = '', own, heard] = [keyOf(record), lineageIn(record), fromTold(told)];
+  if (record.secret === told.secret) return withSecret(record, told.secret, joinLineages(own, heard));
+  if (!told.isRepeated) return withSecret(record, told.secret, joinLineages(withReplaced(own, key, Date.now()), heard));
+  const since = heard.revokedAt?.[key];
+  if (since === undefined) return withSecret(record, told.secret, joinLineages(own, heard));
+  // The lost device may have been here since, and may have added to the lineage too.
+  return { ...withSecret(record, told.secret, heard), doubtedSince: Math.min(since, record.doubtedSince ?? since) };
+}

@@ -1,0 +1,38 @@
+/** Bugs in revoking and restoring. A story's own assertion fails as the check `error`. */
+import type { Mutant } from './mutant.ts';
+
+const restored = '[SEC-25] [SEC-26] a restored keeper is one room again, without the lost phone';
+
+export const rescues: readonly Mutant[] = [
+  {
+    name: 'rescues: a keeper keeps what it has got under a revoked secret',
+    file: '../node/sqlite-arrivals.ts',
+    find: '(entry.changed ?? 0) < until',
+    replace: 'true',
+    inHistories: { check: 'lost', story: restored },
+  },
+  {
+    name: 'rescues: no device repeats a revocation',
+    file: '../browser/webrtc/revoking-transport.ts',
+    find: '!isAnswered && hasSpace',
+    replace: 'false',
+    inHistories: { check: 'error', story: restored },
+  },
+  {
+    name: 'rescues: a device trusts what the lost phone has given it',
+    file: '../browser/identity/lineage.ts',
+    find: '!isRevokedIn(lineage, record.lineage)',
+    replace: 'true',
+    inHistories: {
+      check: 'lost',
+      story: '[SEC-22] [SEC-29] after a contact with the lost phone, only own writes come unasked',
+    },
+  },
+  {
+    name: 'rescues: a database that is set aside is deleted unasked',
+    file: '../store/set-aside.ts',
+    find: 'keys.length === 0',
+    replace: 'true',
+    inHistories: { check: 'lost', story: '[SEC-22] data that is set aside comes along when the user agrees' },
+  },
+];

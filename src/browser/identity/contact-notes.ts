@@ -1,0 +1,50 @@
+/**
+ * What this device has done under one secret ([SEC-21], [SEC-22]). The notes are in localStorage, so a tab that wakes can read them before
+ * it uses a link. `eraseRoom` removes them by the prefix in their names.
+ *
+ *   tabring/retired/PREFIX   the secret is known to be replaced; perhaps with a voucher
+ *   tabring/met/PREFIX       the wall time in ms at which another device was last heard
+ *   tabring/writers/PREFIX   the names under which this device's tabs have written
+ */
+import type { Actor } from '../../core/ids.ts';
+import { type Voucher, voucherOf } from '../../secret/lineage.ts';
+import type { ContactNotes } from '../../secret/room-secrets.ts';
+import { recall, remember } from './web-storage.ts';
+
+type Kind = 'retired' | 'met' | 'writers';
+
+/** One for each opening. After a revocation, the user is asked about the writes of older ones. */
+const writersMax = 200;
+
+const local = (): Storage => localStorage;
+const read = (kind: Kind, prefix: string): string | undefined => recall(local, `tabring/${kind}/${prefix}`, /./);
+const write = (kind: Kind, prefix: string, text: string): void =>
+  void remember(local, `tabring/${kind}/${prefix}`, text);
+
+export const contactNotesOf = (prefix: string): ContactNotes => ({
+  isRetired: () => read('retired', prefix) !== undefined,
+  retire: (voucher) => noteRetired(prefix, voucher),
+  met: () => write('met', prefix, String(Date.now())),
+});
+
+export function noteRetired(prefix: string, voucher?: Voucher): void {
+  if (voucher !== undefined) write('retired', prefix, `${voucher.node} ${voucher.text}`);
+  else if (read('retired', prefix) === undefined) write('retired', prefix, 'retired');
+}
+
+/** Whether this device was present when a secret with one of these lineage keys revoked that of the prefix. */
+export function isVouchedFor(prefix: string, keys: readonly string[]): boolean {
+  const [node = '', text] = read('retired', prefix)?.split(' ') ?? [];
+  return text !== undefined && keys.some((key) => voucherOf(key, node) === text);
+}
+
+/** Undefined if no tab has noted a contact, as tabs of 1.2.0 do not. */
+export function metAt(prefixes: readonly string[]): number | undefined {
+  const times = prefixes.flatMap((prefix) => read('met', prefix) ?? []).map(Number);
+  return times.length === 0 ? undefined : Math.max(...times);
+}
+
+export const writersOf = (prefix: string): Actor[] => read('writers', prefix)?.split(' ') ?? [];
+
+export const noteWriter = (prefix: string, writer: Actor): void =>
+  write('writers', prefix, [...writersOf(prefix), writer].slice(-writersMax).join(' '));

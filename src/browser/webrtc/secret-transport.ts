@@ -1,0 +1,42 @@
+/** Puts together the transport of a room with a secret ([SEC-1]). */
+import type { StoreOptions } from '../../api/api.ts';
+import type { TransportPort } from '../../api/ports.ts';
+import { SecretGate } from '../../secret/gate.ts';
+import { keysOf } from '../../secret/keys.ts';
+import { handleOf } from '../../secret/lineage.ts';
+import type { RoomSecrets } from '../../secret/room-secrets.ts';
+import { admissionOf } from '../../secret/sealed-secret.ts';
+import { RevokingTransport } from './revoking-transport.ts';
+import { type MakeSecretTransport, RotatingTransport } from './rotating-transport.ts';
+import { type WebRtcOptions, WebRtcTransport } from './transport.ts';
+
+export function secretTransportOf(
+  options: WebRtcOptions & Pick<StoreOptions<unknown>, 'keep'>,
+  secrets: RoomSecrets,
+): TransportPort {
+  const { app, room } = secrets.named;
+  const make: MakeSecretTransport<WebRtcTransport> = (secret, replaced) => {
+    const keys = keysOf(secret, app, room);
+    // Peers that have only an old secret neither hear the lineage nor add to it.
+    const isPresent = (): boolean => secret === secrets.named.secret;
+    return new WebRtcTransport({
+      ...options,
+      room: keys.room,
+      named: { app, room, secret: admissionOf(secret) },
+      handle: handleOf(keys.lineage),
+      gateOf: (self) => new SecretGate(self, keys),
+      replaced,
+      contactNotes: secrets.disk.contactNotes?.(secret),
+      lineage: {
+        known: () => (isPresent() ? secrets.record : {}),
+        heard: (lineage) => {
+          if (isPresent()) secrets.hear(lineage);
+        },
+      },
+    });
+  };
+  // A node of the keeper only follows.
+  if (options.natives?.listen)
+    return new RotatingTransport(secrets.named.secret, make, { moved: (secret) => secrets.move(secret) });
+  return new RevokingTransport(secrets, make, options.keep !== undefined && options.keep !== false);
+}
