@@ -195,7 +195,11 @@ describe('the table of walls', () => {
         .map((file) => posix.join(name, file)),
     );
     const found = new Set(folders.filter((file) => !inTree(file)).map((file) => posix.dirname(file)));
-    expect(rows.filter((name) => !name.endsWith('.ts')).sort()).toEqual([...found].sort());
+    expect(
+      Object.keys(walls)
+        .filter((name) => !/\.ts$|\*$/.test(name))
+        .sort(),
+    ).toEqual([...found].sort());
   });
 
   it('names files that there are', () => {
