@@ -4,7 +4,7 @@ import { nameOfRoom } from '../src/invitations/invitation-url.ts';
 import { type NodeView, SignalingError } from '../src/node/index.ts';
 import { type Invitation, readInvitation } from '../src/node/invitation.ts';
 import { type KeepOptions, type KeptNode, keepRoom } from '../src/node/keep-room.ts';
-import { isOfSameRing, type Predecessor } from '../src/node/predecessors.ts';
+import type { Predecessor } from '../src/node/predecessors.ts';
 import { admissionOf, rootOf } from '../src/secret/sealed-secret.ts';
 import { everyMs, type KeptStatus, removeStatus, statusOf, writeStatus } from './kept-status.ts';
 import { messageOf, printable } from './output.ts';
@@ -89,7 +89,7 @@ export class KeptRoom {
       const status = statusOf(view);
       this.#report({ ...status, alarms: [...status.alarms, ...this.#alarmsOfLink(node, view)] });
       for (const predecessor of waiting) {
-        if (!isOfSameRing(predecessor, view)) continue;
+        if (!node.isHeirOf(predecessor)) continue;
         waiting.delete(predecessor);
         takeOvers.push(this.#takeOver(node, predecessor));
       }
@@ -114,6 +114,7 @@ export class KeptRoom {
       removeStatus(predecessor.file);
       if (await node.takeOver(predecessor))
         this.#log(`has taken over the data of ${predecessor.file}, and deleted that file`);
+      else this.#log(`has set ${predecessor.file} aside instead`);
     } catch (error) {
       this.#log(`takes over the data of ${predecessor.file} at its next start: ${messageOf(error)}`);
     }

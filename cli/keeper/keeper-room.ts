@@ -22,7 +22,7 @@ import type { KeeperFolder, RoomRecord } from './folder.ts';
 import { Healing } from './healing.ts';
 import { mergeRooms } from './merging.ts';
 import { keeperNatives } from './natives.ts';
-import { install } from './replacements.ts';
+import { bequeath, install } from './replacements.ts';
 import { keyOf, lineageIn, nameAtServer, withSecret } from './same-room.ts';
 
 /** A node needs an address of its signaling server. Its sockets ignore it. */
@@ -256,7 +256,8 @@ export class KeeperRoom {
     const lineage = joinLineages(...[this, ...twins].map(({ record }) => lineageIn(record)));
     const record = { ...(secret ? withSecret(this.record, secret, lineage) : this.record), doubtedSince: undefined };
     folder.save(this.id, record);
-    for (const { id } of twins) {
+    for (const { id, record: ofTwin } of twins) {
+      bequeath(folder, id, this.id, ofTwin.doubtedSince !== undefined);
       folder.askToForget(id);
       forget(id);
     }

@@ -38,7 +38,7 @@ export async function mergeRooms(
   submit(folder, draft);
   for (const old of earlier('aside').slice(0, 1 - asideMax)) discard(old);
   const what = isDoubted
-    ? 'was open to an invitation that is revoked, and leaves out the changes of that time'
+    ? 'was open to an invitation that is revoked, and leaves out the changes of that time. If data is missing that only the keeper had, run "tabring restore" again'
     : 'was kept twice, and is one room again';
   return `${what}. Its earlier file goes to ${pathAt(folder, 'aside', draft)}`;
 }

@@ -101,6 +101,16 @@ export function install(
   }
 }
 
+/** Keeps what a room has set aside under the id of the room that it has merged with. `withFile`: its own database goes there too. */
+export function bequeath(folder: KeeperFolder, id: string, heir: string, withFile: boolean): void {
+  if (withFile) setAside(folder, id, newReplacement(folder, 'aside', id, 'merged').files);
+  for (const { files } of replacementsIn(folder, 'aside').filter((each) => each.id === id))
+    move(
+      files.path,
+      join(dirname(files.path), basename(files.path).replace(`${id}.`, `${heir}.`).replace(/-\w+$/, `-${id}$&`)),
+    );
+}
+
 function setAside(folder: KeeperFolder, id: string, aside: KeeperFolder): void {
   const [record, database] = [folder.recordPath(id), folder.databasePath(id)];
   const ends = ['', '-wal', '-journal'].filter((end) => existsSync(database + end));

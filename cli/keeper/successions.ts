@@ -6,6 +6,7 @@ import { isSecret } from '../../src/secret/keys.ts';
 import {
   fromTold,
   handleOf,
+  isRevokedIn,
   joinLineages,
   keysIn,
   lacksOf,
@@ -92,8 +93,9 @@ function recordAfter(record: RoomRecord, told: Succession): RoomRecord {
   const [key = '', own, heard] = [keyOf(record), lineageIn(record), fromTold(told)];
   if (record.secret === told.secret) return withSecret(record, told.secret, joinLineages(own, heard));
   if (!told.isRepeated) return withSecret(record, told.secret, joinLineages(withReplaced(own, key, Date.now()), heard));
-  const since = heard.revokedAt?.[key];
-  if (since === undefined) return withSecret(record, told.secret, joinLineages(own, heard));
+  if (!isRevokedIn(heard, key)) return withSecret(record, told.secret, joinLineages(own, heard));
+  // 1.2.0 has noted no time, neither of its revocations nor of its versions. Only those versions are certainly older.
+  const since = Math.max(1, heard.revokedAt?.[key] ?? 1);
   // The lost device may have been here since, and may have added to the lineage too.
   return { ...withSecret(record, told.secret, heard), doubtedSince: Math.min(since, record.doubtedSince ?? since) };
 }

@@ -125,8 +125,10 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     const ofFinder = await vandalize(world, phone);
     world.ledger.forgetDevice(ben);
     await world.visit(ben, (page) => page.addPhoto(20_000));
+    // This lets Ben's tab free the deleted text. His passage follows that of the finder, and shows only with it.
+    const [passage] = await world.visit(ben, (page) => Promise.all([page.type(), sleep(30_000)]));
     await world.pass(1);
-    world.ledger.disown(ofFinder);
+    world.ledger.disown([...ofFinder, passage]);
     await reunion(world);
     const [adas, bens] = [await world.open(ada), await world.open(ben)];
     await soon(() => bens.state.setAside);
@@ -136,6 +138,14 @@ export const rescueStories: Readonly<Record<string, Story>> = {
     await world.synced(bens);
     expectNone(adas, ofFinder);
     await bens.tab.do(() => eraseRoom(bens.options));
+  }),
+
+  '[SEC-20] members complete the lineage of a device that has revoked without knowing it': unkept(async (world) => {
+    const [ben, cleo] = [await world.found(), world.addDevice()];
+    await meet(world, cleo);
+    await revoke(world, ben);
+    await revoke(world, world.addDevice());
+    await reunion(world);
   }),
 
   '[SEC-22] data that is set aside comes along when the user agrees': unkept(async (world) => {

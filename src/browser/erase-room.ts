@@ -17,7 +17,7 @@ import { browserApis, hold, nodesAmong } from './identity/identity.ts';
 import { forgetRoom } from './identity/room-notes.ts';
 import { findRoom } from './identity/stored-rooms.ts';
 import { clearDatabase, removeDatabase } from './indexeddb/contents.ts';
-import { allRecords, deleteRecords } from './indexeddb/namespaces.ts';
+import { allRecords, deleteRecords, type NamespaceRecord } from './indexeddb/namespaces.ts';
 import { unsyncedIn } from './indexeddb/unsynced.ts';
 
 /** In ms. A store first waits up to 3 s for its collections' edits. A tab that has not closed its store by then is frozen. */
@@ -84,7 +84,9 @@ async function countAfterHeirs(prefixes: readonly string[]): Promise<number> {
 async function refuseAfterRevocation(prefixes: readonly string[]): Promise<void> {
   const all = await answered(allRecords());
   const records = prefixes.flatMap((prefix) => all.get(prefix) ?? []);
-  if (records.some(({ intendedAt, successor }) => intendedAt !== undefined && successor === undefined))
+  const isUnconfirmed = ({ intendedAt, announced, wasKept, successor }: NamespaceRecord) =>
+    successor === undefined && (intendedAt !== undefined || (wasKept && announced !== undefined));
+  if (records.some(isUnconfirmed))
     throw new UnsyncedError(
       1,
       'only this device may have the new invitation of this room: open the room online until it is confirmed, and send it to the others',

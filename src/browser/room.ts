@@ -19,8 +19,7 @@ export interface Room {
   readonly replaced?: ReadonlySet<string>;
   /** The prefixes whose databases are set aside ([SEC-22]). The namespace lacks them. */
   readonly revoked?: readonly string[];
-  /** How often this store has revoked the secret, or has found data of an earlier one. */
-  readonly revocations?: number;
+  afterLostWitnesses?(doubt: () => Promise<void>): Promise<void>;
   /** Whether this device also has another branch of the room ([SEC-27]). */
   readonly hasBranch?: boolean;
   joinBranches?(): Promise<void>;

@@ -56,7 +56,8 @@ class SecretRoom implements Room {
   /** With the revoked prefixes. */
   #whole: Namespace;
   revoked: readonly string[];
-  revocations = 0;
+  /** The events since which no node has doubted its witnesses. */
+  #lostWitnesses: number;
   #branches: readonly Lineage[] = [];
   /** Records are written one after the other. */
   #noted = Promise.resolve();
@@ -71,6 +72,7 @@ class SecretRoom implements Room {
     this.#wasNoted =
       record?.lineage !== undefined && namespace.prefixes.slice(1).every((prefix) => record.former.includes(prefix));
     this.revoked = revoked;
+    this.#lostWitnesses = record?.hasLostWitnesses ? 1 : 0;
     this.#secrets = new RoomSecrets(namedBy(options), record ?? {}, this.#disk());
   }
 
@@ -86,7 +88,18 @@ class SecretRoom implements Room {
     return this.#branches.length > 0;
   }
 
-  joinBranches(): Promise<void> {
+  async afterLostWitnesses(doubt: () => Promise<void>): Promise<void> {
+    const count = this.#lostWitnesses;
+    if (count === 0) return;
+    await this.#noted.then(doubt);
+    this.#lostWitnesses -= count;
+    this.note();
+  }
+
+  async joinBranches(): Promise<void> {
+    // A member of the other branch may have joined this one to it meanwhile.
+    this.#takeAlongSoon();
+    await this.#noted;
     this.#secrets.hear(joinLineages(...this.#branches));
     return this.#noted;
   }
@@ -118,7 +131,7 @@ class SecretRoom implements Room {
       },
       announce: (secret) => announceNamespace(this.#namespaceWith(secret), secret, this.revoked),
       moved: (secret, { isOwn }) => {
-        if (isOwn) this.revocations += 1;
+        if (isOwn) this.#lostWitnesses += 1;
         this.#whole = this.#namespaceWith(secret);
         this.#onMoved();
         this.note();
@@ -144,7 +157,7 @@ class SecretRoom implements Room {
   async #takeAlong(): Promise<void> {
     this.#isDue = false;
     const { named, record } = this.#secrets;
-    const { prefixes, revoked, branches } = await relativesOf(this.#whole, named, record);
+    const { prefixes, revoked, branches, known } = await relativesOf(this.#whole, named, record);
     // Another tab may have found them first, and have closed since.
     const noted = await recordOf(this.#whole.prefix);
     this.#branches = branches;
@@ -156,14 +169,22 @@ class SecretRoom implements Room {
       // A secret that is replaced at a server says nothing about the room without one.
       if (!isServerless(prefix)) noteRetired(prefix);
     }
+    this.#lostWitnesses += 1;
+    // The member who has made the present secret may not have known the earlier ones.
+    for (const each of known) this.#secrets.hear(each);
+    if (known.some(({ wasKept }) => wasKept)) this.#secrets.noteKept();
     await this.#note();
     evict({ kind: 'replaced', prefixes: [...prefixes] });
-    this.revocations += 1;
   }
 
   #note(): Promise<void> {
     const { named, record } = this.#secrets;
-    return noteNamespace(this.#whole, named.secret, { ...record, ...descriptionOf(named), revoked: this.revoked });
+    return noteNamespace(this.#whole, named.secret, {
+      ...record,
+      ...descriptionOf(named),
+      revoked: this.revoked,
+      hasLostWitnesses: this.#lostWitnesses > 0,
+    });
   }
 
   #namespaceWith(secret: string): Namespace {

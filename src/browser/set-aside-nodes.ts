@@ -34,7 +34,7 @@ export function setAsideNodesOf(room: Room): SetAsideNodes {
     writers: () => new Set(revoked().flatMap(writersOf)),
     isOfEarlierBuild: () => metAt(revoked()) === undefined,
     noteWriter: (writer) => noteWriter(room.namespace.prefix, writer),
-    revocations: () => room.revocations ?? 0,
+    afterLostWitnesses: async (doubt) => room.afterLostWitnesses?.(doubt),
     hasBranch: () => room.hasBranch ?? false,
     joinBranches: async () => room.joinBranches?.(),
   };

@@ -1,7 +1,7 @@
 /** What a node's file knows of its room's secrets ([SEC-25]), in notes beside the present secret. */
 import { parseJson } from '../schema/parse.ts';
 import * as v from '../schema/valibot.ts';
-import { isRevokedIn, lineageKeyOf, type Named } from '../secret/lineage.ts';
+import { isRevokedIn, keysIn, lineageKeyOf, type Named } from '../secret/lineage.ts';
 import type { SecretDisk, SecretRecord } from '../secret/room-secrets.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
 import type { SqliteStorage } from './sqlite-storage.ts';
@@ -18,10 +18,11 @@ const recordSchema = v.object({
 /** In ms. Each note waits for the disk, so an open link renews that of the last contact only at this interval. */
 const contactMs = 10_000;
 
-const recordName = (named: Named): string => `secrets ${lineageKeyOf(named)}`;
+const recordName = (key: string): string => `secrets ${key}`;
 
-const recordIn = (storage: SqliteStorage, named: Named): SecretRecord =>
-  parseJson(recordSchema, storage.note(recordName(named)) ?? '') ?? {};
+/** `key`: the lineage key of a secret; by default, of the file's present one. */
+const recordIn = (storage: SqliteStorage, key = storage.note('lineage') ?? ''): SecretRecord =>
+  parseJson(recordSchema, storage.note(recordName(key)) ?? '') ?? {};
 
 /** `moved` stores a new secret as the present one. */
 export function secretsIn(
@@ -36,12 +37,16 @@ export function secretsIn(
       // The node has an alarm for its disk.
     }
   };
+  const keyOf = (secret: string): string => lineageKeyOf({ ...named, secret });
+  const opened = keyOf(named.secret);
+  if (storage.note('lineage') !== opened) tryToNote('lineage', opened);
+  const retired = storage.note('retired');
   const disk: SecretDisk = {
     async change(secret, change) {
       try {
         if (!storage.isOpen) throw new Error('the store is closed');
-        const record = change(recordIn(storage, { ...named, secret }));
-        storage.setNote(recordName({ ...named, secret }), JSON.stringify(record));
+        const record = change(recordIn(storage, keyOf(secret)));
+        storage.setNote(recordName(keyOf(secret)), JSON.stringify(record));
         return record;
       } catch (error) {
         throw storageErrorOf(error);
@@ -50,12 +55,13 @@ export function secretsIn(
     async moved(secret, record) {
       // The next opening finds the intended secret.
       if (!storage.isOpen && record.isOwn) return;
-      tryToNote(recordName({ ...named, secret }), JSON.stringify(record));
+      tryToNote(recordName(keyOf(secret)), JSON.stringify(record));
+      tryToNote('lineage', keyOf(secret));
       moved(secret);
     },
     contactNotes(secret) {
-      const key = lineageKeyOf({ ...named, secret });
-      let isRetired = secret === named.secret && storage.note('retired') === key;
+      const key = keyOf(secret);
+      let isRetired = retired === key;
       let notedAt = 0;
       return {
         isRetired: () => isRetired,
@@ -66,17 +72,25 @@ export function secretsIn(
         met(isNewLink) {
           if (!isNewLink && Date.now() - notedAt < contactMs) return;
           notedAt = Date.now();
-          tryToNote('met', `${key} ${notedAt}`);
+          tryToNote('met', String(notedAt));
         },
       };
     },
   };
-  return { record: recordIn(storage, named), disk };
+  return { record: recordIn(storage, opened), disk };
 }
 
-/** Whether the `earlier` file has met another device under a secret that was revoked by then ([SEC-22]). */
-export function hasMetRevoked(earlier: SqliteStorage, present: SqliteStorage, named: Named): boolean {
-  const [key = '', at] = earlier.note('met')?.split(' ') ?? [];
-  const lineage = recordIn(present, named);
-  return isRevokedIn(lineage, key) && Number(at) >= (lineage.revokedAt?.[key] ?? Number.POSITIVE_INFINITY);
+/** Whether the room of the file has had the secret with this lineage key. */
+export const continues = (storage: SqliteStorage, key = ''): boolean =>
+  storage.isOpen && keysIn(recordIn(storage)).includes(key);
+
+/** Whether a device that was shut out may have changed the `earlier` file ([SEC-22]), or may have made the present link ([SEC-27]). */
+export function isDoubtful(earlier: SqliteStorage, present: SqliteStorage): boolean {
+  const key = earlier.note('lineage');
+  // An earlier build has noted nothing.
+  if (key === undefined) return false;
+  const lineage = recordIn(present);
+  const hasRevoked = (record: SecretRecord): boolean => keysIn(record).some((each) => isRevokedIn(record, each));
+  if (!continues(present, key)) return hasRevoked(lineage) || hasRevoked(recordIn(earlier));
+  return isRevokedIn(lineage, key) && Number(earlier.note('met')) >= (lineage.revokedAt?.[key] ?? 0);
 }

@@ -5,7 +5,6 @@ import { StorageError } from '../api/errors.ts';
 import { onAbort, throwIfAborted } from '../async/on-abort.ts';
 import { storageErrorOf } from '../store/shutdown.ts';
 import { fileOf, type KeptNode, keepRoom } from './keep-room.ts';
-import { isOfSameRing } from './predecessors.ts';
 import type { Opening } from './read-arguments.ts';
 import { sqliteOfNode } from './sqlite.ts';
 
@@ -75,7 +74,7 @@ function takeOverPredecessors<T>(node: KeptNode<T>): void {
   if (waiting.size === 0) return;
   const check = (): void => {
     for (const predecessor of waiting) {
-      if (inUse.has(predecessor.file) || !isOfSameRing(predecessor, node.store.view())) continue;
+      if (inUse.has(predecessor.file) || !node.isHeirOf(predecessor)) continue;
       waiting.delete(predecessor);
       inUse.set(predecessor.file, undefined);
       // If it fails, the file stays, and the next opening tries again.

@@ -5,13 +5,14 @@
 import { basename } from 'node:path';
 import type { Store } from '../api/api.ts';
 import { callListener } from '../async/call-listener.ts';
+import { sleep } from '../async/sleep.ts';
 import { withAdmission } from '../secret/rotation.ts';
 import { admissionOf } from '../secret/sealed-secret.ts';
-import { hasMetRevoked, secretsIn } from './file-secrets.ts';
+import { isDoubtful, secretsIn } from './file-secrets.ts';
 import { type Invitation, readInvitation } from './invitation.ts';
 import { addAlias, findFile, nameFor } from './kept-files.ts';
 import { type OpenNodeOptions, openNode } from './open-node.ts';
-import { findPredecessors, type Predecessor } from './predecessors.ts';
+import { findPredecessors, isOfSameRoom, type Predecessor } from './predecessors.ts';
 import { sqliteOfNode } from './sqlite.ts';
 import { SqliteStorage } from './sqlite-storage.ts';
 
@@ -28,6 +29,7 @@ export interface KeptNode<T = Uint8Array> extends AsyncDisposable {
   readonly link: 'as given' | 'followed' | 'unsaved';
   /** Stopped nodes of this folder that may have been in this room before its secret was replaced. */
   readonly predecessors: readonly Predecessor[];
+  isHeirOf(predecessor: Predecessor): boolean;
   /**
    * Lets a predecessor hand over what only it has, and deletes its file. Its links lead to this node from then on. Resolves with false if the
    * file is set aside instead ([SEC-22]).
@@ -35,8 +37,10 @@ export interface KeptNode<T = Uint8Array> extends AsyncDisposable {
   takeOver(predecessor: Predecessor): Promise<boolean>;
 }
 
+const lookMs = 100;
+
 const setAside =
-  'stays as it is, since a device that was shut out may have changed it: to get its data, open this folder with the old link, and export the room';
+  'stays as it is, since a device that was shut out may have changed it, or made the present link: to get its data, open this folder with the old link, and export the room';
 
 /** Path of the file of the link's room. Earlier links of the room lead to the same one. TypeError for anything but a link. */
 export function fileOf(link: string | Invitation, { folder, app = '' }: Pick<KeepOptions, 'folder' | 'app'>): string {
@@ -98,15 +102,16 @@ export async function keepRoom<T = Uint8Array>(
   return {
     store,
     predecessors,
+    isHeirOf: (predecessor) => isOfSameRoom(predecessor, store.view(), storage),
     get link() {
       if (secret === invitation.secret) return 'as given';
       return isSaved ? 'followed' : 'unsaved';
     },
     async takeOver(predecessor) {
       const own = new SqliteStorage(predecessor.file, sqliteOfNode());
-      const isDoubtful = secret !== undefined && hasMetRevoked(own, storage, { app, room, secret });
+      const isSetAside = isDoubtful(own, storage);
       await own.close();
-      if (isDoubtful) {
+      if (isSetAside) {
         console.warn(`tabring: ${predecessor.file} ${setAside}.`);
         return false;
       }
@@ -115,6 +120,11 @@ export async function keepRoom<T = Uint8Array>(
       addAlias(basename(predecessor.file), file);
       const quietly = { signal: store.closed, onWaiting: () => undefined };
       await using earlier = await open(own, quietly);
+      // The rings of the two may differ, and the last member of a ring leaves with its data.
+      while (!earlier.view().members.some(({ id, status }) => id !== predecessor.node && status === 'up')) {
+        earlier.closed.throwIfAborted();
+        await sleep(lookMs);
+      }
       await earlier.leave();
       return true;
     },

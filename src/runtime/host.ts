@@ -57,8 +57,8 @@ export interface SetAsideNodes {
   isOfEarlierBuild(): boolean;
   /** For a later revocation. */
   noteWriter(writer: Actor): void;
-  /** How often this store has revoked the secret, or has found data of an earlier one. */
-  revocations(): number;
+  /** Runs `doubt` if a device that has confirmed this one's keys may have been shut out since its last run ([SEC-29]). */
+  afterLostWitnesses(doubt: () => Promise<void>): Promise<void>;
   /** Whether this device also has another branch of the room ([SEC-27]). */
   hasBranch(): boolean;
   joinBranches(): Promise<void>;

@@ -90,20 +90,16 @@ export async function copy(other: NodeData, { ask, lacks, mayBorrow, hasShortVal
 /** Gives the node the held prefixes of another database, and the chosen part of each key. Its ring and its reaped set stay behind ([SEC-22]). */
 export async function copyParts(
   other: NodeData,
-  choose: (key: string, entry: Entry) => KeyState | undefined,
+  choose: (entries: StoredEntries) => StoredEntries,
   ask: Ask,
 ): Promise<void> {
   const data = await sound(other);
   await mergeNotes({ ...data.stored, reaped: [] }, ask);
   // Without the note, each key is unsynced.
   const { alive: _, ...stored } = data.stored;
-  for await (const entries of entriesOf(data)) {
-    const parts = entries.flatMap(([key, entry]): StoredEntries => {
-      const part = choose(key, entry);
-      return part ? [[key, { ...entry, ...part }]] : [];
-    });
-    await mergeEntries(parts, { ...data, stored }, ask);
-  }
+  const pages: StoredEntries[] = [];
+  for await (const entries of entriesOf(data)) pages.push(entries);
+  await mergeEntries(choose(pages.flat()), { ...data, stored }, ask);
   // This waits for the disk, which may not have the keys yet that were left out.
   await ask({ kind: 'inherit', states: [], reaped: [] });
   await ask({ kind: 'inherited', node: '', history: [] });

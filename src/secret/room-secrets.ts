@@ -1,6 +1,7 @@
 /** What a device knows of a room's secrets, in memory and on the disk of its host. The invariant: `record` is always that of `secret`. */
 import {
   joinLineages,
+  keysIn,
   type Lineage,
   lacksOf,
   lineageKeyOf,
@@ -31,6 +32,9 @@ export interface ContactNotes {
   retire(voucher?: Voucher): void;
   /** Another device is heard under this secret ([SEC-22]). */
   met(isNewLink: boolean): void;
+  /** Whether any tab of this device waits for the outcome of a revocation. */
+  isRevoking?(): boolean;
+  noteRevoking?(isRevoking: boolean): void;
 }
 
 /** It keeps the fields that it does not know. */
@@ -57,6 +61,8 @@ export class RoomSecrets {
   readonly disk: SecretDisk;
   #named: Named & { readonly app: string };
   #record: SecretRecord;
+  /** Called when the lineage is longer. */
+  onGrown = (): void => undefined;
 
   constructor({ app = '', room, secret }: Named, record: SecretRecord, disk: SecretDisk) {
     this.#named = { app, room, secret };
@@ -88,7 +94,12 @@ export class RoomSecrets {
   }
 
   hear(lineage: Lineage): void {
-    if (lacksOf(this.#record, lineage)) void this.#note((record) => ({ ...record, ...joinLineages(record, lineage) }));
+    const timesIn = ({ revokedAt = {} }: Lineage): number => Object.keys(revokedAt).length;
+    const joined = joinLineages(this.#record, lineage);
+    const hasGrown = joined.earlier.length > keysIn(this.#record).length || timesIn(joined) > timesIn(this.#record);
+    if (hasGrown || lacksOf(this.#record, lineage))
+      void this.#note((record) => ({ ...record, ...joinLineages(record, lineage) }));
+    if (hasGrown) this.onGrown();
     this.disk.heard?.();
   }
 
@@ -101,6 +112,7 @@ export class RoomSecrets {
     const { secret } = this.#named;
     const change: RecordChange = (record) => ({ intended: admissionOf(proposed), intendedAt: Date.now(), ...record });
     this.#takeIntent(secret, (await this.disk.change?.(secret, change)) ?? change(this.#record));
+    this.disk.contactNotes?.(secret).noteRevoking?.(true);
     return this.intended ?? proposed;
   }
 
@@ -112,10 +124,11 @@ export class RoomSecrets {
 
   /** The keeper has refused the intended secret, so it leads to no room. */
   dropIntent(): Promise<void> {
+    this.disk.contactNotes?.(this.#named.secret).noteRevoking?.(false);
     return this.#note(({ intended: _, intendedAt: __, ...rest }) => rest);
   }
 
-  /** The room has gone on to another secret than the announced one. */
+  /** The keeper has not taken the announced secret. */
   dropAnnounced(): Promise<void> {
     return this.#note(({ announced: _, ...rest }) => rest);
   }

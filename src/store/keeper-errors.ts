@@ -45,6 +45,12 @@ export const noProgress = (): KeepError =>
     'the keeper has accepted this room, but some keys do not reach it: reload the other tabs of the room, then call keep() again',
   );
 
+export const unconfirmed = (): KeepError =>
+  new KeepError(
+    'unreachable',
+    "only this node may have the room's new invitation: stay online until the keeper has confirmed it",
+  );
+
 export const notRotated = (): KeepError =>
   new KeepError(
     'unreachable',

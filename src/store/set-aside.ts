@@ -5,20 +5,23 @@
  * The invariant: a database is deleted only when the node has committed its trusted part, and nothing else is left or the user has decided.
  */
 import type { RingNode } from '../core/node.ts';
-import type { Entry } from '../core/storage.ts';
+import type { StoredEntries } from '../core/storage.ts';
 import { mayLackOwnWrite } from '../core/sync-note.ts';
 import { type KeyState, lacks, merge, nothing } from '../core/version/state.ts';
 import type { Driver } from '../runtime/driver.ts';
 import type { NodeData, SetAsideNodes } from '../runtime/host.ts';
 import { copyParts } from '../runtime/inherit.ts';
 import { expectReply } from './answers.ts';
-import { sift } from './sifting.ts';
+import { sifterOf } from './sifting.ts';
 
 /** What becomes of the doubtful versions. */
 export type Decision = 'bring' | 'discard';
 
 /** In ms. A node that has not caught up with the room by then sifts by what it knows. */
 const catchUpMs = 5000;
+
+/** In ms, after a sifting that has failed. */
+const againMs = 10_000;
 
 interface Host {
   readonly driver: Driver;
@@ -31,9 +34,10 @@ interface Host {
 
 export class SetAside {
   readonly #host: Host;
-  /** The keys with a doubtful version. */
+  /** The keys with a doubtful version. A database that could not be sifted counts as one. */
   count = 0;
-  #revocations = 0;
+  /** When to sift again after a failure, by the node's clock. */
+  #againAt = Number.POSITIVE_INFINITY;
   /** The databases and the reach at the last sifting. Another one can find more only if these change. */
   #siftedAt = '';
   #work: Promise<unknown> = Promise.resolve();
@@ -83,32 +87,38 @@ export class SetAside {
 
   async #look(): Promise<void> {
     const { driver, node, nodes, inheritAll } = this.#host;
-    if (nodes.revocations() !== this.#revocations) {
-      this.#revocations = nodes.revocations();
+    await nodes.afterLostWitnesses(async () => {
       await inheritAll();
-      // The device that has confirmed these keys may be the lost one.
       await driver.request({ kind: 'witnesses-lost' });
-    }
+    });
     const databases = await nodes.list();
     if (databases.length === 0 && this.count === 0) return;
-    const situation = (): string => JSON.stringify([databases, node.env.reach.reached()]);
-    if (situation() === this.#siftedAt) return;
+    // A database with nothing left waits only for its frozen tab to end.
+    const awaited = this.count === 0 ? databases : databases.map(({ name }) => name);
+    const situation = (): string => JSON.stringify([awaited, node.env.reach.reached()]);
+    if (situation() === this.#siftedAt && driver.deadlines.now() < this.#againAt) return;
     await driver.until(() => node.syncView().freshness === 'current', catchUpMs);
     this.#siftedAt = situation();
     await this.#siftAll(databases);
   }
 
   async #siftAll(databases: readonly { readonly name: string }[]): Promise<void> {
+    this.#againAt = this.#host.driver.deadlines.now() + againMs;
     const room = databases.length === 0 ? new Map() : await this.#statesInRoom();
     const left = new Set<string>();
+    const errors: unknown[] = [];
     for (const { name } of databases)
-      await this.#host.nodes.drain(name, async (data) => {
-        const keys = await this.#sift(data, room, this.#decided.get(name));
-        for (const key of keys) left.add(key);
-        return keys.length === 0;
-      });
-    this.count = left.size;
+      await this.#host.nodes
+        .drain(name, async (data) => {
+          const keys = await this.#sift(data, room, this.#decided.get(name));
+          for (const key of keys) left.add(key);
+          return keys.length === 0;
+        })
+        .catch((error: unknown) => errors.push(error));
+    this.count = left.size + errors.length;
     this.#host.changed();
+    if (errors.length > 0) throw errors[0];
+    this.#againAt = Number.POSITIVE_INFINITY;
   }
 
   /** Resolves with the keys of which more is left. */
@@ -117,18 +127,18 @@ export class SetAside {
     const writers = nodes.writers();
     const isOfEarlierBuild = nodes.isOfEarlierBuild();
     const left: string[] = [];
-    const partOf = (key: string, entry: Entry): KeyState => {
-      // An earlier build has noted no writers, only the keys that this device has written last.
-      if (isOfEarlierBuild && mayLackOwnWrite(entry, data.stored.alive?.synced)) return entry;
-      const { trusted, doubtful } = sift(key, entry, room.get(key) ?? nothing, writers);
-      if (decision === undefined && doubtful.live.length > 0) left.push(key);
-      return decision === 'bring' ? merge(trusted, doubtful) : trusted;
+    const choose = (entries: StoredEntries): StoredEntries => {
+      const sift = sifterOf(entries, room, writers);
+      return entries.flatMap(([key, entry]): StoredEntries => {
+        // An earlier build has noted no writers, only the keys that this device has written last.
+        const isOwn = isOfEarlierBuild && mayLackOwnWrite(entry, data.stored.alive?.synced);
+        const { trusted, doubtful } = isOwn ? { trusted: entry, doubtful: nothing } : sift(key, entry);
+        if (decision === undefined && doubtful.live.length > 0) left.push(key);
+        const part = decision === 'bring' ? merge(trusted, doubtful) : trusted;
+        return lacks(node.state(key), part) ? [[key, { ...entry, ...part }]] : [];
+      });
     };
-    const newsOf = (key: string, entry: Entry): KeyState | undefined => {
-      const part = partOf(key, entry);
-      return lacks(node.state(key), part) ? part : undefined;
-    };
-    await copyParts(data, newsOf, (request) => driver.request(request));
+    await copyParts(data, choose, (request) => driver.request(request));
     return left;
   }
 

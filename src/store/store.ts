@@ -46,6 +46,7 @@ import { becomeHeir, enterRoom } from './enter-room.ts';
 import { faultsOf } from './faults.ts';
 import { type HoldPort, holdPort } from './hold-prefix.ts';
 import { type KeepHost, keepersIn, keepRoom, meetKeeper } from './keep.ts';
+import { unconfirmed } from './keeper-errors.ts';
 import { type KeysRequest, keysOf } from './keys.ts';
 import { cipherOfWatch } from './lent-values.ts';
 import { type RevokePort, revokePort } from './revoke-invitation.ts';
@@ -343,6 +344,7 @@ export class NodeStore<T> extends StoreEventTarget implements Store<T> {
   /** The nodes of this profile's closed tabs leave with this one, so that no database stays behind ([XFER-11]). */
   readonly leave: Store<T>['leave'] = () =>
     this[attachments].flushThen(async () => {
+      if (this.#parts.host.ports.transport.revocation?.()?.isConfirmed === false) throw unconfirmed();
       if (this.#parts.orphanHandoff !== undefined) await this.#parts.orphanHandoff.takeOverAll();
       return this.#parts.shutdown.leave();
     });

@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { buildCli } from '../../scripts/build-cli.mjs';
 import { findNewerNode, withoutNewerNode } from '../../scripts/newer-node.mjs';
 import { type RunningServer, startServer } from '../../signaling-server/server.ts';
-import { createSealedSecret, createSecret, json } from '../../src/index.ts';
+import { createSealedSecret, createSecret, json, revokeInvitation } from '../../src/index.ts';
 import { openNode } from '../../src/node/open-node.ts';
 
 /** A folder in which the command finds the package for WebRTC. */
@@ -165,6 +165,33 @@ describe('a kept node', { timeout: 180_000 }, () => {
     await fourth.logs('this node has followed');
     await fourth.stop();
     expect(await databases()).toHaveLength(1);
+  });
+
+  test('[SEC-22] brings the room to the invitation of an empty device that has revoked the old one', async () => {
+    const old = linkWith(createSecret());
+    const first = await keep(old);
+    await using lost = await openNode<unknown>(old, { codec: json(), join: 'visit' });
+    await lost.put('only here', 1);
+    await lost.close();
+    await first.stop();
+    await using tab = await openTab(old);
+    await (await keep(linkWith(await revokeInvitation(tab)))).logs('has taken over');
+    expect((await tab.get('only here')).values).toEqual([1]);
+  });
+
+  test('[SEC-22] sets its file aside if it has met a device under a revoked invitation', async () => {
+    const old = linkWith(createSecret());
+    await using tab = await openTab(old);
+    const fresh = linkWith(await revokeInvitation(tab));
+    const first = await keep(old);
+    await using lost = await openNode<unknown>(old, { codec: json(), join: 'visit' });
+    await lost.put('of the finder', 1);
+    await first.stop();
+    const second = await keep(fresh);
+    await second.logs('aside');
+    expect((await tab.get('of the finder')).values).toEqual([]);
+    await second.stop();
+    expect(await databases()).toHaveLength(2);
   });
 
   test('[HOST-12] leaves another room of the same name alone', async () => {

@@ -132,7 +132,7 @@ describe('backups', { timeout: 180_000 }, () => {
     const [newer = ''] = asideIn(data);
     data = join(root, 'other');
     for (const folder of [backup, newer, backup]) expect(await run('restore', folder)).toMatch(/exit 0$/);
-    expect(records()).toEqual(revoked);
+    expect(records()).toEqual([{ ...revoked[0], doubtedSince: expect.any(Number) }]);
   });
 
   test('[KEEP-30] [KEEP-31] a kill at any step leaves the room and the previous backup whole', async () => {

@@ -3,6 +3,7 @@
  * it uses a link. `eraseRoom` removes them by the prefix in their names.
  *
  *   tabring/retired/PREFIX   the secret is known to be replaced; perhaps with a voucher
+ *   tabring/revoking/PREFIX  whether a tab waits for the outcome of a revocation
  *   tabring/met/PREFIX       the wall time in ms at which another device was last heard
  *   tabring/writers/PREFIX   the names under which this device's tabs have written
  */
@@ -11,7 +12,7 @@ import { type Voucher, voucherOf } from '../../secret/lineage.ts';
 import type { ContactNotes } from '../../secret/room-secrets.ts';
 import { recall, remember } from './web-storage.ts';
 
-type Kind = 'retired' | 'met' | 'writers';
+type Kind = 'retired' | 'revoking' | 'met' | 'writers';
 
 /** One for each opening. After a revocation, the user is asked about the writes of older ones. */
 const writersMax = 200;
@@ -25,6 +26,8 @@ export const contactNotesOf = (prefix: string): ContactNotes => ({
   isRetired: () => read('retired', prefix) !== undefined,
   retire: (voucher) => noteRetired(prefix, voucher),
   met: () => write('met', prefix, String(Date.now())),
+  isRevoking: () => read('revoking', prefix) === 'true',
+  noteRevoking: (isRevoking) => write('revoking', prefix, String(isRevoking)),
 });
 
 export function noteRetired(prefix: string, voucher?: Voucher): void {

@@ -15,6 +15,7 @@ import {
   type Named,
   withReplaced,
 } from '../../secret/lineage.ts';
+import type { SecretRecord } from '../../secret/room-secrets.ts';
 import { rootOf } from '../../secret/sealed-secret.ts';
 import { toBase64Url } from '../../wire/base64-url.ts';
 import { noteOf } from '../indexeddb/contents.ts';
@@ -34,11 +35,16 @@ export function descriptionOf(named: Named): Pick<NamespaceRecord, 'names' | 'fa
   return { names: { app, room }, family: familyOf(named), lineage: lineageKeyOf(named) };
 }
 
+/** In ms. The times of one revocation differ by the delays of the messages that have told its age. */
+const toleranceMs = 1000;
+
 export interface Relatives {
   /** The prefixes of the room's earlier secrets that the namespace lacks. */
   readonly prefixes: readonly string[];
   /** Those of them that a device which was shut out may have reached ([SEC-22]). */
   readonly revoked: readonly string[];
+  /** What the trusted ones among them know of the room's past. */
+  readonly known: readonly SecretRecord[];
   /** For each other branch of the room, the lineage by which it would become a part of this one ([SEC-27]). */
   readonly branches: readonly Lineage[];
 }
@@ -47,6 +53,7 @@ export async function relativesOf(own: Namespace, named: Named, lineage: Lineage
   const [family, key, earlier] = [familyOf(named), lineageKeyOf(named), keysIn(lineage)];
   const isNew = (prefix: string): boolean => !own.prefixes.includes(prefix);
   const [prefixes, revoked, branches]: [string[], string[], Lineage[]] = [[], [], []];
+  const known: SecretRecord[] = [];
   for (const [at, record] of await allRecords()) {
     // A namespace with a successor belongs to that one.
     const isFree = isNew(at) && record.successor === undefined && isServerless(at) === isServerless(own.prefix);
@@ -57,18 +64,24 @@ export async function relativesOf(own: Namespace, named: Named, lineage: Lineage
         !isRevokedIn(lineage, record.lineage) ||
         isVouchedFor(at, [key, ...earlier]) ||
         (await lastContactUnder(all)) < (lineage.revokedAt?.[record.lineage] ?? 0);
+      const since = isRevokedIn(lineage, record.lineage) ? (lineage.revokedAt?.[record.lineage] ?? 0) : undefined;
+      if (isTrusted) known.push({ ...record, ...withReplaced(record, record.lineage, since) });
       prefixes.push(...all);
       revoked.push(...(isTrusted ? (record.revoked ?? []) : all));
     } else if (!keysIn(record).includes(key) && keysIn(record).some((each) => earlier.includes(each))) {
       branches.push(asEarlier(record, record.lineage, lineage));
     }
   }
-  return { prefixes: prefixes.filter(isNew), revoked: revoked.filter(isNew), branches };
+  return { prefixes: prefixes.filter(isNew), revoked: revoked.filter(isNew), known, branches };
 }
 
-/** If the branch has only rotated a secret that the room has revoked, the lost device may have followed it since then. */
-function asEarlier(branch: Lineage, key: string, room: Lineage): Lineage {
-  const missed = keysIn(branch).filter((each) => isRevokedIn(room, each) && !isRevokedIn(branch, each));
+/** The lost device may have reached the branch if that has only rotated a secret which the room has revoked, or has used it for longer. */
+function asEarlier(branch: NamespaceRecord, key: string, room: Lineage): Lineage {
+  const met = metAt(branch.former) ?? 0;
+  const isMissed = (each: string): boolean =>
+    !isRevokedIn(branch, each) ||
+    Math.min(met, branch.revokedAt?.[each] ?? met) > (room.revokedAt?.[each] ?? 0) + toleranceMs;
+  const missed = keysIn(branch).filter((each) => isRevokedIn(room, each) && isMissed(each));
   const since = Math.min(Date.now(), ...missed.map((each) => room.revokedAt?.[each] ?? 0));
   return joinLineages(room, withReplaced(branch, key, since));
 }

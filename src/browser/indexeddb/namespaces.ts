@@ -17,6 +17,8 @@ export interface NamespaceRecord extends SecretRecord {
   /** By these, a later secret finds the namespace (identity/lineage.ts). */
   readonly family?: string;
   readonly lineage?: string;
+  /** Set from a revocation until a node has doubted what other devices had confirmed ([SEC-29]). */
+  readonly hasLostWitnesses?: boolean;
   /** Those former prefixes whose databases may have writes of a device that was shut out ([SEC-22]). */
   readonly revoked?: readonly string[];
 }

@@ -33,6 +33,8 @@ export interface RendezvousOptions extends Pick<Namespace, 'room'>, Housed {
   /** Of the room's secret. */
   readonly handle?: string;
   readonly lineage?: LineageExchange | undefined;
+  /** While the outcome of its revocation is unknown, the node takes no message of another device. */
+  readonly isRevoking?: () => boolean;
   readonly contactNotes?: ContactNotes | undefined;
   /** WebRTC and WebSocket of a host that is no browser. */
   readonly natives?: Natives | undefined;
@@ -93,6 +95,7 @@ export class Rendezvous {
   /** Notes a contact with the peer, unless that is a tab of this browser. Returns false if the node must not listen to it ([SEC-22]). */
   meets(peer: NodeId, isNewLink: boolean): boolean {
     if (this.#roster.browser.has(peer)) return true;
+    if (!isNewLink && this.#options.isRevoking?.()) return false;
     if (!isNewLink && Math.abs(Date.now() - this.#metAt) < meetingMs) return !this.#isRetired;
     if (this.checkRetired()) return false;
     this.#metAt = Date.now();

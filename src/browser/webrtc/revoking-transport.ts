@@ -41,13 +41,15 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
       announce: async (secret) => {
         if (this.#pending !== undefined) throw errorOf(undefined, true);
         await secrets.disk.announce?.(secret);
+        if (this.current.checkRetired()) throw errorOf('replaced', false);
       },
       // The lost device could lead this one away from its revocation.
-      mayMove: () => this.#pending === undefined,
+      mayMove: () => this.#pending === undefined && !this.#isAnyTabRevoking,
       moved: (secret) => secrets.move(secret),
     });
     this.#secrets = secrets;
     this.#wantsKeeper = wantsKeeper;
+    secrets.onGrown = () => this.current.tellLineage();
   }
 
   override start(self: NodeId, handlers: TransportHandlers): void {
@@ -85,6 +87,7 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
 
   async revoke(proposed: string, hasKeeper = false): Promise<string> {
     const of = this.secret();
+    if (hasKeeper) this.#secrets.noteKept();
     let result: Result;
     for (const until = performance.now() + wait.server; result === undefined && performance.now() < until; ) {
       if (this.isStopped) throw new ClosedError('the store was closed before the invitation was revoked');
@@ -100,6 +103,10 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
   get #pending(): string | undefined {
     const { intended, record } = this.#secrets;
     return intended !== undefined && (record.intendedAt !== undefined || isReplaced(this)) ? intended : undefined;
+  }
+
+  get #isAnyTabRevoking(): boolean {
+    return this.current.contactNotes?.isRevoking?.() ?? false;
   }
 
   #inTurn<T>(request: () => Promise<T>): Promise<T> {
@@ -123,9 +130,12 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
   async #catchUp(): Promise<void> {
     if (this.isStopped) return;
     const { current } = this;
-    if (current.keeperRequests?.hasRoom || current.keeperRequests?.state === 'kept') this.#secrets.noteKept();
+    // Any server can say that it has the room, but only a keeper can link.
+    if (current.hasKeeperLink) this.#secrets.noteKept();
     const isRetired = current.checkRetired();
-    if (isRetired) await this.#secrets.readIntent();
+    if (isRetired || this.#isAnyTabRevoking) await this.#secrets.readIntent();
+    if (!isRetired && current.keeperRequests?.state === 'none' && this.#secrets.record.wasKept) return;
+    if (!isRetired && current.keeperRequests?.hasRoom && this.#secrets.announced) await this.#secrets.dropAnnounced();
     if (this.#pending !== undefined) await this.#complete(this.secret(), this.#pending);
     else if (isRetired && this.#secrets.announced) await this.#completeRotation(this.#secrets.announced);
     else if (isRetired) await this.#secrets.disk.stranded?.();
@@ -160,7 +170,7 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
     if (keeper === undefined || !this.#isRepetitionDue) return;
     const { record, named } = this.#secrets;
     const repeated = { to: keeper.lineage, own: record };
-    const outcome = await keeper.tell([this.#secrets.keyOf(), ...keysIn(record)], async () => ({
+    const outcome = await keeper.tell([this.#secrets.keyOf(), ...(keeper.hasRoom ? [] : keysIn(record))], async () => ({
       ...named,
       secret: admissionOf(named.secret),
       ...toTold(record),
@@ -211,6 +221,7 @@ export class RevokingTransport extends RotatingTransport<WebRtcTransport> {
       ...toTold(withReplaced(secrets.record, secrets.keyOf(), Date.now())),
       isRepeated: false,
     }));
+    if (outcome === 'taken') secrets.noteKept();
     return outcome === 'unkept' ? 'taken' : outcome;
   }
 

@@ -26,6 +26,7 @@ export function secretTransportOf(
       handle: handleOf(keys.lineage),
       gateOf: (self) => new SecretGate(self, keys),
       replaced,
+      isRevoking: () => secrets.record.intendedAt !== undefined,
       contactNotes: secrets.disk.contactNotes?.(secret),
       lineage: {
         known: () => (isPresent() ? secrets.record : {}),

@@ -227,7 +227,7 @@ export class WebRtcTransport implements SecretTransport {
       post: (to, signal, paths) => signals.post(to, signal, paths),
       call: (peer) => this.#dialer.call(peer),
       mayStart: (link) => mayStart(this.#links.all, link),
-      hasKeeper: () => this.#links.all.some((link) => link.isKeeper && link.isOpen),
+      hasKeeper: () => this.hasKeeperLink,
       isMember: (peer) => this.#links.dialled.has(peer),
       up: (peer, afterFailures) => this.#linkUp(peer, afterFailures, handlers),
       down: (peer, saidGoodbye) => this.#linkDown(peer, saidGoodbye, handlers),
@@ -252,8 +252,7 @@ export class WebRtcTransport implements SecretTransport {
     if (!this.#rendezvous.meets(peer, true)) return this.#links.get(peer)?.end();
     this.#cuts.linkUp(peer);
     handlers.up(peer);
-    const lineage = this.#options.lineage?.known();
-    if (lineage?.earlier?.length) this.#links.linkTo(peer)?.sendPayload(lineagePayload(toTold(lineage)));
+    this.tellLineage([peer]);
     this.#bootstrap.changed();
     const isFirstLink = this.#links.neighbours().length === 1;
     for (const link of this.#links.all) {
@@ -350,6 +349,19 @@ export class WebRtcTransport implements SecretTransport {
 
   get keeperRequests(): KeeperRequests | undefined {
     return this.#rendezvous.signalingClient?.keeper;
+  }
+
+  tellLineage(peers = this.#links.all.map(({ peer }) => peer)): void {
+    const lineage = this.#options.lineage?.known();
+    if (lineage?.earlier?.length) for (const peer of peers) this.sendPayload(peer, lineagePayload(toTold(lineage)));
+  }
+
+  get contactNotes(): WebRtcOptions['contactNotes'] {
+    return this.#options.contactNotes;
+  }
+
+  get hasKeeperLink(): boolean {
+    return this.#links.all.some((link) => link.isKeeper && link.isOpen);
   }
 
   announceRevocation(voucherFor: (peer: NodeId) => string): void {
