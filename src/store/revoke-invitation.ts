@@ -1,10 +1,12 @@
 /** Shutting devices out of a room ([SEC-21]), and what the remaining ones do afterwards ([SEC-22], [SEC-27]). */
 import type { Store } from '../api/api.ts';
 import type { Revocation } from '../api/ports.ts';
-import type { Decision } from './set-aside.ts';
 
 /** The key under which a store takes these requests. A copy of the store, such as a component's, takes them too. */
 export const revokePort: unique symbol = Symbol.for('tabring.revocations');
+
+/** What becomes of the versions that are set aside. */
+export type Decision = 'bring' | 'discard';
 
 export interface RevokePort {
   revoke(): Promise<string>;

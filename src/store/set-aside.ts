@@ -12,10 +12,8 @@ import type { Driver } from '../runtime/driver.ts';
 import type { NodeData, SetAsideNodes } from '../runtime/host.ts';
 import { copyParts } from '../runtime/inherit.ts';
 import { expectReply } from './answers.ts';
+import type { Decision } from './revoke-invitation.ts';
 import { sifterOf } from './sifting.ts';
-
-/** What becomes of the doubtful versions. */
-export type Decision = 'bring' | 'discard';
 
 /** In ms. A node that has not caught up with the room by then sifts by what it knows. */
 const catchUpMs = 5000;
