@@ -12,10 +12,10 @@ export const corePath = fileURLToPath(new URL('../../src/core/', import.meta.url
 /** The texts of source files, by their paths from src/core. */
 type Sources = ReadonlyMap<string, string>;
 
-/** Those of the core, of collections and of the Yjs provider. */
+/** Those of the core, and of the folders above it that have planted bugs. */
 export function coreSources(): Sources {
   const filesIn = (folder: string) => readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const above = ['../collection', '../yjs'].flatMap((folder) =>
+  const above = ['../collection', '../yjs', '../store', '../browser', '../node'].flatMap((folder) =>
     filesIn(corePath + folder).map((file) => `${folder}/${file}`),
   );
   const all = [...filesIn(corePath), ...above];

@@ -20,8 +20,8 @@ const inTest: readonly Mutant[] = [
   {
     name: 'everyday: a new keeper counts as having what the old one had',
     file: 'unsynced/unsynced.ts',
-    find: "if (before !== 'keeper') {",
-    replace: "if (before === 'devices') {",
+    find: "if (before !== 'keeper')",
+    replace: "if (before === 'devices')",
   },
   {
     name: 'everyday: only an ack makes a write synced',

@@ -46,8 +46,8 @@ for (const version of ['10', '11'])
     test(`[INIT-2] npm ${version} installs the package from ${source}, and a new project names that`, async ({
       empty,
     }) => {
-      // For a repository, npm installs all that the build needs, which takes a minute.
-      test.setTimeout(400_000);
+      // For a repository, npm installs all that the build needs, which takes minutes on busy cores.
+      test.setTimeout(560_000);
       const npm = await npmOf(version);
       if (npm === undefined) return skip(`npm ${version} is not to be had here`);
       const spec = await specOf();

@@ -96,7 +96,7 @@ async function workOnBoard(ring: TabRing, node: string, board: string, secret: s
   await first.stop('SIGKILL');
   seen.files += await filesIn(join(folder, 'rooms'));
 
-  // A browser finds its databases only at the same port.
+  // A page at another port has other databases.
   await using second = await command.serve(options, { ...recording, PORT: new URL(first.url).port });
   const fresh = await visit(await newDevice(), next);
   await expectTitles(fresh, titles.slice(0, 2));
@@ -133,7 +133,9 @@ test('[SEAL-2] [SEAL-3] the keeper of a sealed board gets no text and no data ke
   const { next, seen } = await workOnBoard(ring, node, await buildBoard(), secret);
   for (const text of [...titles, name, ...dataKeysOf(secret), ...dataKeysOf(next)])
     expect(placesOf(seen, text), text).toEqual([]);
-  expect(placesOf(seen, keeperSecretOf(next))).toEqual(['WebSocket', 'links', 'files']);
+  // Only the first request to keep the room has a secret as plain text ([SEC-24]).
+  expect(placesOf(seen, keeperSecretOf(secret))).toContain('WebSocket');
+  expect(placesOf(seen, keeperSecretOf(next))).toEqual(['links', 'files']);
 });
 
 test('[SEAL-2] the keeper of an ordinary board gets all text, and the secret', async ({ ring }) => {
@@ -141,5 +143,5 @@ test('[SEAL-2] the keeper of an ordinary board gets all text, and the secret', a
   const { next, seen } = await workOnBoard(ring, node, await buildEarlier('board'), createSecret());
   for (const title of titles) expect(placesOf(seen, title), title).toEqual(['links', 'files']);
   expect(placesOf(seen, name)).toContain('links');
-  expect(placesOf(seen, next)).toEqual(['WebSocket', 'links', 'files']);
+  expect(placesOf(seen, next)).toEqual(['links', 'files']);
 });
