@@ -43,7 +43,7 @@ export interface Relatives {
   readonly prefixes: readonly string[];
   /** Those of them that a device which was shut out may have reached ([SEC-22]). */
   readonly revoked: readonly string[];
-  /** What the trusted ones among them know of the room's past. */
+  /** What their records know of the room's past. */
   readonly known: readonly SecretRecord[];
   /** For each other branch of the room, the lineage by which it would become a part of this one ([SEC-27]). */
   readonly branches: readonly Lineage[];
@@ -65,7 +65,7 @@ export async function relativesOf(own: Namespace, named: Named, lineage: Lineage
         isVouchedFor(at, [key, ...earlier]) ||
         (await lastContactUnder(all)) < (lineage.revokedAt?.[record.lineage] ?? 0);
       const since = isRevokedIn(lineage, record.lineage) ? (lineage.revokedAt?.[record.lineage] ?? 0) : undefined;
-      if (isTrusted) known.push({ ...record, ...withReplaced(record, record.lineage, since) });
+      known.push({ ...record, ...withReplaced(record, record.lineage, since) });
       prefixes.push(...all);
       revoked.push(...(isTrusted ? (record.revoked ?? []) : all));
     } else if (!keysIn(record).includes(key) && keysIn(record).some((each) => earlier.includes(each))) {
