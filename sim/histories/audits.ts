@@ -25,7 +25,7 @@ async function expectPhotos({ log }: World, check: string, page: Page, due: Edit
 
 /** `own-disk`: without a network, the device has all that it has stored. Resolves with those of the `sought` edits that it has. */
 export async function auditDevice(world: World, device: Device, sought: readonly Edit[] = []): Promise<Edit[]> {
-  const due = world.ledger.heldBy(device);
+  const due = world.ledger.atHand(device);
   device.line.state = 'offline';
   const found = await world.visit(device, async (page) => {
     await sleep(patience.inherited);

@@ -1,6 +1,6 @@
 /** All that can happen in a seeded history. A new kind of event is one more row in one of the three tables. */
 import { openFiles } from '../../src/files/index.ts';
-import type { SeededRandom } from '../world/random.ts';
+import { SeededRandom } from '../world/random.ts';
 import { auditDevice, auditSynced } from './audits.ts';
 import { patience } from './onlooker.ts';
 import type { Page } from './page.ts';
@@ -28,7 +28,23 @@ export const oneOf = <T>(random: SeededRandom, ...choices: [T, ...T[]]): T => ra
 /** From 1 to `most`. Each order of magnitude is equally likely. */
 export const someSteps = (random: SeededRandom, most: number): number => Math.ceil(most ** random.fraction());
 
-function withOne<T>(random: SeededRandom, choices: Iterable<T>, use: (choice: T) => unknown): unknown {
+export const fork = ({ world, random }: Scene): Scene => ({ world, random: new SeededRandom(random.int(0, 2 ** 31)) });
+
+export async function playOne<On>(table: Table<On>, scene: Scene & On, subject: string): Promise<void> {
+  const { world, random } = scene;
+  const rows = Object.entries(table).filter(([, { isPossible }]) => isPossible?.(world) ?? true);
+  let rest = random.fraction() * rows.reduce((sum, [, { weight }]) => sum + weight, 0);
+  for (const [name, { weight, play }] of rows) {
+    rest -= weight;
+    if (rest >= 0) continue;
+    world.log.note(`-- ${subject} ${name}`);
+    world.log.count(name);
+    await play(scene);
+    return;
+  }
+}
+
+export function withOne<T>(random: SeededRandom, choices: Iterable<T>, use: (choice: T) => unknown): unknown {
   const choice = random.pick([...choices]);
   return choice && use(choice);
 }
@@ -119,7 +135,7 @@ export const mishaps: Table<{ readonly tab: Tab }> = {
   },
 };
 
-const isKept = ({ server }: World): boolean => server.hasKeeper;
+export const isKept = ({ server }: World): boolean => server.hasKeeper;
 
 /** What happens while no tab is open. */
 export const interludes: Table = {

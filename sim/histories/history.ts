@@ -4,9 +4,11 @@
  */
 import { SeededRandom } from '../world/random.ts';
 import { auditSynced, reunion } from './audits.ts';
-import { actions, interludes, mishaps, oneOf, type Scene, someSteps, type Table } from './events.ts';
+import { actions, fork, interludes, mishaps, oneOf, playOne, type Scene, someSteps } from './events.ts';
 import { sleep } from './platform/clock.ts';
 import type { Device } from './platform/device.ts';
+import { playRescues } from './rescues.ts';
+import type { Task } from './task.ts';
 import type { World } from './world.ts';
 
 /** The probabilities by which one room differs from another. */
@@ -14,9 +16,7 @@ type Habits = Readonly<Record<'meeting' | 'secondTab' | 'offline' | 'mishap' | '
 
 export const drawsKeeper = (seed: number): boolean => seed % 3 !== 0;
 
-const fork = ({ world, random }: Scene): Scene => ({ world, random: new SeededRandom(random.int(0, 2 ** 31)) });
-
-export async function playHistory(world: World, seed: number, givenDevices?: number): Promise<void> {
+export async function playHistory(world: World, { seed, devices: givenDevices, rescues }: Task): Promise<void> {
   const random = new SeededRandom(seed + 3_700_000_003);
   const scene = { world, random };
   const drawnDevices = random.chance(0.04) ? random.int(5, 6) : oneOf(random, 2, 2, 3, 3, 4);
@@ -31,6 +31,7 @@ export async function playHistory(world: World, seed: number, givenDevices?: num
   };
   for (let left = devices; left > 0; left--) addPhone(scene);
   await world.found(world.devices[0]);
+  if (rescues) return playRescues(scene, (own) => playOccasion(own, habits));
   for (let left = devices + random.int(0, 2); left > 0; left--) {
     await world.pass(oneOf(random, 1, 1, 2, 7, 40));
     if (random.chance(habits.interlude)) await playOne(interludes, fork(scene), 'between visits,');
@@ -46,20 +47,6 @@ function addPhone({ world, random }: Scene): void {
   const speed = { up, down: up * random.int(2, 8), roundTripMs: random.int(20, 200) };
   const { line } = world.addDevice(speed, oneOf(random, 2, 10, 25));
   line.hasUdp = random.chance(0.8) || !world.server.hasKeeper;
-}
-
-async function playOne<On>(table: Table<On>, scene: Scene & On, subject: string): Promise<void> {
-  const { world, random } = scene;
-  const rows = Object.entries(table).filter(([, { isPossible }]) => isPossible?.(world) ?? true);
-  let rest = random.fraction() * rows.reduce((sum, [, { weight }]) => sum + weight, 0);
-  for (const [name, { weight, play }] of rows) {
-    rest -= weight;
-    if (rest >= 0) continue;
-    world.log.note(`-- ${subject} ${name}`);
-    world.log.count(name);
-    await play(scene);
-    return;
-  }
 }
 
 async function playOccasion(scene: Scene, habits: Habits): Promise<void> {

@@ -6,6 +6,7 @@
  *
  *   --from N        begin with this seed (1)
  *   --devices N     give each room so many devices; by default, a seed draws 2 to 6
+ *   --rescues       also draw new secrets, lost phones, log-outs, new server names, backups, freed files and wrong clocks
  *   --story TEXT    play the scripted stories with this in their title; a seed then draws only names and delays
  *   --messages      like --trace, with the messages of all nodes
  *   --workers N     use N processes (2)
@@ -23,6 +24,7 @@ const { values } = parseArgs({
     from: { type: 'string', default: '1' },
     seed: { type: 'string' },
     devices: { type: 'string' },
+    rescues: { type: 'boolean' },
     story: { type: 'string' },
     trace: { type: 'boolean' },
     messages: { type: 'boolean' },
@@ -39,18 +41,20 @@ function whole(name: string, text: string, least = 1): number {
 }
 
 function tasksOf(titles: readonly string[]): Task[] {
-  const { seed, story: text, messages } = values;
+  const { seed, story: text, messages, rescues } = values;
   const from = seed === undefined ? whole('from', values.from) : whole('seed', seed);
   const length = whole('seeds', values.seeds ?? ((seed ?? text) === undefined ? '20' : '1'));
   const devices = values.devices === undefined ? undefined : whole('devices', values.devices, 2);
   const trace = messages ? 'messages' : values.trace ? 'events' : undefined;
   const stories = text === undefined ? [undefined] : titles.filter((title) => title.includes(text));
   if (stories.length === 0) throw new UsageError(`no story has '${text}' in its title`);
-  return stories.flatMap((story) => Array.from({ length }, (_, at) => ({ seed: from + at, story, devices, trace })));
+  return stories.flatMap((story) =>
+    Array.from({ length }, (_, at) => ({ seed: from + at, story, devices, rescues, trace })),
+  );
 }
 
-const commandOf = ({ seed, devices, story }: Task): string =>
-  `npm run sim -- histories --seed ${seed}${devices ? ` --devices ${devices}` : ''}${story ? ` --story "${story}"` : ''} --trace`;
+const commandOf = ({ seed, devices, rescues, story }: Task): string =>
+  `npm run sim -- histories --seed ${seed}${devices ? ` --devices ${devices}` : ''}${rescues ? ' --rescues' : ''}${story ? ` --story "${story}"` : ''} --trace`;
 
 const totals = { seeds: 0, failedSeeds: [] as number[], processorMs: 0, counts: {} as Record<string, number> };
 

@@ -4,7 +4,7 @@
  * - `same-list`: tabs that have been open together for a few seconds show the same list.
  */
 import { checkSameList } from '../everyday/list-checkers.ts';
-import { type Edit, flawsOf, type Ledger } from './ledger.ts';
+import { type Edit, flawsOf, isHarmed, type Ledger } from './ledger.ts';
 import type { Log } from './log.ts';
 import type { Page } from './page.ts';
 import { clock } from './platform/clock.ts';
@@ -45,7 +45,11 @@ export class Onlooker {
     const seen = this.#seen.get(page) ?? new Set();
     this.#seen.set(page, seen);
     const hasInherited = clock.now - Math.max(shownAt, tab.resumedAt) >= patience.inherited;
-    const [flaw] = flawsOf(shown, [...seen, ...(hasInherited ? this.#ledger.heldBy(tab.device, tab.startedAt) : [])]);
+    const had = [...seen, ...(hasInherited ? this.#ledger.atHand(tab.device, tab.startedAt) : [])];
+    const [flaw] = flawsOf(
+      shown,
+      had.filter((edit) => !edit.isOfFinder && !(page.isExposed && isHarmed(edit))),
+    );
     if (flaw) this.#log.report('shown-lost', `${tab.name} ${flaw}, which its device had`);
     for (const edit of shown) {
       if (!seen.has(edit)) page.storesSoon(edit);

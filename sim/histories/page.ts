@@ -13,7 +13,7 @@ import {
   type SyncState,
 } from '../../src/index.ts';
 import { TabringProvider } from '../../src/yjs/index.ts';
-import type { Edit, Ledger } from './ledger.ts';
+import { type Edit, isHarmed, type Ledger } from './ledger.ts';
 import type { Log } from './log.ts';
 import { clock } from './platform/clock.ts';
 import type { Tab } from './platform/tab.ts';
@@ -59,6 +59,10 @@ export class Page {
   readonly provider: TabringProvider;
   readonly shownAt = clock.now;
   editedAt = clock.now;
+  /** Whether the changes of a lost phone's finder may have reached this tab. */
+  isExposed = false;
+  /** Whether the tab has an earlier invitation. The room may leave out what others confirm to it. */
+  isOutdated = (): boolean => false;
   readonly #ledger: Ledger;
   readonly #log: Log;
   readonly #own: Edit[] = [];
@@ -144,8 +148,12 @@ export class Page {
     const photo = await this.#edit('photo', [], async (edit) => {
       edit.file = await openFiles(this.store).put(new File([bytesOf(edit, size)], edit.name, { type: 'image/jpeg' }));
     });
-    if (photo.file && this.isOpen) await this.add({ photo: photo.file });
+    if (photo.file && this.isOpen) photo.item = await this.add({ photo: photo.file });
     return photo;
+  }
+
+  deletePhoto(file: FileReference): Promise<Edit> {
+    return this.#edit('delete', [this.#ledger.named(file.name)], () => openFiles(this.store).delete(file));
   }
 
   /** Resolves with whether the tab has got the photo. */
@@ -156,7 +164,8 @@ export class Page {
       try {
         return await (await openFiles(this.store).get(file)).arrayBuffer();
       } catch (error) {
-        if (!(error instanceof FileError && error.reason === 'unreachable')) this.#failed(error);
+        const mayBeGone = photo.mayBeFreed !== undefined || photo.isOfFinder || (this.isExposed && isHarmed(photo));
+        if (!(error instanceof FileError && (error.reason === 'unreachable' || mayBeGone))) this.#failed(error);
         return undefined;
       }
     });
@@ -210,11 +219,11 @@ export class Page {
     this.#synced(this.#own);
     // Only a tab that reaches the keeper knows whether that has lost the edits of earlier visits.
     if (reach === 'keeper')
-      this.#synced(this.#ledger.heldBy(device, startedAt).filter(({ author }) => author === device));
+      this.#synced(this.#ledger.atHand(device, startedAt).filter(({ author }) => author === device));
   }
 
   #synced(edits: readonly Edit[]): void {
-    for (const edit of edits) edit.syncedAt ??= clock.now;
+    if (!this.isOutdated()) for (const edit of edits) this.#ledger.synced(edit);
   }
 
   readonly #failed = (error: unknown): void => {

@@ -6,6 +6,7 @@ export interface Task {
   /** The title of a story. Without one, the seed draws a history. */
   readonly story?: string | undefined;
   readonly devices?: number | undefined;
+  readonly rescues?: boolean | undefined;
   readonly trace?: 'events' | 'messages' | undefined;
 }
 

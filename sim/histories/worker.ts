@@ -20,7 +20,8 @@ const { partitions } = defaultOptions;
 const print = console.log;
 let log = new Log();
 
-async function play({ seed, story: title, devices, trace }: Task): Promise<Outcome> {
+async function play(task: Task): Promise<Outcome> {
+  const { seed, story: title, trace } = task;
   const before = process.cpuUsage();
   const story = title === undefined ? undefined : allStories[title];
   if (title !== undefined && !story) throw new Error(`there is no story "${title}"`);
@@ -35,7 +36,7 @@ async function play({ seed, story: title, devices, trace }: Task): Promise<Outco
     .run(async () => {
       world = new World(log, scratch, story?.hasKeeper ?? drawsKeeper(seed));
       await world.server.start();
-      await (story ? story.play(world) : playHistory(world, seed, devices));
+      await (story ? story.play(world) : playHistory(world, task));
     })
     .catch(log.failed);
   world?.end();

@@ -15,6 +15,13 @@ export const phoneLine: Speed = { up: 1, down: 8, roundTripMs: 100 };
 const lookMs = 500;
 const keeperIdleMs = 3000;
 
+export interface Watcher {
+  opened(tab: Tab): void;
+  loaded(page: Page): void;
+  /** Runs before each look of the onlooker. */
+  look(page: Page): void;
+}
+
 export class World {
   readonly log: Log;
   readonly server: Server;
@@ -26,6 +33,9 @@ export class World {
   invitation = `${pageOrigin}/`;
   /** When the keeper's folder was last copied. */
   backedUpAt: number | undefined;
+  /** Whether the keeper was ever restored or emptied. */
+  hasKeeperForgotten = false;
+  readonly watchers: Watcher[] = [];
   readonly #tabs = new Map<Tab, Page | undefined>();
   #deviceCount = 0;
   #tabCount = 0;
@@ -77,13 +87,14 @@ export class World {
       this.onlooker.excuse(this.#hasSibling(tab) ? 0 : (this.#tabs.get(tab)?.editedAt ?? clock.now) - clock.now);
       this.#tabs.delete(tab);
     });
+    for (const watcher of this.watchers) watcher.opened(tab);
     return tab;
   }
 
   /** Resolves with undefined if the tab ends first. */
   async load(tab: Tab, options: PageOptions = {}): Promise<Page | undefined> {
     const { host, hasKeeper } = this.server;
-    const isNewNode = this.ledger.heldBy(tab.device).length === 0 || this.#hasSibling(tab);
+    const isNewNode = this.ledger.atHand(tab.device).length === 0 || this.#hasSibling(tab);
     const mostMs = isNewNode ? patience.firstList : patience.list;
     clock.after(mostMs, () => {
       if (tab.state === 'running' && tab.resumedAt === tab.startedAt && !this.#tabs.get(tab))
@@ -95,6 +106,7 @@ export class World {
       this,
     );
     if (this.#tabs.has(tab)) this.#tabs.set(tab, page);
+    if (page) for (const watcher of this.watchers) watcher.loaded(page);
     return page;
   }
 
@@ -133,11 +145,13 @@ export class World {
 
   async restoreKeeper(): Promise<void> {
     await this.server.restore();
+    this.hasKeeperForgotten = true;
     this.ledger.forgetSynced(this.backedUpAt);
   }
 
   async emptyKeeper(): Promise<void> {
     await this.server.empty();
+    this.hasKeeperForgotten = true;
     this.ledger.forgetSynced();
   }
 
@@ -151,7 +165,10 @@ export class World {
 
   #look(): void {
     const pages = [...this.#tabs.values()].flatMap((page) => (page?.isOpen ? page : []));
-    for (const page of pages) this.onlooker.look(page);
+    for (const page of pages) {
+      for (const watcher of this.watchers) watcher.look(page);
+      this.onlooker.look(page);
+    }
     if (!this.server.isUp) this.onlooker.excuse(patience.linked);
     const isInRoom = ({ tab: { device }, state }: Page): boolean =>
       device.line.state === 'up' && this.devices.includes(device) && !state.replaced;

@@ -12,18 +12,24 @@ const closingMs = 5;
 
 export class Tab extends Program {
   readonly device: Device;
+  address: string;
+  onAddress = (_before: string): void => undefined;
   readonly #window = new EventTarget();
   readonly #document = Object.assign(new EventTarget(), { hidden: false, visibilityState: 'visible' });
 
   constructor(name: string, device: Device, address: string) {
     super(name, device);
     this.device = device;
+    this.address = address;
     const { line, locks, localStorage, indexedDB } = device;
     const location = new URL(address);
     const navigator = { locks, userAgent: '', onLine: line.state !== 'offline' };
     const replaceState = (_state: unknown, _title: string, to: string): void => {
       location.href = new URL(to, location).href;
       device.lastAddress = location.href;
+      const before = this.address;
+      this.address = location.href;
+      if (before !== this.address) this.onAddress(before);
     };
     this.globals = {
       addEventListener: this.#window.addEventListener.bind(this.#window),

@@ -1,0 +1,79 @@
+/**
+ * The oracle for a phone that is shut out, and whose finder goes on using it.
+ * - `let-in`: no tab with a later invitation shows an edit of the finder, unless a user has brought it along.
+ * - `not-outside`: the phone gets no later invitation, and no edit that was made under one.
+ */
+import { openSync } from '../../src/index.ts';
+import { type Edit, isHarmed } from './ledger.ts';
+import type { Page } from './page.ts';
+import { clock } from './platform/clock.ts';
+import type { Device } from './platform/device.ts';
+import type { Tab } from './platform/tab.ts';
+import type { Watcher, World } from './world.ts';
+
+export class LostPhone implements Watcher {
+  readonly device: Device;
+  /** The members that have met another node under a revoked invitation, since the finder's first edit. */
+  readonly exposed = new Set<Device>();
+  readonly #world: World;
+  readonly #isLater: (address: string) => boolean;
+  readonly #insideSince = new Map<Device, number>();
+  readonly #admitted = new Set<Edit>();
+
+  constructor(world: World, device: Device, isLater: (address: string) => boolean) {
+    this.device = device;
+    this.#world = world;
+    this.#isLater = isLater;
+    world.ledger.finder = device;
+    world.watchers.push(this);
+  }
+
+  opened({ device, address }: Tab): void {
+    if (this.#isLater(address) && !this.#insideSince.has(device)) this.#insideSince.set(device, clock.now);
+  }
+
+  loaded(page: Page): void {
+    page.tab.call(() => openSync(page.store).subscribe(() => this.#noteContact(page)));
+    page.tab.atEnd(() => this.#noteContact(page));
+  }
+
+  look(page: Page): void {
+    const { log } = this.#world;
+    const { name, device, address } = page.tab;
+    this.#noteContact(page);
+    if (device === this.device) {
+      const leaked = [...page.shown].find(({ author, madeAt }) => madeAt > (this.#insideSince.get(author) ?? madeAt));
+      if (leaked || this.#isLater(address))
+        log.report('not-outside', `${name} has ${leaked?.name ?? 'a later invitation'}`);
+    } else if (!page.isExposed) {
+      const entered = [...page.shown].find((edit) => edit.isOfFinder && !this.#admitted.has(edit));
+      if (entered) log.report('let-in', `${name} shows the finder's ${entered.name}`);
+    }
+  }
+
+  /** A user has agreed to the finder's titles and changes of text. Deletes of items and photos must still stay out. */
+  admit(): void {
+    for (const edit of this.#world.ledger.edits) {
+      if (edit.isOfFinder) this.#admitted.add(edit);
+      const isText = (edit.bringsBack ?? edit).kind === 'text';
+      edit.replacedBy.push(...edit.harmedBy.filter(({ kind }) => isText || kind === 'title'));
+    }
+  }
+
+  /** An untold member or keeper must obey the finder's deletes like any others. So only the other copies still owe these edits. */
+  #noteContact(page: Page): void {
+    const { ledger, log, server, hasKeeperForgotten } = this.#world;
+    const { device, address } = page.tab;
+    page.isExposed = device === this.device;
+    if (this.#isLater(address) || (server.hasKeeper && !hasKeeperForgotten)) return;
+    const hasContact = ['keeper', 'devices'].includes(page.state.reach);
+    if (hasContact && ledger.edits.some(({ isOfFinder }) => isOfFinder)) this.exposed.add(device);
+    if (!this.exposed.has(device)) return;
+    page.isExposed = true;
+    for (const edit of ledger.edits.filter(isHarmed)) {
+      if (edit.holders.delete(device) && edit.holders.size === 0)
+        log.count('excused: the finder has reached all holders');
+      edit.syncedAt = undefined;
+    }
+  }
+}
