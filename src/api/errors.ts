@@ -1,4 +1,5 @@
 /** The named errors of the public API. Each has a stable `code`, and says what to do. */
+import type { ServerTrouble } from './server-trouble.ts';
 
 abstract class TabringError extends Error {
   abstract override readonly name: string;
@@ -107,6 +108,16 @@ export class OverloadedError extends TabringError {
 export class StorageError extends TabringError {
   override readonly name = 'StorageError';
   readonly code = 'storage';
+  /**
+   * The cause, if it is known. 'full': the device has no space left. 'forbidden': the browser lets this site store nothing. 'newer': a
+   * newer release has written the database.
+   */
+  declare readonly reason?: 'full' | 'forbidden' | 'newer';
+
+  constructor(message?: string, { reason, ...options }: ErrorOptions & { reason?: StorageError['reason'] } = {}) {
+    super(message, options);
+    if (reason) this.reason = reason;
+  }
 }
 
 /** The store was closed, has left the ring, or had to stop, for example because another tab has its node ([ID-6]). */
@@ -131,8 +142,11 @@ export class SignalingError extends TabringError {
    * is connected as the same node. 'refused': any other reason.
    */
   readonly reason: 'refused' | 'full' | 'silent' | 'taken';
-  constructor(reason: 'refused' | 'full' | 'silent' | 'taken', message: string) {
+  /** As in the sync state. For 'login', offer `goToLogin`. */
+  readonly server?: ServerTrouble;
+  constructor(reason: 'refused' | 'full' | 'silent' | 'taken', message: string, server: ServerTrouble = 'refused') {
     super(message);
+    this.server = server;
     this.reason = reason;
   }
 }

@@ -14,6 +14,7 @@ import {
 } from './invitation.ts';
 import type { RoomOfLink } from './invitation-url.ts';
 import { Keyring } from './keyring.ts';
+import { returnFromLogin } from './login.ts';
 import { ownPartOf } from './pasted-invitation.ts';
 
 /** The options of `pageInvitation`. */
@@ -53,6 +54,7 @@ export function pageInvitation(
 ): Invitation & { readonly onSecret: (secret: string) => void; readonly readOnly?: true } {
   const { secretInAddress = true, newRoom = false } = options;
   const isWritable = writableBy(options);
+  returnFromLogin();
   const keyring = new Keyring(name);
   const known = newRoom ? undefined : (inAddress(keyring) ?? keyring.last() ?? keyring.all().find(isWritable));
   const found = known ?? createInvitation(name, options);

@@ -1,5 +1,6 @@
 /** The public types of the sync state. Ids such as [SYNC-1] are rules of docs/SPEC.md. */
 import type { NodeId } from '../api/api.ts';
+import type { ServerTrouble } from '../api/server-trouble.ts';
 
 /** Where the writes of this device are, and whether it is up to date. A device is a browser profile with all its tabs, or a `zone`. */
 export interface SyncState {
@@ -20,6 +21,13 @@ export interface SyncState {
   readonly unsynced: number;
   /** Whom this tab reaches. 'nobody': it is online, and no other device is. 'offline': it does not reach the signaling server either. */
   readonly reach: 'keeper' | 'devices' | 'nobody' | 'offline';
+  /** Set while there is a network, but no connection to the server ([SIG-40]). For 'login', offer `goToLogin`. */
+  readonly server?: ServerTrouble | undefined;
+  /**
+   * The new address of a site that has moved ([SIG-42]). The store syncs with the server there, unless `server` is set. The page at that
+   * address cannot read this one's data, so lead the user there only when nothing is unsynced, or with a backup.
+   */
+  readonly movedTo?: string | undefined;
   /**
    * 'none': the room asks for no keeper. 'absent': the keeper is out of reach, or the server has none. For 'refused' and 'full', the
    * alarm `keeper` says what to do ([SYNC-9]).

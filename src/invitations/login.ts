@@ -1,0 +1,42 @@
+/** The way to a proxy's login, and back to the room ([SIG-41]). */
+
+/** The page's service worker asks the server for an address with this parameter. */
+const parameter = 'tabring-login';
+const note = 'tabring/before-login';
+
+/**
+ * Loads this page from its server and not from the service worker, so that a proxy can show its login. Afterwards `pageInvitation` returns
+ * to the same room, whose unsynced edits have stayed on this device. Close the store first.
+ */
+export function goToLogin(): void {
+  const address = new URL(location.href);
+  address.searchParams.set(parameter, String(Date.now()));
+  try {
+    sessionStorage.setItem(note, address.hash);
+    // Redirects pass the hash on, so a login page at another site could read the room's secret.
+    address.hash = '';
+  } catch {
+    // The address may have the only copy of the secret.
+  }
+  location.assign(address);
+}
+
+/** Restores the address that the page had before `goToLogin`. */
+export function returnFromLogin(): void {
+  const hash = takeNote();
+  const search = location.search.replace(new RegExp(`[?&]${parameter}=\\d*`), '').replace(/^&/, '?');
+  if (!hash && search === location.search) return;
+  // Some logins add a hash of their own.
+  const isKept = !hash || location.hash.startsWith('#/r/');
+  history.replaceState(history.state, '', location.pathname + search + (isKept ? location.hash : hash));
+}
+
+function takeNote(): string | null {
+  try {
+    const hash = sessionStorage.getItem(note);
+    sessionStorage.removeItem(note);
+    return hash;
+  } catch {
+    return null;
+  }
+}
